@@ -91,7 +91,7 @@ export const FOLDERS = {
   cli: {
     imports: [
       'server',
-      'server/judge',
+      'server/verifier',
       'exam',
       'lms',
       'scenarios',
@@ -120,7 +120,7 @@ export const FOLDERS = {
 const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
   'i18n/english': 'src/i18n/english.ts',
-  'server/judge': 'src/server/judge/judge-worker.ts',
+  'server/verifier': 'src/server/verifier/verifier-worker.ts',
 };
 
 /**
@@ -278,13 +278,13 @@ const generalRules = [
     { path: packagePath('phaser') },
   ),
   error(
-    'through-the-door',
+    'entry-points-only',
     'Import other folders only through their index.ts.',
     { path: '^src/([^/]+)/' },
     { path: '^src/', pathNot: ['^src/$1/', ...ENTRY_POINTS.map((path) => `^${escapeRegExp(path)}$`)] },
   ),
   error(
-    'through-the-door-of-the-other-half',
+    'rack-entry-points-only',
     'Imports between rack/model and rack/scene must go through index.ts.',
     { path: '^src/rack/([^/]+)/' },
     {
@@ -294,7 +294,7 @@ const generalRules = [
   ),
   ...Object.keys(FOLDERS).map((folder) =>
     error(
-      `own-door-of-${folder}`,
+      `no-own-entry-point-in-${folder}`,
       'A folder cannot import its own index.ts, because that risks a circular dependency.',
       { path: inside(folder), pathNot: entryPoint(folder) },
       { path: [entryPoint(folder), ...(folder === 'domain' ? [entryPoint('domain/selectors')] : [])] },

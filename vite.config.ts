@@ -1,22 +1,22 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { earlyRoom } from './scripts/vite/early-room.ts';
-import { itemsPlugin } from './scripts/vite/items-plugin.ts';
-import { lazyImports } from './scripts/vite/lazy-imports.ts';
+import { lazyImportsPlugin } from './scripts/vite/lazy-imports.ts';
 import { levelFilesPlugin } from './scripts/vite/level-files-plugin.ts';
 import { levelsPlugin } from './scripts/vite/levels-plugin.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
 import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
-import { phaserSlim } from './scripts/vite/phaser-slim.ts';
-import { strictPolicy } from './scripts/vite/strict-policy.ts';
-import { textsPlugin } from './scripts/vite/texts-plugin.ts';
+import { phaserSlimPlugin } from './scripts/vite/phaser-slim.ts';
+import { preloadRackRoomPlugin } from './scripts/vite/preload-rack-room.ts';
+import { questionsPlugin } from './scripts/vite/questions-plugin.ts';
+import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
+import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 
 /**
  * The app shell. Excludes `main.tsx`, whose top-level await would deadlock with other modules in its chunk.
  */
 const SHELL =
-  /rolldown.runtime|node_modules[\\/](?:react|react-dom|scheduler|i18next|react-i18next)[\\/]|src[\\/]app[\\/](?:app|services[\\/]services|lazy-import|play[\\/]hurry|rack-room[\\/]scene-code)\.tsx?$/;
+  /rolldown.runtime|node_modules[\\/](?:react|react-dom|scheduler|i18next|react-i18next)[\\/]|src[\\/]app[\\/](?:app|services[\\/]services|lazy-import|play[\\/]preload-play-route|rack-room[\\/]scene-module)\.tsx?$/;
 
 /** Code for logs and load figures, which only the server screens need. */
 const RECORDS = /src[\\/](?:domain[\\/]records|content[\\/](?:windows-event|cluster-log)[^\\/]*\.ts)/;
@@ -32,15 +32,15 @@ export default defineConfig({
   // URLs, so opening the page as a file shows an explanation instead.
   base: './',
   plugins: [
-    phaserSlim(),
-    strictPolicy(),
+    phaserSlimPlugin(),
+    strictCspPlugin(),
     react(),
-    lazyImports(),
-    itemsPlugin({ root }),
+    lazyImportsPlugin(),
+    questionsPlugin({ root }),
     levelsPlugin({ root }),
     levelFilesPlugin({ root }),
-    textsPlugin(),
-    earlyRoom(),
+    translationsPlugin(),
+    preloadRackRoomPlugin(),
     licenses.emit,
     offlinePlugin(),
   ],
@@ -70,7 +70,7 @@ export default defineConfig({
             { name: 'shell', test: SHELL, priority: 20 },
             {
               name: 'drawings',
-              test: /src[\\/]rack[\\/](?:model[\\/](?:drawings[\\/]|art\.ts)|scene[\\/](?:draw-art|drawing-painter|painted-texture|room-sheets)\.ts)/,
+              test: /src[\\/]rack[\\/](?:model[\\/](?:drawings[\\/]|device-anchors\.ts)|scene[\\/](?:draw-art|drawing-painter|painted-texture|room-sheets)\.ts)/,
               priority: 20,
             },
             {

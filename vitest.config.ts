@@ -2,9 +2,9 @@ import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { levelFilesPlugin } from './scripts/vite/level-files-plugin.ts';
 import { levelsPlugin } from './scripts/vite/levels-plugin.ts';
-import { textsPlugin } from './scripts/vite/texts-plugin.ts';
+import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
-import { LongestFirst } from './test/support/longest-first.ts';
+import { LongestFirstSequencer } from './test/support/longest-first.ts';
 import { SkipsAndRetriesReporter } from './test/support/skips-and-retries-reporter.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -23,14 +23,14 @@ const MAIN_TESTS = [
   'classroom',
   'command-prompt',
   'determinism',
-  'event-viewer-story',
+  'event-viewer',
   'exam',
   'imported-files',
   'keys-and-drags',
-  'last-one-out',
+  'remove-and-upgrade-evs',
   'practice',
-  'steps-and-moments',
-  'wizards-refused',
+  'progress-feedback',
+  'wizards-errors',
 ].map((name) => `test/e2e/${name}.test.ts`);
 
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
@@ -47,7 +47,7 @@ const SOAK_SIZES = {
 /** The tests that read the `SOAK_SIZES` variables. */
 const SOAK_TESTS = [
   'test/{properties,server}/**/*.slow.test.ts',
-  'test/levels/prove-levels.slow.test.ts',
+  'test/levels/validate-levels.slow.test.ts',
   'test/unit/lms/learners*.test.ts',
 ];
 const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];
@@ -56,7 +56,7 @@ const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];
 const GROUP = { node: 0, browser: 1, canvas: 2 };
 
 /** Defines a project whose tests do not need a browser. */
-function inNode(name: string, include: readonly string[], without: readonly string[] = []) {
+function nodeProject(name: string, include: readonly string[], without: readonly string[] = []) {
   return {
     name,
     environment: 'node' as const,
@@ -72,7 +72,7 @@ function inNode(name: string, include: readonly string[], without: readonly stri
 }
 
 /** Defines a project that tests the built game in Chromium. */
-function inBrowser(name: string, include: readonly string[], without: readonly string[] = []) {
+function browserProject(name: string, include: readonly string[], without: readonly string[] = []) {
   return {
     name,
     environment: 'node' as const,
@@ -90,19 +90,19 @@ function inBrowser(name: string, include: readonly string[], without: readonly s
 
 /** The projects for `npm test`, which never retries a test. */
 const FAST_TIER = [
-  inNode('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...ARCH_TESTS, ...SLOW_TESTS]),
-  { ...inNode('arch', ARCH_TESTS, SLOW_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
-  { ...inBrowser('smoke', SMOKE_TESTS), retry: 0 },
+  nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...ARCH_TESTS, ...SLOW_TESTS]),
+  { ...nodeProject('arch', ARCH_TESTS, SLOW_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
+  { ...browserProject('smoke', SMOKE_TESTS), retry: 0 },
 ];
 
 /** The projects for `npm run test:slow`. */
 const SLOW_TIER = [
-  { ...inNode('slow', SLOW_TESTS, BROWSER_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
-  { ...inBrowser('screens', SCREEN_TESTS), testTimeout: 900_000 },
-  inBrowser('main', MAIN_TESTS),
-  inBrowser('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...MAIN_TESTS, ...SCREEN_TESTS, ...CANVAS_TESTS]),
+  { ...nodeProject('slow', SLOW_TESTS, BROWSER_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
+  { ...browserProject('screens', SCREEN_TESTS), testTimeout: 900_000 },
+  browserProject('main', MAIN_TESTS),
+  browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...MAIN_TESTS, ...SCREEN_TESTS, ...CANVAS_TESTS]),
   {
-    ...inBrowser('canvas', CANVAS_TESTS),
+    ...browserProject('canvas', CANVAS_TESTS),
     fileParallelism: false,
     maxWorkers: 1,
     sequence: { groupOrder: GROUP.canvas },
@@ -110,18 +110,20 @@ const SLOW_TIER = [
 ];
 
 /** The projects for `npm run test:soak`. */
-const SOAK = [inNode('soak', SOAK_TESTS), inBrowser('soak-browser', SOAK_BROWSER_TESTS)].map((project) => ({
-  ...project,
-  env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
-  retry: 0,
-  testTimeout: 3_600_000,
-}));
+const SOAK = [nodeProject('soak', SOAK_TESTS), browserProject('soak-browser', SOAK_BROWSER_TESTS)].map(
+  (project) => ({
+    ...project,
+    env: Object.fromEntries(Object.entries(SOAK_SIZES).filter(([name]) => !process.env[name])),
+    retry: 0,
+    testTimeout: 3_600_000,
+  }),
+);
 
 export default defineConfig(({ mode }) => ({
-  plugins: [levelsPlugin({ root }), levelFilesPlugin({ root }), textsPlugin()],
+  plugins: [levelsPlugin({ root }), levelFilesPlugin({ root }), translationsPlugin()],
   test: {
     reporters: ['default', new SkipsAndRetriesReporter(), new ClosingLineReporter()],
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: LongestFirstSequencer },
     // Shared modules are loaded once per worker, so tests must not leave module-level state behind.
     isolate: false,
     projects: (mode === 'soak' ? SOAK : [...FAST_TIER, ...SLOW_TIER]).map((test) => ({

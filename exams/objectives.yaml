@@ -5,10 +5,7 @@ objectives:
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
     text:
-      {
-        en: "Plan high availability with server clusters",
-        de: "Hochverfügbarkeit mit Serverclustern planen",
-      }
+      { en: "Plan high availability with server clusters", de: "Hochverfügbarkeit mit Serverclustern planen" }
   - id: 70-293.plan-balancing
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
@@ -28,15 +25,16 @@ objectives:
   - id: 70-284.run-clusters
     exam: "70-284"
     source: fact M-1, partly from general knowledge
-    text: { en: "Manage and troubleshoot Exchange clusters", de: "Exchange-Cluster verwalten und Störungen beheben" }
+    text:
+      {
+        en: "Manage and troubleshoot Exchange clusters",
+        de: "Exchange-Cluster verwalten und Störungen beheben",
+      }
   - id: 70-284.prepare-clusters
     exam: "70-284"
     source: fact M-1, partly from general knowledge
     text:
-      {
-        en: "Prepare a cluster and install Exchange",
-        de: "Cluster vorbereiten und Exchange installieren",
-      }
+      { en: "Prepare a cluster and install Exchange", de: "Cluster vorbereiten und Exchange installieren" }
   - id: 70-223.cluster-service
     exam: "70-223"
     source: microsoft.com/learning/en/us/exams/70-223.mspx
@@ -44,7 +42,11 @@ objectives:
   - id: 70-293.run-balancing
     exam: "70-293"
     source: flylib.com/books/en/3.22.1.67
-    text: { en: "Monitor and manage Network Load Balancing", de: "Netzwerklastenausgleich überwachen und verwalten" }
+    text:
+      {
+        en: "Monitor and manage Network Load Balancing",
+        de: "Netzwerklastenausgleich überwachen und verwalten",
+      }
   - id: 70-293.plan-backups
     exam: "70-293"
     source: fact M-3, partly from general knowledge

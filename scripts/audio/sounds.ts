@@ -1,14 +1,14 @@
 import {
-  faded,
+  applyEnvelope,
+  applyFades,
   glide,
   highPass,
   lowPass,
   mix,
   noise,
-  normalised,
+  normalize,
   render,
   type Sound,
-  struck,
   tone,
 } from './synth.ts';
 
@@ -28,22 +28,22 @@ export const SOUNDS = {
 
 /** A plastic latch engaging: two quick clicks, the second lower in pitch. */
 function plug(): Sound {
-  const click = struck(highPass(noise(11, 0.03), 1800), 0.0005, 0.005);
-  const snap = struck(lowPass(noise(12, 0.08), 1400), 0.0005, 0.016);
-  const body = struck(render(0.08, tone(310)), 0.001, 0.018);
+  const click = applyEnvelope(highPass(noise(11, 0.03), 1800), 0.0005, 0.005);
+  const snap = applyEnvelope(lowPass(noise(12, 0.08), 1400), 0.0005, 0.016);
+  const body = applyEnvelope(render(0.08, tone(310)), 0.001, 0.018);
   const parts = [
     { sound: click },
     { sound: snap, atS: 0.035, level: 1.6 },
     { sound: body, atS: 0.035, level: 0.4 },
   ];
-  return finished(mix(0.14, parts), 0.7);
+  return finalize(mix(0.14, parts), 0.7);
 }
 
 /** A latch releasing, followed by the plug sliding out. */
 function unplug(): Sound {
-  const snap = struck(highPass(noise(21, 0.04), 1200), 0.0005, 0.008);
-  const slide = faded(lowPass(noise(22, 0.09), 2600), 0.02, 0.06);
-  return finished(
+  const snap = applyEnvelope(highPass(noise(21, 0.04), 1200), 0.0005, 0.008);
+  const slide = applyFades(lowPass(noise(22, 0.09), 2600), 0.02, 0.06);
+  return finalize(
     mix(0.15, [
       { sound: snap, level: 1.3 },
       { sound: slide, atS: 0.03, level: 0.5 },
@@ -55,11 +55,11 @@ function unplug(): Sound {
 /** A relay click, followed by fans spinning up with swelling noise and a rising whine. */
 function powerOn(): Sound {
   const lengthS = 1.5;
-  const relay = struck(lowPass(noise(31, 0.06), 900), 0.0005, 0.012);
-  const air = faded(lowPass(noise(32, lengthS), 700), 0.9, 0.35);
-  const whine = faded(render(lengthS, glide(90, 420, lengthS)), 0.8, 0.35);
-  const blade = faded(render(lengthS, glide(180, 845, lengthS)), 1, 0.35);
-  return finished(
+  const relay = applyEnvelope(lowPass(noise(31, 0.06), 900), 0.0005, 0.012);
+  const air = applyFades(lowPass(noise(32, lengthS), 700), 0.9, 0.35);
+  const whine = applyFades(render(lengthS, glide(90, 420, lengthS)), 0.8, 0.35);
+  const blade = applyFades(render(lengthS, glide(180, 845, lengthS)), 1, 0.35);
+  return finalize(
     mix(lengthS, [
       { sound: relay, level: 3 },
       { sound: air, level: 3 },
@@ -73,28 +73,28 @@ function powerOn(): Sound {
 /** Fans spinning down. */
 function powerOff(): Sound {
   const lengthS = 0.9;
-  const relay = struck(lowPass(noise(41, 0.06), 700), 0.0005, 0.014);
-  const air = faded(lowPass(noise(42, lengthS), 600), 0.02, 0.8);
-  const whine = faded(render(lengthS, glide(400, 70, lengthS)), 0.02, 0.8);
+  const relay = applyEnvelope(lowPass(noise(41, 0.06), 700), 0.0005, 0.014);
+  const air = applyFades(lowPass(noise(42, lengthS), 600), 0.02, 0.8);
+  const whine = applyFades(render(lengthS, glide(400, 70, lengthS)), 0.02, 0.8);
   const parts = [
     { sound: relay, level: 3 },
     { sound: air, level: 2.4 },
     { sound: whine, level: 0.3 },
   ];
-  return finished(mix(lengthS, parts), 0.55);
+  return finalize(mix(lengthS, parts), 0.55);
 }
 
 /** A hardware alarm with two soft, alternating tones. */
 function alarm(): Sound {
-  const beep = (hertz: number) => faded(render(0.16, softSquare(hertz)), 0.008, 0.03);
+  const beep = (hertz: number) => applyFades(render(0.16, softSquare(hertz)), 0.008, 0.03);
   const parts = [880, 698, 880, 698].map((hertz, index) => ({ sound: beep(hertz), atS: index * 0.2 }));
-  return finished(mix(0.8, parts), 0.5);
+  return finalize(mix(0.8, parts), 0.5);
 }
 
 /** Three short high beeps. */
 function pager(): Sound {
-  const beep = faded(render(0.07, softSquare(2050)), 0.004, 0.015);
-  return finished(
+  const beep = applyFades(render(0.07, softSquare(2050)), 0.004, 0.015);
+  return finalize(
     mix(
       0.4,
       [0, 0.12, 0.24].map((atS) => ({ sound: beep, atS })),
@@ -106,7 +106,7 @@ function pager(): Sound {
 /** A desk telephone: two bells struck twenty-five times a second. */
 function phone(): Sound {
   const strike = (hertz: number) =>
-    struck(
+    applyEnvelope(
       render(0.3, (seconds) => bell(hertz, seconds)),
       0.001,
       0.09,
@@ -116,14 +116,14 @@ function phone(): Sound {
     atS: index * 0.04,
     level: index < 3 ? 0.5 + index * 0.2 : 1,
   }));
-  return finished(mix(1.1, parts), 0.5);
+  return finalize(mix(1.1, parts), 0.5);
 }
 
 /** A single keystroke. */
 function key(): Sound {
-  const click = struck(lowPass(noise(71, 0.05), 3200), 0.0005, 0.009);
-  const body = struck(render(0.05, tone(190)), 0.001, 0.012);
-  return finished(
+  const click = applyEnvelope(lowPass(noise(71, 0.05), 3200), 0.0005, 0.009);
+  const body = applyEnvelope(render(0.05, tone(190)), 0.001, 0.012);
+  return finalize(
     mix(0.06, [
       { sound: click, level: 1.4 },
       { sound: body, level: 0.5 },
@@ -134,8 +134,8 @@ function key(): Sound {
 
 /** A message box chime. */
 function ding(): Sound {
-  return finished(
-    struck(
+  return finalize(
+    applyEnvelope(
       render(0.5, (seconds) => bell(660, seconds)),
       0.002,
       0.14,
@@ -147,13 +147,13 @@ function ding(): Sound {
 /** Three rising notes that signal a completed objective. */
 function success(): Sound {
   const note = (hertz: number) =>
-    struck(
+    applyEnvelope(
       render(0.5, (seconds) => bell(hertz, seconds)),
       0.004,
       0.16,
     );
   const parts = [523.25, 659.25, 783.99].map((hertz, index) => ({ sound: note(hertz), atS: index * 0.1 }));
-  return finished(mix(0.75, parts), 0.5);
+  return finalize(mix(0.75, parts), 0.5);
 }
 
 /** A tone with the partials of a small bell. */
@@ -171,6 +171,6 @@ function softSquare(hertz: number) {
     tone(7 * hertz)(seconds) / 30;
 }
 
-function finished(sound: Sound, peak: number): Sound {
-  return faded(normalised(sound, peak), 0.001, 0.01);
+function finalize(sound: Sound, peak: number): Sound {
+  return applyFades(normalize(sound, peak), 0.001, 0.01);
 }

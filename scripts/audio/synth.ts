@@ -70,7 +70,7 @@ export function mix(
 }
 
 /** Applies a linear attack of `attackS` seconds and an exponential decay with time constant `decayS`. */
-export function struck(sound: Sound, attackS: number, decayS: number): Sound {
+export function applyEnvelope(sound: Sound, attackS: number, decayS: number): Sound {
   return sound.map((sample, index) => {
     const seconds = index / SAMPLE_RATE;
     return sample * Math.min(1, seconds / attackS) * Math.exp(-seconds / decayS);
@@ -78,7 +78,7 @@ export function struck(sound: Sound, attackS: number, decayS: number): Sound {
 }
 
 /** Fades the sound in and out to prevent clicks at its boundaries in the sprite. */
-export function faded(sound: Sound, inS: number, outS: number): Sound {
+export function applyFades(sound: Sound, inS: number, outS: number): Sound {
   const lengthS = sound.length / SAMPLE_RATE;
   return sound.map((sample, index) => {
     const seconds = index / SAMPLE_RATE;
@@ -87,7 +87,7 @@ export function faded(sound: Sound, inS: number, outS: number): Sound {
 }
 
 /** Scales a sound so that its loudest sample is `peak`. */
-export function normalised(sound: Sound, peak: number): Sound {
-  const loudest = sound.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
+export function normalize(sound: Sound, peak: number): Sound {
+  const loudest = sound.reduce((max, sample) => Math.max(max, Math.abs(sample)), 0);
   return loudest === 0 ? sound : sound.map((sample) => (sample / loudest) * peak);
 }

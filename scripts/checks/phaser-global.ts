@@ -1,5 +1,5 @@
 import ts from 'typescript';
-import { type Finding, findingAt, isReference, type SourceFile, walk } from './source-files.ts';
+import { type Finding, findingAt, isReference, type SourceFile, walkAst } from './source-files.ts';
 
 /**
  * Finds uses of `Phaser` outside `src/rack/scene`. `phaser.d.ts` declares it as a global, so a file can use
@@ -9,7 +9,7 @@ export function findPhaserGlobal(files: readonly SourceFile[]): readonly Finding
   const findings: Finding[] = [];
   for (const file of files) {
     if (file.path.startsWith('src/rack/scene/')) continue;
-    walk(file.ast, (node) => {
+    walkAst(file.ast, (node) => {
       if (!ts.isIdentifier(node) || node.text !== 'Phaser' || !isReference(node)) return;
       findings.push(findingAt(file, node, 'Phaser can be used only in src/rack/scene'));
     });

@@ -20,7 +20,7 @@ export interface Finding {
  */
 export function readSources(root: string, folders: readonly string[], skip?: RegExp): readonly SourceFile[] {
   return folders
-    .flatMap((folder) => filesBelow(join(root, folder)))
+    .flatMap((folder) => listFilesRecursively(join(root, folder)))
     .filter((file) => /\.tsx?$/.test(file) && !file.endsWith('.d.ts'))
     .map((file) => ({ file, path: relative(root, file).split(sep).join('/') }))
     .filter(({ path }) => skip?.test(path) !== true)
@@ -31,9 +31,9 @@ export function readSources(root: string, folders: readonly string[], skip?: Reg
 }
 
 /** Calls `visit` for every node of the file, parents first. */
-export function walk(node: ts.Node, visit: (node: ts.Node) => void): void {
+export function walkAst(node: ts.Node, visit: (node: ts.Node) => void): void {
   visit(node);
-  ts.forEachChild(node, (child) => walk(child, visit));
+  ts.forEachChild(node, (child) => walkAst(child, visit));
 }
 
 /** Creates a finding at the location of `node`. */
@@ -43,7 +43,7 @@ export function findingAt(file: SourceFile, node: ts.Node, message: string): Fin
 }
 
 /** Formats a finding as `path:line: message`, which editors and terminals recognize as a link. */
-export function showFinding(finding: Finding): string {
+export function formatFinding(finding: Finding): string {
   return `${finding.path}:${finding.line}: ${finding.message}`;
 }
 
@@ -59,7 +59,7 @@ export function isReference(node: ts.Identifier): boolean {
   return true;
 }
 
-function filesBelow(folder: string): readonly string[] {
+function listFilesRecursively(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true, recursive: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name))

@@ -6,7 +6,7 @@ const ROOT = 'src/domain/core/world.ts';
  * Lists every field of `World` and its nested types, one per line. Builds with identical output can load each
  * other's worlds. If the output changes, saved worlds need a migration.
  */
-export function worldShape(): string {
+export function describeWorldShape(): string {
   const { config } = ts.readConfigFile('tsconfig.engine.json', ts.sys.readFile);
   const { options } = ts.parseJsonConfigFileContent(config, ts.sys, '.');
   const program = ts.createProgram([ROOT, 'src/domain/index.ts'], {
@@ -30,7 +30,7 @@ export function worldShape(): string {
         // An inline union member has no name, so list it under the name of the union.
         if (name !== undefined && part.getSymbol()?.name === '__type')
           lines.set(`${name} ${lines.size}`, [
-            `${name}: ${sorted(checker.typeToString(part, undefined, FORMAT))}`,
+            `${name}: ${sortUnionMembers(checker.typeToString(part, undefined, FORMAT))}`,
           ]);
       }
     }
@@ -45,7 +45,7 @@ export function worldShape(): string {
       // Skip event types: recorded events are never migrated, and later rules can add new types.
       if (field.name !== 'events') describe(inner);
       const optional = (field.flags & ts.SymbolFlags.Optional) === 0 ? '' : '?';
-      return `${name}.${field.name}${optional}: ${sorted(checker.typeToString(inner, undefined, FORMAT))}`;
+      return `${name}.${field.name}${optional}: ${sortUnionMembers(checker.typeToString(inner, undefined, FORMAT))}`;
     });
     lines.set(name, fields);
   }
@@ -66,6 +66,6 @@ export function worldShape(): string {
 const FORMAT = ts.TypeFormatFlags.NoTruncation | ts.TypeFormatFlags.UseAliasDefinedOutsideCurrentScope;
 
 /** Sorts string literal unions, which the compiler lists in the order it first encounters their members. */
-function sorted(type: string): string {
+function sortUnionMembers(type: string): string {
   return type.replaceAll(/"[^"]+"(?: \| "[^"]+")+/g, (union) => union.split(' | ').toSorted().join(' | '));
 }

@@ -1,7 +1,7 @@
 import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
-import { runThere, withCommit } from './check-out.ts';
+import { runInCheckout, withCommit } from './check-out.ts';
 
 const ARCHIVE_FOLDER = 'src/released/archive';
 
@@ -29,7 +29,7 @@ console.log('[' + listBuiltInLevelIds().map((id) => compileLevelToJson('levels/'
 `;
 
 const PRINT_QUESTIONS = `
-import { readQuestionBank } from './src/cli/items/read-question-bank.ts';
+import { readQuestionBank } from './src/cli/questions/read-question-bank.ts';
 console.log(JSON.stringify(readQuestionBank()));
 `;
 
@@ -69,8 +69,12 @@ async function archiveRelease(commit: string, folder: string): Promise<void> {
     );
   };
   mkdirSync(ARCHIVE_FOLDER, { recursive: true });
-  write('levels', ['CompiledLevel[]', '#levels'], dataModule('levels', runThere(folder, PRINT_LEVELS)));
-  write('questions', ['Stock', '#exam'], dataModule('questions', runThere(folder, PRINT_QUESTIONS)));
+  write('levels', ['CompiledLevel[]', '#levels'], dataModule('levels', runInCheckout(folder, PRINT_LEVELS)));
+  write(
+    'questions',
+    ['QuestionBank', '#exam'],
+    dataModule('questions', runInCheckout(folder, PRINT_QUESTIONS)),
+  );
   write('engine', ['ArchivedEngine', '../archive-types.ts'], await bundleEngine(folder));
 }
 

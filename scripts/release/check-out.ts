@@ -17,7 +17,7 @@ export async function withCommit<T>(commit: string, work: (folder: string) => T 
 }
 
 /** Runs TypeScript source code in an extracted commit and returns its standard output. */
-export function runThere(folder: string, program: string): string {
+export function runInCheckout(folder: string, program: string): string {
   writeFileSync(join(folder, 'release-script.ts'), program);
   return execFileSync(resolve('node_modules/.bin/tsx'), ['release-script.ts'], {
     cwd: folder,

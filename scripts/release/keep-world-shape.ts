@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from 'node:fs';
 import { simVersion } from '#domain';
-import { worldShape } from '../checks/world-shape.ts';
+import { describeWorldShape } from '../checks/world-shape.ts';
 
 const file = `test/released/world-${simVersion}.txt`;
 if (existsSync(`test/released/${simVersion}`)) {
@@ -8,4 +8,4 @@ if (existsSync(`test/released/${simVersion}`)) {
     `Rules version ${simVersion} is already released. Increment simVersion and add a migration first.`,
   );
   process.exitCode = 1;
-} else writeFileSync(file, worldShape());
+} else writeFileSync(file, describeWorldShape());

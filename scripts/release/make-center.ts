@@ -1,6 +1,6 @@
 import { cpSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { runThere, withCommit } from './check-out.ts';
+import { runInCheckout, withCommit } from './check-out.ts';
 
 const RECORDER = ['scripts/release/record-center.ts', 'test/support/class/solution.ts'];
 
@@ -13,7 +13,7 @@ if (commit === undefined || folder === undefined) {
   mkdirSync(folder, { recursive: true });
   await withCommit(commit, (checkout) => {
     for (const file of RECORDER) cpSync(file, join(checkout, file));
-    runThere(
+    runInCheckout(
       checkout,
       `import { execFileSync } from 'node:child_process';
       import { recordCenter } from './scripts/release/record-center.ts';

@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
-import { runThere, withCommit } from './check-out.ts';
+import { runInCheckout, withCommit } from './check-out.ts';
 
 /** The saves that a release produces for one run of a level. */
-interface Kept {
+interface SaveFixtures {
   readonly id: string;
   /** A save from halfway through the reference solution. */
   readonly middle: unknown;
@@ -14,7 +14,7 @@ interface Kept {
 }
 
 /** Plays each level's reference solution and prints saves from the middle and the end of the run. */
-const PLAY = `
+const PRINT_SAVES = `
 import { listBuiltInLevelIds, loadLevel } from './src/cli/load-level.ts';
 import { createSession, runScript } from '#session';
 
@@ -45,7 +45,9 @@ if (commit === undefined || folder === undefined) {
   console.error('Usage: npx tsx scripts/release/make-saves.ts COMMIT FOLDER');
   process.exitCode = 2;
 } else {
-  const runs = JSON.parse(await withCommit(commit, (there) => runThere(there, PLAY))) as readonly Kept[];
+  const runs = JSON.parse(
+    await withCommit(commit, (checkout) => runInCheckout(checkout, PRINT_SAVES)),
+  ) as readonly SaveFixtures[];
   mkdirSync(folder, { recursive: true });
   for (const { id, middle, rest, end } of runs) {
     writeFileSync(join(folder, `${id}.middle.json.gz`), gzipSync(JSON.stringify(middle)));

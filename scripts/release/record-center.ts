@@ -6,12 +6,13 @@ import Sqlite from 'libsql';
 import type { Page } from 'playwright-core';
 import type { ClassRecord } from '#classroom';
 import { createSession } from '#session';
-import { readStock } from '../../src/cli/items/read-stock.ts';
-import { levelCalled } from '../../test/levels/support.ts';
-import type { Center } from '../../test/released/center.ts';
-import { launch, newPage } from '../../test/support/browser.ts';
+import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { getBuiltInLevel } from '../../test/levels/support.ts';
+import type { ServerFixture } from '../../test/released/server-fixture.ts';
+import { launchBrowser, newPage } from '../../test/support/browser.ts';
 import { Candidate } from '../../test/support/class/candidate.ts';
 import { DeskClient } from '../../test/support/class/desk-client.ts';
+import { InstructorClient } from '../../test/support/class/instructor-client.ts';
 import { ServerProcess } from '../../test/support/class/server-process.ts';
 import {
   labRunOf,
@@ -20,24 +21,23 @@ import {
   solutionOf,
   splitSolution,
 } from '../../test/support/class/solution.ts';
-import { Trainer } from '../../test/support/class/trainer.ts';
-import { goAnew, importRun } from '../../test/support/screens/visitor.ts';
-import { freePort } from '../../test/support/serve-built-app.ts';
+import { importRun, reloadAtRoute } from '../../test/support/screens/game-page.ts';
+import { findFreePort } from '../../test/support/serve-built-app.ts';
 
-const server = new ServerProcess(await freePort(), ['--data', 'center']);
-const trainer = new Trainer(server.url);
+const server = new ServerProcess(await findFreePort(), ['--data', 'center']);
+const instructor = new InstructorClient(server.url);
 const tokens: Record<string, string> = {};
 const files: Record<string, unknown> = {};
 const settle = () => new Promise((resolve) => setTimeout(resolve, 3000));
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last();
 
 async function joinAs(pin: string, name: string): Promise<string> {
-  tokens[name] = (await trainer.ask<{ token: string }>('POST', 'join', { pin, name })).token;
+  tokens[name] = (await instructor.request<{ token: string }>('POST', 'join', { pin, name })).token;
   return tokens[name];
 }
 
 async function recordClass({ id, pin, settings }: ClassRecord): Promise<Solution> {
-  const solution = solutionOf(levelCalled(settings.levelId), Number(pin));
+  const solution = solutionOf(getBuiltInLevel(settings.levelId), Number(pin));
   const [first, rest] = splitSolution(solution);
   const open = async (name: string) => DeskClient.open(server.url, await joinAs(pin, name));
   const [finished, running, offline, faulted] = [
@@ -51,34 +51,38 @@ async function recordClass({ id, pin, settings }: ClassRecord): Promise<Solution
   const [synced, unsynced] = splitSolution(first);
   play(offline.desk.session, synced);
   const fault = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
-  await trainer.order(id, { id: 'fault', to: [faulted.seat.id], at: null, do: fault });
+  await instructor.sendCommand(id, { id: 'fault', to: [faulted.seat.id], at: null, do: fault });
   await settle();
-  faulted.work(300_000);
+  faulted.simulateActivity(300_000);
   await settle();
   for (const client of [finished, running, offline, faulted]) client.close();
   files['offline-save'] = play(offline.desk.session, unsynced).save();
-  const restarted = await DeskClient.open(server.url, tokens['Faulted'] ?? '', faulted.desk.memoryAnew());
-  restarted.work(60_000);
+  const restarted = await DeskClient.open(
+    server.url,
+    tokens['Faulted'] ?? '',
+    faulted.desk.getRestartState(),
+  );
+  restarted.simulateActivity(60_000);
   await settle();
   restarted.close();
   return rest;
 }
 
 /** Each candidate misses five questions. Two solve both labs and finish; the third is halfway through the last lab. */
-async function recordSitting({ pin }: ClassRecord) {
-  const { items } = readStock();
+async function recordExamSession({ pin }: ClassRecord) {
+  const { items } = readQuestionBank();
   const missed = new Set<string>();
-  const knows = (id: string) => !(missed.size < 5 ? missed.add(id) : missed).has(id);
+  const answersCorrectly = (id: string) => !(missed.size < 5 ? missed.add(id) : missed).has(id);
   let remaining: Solution = { entries: [], endMs: 0 };
   let certificateCode = '';
   for (const name of ['Graded', 'Ungraded', 'Working']) {
     const candidate = new Candidate(server.url, name);
-    candidate['line'].takeToken(await joinAs(pin, name));
+    candidate['client'].setToken(await joinAs(pin, name));
     const tasks = (await candidate.begin()).paper?.sitting.tasks ?? [];
-    await candidate.answerAll(1000, items, knows);
+    await candidate.answerAll(1000, items, answersCorrectly);
     for (const [index, task] of tasks.entries()) {
       if (task.kind !== 'room') continue;
-      const level = levelCalled(task.id);
+      const level = getBuiltInLevel(task.id);
       let solution = solutionOf(level, task.seed);
       if (name === 'Working' && task === tasks.at(-1)) [solution, remaining] = splitSolution(solution);
       await candidate.act(2000, { act: 'goTo', task: index }, { act: 'beginRoom' });
@@ -95,7 +99,7 @@ async function recordSitting({ pin }: ClassRecord) {
 
 /** Starts a solo exam and chooses the first option wherever there is one. */
 async function answerExam(page: Page, exam: string, questions: number): Promise<void> {
-  await goAnew(page, `${server.url}/`, `#/practice/${exam}`);
+  await reloadAtRoute(page, `${server.url}/`, `#/practice/${exam}`);
   await button(page, 'Start exam').click();
   for (let task = 1; task <= questions; task++) {
     await page.getByText(`Task ${task} of`).waitFor();
@@ -121,16 +125,16 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
     ['28-the-red-light', true],
     ['04-first-virtual-server', false],
   ] as const) {
-    const level = levelCalled(id);
+    const level = getBuiltInLevel(id);
     const solution = solutionOf(level, 7);
-    await goAnew(page, `${server.url}/`, '#/');
+    await reloadAtRoute(page, `${server.url}/`, '#/');
     await importRun(
       page,
       play(createSession({ level, seed: 7 }), isFinished ? solution : splitSolution(solution)[0]),
     );
     await settle();
   }
-  await goAnew(page, `${server.url}/`, `#/class/${pin}`);
+  await reloadAtRoute(page, `${server.url}/`, `#/class/${pin}`);
   await page.getByLabel('Your name').fill('Browser');
   await page.keyboard.press('Enter');
   await page.getByRole('radio', { name: /^10/ }).click();
@@ -147,7 +151,7 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
   files['evidence-unsigned'] = await finishExam(page);
   await answerExam(page, 'availability', 20);
   await settle();
-  await goAnew(page, `${server.url}/`, '#/settings');
+  await reloadAtRoute(page, `${server.url}/`, '#/settings');
   files['progress'] = await download(page, 'Export progress');
   files['browser'] = await page.evaluate(`new Promise((resolve) => {
     indexedDB.open('cluster-room').onsuccess = ({ target }) => {
@@ -157,18 +161,18 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
     };
   })`);
   // Finish the stored, unfinished exam to record the result that this release calculates for it.
-  await goAnew(page, `${server.url}/`, '#/practice/availability');
+  await reloadAtRoute(page, `${server.url}/`, '#/practice/availability');
   files['evidence-continued'] = await finishExam(page);
 }
 
 export async function recordCenter(folder: string): Promise<void> {
-  const [browser] = await Promise.all([launch(), server.start()]);
+  const [browser] = await Promise.all([launchBrowser(), server.start()]);
   try {
-    await trainer.logOn(server.password);
-    const room = await trainer.makeClass({ seeds: 'same' });
+    await instructor.signIn(server.password);
+    const room = await instructor.createClass({ seeds: 'same' });
     const remainingInClass = await recordClass(room);
     await recordBrowser(await newPage(browser, { reducedMotion: true }), room.pin);
-    const sitting = await trainer.ask<ClassRecord>('POST', 'trainer/exams', {
+    const sitting = await instructor.request<ClassRecord>('POST', 'trainer/exams', {
       title: 'Final exam',
       examId: 'exchange-clusters',
       password: '',
@@ -177,18 +181,18 @@ export async function recordCenter(folder: string): Promise<void> {
       from: Date.now(),
       until: Date.now() + 4 * 3_600_000,
     });
-    const { remaining, ...exam } = await recordSitting(sitting);
+    const { remaining, ...exam } = await recordExamSession(sitting);
     files['center'] = {
       recordedAt: Date.now(),
       password: server.password,
-      signingKey: (await trainer.ask<{ key: string }>('GET', 'key')).key,
+      signingKey: (await instructor.request<{ key: string }>('GET', 'key')).key,
       class: room,
-      desks: await trainer.desks(room.id),
+      desks: await instructor.desks(room.id),
       sitting,
       tokens,
       remaining: { class: remainingInClass, lab: remaining },
       ...exam,
-    } satisfies Center;
+    } satisfies ServerFixture;
   } finally {
     await Promise.all([browser.close(), server.kill()]);
   }

@@ -4,7 +4,7 @@ import { spawn } from 'node:child_process';
 import { Command } from 'commander';
 import { parsePort } from '../../src/cli/option-parsers.ts';
 import { runProgram } from '../../src/cli/run.ts';
-import { stdio } from '../../src/cli/stdio.ts';
+import { createStdioOutput } from '../../src/cli/stdio.ts';
 
 const HOST = '127.0.0.1';
 
@@ -30,7 +30,7 @@ function startVite(): void {
   });
 }
 
-const output = stdio();
+const output = createStdioOutput();
 process.exitCode = await runProgram(
   ['class', '--host', HOST, '--port', String(port), '--data', data, '--no-open'],
   {

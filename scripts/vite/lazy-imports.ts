@@ -3,10 +3,10 @@ import type { Plugin } from 'vite';
 
 /** Vite wraps each `import()` of a build with this module's `__vitePreload(load, files, importer)`. */
 const HELPER = '\0vite/preload-helper.js';
-const OURS = fileURLToPath(new URL('../../src/app/lazy-import.ts', import.meta.url));
+const RETRY_HELPER = fileURLToPath(new URL('../../src/app/lazy-import.ts', import.meta.url));
 
 /** Routes every `import()` in the build through `src/app/lazy-import.ts`, which retries failed downloads. */
-export function lazyImports(): Plugin {
+export function lazyImportsPlugin(): Plugin {
   const styles = new Set<string>();
   return {
     name: 'lazy-imports',
@@ -25,7 +25,7 @@ export function lazyImports(): Plugin {
     }),
     load: {
       filter: { id: new RegExp(`^${HELPER}$`) },
-      handler: () => `export { importFetched as __vitePreload } from ${JSON.stringify(OURS)};`,
+      handler: () => `export { importFetched as __vitePreload } from ${JSON.stringify(RETRY_HELPER)};`,
     },
     generateBundle(_options, bundle) {
       // Vite emits no script for a CSS-only chunk.

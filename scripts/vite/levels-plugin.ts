@@ -3,9 +3,9 @@ import { join, relative, sep } from 'node:path';
 import type { Plugin, ViteDevServer } from 'vite';
 import { LineCounter, parseDocument } from 'yaml';
 import { decodeText } from '../../src/files/decode-text.ts';
-import { type ChapterId, chapters, lastChapter } from '../../src/levels/chapters.ts';
-import type { CourseFacts } from '../../src/levels/course-facts.ts';
-import { commandLine } from './command-line.ts';
+import { type ChapterId, chapters, defaultChapter } from '../../src/levels/chapters.ts';
+import type { CourseMetadata } from '../../src/levels/course-metadata.ts';
+import { importContentLoaders } from './import-content-loaders.ts';
 
 const INDEX_MODULE = 'virtual:levels';
 const LEVEL_MODULE = 'virtual:levels/';
@@ -30,11 +30,11 @@ export function levelsPlugin(options: { readonly root: string }): Plugin {
     load: {
       filter: { id: /^\0virtual:levels(?:\/|$)/ },
       async handler(id) {
-        if (id === RESOLVED + INDEX_MODULE) return indexModule(levelsRoot);
+        if (id === RESOLVED + INDEX_MODULE) return generateIndexModule(levelsRoot);
         const levelId = id.slice((RESOLVED + LEVEL_MODULE).length);
         for (const file of levelFiles(levelsRoot, levelId)) this.addWatchFile(file);
-        const { compiledText } = await commandLine(options.root);
-        return levelModule(compiledText(join(levelsRoot, levelId)));
+        const { compileLevelToJson: compiledText } = await importContentLoaders(options.root);
+        return generateLevelModule(compiledText(join(levelsRoot, levelId)));
       },
     },
     configureServer(server) {
@@ -53,7 +53,7 @@ export function listLevelIds(levelsRoot: string): readonly string[] {
 }
 
 /** Generates the source code of `virtual:levels`. */
-export function indexModule(levelsRoot: string): string {
+export function generateIndexModule(levelsRoot: string): string {
   const ids = listLevelIds(levelsRoot);
   const index = ids.map((id) => {
     const level = readYaml(join(levelsRoot, id, 'level.yaml'));
@@ -78,7 +78,7 @@ export function indexModule(levelsRoot: string): string {
 }
 
 /** Generates the source code of a level's module from its JSON. */
-export function levelModule(json: string): string {
+export function generateLevelModule(json: string): string {
   // Browsers parse a JSON string faster than the equivalent object literal.
   return `export const level = JSON.parse(${JSON.stringify(json)});`;
 }
@@ -116,17 +116,17 @@ function indexTexts(levelsRoot: string, id: string): Record<string, Record<strin
 /** Returns the level's chapter or the default. An unknown chapter is reported when the level is compiled. */
 function chapterOf(level: unknown): ChapterId {
   const named = (level as { readonly chapter?: unknown } | null)?.chapter;
-  return chapters.find((chapter) => chapter === named) ?? lastChapter;
+  return chapters.find((chapter) => chapter === named) ?? defaultChapter;
 }
 
 /** Returns the level's course map metadata, or null. Errors in it are reported when the level is compiled. */
-function courseOf(level: unknown): CourseFacts | null {
-  const { course } = (level ?? {}) as { readonly course?: Partial<CourseFacts> };
-  return course === undefined ? null : ({ buildsOn: [], ...course } as CourseFacts);
+function courseOf(level: unknown): CourseMetadata | null {
+  const { course } = (level ?? {}) as { readonly course?: Partial<CourseMetadata> };
+  return course === undefined ? null : ({ buildsOn: [], ...course } as CourseMetadata);
 }
 
 /** Reads a file in any supported encoding. Decoding errors are reported when the level is compiled. */
-function decoded(file: string): string {
+function readText(file: string): string {
   const text = decodeText(readFileSync(file));
   return text.ok ? text.value.replace(/\r\n?/g, '\n') : '';
 }
@@ -137,7 +137,7 @@ function decoded(file: string): string {
 function readYaml(file: string): unknown {
   if (!existsSync(file)) return undefined;
   const lineCounter = new LineCounter();
-  const document = parseDocument(decoded(file), { lineCounter, uniqueKeys: true });
+  const document = parseDocument(readText(file), { lineCounter, uniqueKeys: true });
   const problem = document.errors[0];
   if (problem !== undefined) {
     const { line, col } = lineCounter.linePos(problem.pos[0]);

@@ -2,14 +2,14 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import type { Plugin } from 'vite';
-import { workOffline } from './offline-worker.ts';
+import { runServiceWorker } from './offline-worker.ts';
 
 /** The file name that the application registers as its service worker. */
 const WORKER = 'offline-worker.js';
 /**
  * Skips WOFF fallback fonts, editor schemas and documentation. `index.html` is cached under the folder URL.
  */
-const NOT_PLAYED = /\.(?:woff|schema\.json|md)$|^index\.html$/;
+const EXCLUDED_FILES = /\.(?:woff|schema\.json|md)$|^index\.html$/;
 
 /** Generates the service worker, including the list of files to cache. */
 export function offlinePlugin(): Plugin {
@@ -34,10 +34,10 @@ export function offlinePlugin(): Plugin {
         for (const name of names) hash.update(name).update(readFileSync(join(dir, name)));
         const build = hash.digest('hex').slice(0, 16);
         // The page is requested by its folder URL, which corresponds to the empty relative path.
-        const files = ['', ...names.filter((name) => !NOT_PLAYED.test(name))];
+        const files = ['', ...names.filter((name) => !EXCLUDED_FILES.test(name))];
         writeFileSync(
           join(dir, WORKER),
-          `(${workOffline.toString()})(${JSON.stringify(build)}, ${JSON.stringify(files)});\n`,
+          `(${runServiceWorker.toString()})(${JSON.stringify(build)}, ${JSON.stringify(files)});\n`,
         );
       },
     },

@@ -3,11 +3,11 @@ interface WorkerScope {
   readonly registration: { readonly scope: string };
   readonly clients: { claim(): Promise<void> };
   skipWaiting(): Promise<void>;
-  addEventListener(type: 'install' | 'activate', listener: (event: LastingEvent) => void): void;
+  addEventListener(type: 'install' | 'activate', listener: (event: ExtendableEvent) => void): void;
   addEventListener(type: 'fetch', listener: (event: FetchEvent) => void): void;
 }
 
-interface LastingEvent {
+interface ExtendableEvent {
   waitUntil(work: Promise<unknown>): void;
 }
 
@@ -22,19 +22,19 @@ interface FetchEvent {
  * It caches the build's files for offline use. The page itself is fetched network-first, so a new build
  * appears on the next visit. An open page continues to use the cached files of its own build.
  */
-export function workOffline(build: string, files: readonly string[]): void {
+export function runServiceWorker(build: string, files: readonly string[]): void {
   const worker = self as unknown as WorkerScope;
   const { scope } = worker.registration;
   // Include the scope, because one server can host several copies of the game in different folders.
   const prefix = `cluster-room ${scope} `;
-  const patienceMs = 5000;
+  const timeoutMs = 5000;
   // Asset file names contain a content hash.
-  const isLasting = (url: string) => url.startsWith(`${scope}assets/`);
+  const isImmutable = (url: string) => url.startsWith(`${scope}assets/`);
   const isArchive = (name: string) =>
     /^assets\/(?:rules-9|(?:engine|levels|questions)-[0-9a-f]{8})-/.test(name);
-  const kept = (url: string) => caches.match(url, { ignoreVary: true });
+  const findCached = (url: string) => caches.match(url, { ignoreVary: true });
 
-  async function keepFiles(): Promise<void> {
+  async function cacheFiles(): Promise<void> {
     // Only a browser that has run an earlier build can hold saves that need an archived release.
     const isUpgrade = (await caches.keys()).some(
       (name) => name.startsWith(prefix) && name !== prefix + build,
@@ -44,7 +44,7 @@ export function workOffline(build: string, files: readonly string[]): void {
     for (const file of files.filter((name) => isUpgrade || !isArchive(name))) {
       const url = scope + file;
       const response =
-        (isLasting(url) ? await kept(url) : undefined) ?? (await fetch(url, { cache: 'no-cache' }));
+        (isImmutable(url) ? await findCached(url) : undefined) ?? (await fetch(url, { cache: 'no-cache' }));
       if (!response.ok) throw new Error(`${response.status}: ${url}`);
       await cache.put(url, response);
     }
@@ -58,24 +58,25 @@ export function workOffline(build: string, files: readonly string[]): void {
     await worker.clients.claim();
   }
 
-  async function fromServer(request: Request, url: string): Promise<Response> {
+  async function networkFirst(request: Request, url: string): Promise<Response> {
     const cache = await caches.open(prefix + build);
-    const ours = await cache.match(url, { ignoreVary: true });
-    const answer = fetch(request);
-    if (ours === undefined) return answer;
-    const patience = new Promise<Response>((resolve) => setTimeout(resolve, patienceMs, ours));
-    return Promise.race([answer.catch(() => ours), patience]);
+    const cached = await cache.match(url, { ignoreVary: true });
+    const fetched = fetch(request);
+    if (cached === undefined) return fetched;
+    const timeout = new Promise<Response>((resolve) => setTimeout(resolve, timeoutMs, cached));
+    return Promise.race([fetched.catch(() => cached), timeout]);
   }
 
-  worker.addEventListener('install', (event) => event.waitUntil(keepFiles()));
+  worker.addEventListener('install', (event) => event.waitUntil(cacheFiles()));
   worker.addEventListener('activate', (event) => event.waitUntil(dropOldBuilds()));
   worker.addEventListener('fetch', (event) => {
     const { request } = event;
     const [url = ''] = request.url.split(/[?#]/);
     const isPage = request.mode === 'navigate' && [scope, `${scope}index.html`].includes(url);
-    if (isPage) event.respondWith(fromServer(request, scope));
+    if (isPage) event.respondWith(networkFirst(request, scope));
     else if (request.method !== 'GET' || request.mode === 'navigate' || url === scope) return;
-    else if (isLasting(url)) event.respondWith(kept(url).then((response) => response ?? fetch(request)));
-    else if (files.includes(url.slice(scope.length))) event.respondWith(fromServer(request, url));
+    else if (isImmutable(url))
+      event.respondWith(findCached(url).then((response) => response ?? fetch(request)));
+    else if (files.includes(url.slice(scope.length))) event.respondWith(networkFirst(request, url));
   });
 }

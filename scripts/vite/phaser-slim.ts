@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
 
 const ENTRY = fileURLToPath(new URL('./phaser-slim-entry.js', import.meta.url));
-export const PHASER_SLIM = '\0phaser-slim';
+export const PHASER_SLIM_MODULE_ID = '\0phaser-slim';
 
 /** Phaser's build flags, which its source code tests with `typeof FLAG`. */
 const FLAGS: Readonly<Record<string, boolean>> = {
@@ -43,10 +43,11 @@ const UNUSED: readonly RegExp[] = [
 ];
 
 /** The stub for unused modules. It can be constructed, called, updated and destroyed, and does nothing. */
-const NOTHING = 'module.exports = function () {}; module.exports.prototype = { update() {}, destroy() {} };';
+const STUB_MODULE =
+  'module.exports = function () {}; module.exports.prototype = { update() {}, destroy() {} };';
 
 /** A source code fragment and its replacement. */
-type Edit = readonly [found: string, instead: string];
+type Patch = readonly [found: string, instead: string];
 
 /**
  * Patches to Phaser, keyed by file path without the extension.
@@ -56,7 +57,7 @@ type Edit = readonly [found: string, instead: string];
  * on shader compilation, so the rack room can choose when to wait. The rest replace `data:` images and a
  * style attribute, which a strict Content Security Policy blocks.
  */
-const EDITS: Readonly<Record<string, readonly Edit[]>> = {
+const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
   'device/Features': [['testWebGL()', "(isUint8 = true, !!window['WebGLRenderingContext'])"]],
   'dom/GetInnerHeight': [["ruler.setAttribute('style', '", "ruler.style.cssText = ('"]],
   'device/CanvasFeatures': [['module.exports = init()', 'module.exports = CanvasFeatures']],
@@ -88,7 +89,7 @@ const EDITS: Readonly<Record<string, readonly Edit[]>> = {
  * gzipped and cannot be tree-shaken. This one is built from `phaser/src` once per process, for both `vite`
  * and `vite build`.
  */
-export function phaserSlim(): Plugin {
+export function phaserSlimPlugin(): Plugin {
   let bundled: Promise<string> | null = null;
   const code = () => {
     bundled ??= cachedBundle();
@@ -98,8 +99,8 @@ export function phaserSlim(): Plugin {
     name: 'phaser-slim',
     enforce: 'pre',
     config: () => ({ optimizeDeps: { exclude: ['phaser'] } }),
-    resolveId: (id) => (id === 'phaser' ? PHASER_SLIM : null),
-    load: (id) => (id === PHASER_SLIM ? code() : null),
+    resolveId: (id) => (id === 'phaser' ? PHASER_SLIM_MODULE_ID : null),
+    load: (id) => (id === PHASER_SLIM_MODULE_ID ? code() : null),
   };
 }
 
@@ -153,17 +154,18 @@ function phaserSources(source: string): Plugin {
     name: 'phaser-sources',
     enforce: 'pre',
     resolveId: (id) => (id.startsWith('phaser/src/') ? join(source, id.slice('phaser/src/'.length)) : null),
-    load: (id) => (isUnused(nameIn(source, id)) ? NOTHING : null),
+    load: (id) => (isUnused(moduleName(source, id)) ? STUB_MODULE : null),
     transform: (code, id) => {
       if (!id.startsWith(source)) return null;
-      return edited(nameIn(source, id), code).replace(/typeof ([A-Z][A-Z0-9_]+)\b/g, (whole, flag: string) =>
-        flag in FLAGS ? String(FLAGS[flag]) : whole,
+      return applyPatches(moduleName(source, id), code).replace(
+        /typeof ([A-Z][A-Z0-9_]+)\b/g,
+        (whole, flag: string) => (flag in FLAGS ? String(FLAGS[flag]) : whole),
       );
     },
   };
 }
 
-function nameIn(source: string, id: string): string {
+function moduleName(source: string, id: string): string {
   return id.startsWith(source)
     ? id
         .slice(source.length + 1)
@@ -176,8 +178,8 @@ function isUnused(name: string): boolean {
   return UNUSED.some((pattern) => pattern.test(name));
 }
 
-function edited(name: string, code: string): string {
-  return (EDITS[name] ?? []).reduce((text, [found, instead]) => {
+function applyPatches(name: string, code: string): string {
+  return (PATCHES[name] ?? []).reduce((text, [found, instead]) => {
     if (!text.includes(found)) throw new Error(`phaser-slim: ${name} does not contain ${found}`);
     return text.replace(found, instead);
   }, code);

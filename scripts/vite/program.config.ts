@@ -16,7 +16,7 @@ export default defineConfig({
     outDir: 'program',
     license: { fileName: 'licences.md' },
     rolldownOptions: {
-      input: { 'cluster-room': 'src/cli/program.ts', judge: 'src/cli/judge.ts' },
+      input: { 'cluster-room': 'src/cli/program.ts', verifier: 'src/cli/verifier.ts' },
       output: { entryFileNames: 'cli/[name].js', chunkFileNames: 'cli/[name].js' },
     },
   },

@@ -14,7 +14,7 @@ declare module 'virtual:levels' {
     readonly id: string;
     readonly chapter: import('#levels').ChapterId;
     /** Null if the level has no `course` section. */
-    readonly course: import('#levels').CourseFacts | null;
+    readonly course: import('#levels').CourseMetadata | null;
     readonly text: Readonly<Record<string, LevelIndexText>>;
   }
 

@@ -4,9 +4,9 @@ import './styles/tokens.css';
 import './styles/base.css';
 import { type MouseEvent, type ReactNode, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTexts } from '#i18n';
+import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import { hrefOf, type Route, sameScreen } from './routes/route.ts';
+import { hrefOf, isSameScreen, type Route } from './routes/route.ts';
 import { useRoute } from './routes/use-route.ts';
 import { CourseScreen } from './screens/course/course-screen.tsx';
 import { TitleScreen } from './screens/title/title-screen.tsx';
@@ -16,8 +16,8 @@ import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { useLevelTitle } from './shell/level-title.ts';
 import { Loading } from './shell/loading.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
+import { isCustomLevelId, parseAuthoringMode, stripAuthoringSuffix } from './store/custom-level-index.ts';
 import { useStore } from './store/external-store.ts';
-import { isOwnId, levelOfWorkshop, workshopOf } from './store/own-levels.ts';
 
 const SettingsScreen = lazyView(
   async () => (await import('./screens/settings/settings-screen.tsx')).SettingsScreen,
@@ -40,17 +40,20 @@ const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
   'handbook',
 );
-const TryScreen = lazyWithTexts(async () => (await import('./try-it/try-screen.tsx')).TryScreen, 'practice');
+const TryScreen = lazyWithTexts(
+  async () => (await import('./try-it/sandbox-screen.tsx')).SandboxScreen,
+  'practice',
+);
 const ClassScreen = lazyWithTexts(
   async () => (await import('./class/class-screen.tsx')).ClassScreen,
   'class',
 );
-const TrainerScreen = lazyWithTexts(
-  async () => (await import('./instructor/trainer-screen.tsx')).TrainerScreen,
+const InstructorScreen = lazyWithTexts(
+  async () => (await import('./instructor/instructor-screen.tsx')).InstructorScreen,
   'class',
 );
 const CertificateScreen = lazyWithTexts(
-  async () => (await import('./class/certificate-screen.tsx')).CertificateScreen,
+  async () => (await import('./class/certificate-screen.tsx')).VerifyCertificateScreen,
   'class',
 );
 const EditorScreen = lazyWithTexts(
@@ -63,17 +66,17 @@ export const preloadPlayScreen = (): Promise<void> => PlayScreen.preload();
 
 /** The root component. Renders the screen that matches the current route. */
 export function App() {
-  const route = useKnownRoute();
+  const route = useValidRoute();
   const { t } = useTranslation('app');
   useDocumentTitle(route);
-  useFocusOnArrival(route);
+  useFocusOnNavigation(route);
   return (
     <>
       {/* biome-ignore lint/a11y/useValidAnchor: users expect a skip link, but the router owns the fragment */}
       <a className="app-skip" href="#main" onClick={focusMain}>
         {t('shell.skip')}
       </a>
-      <ErrorBoundary key={keyOf(route)} name={t('shell.thisScreen')} isPage>
+      <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
         <Suspense fallback={<Loading />}>
           <Screen route={route} />
         </Suspense>
@@ -86,19 +89,22 @@ export function App() {
 }
 
 /** Returns the current route, or the course map if the route refers to an unavailable custom level. */
-function useKnownRoute(): Route {
+function useValidRoute(): Route {
   const route = useRoute();
-  const own = useStore(useServices().ownLevels);
-  const isThere = (levelId: string): boolean => {
-    const level = own[levelOfWorkshop(levelId)];
+  const customLevels = useStore(useServices().ownLevels);
+  const isAvailable = (levelId: string): boolean => {
+    const level = customLevels[stripAuthoringSuffix(levelId)];
     // A level with errors can still be edited, and played from within the editor.
     return (
       level?.isReady === true ||
-      (level !== undefined && (route.screen === 'editor' || workshopOf(levelId) !== null))
+      (level !== undefined && (route.screen === 'editor' || parseAuthoringMode(levelId) !== null))
     );
   };
-  const isLost = 'levelId' in route && isOwnId(route.levelId) && !isThere(route.levelId);
-  return useMemo(() => (isLost ? { screen: 'course', unknown: hrefOf(route) } : route), [route, isLost]);
+  const isLevelMissing = 'levelId' in route && isCustomLevelId(route.levelId) && !isAvailable(route.levelId);
+  return useMemo(
+    () => (isLevelMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
+    [route, isLevelMissing],
+  );
 }
 
 function Screen({ route }: { readonly route: Route }) {
@@ -122,7 +128,7 @@ function Screen({ route }: { readonly route: Route }) {
     case 'certificate':
       return <CertificateScreen code={route.code} />;
     case 'trainer':
-      return <TrainerScreen classId={route.classId} view={route.view} />;
+      return <InstructorScreen classId={route.classId} view={route.view} />;
     case 'briefing':
       return <BriefingScreen levelId={route.levelId} />;
     case 'play':
@@ -137,16 +143,16 @@ function Screen({ route }: { readonly route: Route }) {
 /** Lazily loads a screen together with its translations. */
 function lazyWithTexts<P extends object>(
   load: () => Promise<(props: P) => ReactNode>,
-  more?: 'class' | 'editor' | 'handbook' | 'practice',
+  extraBundle?: 'class' | 'editor' | 'handbook' | 'practice',
 ) {
   return lazyView(async () => {
-    const parts = more === undefined ? [] : [loadTexts(more)];
-    const [screen] = await Promise.all([load(), loadTexts('game'), ...parts]);
+    const parts = extraBundle === undefined ? [] : [loadTranslations(extraBundle)];
+    const [screen] = await Promise.all([load(), loadTranslations('game'), ...parts]);
     return screen;
   });
 }
 
-function keyOf(route: Route): string {
+function getScreenKey(route: Route): string {
   return 'levelId' in route ? `${route.screen}/${route.levelId}` : route.screen;
 }
 
@@ -161,14 +167,14 @@ function useDocumentTitle(route: Route): void {
 }
 
 /** Focuses the new screen's heading after navigation, so keyboard and screen reader users start there. */
-function useFocusOnArrival(route: Route): void {
+function useFocusOnNavigation(route: Route): void {
   const before = useRef<Route | null>(null);
   useEffect(() => {
     const last = before.current;
     before.current = route;
-    if (last === null || sameScreen(last, route)) return;
+    if (last === null || isSameScreen(last, route)) return;
     window.scrollTo(0, 0);
-    return whenPresent('main h1', (heading) => {
+    return waitForElement('main h1', (heading) => {
       heading.tabIndex = -1;
       heading.focus({ preventScroll: true });
     });
@@ -176,7 +182,7 @@ function useFocusOnArrival(route: Route): void {
 }
 
 /** Calls `use` when the element appears in a lazily loaded screen. Returns a cancel function. */
-function whenPresent(selector: string, use: (element: HTMLElement) => void): () => void {
+function waitForElement(selector: string, use: (element: HTMLElement) => void): () => void {
   const found = document.querySelector<HTMLElement>(selector);
   if (found !== null) {
     use(found);

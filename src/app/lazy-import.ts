@@ -1,4 +1,4 @@
-import { reloadForWant } from './updates/new-build.ts';
+import { reloadIfOutdated } from './updates/new-build.ts';
 
 /** Pending and completed downloads by URL. Failed downloads are removed. */
 const files = new Map<string, Promise<void>>();
@@ -17,26 +17,26 @@ export async function importFetched<Module>(
   paths: readonly string[] | undefined,
   importer: string,
 ): Promise<Module> {
-  if (files.size === 0) for (const href of filesOfPage()) files.set(href, Promise.resolve());
+  if (files.size === 0) for (const href of listLinkedFiles()) files.set(href, Promise.resolve());
   try {
     await Promise.all((paths ?? []).map((path) => fetchOnce(new URL(path, importer).href)));
     return await load();
-  } catch (problem) {
+  } catch (error) {
     // Never resolve, so that no error appears while the page reloads.
-    if (await reloadForWant()) return new Promise(() => {});
-    throw problem;
+    if (await reloadIfOutdated()) return new Promise(() => {});
+    throw error;
   }
 }
 
 /** Returns the URLs of the modules and style sheets that the document already links to. */
-function filesOfPage(): readonly string[] {
+function listLinkedFiles(): readonly string[] {
   const links = document.querySelectorAll<HTMLLinkElement>('link[rel=modulepreload], link[rel=stylesheet]');
   return Array.from(links, ({ href }) => href);
 }
 
 function fetchOnce(href: string): Promise<void> {
-  const begun = files.get(href);
-  if (begun !== undefined) return begun;
+  const existing = files.get(href);
+  if (existing !== undefined) return existing;
   const fetched = href.endsWith('.css') ? addStyles(href) : fetchScript(href);
   files.set(href, fetched);
   fetched.catch(() => files.delete(href));
@@ -51,12 +51,12 @@ async function fetchScript(href: string): Promise<void> {
     // The browser caches a response only if its body is read completely.
     await response.arrayBuffer();
   }
-  document.head.append(linkTo(href, 'modulepreload'));
+  document.head.append(createLink(href, 'modulepreload'));
 }
 
 function addStyles(href: string): Promise<void> {
   return new Promise((resolve, reject) => {
-    const link = linkTo(href, 'stylesheet');
+    const link = createLink(href, 'stylesheet');
     link.addEventListener('load', () => resolve());
     link.addEventListener('error', () => {
       link.remove();
@@ -66,6 +66,6 @@ function addStyles(href: string): Promise<void> {
   });
 }
 
-function linkTo(href: string, rel: 'modulepreload' | 'stylesheet'): HTMLLinkElement {
+function createLink(href: string, rel: 'modulepreload' | 'stylesheet'): HTMLLinkElement {
   return Object.assign(document.createElement('link'), { rel, crossOrigin: '', href });
 }

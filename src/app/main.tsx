@@ -4,11 +4,16 @@ import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
 import { i18n, initI18n } from '#i18n';
 import { App, preloadPlayScreen } from './app.tsx';
-import { hurryToRoom } from './play/hurry.ts';
-import { followSettings, languageIn, openServices, ServicesProvider } from './services/services.ts';
-import { leaveKeysToInputMethods } from './shell/composed-keys.ts';
+import { preloadPlayRoute } from './play/preload-play-route.ts';
+import {
+  bindSettingsToPage,
+  getEffectiveLanguage,
+  openServices,
+  ServicesProvider,
+} from './services/services.ts';
+import { suppressKeysDuringComposition } from './shell/ime-composition.ts';
 import { watchForNewBuild } from './updates/new-build.ts';
-import { keepForOffline } from './updates/offline.ts';
+import { registerOfflineWorker } from './updates/offline.ts';
 import '#ui/shell.css';
 import './styles/tokens.css';
 import './styles/base.css';
@@ -16,13 +21,13 @@ import './styles/base.css';
 const container = document.getElementById('app');
 if (container === null) throw new Error('The page has no #app element');
 
-leaveKeysToInputMethods();
-const hurried = hurryToRoom();
+suppressKeysDuringComposition();
+const finishPreload = preloadPlayRoute();
 const services = await openServices();
 setI18n(i18n);
-const speaking = initI18n(languageIn(services.settings.get()));
-await Promise.all([speaking, hurried(services, () => speaking.then(preloadPlayScreen))]);
-followSettings(services.settings);
+const i18nReady = initI18n(getEffectiveLanguage(services.settings.get()));
+await Promise.all([i18nReady, finishPreload(services, () => i18nReady.then(preloadPlayScreen))]);
+bindSettingsToPage(services.settings);
 watchForNewBuild(services.keeper.isLasting);
 
 const root = createRoot(container);
@@ -36,4 +41,4 @@ flushSync(() =>
     </StrictMode>,
   ),
 );
-keepForOffline();
+registerOfflineWorker();

@@ -1,8 +1,8 @@
 import type { DomainEvent } from '#domain';
-import { type CaptionKey, type Cue, cueOf } from './cue-table.ts';
+import { type CaptionKey, findSoundCue, type SoundCue } from './cue-table.ts';
 import { loadHowlerPlayer } from './howler-player.ts';
 import type { SoundPlayer } from './sound-player.ts';
-import type { CueName } from './sprite-places.ts';
+import type { CueName } from './sprite-ranges.ts';
 
 /** Audio settings that persist between visits. */
 export interface AudioSettings {
@@ -25,7 +25,7 @@ export interface AudioOptions {
 }
 
 /** Plays and captions the game's sound effects. */
-export interface Audio {
+export interface GameAudio {
   /** Plays and captions the cues for these events. Do not pass past events that are only being reviewed. */
   handle(events: readonly DomainEvent[]): void;
   /** The volume is clamped to the range 0 to 1. */
@@ -38,13 +38,13 @@ export interface Audio {
 
 /** Minimum interval before a sound repeats. It prevents rapid-fire playback at high simulation speeds. */
 const REPEAT_AFTER_MS = 700;
-const FIRST_SETTINGS: AudioSettings = { volume: 0.6, muted: false };
+const DEFAULT_SETTINGS: AudioSettings = { volume: 0.6, muted: false };
 
 /** Creates the audio controller. Captions work immediately, but no sound plays until `unlock` is called. */
-export function createAudio(options: AudioOptions): Audio {
+export function createAudio(options: AudioOptions): GameAudio {
   const now = options.now ?? (() => performance.now());
   const lastPlayed = new Map<CueName, number>();
-  let settings = options.settings ?? FIRST_SETTINGS;
+  let settings = options.settings ?? DEFAULT_SETTINGS;
   let player: SoundPlayer | undefined;
   let unlocking: Promise<void> | undefined;
 
@@ -57,7 +57,7 @@ export function createAudio(options: AudioOptions): Audio {
     apply();
     options.onSettings?.(settings);
   };
-  const perform = (cue: Cue): void => {
+  const playCue = (cue: SoundCue): void => {
     const last = lastPlayed.get(cue.sound);
     const at = now();
     if (last !== undefined && at - last < REPEAT_AFTER_MS) return;
@@ -69,8 +69,8 @@ export function createAudio(options: AudioOptions): Audio {
   return {
     handle: (events) => {
       for (const event of events) {
-        const cue = cueOf(event);
-        if (cue !== undefined) perform(cue);
+        const cue = findSoundCue(event);
+        if (cue !== undefined) playCue(cue);
       }
     },
     setVolume: (volume) => change({ ...settings, volume: Math.max(0, Math.min(1, volume)) }),

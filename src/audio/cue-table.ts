@@ -1,8 +1,8 @@
 import type { DomainEvent, DomainEventType } from '#domain';
-import type { CueName } from './sprite-places.ts';
+import type { CueName } from './sprite-ranges.ts';
 
 /** The sound and caption for an event. */
-export interface Cue {
+export interface SoundCue {
   readonly sound: CueName;
   /** The caption's key in the `audio` translation namespace. */
   readonly captionKey: CaptionKey;
@@ -25,7 +25,7 @@ type CaptionName =
   | 'restored'
   | 'connected';
 
-type CueTable = { readonly [T in DomainEventType]?: Cue };
+type CueTable = { readonly [T in DomainEventType]?: SoundCue };
 
 /**
  * Maps events to sounds that a person in the room would hear: equipment, the pager and the telephone.
@@ -48,10 +48,10 @@ const CUES: CueTable = {
   'objective.met': { sound: 'ding', captionKey: 'caption.goal' },
 };
 
-const WON: Cue = { sound: 'success', captionKey: 'caption.won' };
+const LEVEL_COMPLETE_CUE: SoundCue = { sound: 'success', captionKey: 'caption.won' };
 
 /** Returns the cue for an event, or undefined if the event is silent. */
-export function cueOf(event: DomainEvent): Cue | undefined {
-  if (event.type === 'level.ended') return event.data.outcome === 'won' ? WON : undefined;
+export function findSoundCue(event: DomainEvent): SoundCue | undefined {
+  if (event.type === 'level.ended') return event.data.outcome === 'won' ? LEVEL_COMPLETE_CUE : undefined;
   return CUES[event.type];
 }

@@ -1,6 +1,6 @@
 import type { Howl } from 'howler';
 import type { SoundPlayer } from './sound-player.ts';
-import { SPRITE_PLACES } from './sprite-places.ts';
+import { SPRITE_RANGES } from './sprite-ranges.ts';
 
 let shared: Promise<SoundPlayer> | null = null;
 
@@ -11,9 +11,9 @@ let shared: Promise<SoundPlayer> | null = null;
  * @throws if Howler or the sprite fails to load. The next call retries both.
  */
 export function loadHowlerPlayer(): Promise<SoundPlayer> {
-  shared ??= load().catch((problem: unknown) => {
+  shared ??= load().catch((error: unknown) => {
     shared = null;
-    throw problem;
+    throw error;
   });
   return shared;
 }
@@ -21,15 +21,15 @@ export function loadHowlerPlayer(): Promise<SoundPlayer> {
 async function load(): Promise<SoundPlayer> {
   const { Howl } = await import('howler');
   const sprite: Record<string, [number, number]> = {};
-  for (const [name, [startMs, lengthMs]] of Object.entries(SPRITE_PLACES)) sprite[name] = [startMs, lengthMs];
+  for (const [name, [startMs, lengthMs]] of Object.entries(SPRITE_RANGES)) sprite[name] = [startMs, lengthMs];
   const howl = await new Promise<Howl>((resolve, reject) => {
     const loading: Howl = new Howl({
       src: [`${import.meta.env.BASE_URL}audio/sprite.wav`],
       sprite,
       onload: () => resolve(loading),
-      onloaderror: (_id, problem) => {
+      onloaderror: (_id, error) => {
         loading.unload();
-        reject(new Error(`Cannot load the audio sprite: ${problem}`));
+        reject(new Error(`Cannot load the audio sprite: ${error}`));
       },
     });
   });

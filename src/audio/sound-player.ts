@@ -1,4 +1,4 @@
-import type { CueName } from './sprite-places.ts';
+import type { CueName } from './sprite-ranges.ts';
 
 /** The minimal interface that the game requires from an audio library. */
 export interface SoundPlayer {

@@ -1,7 +1,7 @@
 import { err, type Result } from '#kernel';
-import { compileLevel, type LevelError, type ProvableLevel } from '#levels';
-import { checkPast } from './check-past.ts';
-import { levelFilesIn, levelFoldersIn, type ParsedLevel, parseLevelFiles } from './level-files.ts';
+import { compileLevel, type LevelError, type LevelWithFaultyRuns } from '#levels';
+import { checkSetupSteps } from './check-setup-steps.ts';
+import { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 
 /**
  * Compiles a level from files keyed by path, such as `level.yaml` or `my-level/level.yaml`. If there are
@@ -10,9 +10,9 @@ import { levelFilesIn, levelFoldersIn, type ParsedLevel, parseLevelFiles } from 
  */
 export function compileLevelFiles(
   files: ReadonlyMap<string, Uint8Array>,
-): Result<ProvableLevel, readonly LevelError[]> {
-  const [folder = ''] = levelFoldersIn([...files.keys()]);
-  return compileParsedLevel(parseLevelFiles(levelFilesIn(files, folder)));
+): Result<LevelWithFaultyRuns, readonly LevelError[]> {
+  const [folder = ''] = findLevelFolders([...files.keys()]);
+  return compileParsedLevel(parseLevelFiles(createLevelFileReader(files, folder)));
 }
 
 /** Compiles a level whose files have already been parsed. */
@@ -20,10 +20,10 @@ export function compileParsedLevel({
   sources,
   locate,
   problems,
-}: ParsedLevel): Result<ProvableLevel, readonly LevelError[]> {
+}: ParsedLevel): Result<LevelWithFaultyRuns, readonly LevelError[]> {
   if (problems.length > 0) return err(problems);
   const compiled = compileLevel(sources, locate);
   if (!compiled.ok) return compiled;
-  const impossible = checkPast(compiled.value, sources, locate);
-  return impossible.length > 0 ? err(impossible) : compiled;
+  const setupErrors = checkSetupSteps(compiled.value, sources, locate);
+  return setupErrors.length > 0 ? err(setupErrors) : compiled;
 }

@@ -23,24 +23,27 @@ export function editYaml(source: string, path: readonly (string | number)[], val
   const document = parseDocument(text, { schema: 'core' });
   const [key] = path;
   if (key === undefined) throw new Error('The path to edit must not be empty');
-  const before = placesIn(document, text);
+  const before = findEntryRanges(document, text);
   if (!isMap(document.contents)) document.contents = document.createNode({}) as never;
   if (value === undefined) document.deleteIn(path);
   else
     document.setIn(
       path,
-      replacing(document.getIn(path, true), document.createNode(value, { aliasDuplicateObjects: false })),
+      prepareReplacement(
+        document.getIn(path, true),
+        document.createNode(value, { aliasDuplicateObjects: false }),
+      ),
     );
   const pair = (document.contents as YAMLMap).items.find((one) => keyOf(one) === String(key));
-  const written = pair === undefined ? '' : pairText(pair);
+  const serialized = pair === undefined ? '' : stringifyPair(pair);
   const place = before.get(String(key));
-  if (place !== undefined) return text.slice(0, place.start) + written + text.slice(place.end);
-  return `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${written}`;
+  if (place !== undefined) return text.slice(0, place.start) + serialized + text.slice(place.end);
+  return `${text}${text === '' || text.endsWith('\n') ? '' : '\n'}${serialized}`;
 }
 
 /** Formats the new node and copies the old node's comments to it. */
-function replacing(old: unknown, node: Node): Node {
-  laidOut(node);
+function prepareReplacement(old: unknown, node: Node): Node {
+  applyLayout(node);
   if (!isNode(old)) return node;
   node.comment = old.comment ?? null;
   node.commentBefore = old.commentBefore ?? null;
@@ -48,14 +51,14 @@ function replacing(old: unknown, node: Node): Node {
 }
 
 /** Maximum length of a value that is written on the same line as its key. */
-const SHORT = 90;
+const MAX_INLINE_LENGTH = 90;
 
 /** Uses flow style for short collections and block style for the rest. Returns whether the node is inline. */
-function laidOut(node: unknown): boolean {
+function applyLayout(node: unknown): boolean {
   if (!isCollection(node)) return true;
   const parts = node.items.map((item) => (isPair(item) ? item.value : item));
-  const areFlat = parts.map(laidOut).every(Boolean);
-  const isShort = JSON.stringify(node).length <= SHORT;
+  const areFlat = parts.map(applyLayout).every(Boolean);
+  const isShort = JSON.stringify(node).length <= MAX_INLINE_LENGTH;
   const areNames = parts.every((part) => isScalar(part) && !/\s/.test(String(part.value)));
   node.flow = areFlat && isShort && (isMap(node) || areNames);
   return node.flow;
@@ -64,7 +67,7 @@ function laidOut(node: unknown): boolean {
 const keyOf = (pair: Pair): string => String(isScalar(pair.key) ? pair.key.value : pair.key);
 
 /** Returns the text range of each top-level entry. An unindented comment belongs to the key below it. */
-function placesIn(
+function findEntryRanges(
   document: Document,
   text: string,
 ): ReadonlyMap<string, { readonly start: number; readonly end: number }> {
@@ -82,14 +85,14 @@ function placesIn(
 }
 
 /** Serializes an entry without its leading comment, which is already in the file. */
-function pairText(pair: Pair): string {
+function stringifyPair(pair: Pair): string {
   if (isScalar(pair.key)) {
     pair.key.commentBefore = null;
     pair.key.spaceBefore = false;
   }
-  const alone = new Document();
+  const fragment = new Document();
   const map = new YAMLMap();
   map.items.push(pair);
-  alone.contents = map as never;
-  return alone.toString({ lineWidth: LINE_WIDTH });
+  fragment.contents = map as never;
+  return fragment.toString({ lineWidth: LINE_WIDTH });
 }

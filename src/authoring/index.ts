@@ -1,20 +1,20 @@
+export { type AuthoringMode, authoringModes, compileForAuthoringMode } from './authoring-mode.ts';
 export { compileLevelFiles, compileParsedLevel } from './compile-level-files.ts';
 export { editYaml } from './edit-yaml.ts';
-export { hardwareEdits, type LevelEdit } from './hardware.ts';
-export { levelFilesIn, levelFoldersIn, type ParsedLevel, parseLevelFiles } from './level-files.ts';
-export { findMistakes, mistakeFrom } from './mistakes.ts';
-export { newLevelFiles } from './new-level.ts';
-export { parseYaml, unreadFile, type YamlFile } from './parse-yaml.ts';
+export { generateFaultyRuns, recordFaultyRun } from './faulty-runs.ts';
+export { computeHardwareEdits, type LevelEdit } from './hardware-edits.ts';
+export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
+export { createBlankLevelFiles } from './new-level.ts';
+export { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
+export { recordSetupSteps, recordSolutionSteps } from './recording.ts';
+export { validateLevel, validateLevelIncrementally } from './validate-level.ts';
 export {
-  type Finding,
-  type Proof,
-  type ProofCode,
-  type ProofProgress,
-  proofCodes,
-  usualProof,
-} from './proof.ts';
-export { proveLevel, proving } from './prove-level.ts';
-export { pastFrom, solutionFrom } from './recording.ts';
-export { openWorkshop, type Workshop, workshops } from './workshop.ts';
-export type { YamlKind } from './yaml-fault.ts';
-export { isLevelFile, MOST_FILES, readLevelZip, tooMany, writeLevelZip } from './zip.ts';
+  defaultValidationOptions,
+  type LevelValidationResult,
+  type ValidationCode,
+  type ValidationFinding,
+  type ValidationProgress,
+  validationCodes,
+} from './validation.ts';
+export type { YamlContentKind } from './yaml-error.ts';
+export { createTooManyFilesError, isLevelFile, MAX_LEVEL_FILES, readLevelZip, writeLevelZip } from './zip.ts';

@@ -1,16 +1,16 @@
-import { decodeText, findFileName, sizeFault, type TextFault, yamlLimits } from '#files';
+import { decodeText, findFileName, findSizeError, type TextFileError, yamlLimits } from '#files';
 import { err, type Result } from '#kernel';
-import type { LevelSources, Locate } from '#levels';
-import { parseYaml, unreadFile, type YamlFile } from './parse-yaml.ts';
+import type { LevelSources, SourceLocator } from '#levels';
+import { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
 
 /** Provides access to a level's files, which can be in a folder, a ZIP archive or browser storage. */
-export interface LevelFiles {
+export interface LevelFileReader {
   /** The names of all files in the level's folder, including `level.yaml`. */
   readonly names: readonly string[];
   /** Reads a level file or `presets/<name>.yaml`. Returns undefined if the file does not exist. */
-  readonly read: (name: string) => Result<string, TextFault> | undefined;
+  readonly read: (name: string) => Result<string, TextFileError> | undefined;
   /** Returns the file name to show in error messages. */
-  readonly shown: (name: string) => string;
+  readonly displayName: (name: string) => string;
 }
 
 /** The parsed files of a level, ready for `compileLevel`. */
@@ -18,7 +18,7 @@ export interface ParsedLevel {
   /** The text of each file that was read, keyed by name, such as "level.yaml" or "presets/<name>.yaml". */
   readonly texts: ReadonlyMap<string, string>;
   readonly sources: LevelSources;
-  readonly locate: Locate;
+  readonly locate: SourceLocator;
   readonly problems: YamlFile['problems'];
 }
 
@@ -26,11 +26,14 @@ export interface ParsedLevel {
  * Creates a reader for the level in `folder`, given files keyed by path. Presets are looked up first in a
  * sibling `presets` folder, then at the root.
  */
-export function levelFilesIn(files: ReadonlyMap<string, Uint8Array>, folder: string): LevelFiles {
-  const beside = folder.replace(/[^/]+\/$/, '');
+export function createLevelFileReader(
+  files: ReadonlyMap<string, Uint8Array>,
+  folder: string,
+): LevelFileReader {
+  const parentFolder = folder.replace(/[^/]+\/$/, '');
   const pathOf = (name: string): string => {
     if (!name.startsWith('presets/')) return folder + name;
-    return files.has(beside + name) ? beside + name : name;
+    return files.has(parentFolder + name) ? parentFolder + name : name;
   };
   return {
     names: [...files.keys()].flatMap((path) => {
@@ -40,15 +43,15 @@ export function levelFilesIn(files: ReadonlyMap<string, Uint8Array>, folder: str
     read: (name) => {
       const bytes = files.get(pathOf(name));
       if (bytes === undefined) return undefined;
-      const tooLarge = sizeFault(bytes.length, yamlLimits);
+      const tooLarge = findSizeError(bytes.length, yamlLimits);
       return tooLarge === null ? decodeText(bytes) : err(tooLarge);
     },
-    shown: pathOf,
+    displayName: pathOf,
   };
 }
 
 /** Returns the folders that contain a `level.yaml`, outermost first, each with a trailing slash. */
-export function levelFoldersIn(paths: readonly string[]): readonly string[] {
+export function findLevelFolders(paths: readonly string[]): readonly string[] {
   const depth = (folder: string): number => folder.split('/').length;
   const folders = paths.flatMap((path) => /^(.*\/|)level\.ya?ml$/i.exec(path)?.[1] ?? []);
   return [...new Set(folders)].sort((a, b) => depth(a) - depth(b) || (a < b ? -1 : 1));
@@ -58,7 +61,7 @@ export function levelFoldersIn(paths: readonly string[]): readonly string[] {
  * Parses a level's files and the presets it uses. Missing files are left undefined for the compiler to
  * report.
  */
-export function parseLevelFiles({ names, read, shown }: LevelFiles): ParsedLevel {
+export function parseLevelFiles({ names, read, displayName: shown }: LevelFileReader): ParsedLevel {
   const files = new Map<string, YamlFile>();
   const texts = new Map<string, string>();
   const parse = (key: string, name: string): unknown => {
@@ -67,7 +70,9 @@ export function parseLevelFiles({ names, read, shown }: LevelFiles): ParsedLevel
     if (text === undefined) return undefined;
     if (text.ok) texts.set(name, text.value);
     const kind = key.startsWith('text ') ? 'prose' : 'names';
-    const file = text.ok ? parseYaml(text.value, shown(actual), kind) : unreadFile(shown(actual), text.error);
+    const file = text.ok
+      ? parseYaml(text.value, shown(actual), kind)
+      : createUnreadableYamlFile(shown(actual), text.error);
     files.set(key, file);
     return file.value;
   };
@@ -88,7 +93,7 @@ export function parseLevelFiles({ names, read, shown }: LevelFiles): ParsedLevel
     blunders: parse('blunders', 'blunders.yaml'),
     text,
   };
-  const locate: Locate = ([key, ...steps]) => {
+  const locate: SourceLocator = ([key, ...steps]) => {
     const [which] = steps;
     const isOneOfMany = key === 'text' || key === 'preset';
     const file = files.get(isOneOfMany ? `${key} ${which}` : String(key));

@@ -1,8 +1,8 @@
 /** Returns the files for a blank level with an uplinked switch, a domain controller, one server and power. */
-export function newLevelFiles(id: string): Readonly<Record<string, string>> {
+export function createBlankLevelFiles(id: string): Readonly<Record<string, string>> {
   const text = ['title: ""', 'summary: ""', 'briefing: []', 'objectives: {}', 'lessons: []', ''].join('\n');
   return {
-    'level.yaml': `id: ${id}${ROOM}`,
+    'level.yaml': `id: ${id}${LEVEL_TEMPLATE}`,
     'solution.yaml': '# Reference solution: the steps that complete the level.\nsteps: []\n',
     'blunders.yaml': '# Faulty runs: common mistakes and their expected results.\nblunders: []\n',
     'text.en.yaml': text,
@@ -10,7 +10,7 @@ export function newLevelFiles(id: string): Readonly<Record<string, string>> {
   };
 }
 
-const ROOM = `
+const LEVEL_TEMPLATE = `
 course: { minutes: 15, difficulty: 1, skills: [cluster] }
 weekday: monday
 starts: "09:00"

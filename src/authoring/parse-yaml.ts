@@ -1,8 +1,8 @@
 import { type Document, isMap, isNode, isPair, isSeq, LineCounter, type Pair, parseDocument } from 'yaml';
-import { nestingFault, sizeFault, yamlLimits } from '#files';
-import type { LevelError, LevelErrorCode, LevelPath, Place } from '#levels';
-import type { YamlFault, YamlKind } from './yaml-fault.ts';
-import { keyText, readValues } from './yaml-values.ts';
+import { findNestingError, findSizeError, yamlLimits } from '#files';
+import type { LevelError, LevelErrorCode, LevelValuePath, SourceLocation } from '#levels';
+import type { YamlContentKind, YamlError } from './yaml-error.ts';
+import { readYamlValues, yamlKeyToString } from './yaml-values.ts';
 
 /** A parsed YAML file that can map values back to source locations. */
 export interface YamlFile {
@@ -14,17 +14,20 @@ export interface YamlFile {
   /** Likely mistakes that do not prevent the file from being used. */
   readonly warnings: readonly LevelError[];
   /** Returns the source location of the value at a path, or of its nearest existing ancestor. */
-  readonly locate: (steps: LevelPath) => Place;
+  readonly locate: (steps: LevelValuePath) => SourceLocation;
 }
 
 /** Limits the errors reported per file, to keep the output readable. */
-const MOST_PROBLEMS = 10;
+const MAX_PROBLEMS = 10;
 
 const ambiguities: readonly LevelErrorCode[] = ['yaml.comment', 'yaml.thousands', 'yaml.anchor'];
 
 /** Returns a placeholder for a file that could not be read or parsed, containing only the error. */
-export function unreadFile(file: string, fault: Omit<YamlFault, 'offset'> & Omit<Place, 'file'>): YamlFile {
-  const { line, column, code, params } = fault;
+export function createUnreadableYamlFile(
+  file: string,
+  problem: Omit<YamlError, 'offset'> & Omit<SourceLocation, 'file'>,
+): YamlFile {
+  const { line, column, code, params } = problem;
   const place = { file, line, column };
   return {
     file,
@@ -36,12 +39,12 @@ export function unreadFile(file: string, fault: Omit<YamlFault, 'offset'> & Omit
 }
 
 /** Parses YAML text. Also reports valid YAML that probably does not mean what the author intended. */
-export function parseYaml(source: string, file: string, kind: YamlKind = 'names'): YamlFile {
-  const text = tidy(source, kind);
-  const tooMuch = sizeFault(text.length, yamlLimits) ?? nestingFault(text, yamlLimits.depth);
-  if (tooMuch !== null) return unreadFile(file, tooMuch);
+export function parseYaml(source: string, file: string, kind: YamlContentKind = 'names'): YamlFile {
+  const text = normalizeWhitespace(source, kind);
+  const limitError = findSizeError(text.length, yamlLimits) ?? findNestingError(text, yamlLimits.depth);
+  if (limitError !== null) return createUnreadableYamlFile(file, limitError);
   const counter = new LineCounter();
-  const document = parseQuickly(text, {
+  const document = parseWithoutStackTraces(text, {
     lineCounter: counter,
     // We check for duplicate keys ourselves. The parser's check is quadratic and treats 01 and 1 as equal.
     uniqueKeys: false,
@@ -49,21 +52,21 @@ export function parseYaml(source: string, file: string, kind: YamlKind = 'names'
     prettyErrors: false,
     schema: 'core',
   });
-  const placeAt = (offset: number): Place => {
+  const placeAt = (offset: number): SourceLocation => {
     const { line, col } = counter.linePos(offset);
     return { file, line: Math.max(1, line), column: Math.max(1, col) };
   };
-  const broken = lostLetters(text) ?? syntaxFaults(document, text);
+  const fatalErrors = findInvalidCharacter(text) ?? findSyntaxErrors(document, text);
   const { value, faults } =
-    broken.length > 0 ? { value: undefined, faults: broken } : readValues(document, text, kind);
-  const isWarning = ({ code }: YamlFault) => kind === 'mixed' && ambiguities.includes(code);
-  const located = (list: readonly YamlFault[]) =>
+    fatalErrors.length > 0 ? { value: undefined, faults: fatalErrors } : readYamlValues(document, text, kind);
+  const isWarning = ({ code }: YamlError) => kind === 'mixed' && ambiguities.includes(code);
+  const located = (list: readonly YamlError[]) =>
     list
-      .slice(0, MOST_PROBLEMS)
+      .slice(0, MAX_PROBLEMS)
       .map(({ offset, code, params }) => ({ ...placeAt(offset), path: '', code, params }));
-  const problems = located(faults.filter((fault) => !isWarning(fault)));
+  const problems = located(faults.filter((problem) => !isWarning(problem)));
   const warnings = located(faults.filter(isWarning));
-  const find = finder(document);
+  const find = createOffsetFinder(document);
   return { file, value, problems, warnings, locate: (steps) => placeAt(find(steps)) };
 }
 
@@ -71,13 +74,13 @@ export function parseYaml(source: string, file: string, kind: YamlKind = 'names'
  * Parses with stack traces disabled. The parser creates an Error for each problem, and the unused stacks
  * would dominate its time and memory.
  */
-function parseQuickly(...given: Parameters<typeof parseDocument>): Document {
+function parseWithoutStackTraces(...args: Parameters<typeof parseDocument>): Document {
   // Not every JavaScript engine supports stackTraceLimit.
   const errors = Error as { stackTraceLimit?: unknown };
   const { stackTraceLimit } = errors;
   errors.stackTraceLimit = 0;
   try {
-    return parseDocument(...given);
+    return parseDocument(...args);
   } finally {
     errors.stackTraceLimit = stackTraceLimit;
   }
@@ -87,7 +90,7 @@ function parseQuickly(...given: Parameters<typeof parseDocument>): Document {
  * Normalizes line endings and replaces nonbreaking spaces, preserving line and column numbers. In files that
  * contain prose, only spaces in the indentation or directly after a key are replaced.
  */
-function tidy(source: string, kind: YamlKind): string {
+function normalizeWhitespace(source: string, kind: YamlContentKind): string {
   const text = source.replace(/\r\n?/g, '\n');
   if (kind === 'names') return text.replace(/[\u00a0\u2007\u202f]/g, ' ');
   const syntax = /^[ \u00a0]*(?:-[ \u00a0]+)?(?:\{?[ \u00a0]*[\w-]+:\u00a0)?/gm;
@@ -97,7 +100,7 @@ function tidy(source: string, kind: YamlKind): string {
 /**
  * Reports the first control character or U+FFFD (a sign of encoding damage). Returns null if there is none.
  */
-function lostLetters(text: string): readonly YamlFault[] | null {
+function findInvalidCharacter(text: string): readonly YamlError[] | null {
   // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
   const found = /[\0-\x08\x0b-\x1f\x7f-\x84\x86-\x9f\ufeff\ufffd]/.exec(text);
   if (found === null) return null;
@@ -117,7 +120,7 @@ const codes: Readonly<Record<string, LevelErrorCode>> = {
 };
 
 /** Returns only the first syntax error, because later ones are usually caused by it. */
-function syntaxFaults({ errors, warnings }: Document, text: string): readonly YamlFault[] {
+function findSyntaxErrors({ errors, warnings }: Document, text: string): readonly YamlError[] {
   return [...errors.slice(0, 1), ...warnings].slice(0, 1).map(({ pos: [offset], code, message }) => {
     const start = text.lastIndexOf('\n', offset - 1) + 1;
     const indent = /^ *\t/.exec(text.slice(start, start + 200))?.[0];
@@ -131,12 +134,13 @@ function syntaxFaults({ errors, warnings }: Document, text: string): readonly Ya
 /**
  * Creates a function that maps a path to a text offset. For a map entry, it returns the offset of the key.
  */
-function finder(document: Document): (steps: LevelPath) => number {
-  const known = new WeakMap<object, ReadonlyMap<string, Pair>>();
+function createOffsetFinder(document: Document): (steps: LevelValuePath) => number {
+  const pairCache = new WeakMap<object, ReadonlyMap<string, Pair>>();
   const pairOf = (map: { readonly items: readonly Pair[] }, key: string): Pair | undefined => {
     const pairs =
-      known.get(map) ?? new Map(map.items.filter(isPair).map((pair) => [keyText(pair.key), pair]));
-    known.set(map, pairs);
+      pairCache.get(map) ??
+      new Map(map.items.filter(isPair).map((pair) => [yamlKeyToString(pair.key), pair]));
+    pairCache.set(map, pairs);
     return pairs.get(key);
   };
   return (steps) => {

@@ -10,18 +10,18 @@ import {
   type YAMLSeq,
 } from 'yaml';
 import { yamlLimits } from '#files';
-import type { YamlFault, YamlKind } from './yaml-fault.ts';
-import { listFault, lostStart, pairFault, scalarFault } from './yaml-traps.ts';
+import type { YamlContentKind, YamlError } from './yaml-error.ts';
+import { findAnchorOffset, findListCommaError, findMapCommaError, findScalarError } from './yaml-pitfalls.ts';
 
 /** Limits alias expansion, because a few nested aliases could otherwise exhaust memory. */
-const MOST_REPEATED = 10_000;
+const MAX_ALIASED_VALUES = 10_000;
 
 /** Converts a YAML document to plain values and collects errors and likely mistakes. */
-export function readValues(
+export function readYamlValues(
   document: Document,
   text: string,
-  kind: YamlKind,
-): { readonly value: unknown; readonly faults: readonly YamlFault[] } {
+  kind: YamlContentKind,
+): { readonly value: unknown; readonly faults: readonly YamlError[] } {
   const reader = new ValueReader(text, kind);
   const value = reader.read(document.contents, 0);
   if (value === null) reader.faults.push({ offset: 0, code: 'file.empty', params: {} });
@@ -38,15 +38,15 @@ interface Anchored {
 }
 
 class ValueReader {
-  readonly faults: YamlFault[] = [];
+  readonly faults: YamlError[] = [];
   readonly #text: string;
-  readonly #kind: YamlKind;
+  readonly #kind: YamlContentKind;
   readonly #anchors = new Map<string, Anchored>();
   readonly #all: (Anchored & { readonly name: string })[] = [];
   #count = 0;
   #repeated = 0;
 
-  constructor(text: string, kind: YamlKind) {
+  constructor(text: string, kind: YamlContentKind) {
     this.#text = text;
     this.#kind = kind;
   }
@@ -70,11 +70,11 @@ class ValueReader {
    * Reports unused scalar anchors. These are usually text, such as `&Co`, whose first word was parsed as an
    * anchor.
    */
-  unusedAnchors(): readonly YamlFault[] {
+  unusedAnchors(): readonly YamlError[] {
     return this.#all
       .filter(({ isScalar, isUsed }) => isScalar && !isUsed)
       .map(({ offset, name }) => ({
-        offset: lostStart(this.#text, offset, name),
+        offset: findAnchorOffset(this.#text, offset, name),
         code: 'yaml.anchor',
         params: { name },
       }));
@@ -92,7 +92,7 @@ class ValueReader {
       return null;
     }
     if (!isScalar(node)) return null;
-    this.#report(scalarFault(node, this.#text, this.#kind));
+    this.#report(findScalarError(node, this.#text, this.#kind));
     return typeof node.value === 'string' ? node.value.normalize() : node.value;
   }
 
@@ -101,10 +101,10 @@ class ValueReader {
     let before: Pair | null = null;
     for (const pair of map.items) {
       if (!isPair(pair)) continue;
-      const key = keyText(pair.key);
+      const key = yamlKeyToString(pair.key);
       const offset = isScalar(pair.key) ? (pair.key.range?.[0] ?? 0) : 0;
       if (entries.has(key)) this.#report({ offset, code: 'yaml.duplicate', params: { key } });
-      this.#report(pairFault(pair, before, this.#text));
+      this.#report(findMapCommaError(pair, before, this.#text));
       entries.set(key, this.read(pair.value, depth + 1));
       before = pair;
     }
@@ -114,7 +114,7 @@ class ValueReader {
 
   #list(list: YAMLSeq, depth: number): unknown {
     return list.items.map((item, index) => {
-      this.#report(listFault(item, list.items[index - 1], this.#text));
+      this.#report(findListCommaError(item, list.items[index - 1], this.#text));
       return this.read(item, depth + 1);
     });
   }
@@ -129,17 +129,17 @@ class ValueReader {
     anchored.isUsed = true;
     this.#count += anchored.size;
     this.#repeated += anchored.size;
-    if (this.#repeated <= MOST_REPEATED) return anchored.value;
-    this.#report({ offset, code: 'yaml.repeated', params: { limit: MOST_REPEATED } });
+    if (this.#repeated <= MAX_ALIASED_VALUES) return anchored.value;
+    this.#report({ offset, code: 'yaml.repeated', params: { limit: MAX_ALIASED_VALUES } });
     return null;
   }
 
-  #report(fault: YamlFault | null): void {
-    if (fault !== null) this.faults.push(fault);
+  #report(error: YamlError | null): void {
+    if (error !== null) this.faults.push(error);
   }
 }
 
 /** Returns a map key as a Unicode-normalized string. */
-export function keyText(key: unknown): string {
+export function yamlKeyToString(key: unknown): string {
   return String(isScalar(key) ? key.value : key).normalize();
 }

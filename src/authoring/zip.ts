@@ -1,10 +1,10 @@
 import { strToU8, unzipSync, zipSync } from 'fflate';
-import { sizeFault, yamlLimits, zipLimits } from '#files';
+import { findSizeError, yamlLimits, zipLimits } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 
 /** Enough for a course of several dozen levels with five files each. */
-export const MOST_FILES = 500;
+export const MAX_LEVEL_FILES = 500;
 
 /** Whether the path is a YAML file, excluding hidden files and macOS metadata. */
 export function isLevelFile(path: string): boolean {
@@ -19,32 +19,32 @@ export function readLevelZip(
   name: string,
   bytes: Uint8Array,
 ): Result<ReadonlyMap<string, Uint8Array>, LevelError> {
-  const tooLarge = sizeFault(bytes.length, zipLimits);
+  const tooLarge = findSizeError(bytes.length, zipLimits);
   if (tooLarge !== null) return err({ file: name, path: '', ...tooLarge });
-  const faults: LevelError[] = [];
+  const errors: LevelError[] = [];
   let count = 0;
   try {
     const unpacked = unzipSync(bytes, {
       filter({ name: path, originalSize }) {
-        if (faults.length > 0 || !isLevelFile(pathOf(path))) return false;
+        if (errors.length > 0 || !isLevelFile(normalizePath(path))) return false;
         count += 1;
-        const large = sizeFault(originalSize, yamlLimits);
-        if (large !== null) faults.push({ file: pathOf(path), path: '', ...large });
-        else if (count > MOST_FILES) faults.push(tooMany(name));
-        return faults.length === 0;
+        const large = findSizeError(originalSize, yamlLimits);
+        if (large !== null) errors.push({ file: normalizePath(path), path: '', ...large });
+        else if (count > MAX_LEVEL_FILES) errors.push(createTooManyFilesError(name));
+        return errors.length === 0;
       },
     });
-    const [fault] = faults;
-    if (fault !== undefined) return err(fault);
-    return ok(new Map(Object.entries(unpacked).map(([path, file]) => [pathOf(path), file])));
+    const [error] = errors;
+    if (error !== undefined) return err(error);
+    return ok(new Map(Object.entries(unpacked).map(([path, file]) => [normalizePath(path), file])));
   } catch {
     return err({ file: name, line: 1, column: 1, path: '', code: 'file.zip', params: {} });
   }
 }
 
 /** Creates the error for exceeding the file limit, which usually means that the wrong folder was selected. */
-export function tooMany(name: string): LevelError {
-  return { file: name, line: 1, column: 1, path: '', code: 'file.many', params: { limit: MOST_FILES } };
+export function createTooManyFilesError(name: string): LevelError {
+  return { file: name, line: 1, column: 1, path: '', code: 'file.many', params: { limit: MAX_LEVEL_FILES } };
 }
 
 /** Creates a ZIP archive from text files keyed by path. */
@@ -53,4 +53,4 @@ export function writeLevelZip(files: ReadonlyMap<string, string>): Uint8Array<Ar
 }
 
 /** Some Windows programs write ZIP paths with backslashes. */
-const pathOf = (name: string): string => name.replaceAll('\\', '/');
+const normalizePath = (name: string): string => name.replaceAll('\\', '/');

@@ -1,8 +1,8 @@
-import type { ClassPace, Order } from './messages.ts';
+import type { ClassSpeed, InstructorCommand } from './messages.ts';
 
 /** The current speed and simulated time of a class. */
 export interface ClassTime {
-  readonly pace: ClassPace;
+  readonly pace: ClassSpeed;
   /** Simulated time in ms. Applies only to a class with a shared clock. */
   readonly at: number;
 }
@@ -13,16 +13,16 @@ export interface ClassTime {
  *
  * @param serverNow the server's wall-clock time in ms
  */
-export function classTime(orders: readonly Order[], wall: number): ClassTime {
+export function computeClassTime(orders: readonly InstructorCommand[], serverNow: number): ClassTime {
   let at = 0;
-  let pace: ClassPace = 'own';
+  let pace: ClassSpeed = 'own';
   let since = 0;
-  const passed = (until: number) => (typeof pace === 'number' ? Math.max(0, until - since) * pace : 0);
+  const elapsed = (until: number) => (typeof pace === 'number' ? Math.max(0, until - since) * pace : 0);
   for (const order of orders) {
     if (order.pace === undefined) continue;
-    at += passed(order.given);
+    at += elapsed(order.given);
     pace = order.pace;
     since = order.given;
   }
-  return { pace, at: at + passed(wall) };
+  return { pace, at: at + elapsed(serverNow) };
 }

@@ -7,22 +7,22 @@ import {
   type Session,
   truncateRun,
 } from '#session';
-import { type ClassTime, classTime } from './class-clock.ts';
+import { type ClassTime, computeClassTime } from './class-clock.ts';
+import { InstructorCommandRunner } from './instructor-command-runner.ts';
 import {
-  type Down,
-  type Kept,
-  LONGEST_MESSAGE,
+  type ClientMessage,
+  type InstructorCommand,
+  type LogAck,
   type LogEntry,
   type LogMessage,
-  type Order,
-  type Up,
+  MAX_MESSAGE_LENGTH,
+  type ServerMessage,
 } from './messages.ts';
-import { ObeyingSession } from './obeying.ts';
 
 /** The desk state that is saved together with the run. */
-export interface DeskMemory {
+export interface SavedDeskState {
   /** The instructor commands for this seat. `have` is the last class-wide command number received. */
-  readonly orders: readonly Order[];
+  readonly orders: readonly InstructorCommand[];
   readonly have: number;
   /** The number of attempts that had ended as of the last restart. */
   readonly restarts: number;
@@ -38,35 +38,35 @@ type AttemptLog = LogMessage & RecordedRun;
  * Returns the current attempt number. Rewinding starts a new attempt, because the server's log is
  * append-only.
  */
-export function attemptOf({ restarts }: Pick<DeskMemory, 'restarts'>, session: Session): number {
+export function getAttemptNumber({ restarts }: Pick<SavedDeskState, 'restarts'>, session: Session): number {
   return restarts + session.takenBack() + 1;
 }
 
 /** The number of characters reserved for message fields other than the log entries. */
-const ENVELOPE = 2000;
+const MESSAGE_OVERHEAD = 2000;
 
 /** Returns as many leading entries as fit in one message. */
-function fitting(entries: readonly LogEntry[]): readonly LogEntry[] {
-  let room = LONGEST_MESSAGE - ENVELOPE;
-  const past = entries.findIndex((entry) => {
-    room -= JSON.stringify(entry).length + 1;
-    return room < 0;
+function takeFirstChunk(entries: readonly LogEntry[]): readonly LogEntry[] {
+  let remaining = MAX_MESSAGE_LENGTH - MESSAGE_OVERHEAD;
+  const overflowIndex = entries.findIndex((entry) => {
+    remaining -= JSON.stringify(entry).length + 1;
+    return remaining < 0;
   });
-  return past === -1 ? entries : entries.slice(0, Math.max(1, past));
+  return overflowIndex === -1 ? entries : entries.slice(0, Math.max(1, overflowIndex));
 }
 
 /** A trainee's side of a class. Applies instructor commands to the run and builds updates for the server. */
 export class Desk {
   readonly session: Session;
   /** The session wrapper that the pacer advances. */
-  readonly timed: ObeyingSession;
+  readonly timed: InstructorCommandRunner;
   isHandRaised = false;
   isLent = false;
   isAsked = false;
   hints = 0;
-  private kept: Required<Omit<DeskMemory, 'ended'>>;
+  private saved: Required<Omit<SavedDeskState, 'ended'>>;
   private aheadMs = 0;
-  private readonly onOrders: (orders: readonly Order[]) => void;
+  private readonly onCommands: (orders: readonly InstructorCommand[]) => void;
   private readonly now: () => number;
 
   /**
@@ -75,93 +75,95 @@ export class Desk {
    */
   constructor(
     session: Session,
-    memory: DeskMemory,
-    onOrders: (orders: readonly Order[]) => void,
+    saved: SavedDeskState,
+    onCommands: (orders: readonly InstructorCommand[]) => void,
     now: () => number,
   ) {
     this.session = session;
-    const { orders, have, restarts, ended } = memory;
+    const { orders, have, restarts, ended } = saved;
     const unsent =
-      memory.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES }]);
-    this.kept = { orders, have, restarts, unsent };
-    this.onOrders = onOrders;
+      saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES }]);
+    this.saved = { orders, have, restarts, unsent };
+    this.onCommands = onCommands;
     this.now = now;
-    this.timed = new ObeyingSession(session, () => this.kept.orders);
+    this.timed = new InstructorCommandRunner(session, () => this.saved.orders);
     // After a restart, inject the instructor's faults before the trainee can act, even while paused.
-    this.timed.obey();
+    this.timed.runDueCommands();
   }
 
-  memory(): DeskMemory {
-    return this.kept;
+  getSavedState(): SavedDeskState {
+    return this.saved;
   }
 
-  hello(token: string): Up {
-    return { t: 'hello', token, have: this.kept.have, simVersion };
+  hello(token: string): ClientMessage {
+    return { t: 'hello', token, have: this.saved.have, simVersion };
   }
 
   /** Applies a batch of instructor commands. Returns false if earlier commands are missing. */
-  take({ after, upTo, orders }: Extract<Down, { t: 'orders' }>): boolean {
-    const { have } = this.kept;
+  receiveCommands({ after, upTo, orders }: Extract<ServerMessage, { t: 'orders' }>): boolean {
+    const { have } = this.saved;
     if (after > have) return false;
     const newer = orders.filter(({ n }) => n > have);
-    this.kept = { ...this.kept, orders: [...this.kept.orders, ...newer], have: Math.max(have, upTo) };
-    this.timed.obey();
-    if (newer.length > 0) this.onOrders(newer);
+    this.saved = { ...this.saved, orders: [...this.saved.orders, ...newer], have: Math.max(have, upTo) };
+    this.timed.runDueCommands();
+    if (newer.length > 0) this.onCommands(newer);
     return true;
   }
 
   /** Sets how far the server's clock is ahead of the local clock. */
-  setClock(aheadMs: number): void {
+  setClockOffset(aheadMs: number): void {
     this.aheadMs = aheadMs;
   }
 
   classTime(): ClassTime {
-    return classTime(this.kept.orders, this.now() + this.aheadMs);
+    return computeClassTime(this.saved.orders, this.now() + this.aheadMs);
   }
 
   attempt(): number {
-    return attemptOf(this.kept, this.session);
+    return getAttemptNumber(this.saved, this.session);
   }
 
   /**
    * Returns the state for the next attempt. The current attempt is queued so that an offline restart cannot
    * erase it.
    */
-  memoryAnew(): DeskMemory {
-    return { ...this.kept, restarts: this.attempt(), unsent: [...this.kept.unsent, this.whole()] };
+  getRestartState(): SavedDeskState {
+    return { ...this.saved, restarts: this.attempt(), unsent: [...this.saved.unsent, this.currentLog()] };
   }
 
   /** Records how much the server has committed. */
-  acknowledge(kept: Kept): void {
-    const unsent = this.kept.unsent.filter(
+  acknowledge(ack: LogAck): void {
+    const unsent = this.saved.unsent.filter(
       ({ attempt, entries }) =>
-        attempt > kept.attempt || (attempt === kept.attempt && entries.length > kept.seq),
+        attempt > ack.attempt || (attempt === ack.attempt && entries.length > ack.seq),
     );
-    this.kept = { ...this.kept, unsent };
+    this.saved = { ...this.saved, unsent };
   }
 
-  hasDeedsAfter(kept: Kept): boolean {
-    return this.kept.unsent.length > 0 || fullLog(this.session).length > seenOf(kept, this.attempt());
+  hasEntriesAfter(ack: LogAck): boolean {
+    return (
+      this.saved.unsent.length > 0 || fullLog(this.session).length > countAcknowledged(ack, this.attempt())
+    );
   }
 
   /** The next message for the server. With no new entries, it serves as a heartbeat. */
-  news(kept: Kept): LogMessage {
-    const whole = this.kept.unsent[0] ?? this.whole();
-    const seen = seenOf(kept, whole.attempt);
-    const entries = fitting(whole.entries.slice(seen));
-    const { earlier: _, ...message } = whole;
-    return { ...message, ...truncateRun(whole, seen + entries.length), from: seen + 1, entries };
+  nextUpdate(ack: LogAck): LogMessage {
+    const log = this.saved.unsent[0] ?? this.currentLog();
+    const seen = countAcknowledged(ack, log.attempt);
+    const entries = takeFirstChunk(log.entries.slice(seen));
+    const { earlier: _, ...message } = log;
+    return { ...message, ...truncateRun(log, seen + entries.length), from: seen + 1, entries };
   }
 
   /** The entire current attempt. */
-  private whole(): AttemptLog {
+  private currentLog(): AttemptLog {
     return {
       t: 'log',
       attempt: this.attempt(),
       from: 1,
       ...recordSession(this.session),
       isFinished: this.session.frame().world.goal.outcome !== 'running',
-      have: this.kept.have,
+      have: this.saved.have,
       hints: this.hints,
       isHandRaised: this.isHandRaised,
       isLent: this.isLent,
@@ -170,4 +172,4 @@ export class Desk {
   }
 }
 
-const seenOf = (kept: Kept, attempt: number): number => (kept.attempt === attempt ? kept.seq : 0);
+const countAcknowledged = (ack: LogAck, attempt: number): number => (ack.attempt === attempt ? ack.seq : 0);

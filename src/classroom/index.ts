@@ -1,9 +1,9 @@
-export { type ClassTime, classTime } from './class-clock.ts';
-export { attemptOf, Desk, type DeskMemory } from './desk.ts';
-export { DeskLine, type LineHost, type Wire } from './desk-line.ts';
-export { type DeskRow, deskRow } from './desk-row.ts';
-export { Follower } from './follower.ts';
-export { withdrawnIn } from './given-orders.ts';
+export { type ClassTime, computeClassTime } from './class-clock.ts';
+export { Desk, getAttemptNumber, type SavedDeskState } from './desk.ts';
+export { DeskConnection, type Socket, type SocketHost } from './desk-connection.ts';
+export { type DeskProgress, getDeskProgress } from './desk-progress.ts';
+export { attemptStatus, type DeskStatus, getDeskStatus, sortDesksByUrgency } from './desk-status.ts';
+export { LogReplayer } from './log-replayer.ts';
 export * from './messages.ts';
-export { attemptStatus, byNeed, type Need, needOf } from './needs.ts';
-export { isNumberedName, numberedName } from './numbered-name.ts';
+export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
+export { getCanceledCommandNumbers } from './scheduled-commands.ts';

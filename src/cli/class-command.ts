@@ -1,6 +1,6 @@
 import { isIP } from 'node:net';
 import { Command, InvalidArgumentError, Option } from 'commander';
-import type { ClassOptions } from './class.ts';
+import type { ClassCommandOptions } from './class.ts';
 import type { StorageOptions } from './class-storage.ts';
 import { parsePort } from './option-parsers.ts';
 import type { Invocation } from './run-command.ts';
@@ -50,7 +50,7 @@ export function classCommand(invocation: Invocation): Command {
         .default('warn'),
     )
     .option('--no-open', 'do not open the browser')
-    .action(async (options: ClassOptions) => {
+    .action(async (options: ClassCommandOptions) => {
       const { serveClass } = await import('./class.ts');
       invocation.exitCode = await serveClass(options, invocation.output);
     });

@@ -6,33 +6,33 @@ import type { CompiledLevel } from '#levels';
 import {
   type ClassServer,
   ClassStore,
+  createClassServer,
   type HttpOptions,
-  JudgeProcess,
   ltiStartupText,
-  makeClassServer,
+  VerifierProcess,
 } from '#server';
 import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
-import { customLevels } from './custom-levels.ts';
-import { classFiles } from './game-server.ts';
-import { examSource } from './items/exam-source.ts';
-import { builtInLevels, loadLevel } from './load-level.ts';
+import { createCustomLevelSource } from './custom-levels.ts';
+import { createClassFileHandler } from './game-server.ts';
+import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 import { readLtiFile } from './lti-file.ts';
-import { exitCodes, type Output, reportUsage, type UsageError } from './output.ts';
+import { exitCodes, type Output, reportUsageError, type UsageError } from './output.ts';
+import { createExamSource } from './questions/exam-source.ts';
 
 /** The default host, because every computer in the classroom must be able to connect. */
-const EVERYWHERE = '0.0.0.0';
+const ALL_INTERFACES = '0.0.0.0';
 const SHUTDOWN_TIMEOUT_MS = 20_000;
 
-export interface ClassOptions extends StorageOptions, Pick<HttpOptions, 'trustProxy' | 'logLevel'> {
+export interface ClassCommandOptions extends StorageOptions, Pick<HttpOptions, 'trustProxy' | 'logLevel'> {
   readonly port: number;
   readonly host?: string;
   readonly open: boolean;
 }
 
 /** Returns the URLs at which other computers can reach this server. */
-function addressesOf(host: string, port: number): readonly string[] {
+function listServerUrls(host: string, port: number): readonly string[] {
   const hosts =
-    host === EVERYWHERE
+    host === ALL_INTERFACES
       ? Object.values(networkInterfaces())
           .flatMap((list) => list ?? [])
           .filter(({ family, internal }) => family === 'IPv4' && !internal)
@@ -41,8 +41,8 @@ function addressesOf(host: string, port: number): readonly string[] {
   return (hosts.length === 0 ? ['127.0.0.1'] : hosts).map((one) => `http://${one}:${port}/`);
 }
 
-function courseLevel(id: string): CompiledLevel | null {
-  const level = builtInLevels().includes(id) ? loadLevel(id) : null;
+function loadBuiltInLevel(id: string): CompiledLevel | null {
+  const level = listBuiltInLevelIds().includes(id) ? loadLevel(id) : null;
   return level?.ok === true ? level.value : null;
 }
 
@@ -103,21 +103,23 @@ function signInText({ password }: ClassServer): string {
 }
 
 /** Starts the class server, which runs until it is interrupted. Returns the exit code. */
-export async function serveClass(options: ClassOptions, output: Output): Promise<number> {
-  const { port, host = EVERYWHERE, trustProxy, logLevel } = options;
+export async function serveClass(options: ClassCommandOptions, output: Output): Promise<number> {
+  const { port, host = ALL_INTERFACES, trustProxy, logLevel } = options;
   const folder = dataFolderOf(options);
   return withStorage(options, 'exclusive', output, async (database) => {
     const lti = readLtiFile(folder, output);
     if (!lti.ok) return database.close().then(() => lti.error);
-    const custom = customLevels(folder, output);
-    const load = (id: string) => (custom.ids().includes(id) ? custom.load(id) : courseLevel(id));
-    const server = await makeClassServer({
+    const custom = createCustomLevelSource(folder, output);
+    const load = (id: string) => (custom.ids().includes(id) ? custom.load(id) : loadBuiltInLevel(id));
+    const server = await createClassServer({
       store: await ClassStore.open(database),
       // The extension is .ts in the sources and .js in the package.
-      judge: new JudgeProcess(fileURLToPath(new URL(`./judge${extname(import.meta.url)}`, import.meta.url))),
-      serveFile: classFiles(),
+      judge: new VerifierProcess(
+        fileURLToPath(new URL(`./verifier${extname(import.meta.url)}`, import.meta.url)),
+      ),
+      serveFile: createClassFileHandler(),
       levels: { ids: custom.ids, load },
-      exams: examSource(folder, (id) => courseLevel(id) ?? custom.load(id), output),
+      exams: createExamSource(folder, (id) => loadBuiltInLevel(id) ?? custom.load(id), output),
       lti: lti.value && { settings: lti.value, loadLevel: load },
       trustProxy,
       logLevel,
@@ -126,10 +128,10 @@ export async function serveClass(options: ClassOptions, output: Output): Promise
     if (problem !== null) {
       await server.close();
       if (server.password !== '') output.line(signInText(server));
-      return reportUsage(output, problem);
+      return reportUsageError(output, problem);
     }
     closeOnSignals(server);
-    const addresses = addressesOf(host, port);
+    const addresses = listServerUrls(host, port);
     const instructorPage = `${addresses[0]}#/trainer`;
     output.line(`For trainees:    ${addresses.join('  or  ')}
 For instructors: ${instructorPage}

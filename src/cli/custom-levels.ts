@@ -1,19 +1,21 @@
 import { join } from 'node:path';
 import { findFileName } from '#files';
 import type { CompiledLevel } from '#levels';
-import { namesIn, pathIn } from './folders.ts';
+import { joinIgnoringCase, listFolderEntries } from './folders.ts';
 import { loadLevel } from './load-level.ts';
 import { type Output, reportLevelErrors } from './output.ts';
 
 /** The level folders in a data folder, by folder name. */
 export function customLevelFolders(dataFolder: string): ReadonlyMap<string, string> {
-  const root = pathIn(dataFolder, 'levels');
-  const folders = namesIn(root).map((name) => [name, join(root, name)] as const);
-  return new Map(folders.filter(([, folder]) => findFileName(namesIn(folder), 'level.yaml') !== undefined));
+  const root = joinIgnoringCase(dataFolder, 'levels');
+  const folders = listFolderEntries(root).map((name) => [name, join(root, name)] as const);
+  return new Map(
+    folders.filter(([, folder]) => findFileName(listFolderEntries(folder), 'level.yaml') !== undefined),
+  );
 }
 
 /** The custom levels that a class server offers. Errors in their files are reported on the server's console. */
-export function customLevels(dataFolder: string, output: Output) {
+export function createCustomLevelSource(dataFolder: string, output: Output) {
   return {
     ids: () => [...customLevelFolders(dataFolder).keys()],
     load(id: string): CompiledLevel | null {

@@ -1,13 +1,13 @@
-import type { Evidence, RoomReport, Task } from '#exam';
+import type { Evidence, ExamTask, LabReport } from '#exam';
 import { findPlayedLevel, openAnySave, replayRun } from '#released';
-import { type FirstSaveFile, recordRun, type SaveFile, segmentsOf } from '#session';
+import { listRunSegments, recordRun, type SaveFile, type SaveFileV1 } from '#session';
 import { customLevelFolders } from './custom-levels.ts';
-import { builtInLevels, loadLevel } from './load-level.ts';
+import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 
 export interface CheckedLab {
   readonly id: string;
   /** Null if the save is not a valid run of this task. */
-  readonly report: RoomReport | null;
+  readonly report: LabReport | null;
   readonly notes: readonly string[];
 }
 
@@ -18,7 +18,7 @@ export interface CheckedLab {
  */
 export async function checkLab(
   { rooms }: Evidence,
-  task: Task,
+  task: ExamTask,
   folder: string | undefined,
   isTrusted: boolean,
 ): Promise<CheckedLab | null> {
@@ -27,9 +27,7 @@ export async function checkLab(
   const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Lab ${id}: ${reason}`] });
   const opened = await openAnySave(rooms[id], () => null);
   if (!opened.ok) return invalid(`The run cannot be replayed: ${opened.error.code} ${opened.error.path}`);
-  const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as
-    | FirstSaveFile
-    | SaveFile;
+  const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as SaveFileV1 | SaveFile;
   if (save.levelId !== id || save.seed !== task.seed) return invalid('The run belongs to a different task.');
   if (opened.value.takenBack() > 0) return invalid('An action was undone, which is not allowed in an exam.');
   // A version 1 save contains only a log, so opening it has already replayed it.
@@ -46,7 +44,7 @@ export async function checkLab(
   if (level === null) return invalid('The level does not match any known release.');
   const replayed = await replayRun(level, task.seed, run);
   if (!replayed.ok) return invalid(`The run cannot be replayed: ${replayed.error.why}`);
-  const rules = segmentsOf(run)
+  const rules = listRunSegments(run)
     .map(({ simVersion }) => simVersion)
     .join(', then ');
   const notes = replayed.value.base === null ? [] : [`Lab ${id}: Played with rules version ${rules}.`];
@@ -54,7 +52,7 @@ export async function checkLab(
 }
 
 function playedLevel(save: SaveFile, folder: string | undefined) {
-  const isBuiltIn = folder === undefined || builtInLevels().includes(save.levelId);
+  const isBuiltIn = folder === undefined || listBuiltInLevelIds().includes(save.levelId);
   const current = loadLevel(
     isBuiltIn ? save.levelId : (customLevelFolders(folder).get(save.levelId) ?? save.levelId),
   );

@@ -1,22 +1,22 @@
 import { existsSync, statSync } from 'node:fs';
 import {
-  type Difference,
-  differencesIn,
   type Evidence,
+  type EvidenceMismatch,
   evidenceSchema,
-  isOfThisStock,
-  isUndamaged,
-  numberOf,
-  type Stock,
+  findEvidenceMismatches,
+  formatCertificateNumber,
+  hasValidChecksum,
+  matchesQuestionBank,
+  type QuestionBank,
   wasGradedWith,
 } from '#exam';
 import { jsonLimits } from '#files';
 import { findArchivedQuestions } from '#released';
-import { checkSignature, namedKey } from './check-signature.ts';
+import { checkSignature, resolvePublicKey } from './check-signature.ts';
 import { checkLab } from './evidence-labs.ts';
-import { readOwnStock, stockOf } from './items/own-stock.ts';
-import { readStock } from './items/read-stock.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsage } from './output.ts';
+import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
+import { readCustomQuestionBank, selectQuestionBank } from './questions/custom-content.ts';
+import { readQuestionBank } from './questions/read-question-bank.ts';
 import { readJsonText } from './text-file.ts';
 
 export interface EvidenceOptions {
@@ -28,49 +28,57 @@ export interface EvidenceOptions {
  * Runs `sim evidence`, which regrades an exam from its evidence file and verifies the signature. Returns 0 if
  * verification succeeds, 1 if it fails, or 2 if the file is invalid.
  */
-export async function evidence(path: string, options: EvidenceOptions, output: Output): Promise<number> {
-  const named = await namedKey(options.key);
-  if (!named.ok) return reportUsage(output, named.error);
-  const read = readEvidence(path, output);
-  if (read === null) return exitCodes.badInput;
+export async function runEvidenceCommand(
+  path: string,
+  options: EvidenceOptions,
+  output: Output,
+): Promise<number> {
+  const expectedKey = await resolvePublicKey(options.key);
+  if (!expectedKey.ok) return reportUsageError(output, expectedKey.error);
+  const evidenceFile = readEvidence(path, output);
+  if (evidenceFile === null) return exitCodes.badInput;
   const folder = options.data;
-  const builtIn = readStock();
-  const own = folder === undefined ? null : readOwnStock(builtIn, folder);
-  if (own?.ok === false) return reportLevelErrors(output, own.error);
-  const current = stockOf(read.exam.id, builtIn, own?.value ?? null);
-  const matches = (bank: Stock) => wasGradedWith(read, bank);
+  const builtIn = readQuestionBank();
+  const custom = folder === undefined ? null : readCustomQuestionBank(builtIn, folder);
+  if (custom?.ok === false) return reportLevelErrors(output, custom.error);
+  const current = selectQuestionBank(evidenceFile.exam.id, builtIn, custom?.value ?? null);
+  const matches = (bank: QuestionBank) => wasGradedWith(evidenceFile, bank);
   const original = matches(current) ? current : await findArchivedQuestions(matches);
-  const stock = original ?? current;
-  const signature = checkSignature(read, named.value);
+  const questionBank = original ?? current;
+  const signature = checkSignature(evidenceFile, expectedKey.value);
   // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer available.
-  const isTrusted = signature.isGood && named.value !== null;
+  const isTrusted = signature.isGood && expectedKey.value !== null;
   const checked = await Promise.all(
-    read.sitting.tasks.map((task) => checkLab(read, task, folder, isTrusted)),
+    evidenceFile.sitting.tasks.map((task) => checkLab(evidenceFile, task, folder, isTrusted)),
   );
   const labs = checked.filter((lab) => lab !== null);
   const differences = [
-    ...differencesIn(read, stock, new Map(labs.map(({ id, report }) => [id, report]))),
-    ...strangeRooms(read),
+    ...findEvidenceMismatches(
+      evidenceFile,
+      questionBank,
+      new Map(labs.map(({ id, report }) => [id, report])),
+    ),
+    ...findUnexpectedRuns(evidenceFile),
   ].filter(({ what }) => original !== null || !isTrusted || what === 'room');
-  const facts = [...factsOf(read, stock), `Signature       ${signature.text}`];
-  for (const line of [...facts, ...labs.flatMap(({ notes }) => notes)]) output.line(line);
-  if (original === null && read.version === 2 && signature.isGood)
+  const summary = [...summaryLines(evidenceFile, questionBank), `Signature       ${signature.text}`];
+  for (const line of [...summary, ...labs.flatMap(({ notes }) => notes)]) output.line(line);
+  if (original === null && evidenceFile.version === 2 && signature.isGood)
     output.line(
       `The exam or its answer keys have changed or are unavailable. ${isTrusted ? 'The signature confirms the result.' : 'Use --key to confirm the result by its signature.'}`,
     );
   for (const difference of differences) output.line(differenceText(difference));
-  const agrees = differences.length === 0 && signature.isGood;
-  output.line(agrees ? 'Verification succeeded.' : 'Verification failed.');
-  return agrees ? exitCodes.ok : exitCodes.notWon;
+  const isVerified = differences.length === 0 && signature.isGood;
+  output.line(isVerified ? 'Verification succeeded.' : 'Verification failed.');
+  return isVerified ? exitCodes.ok : exitCodes.notWon;
 }
 
 /** Reads an evidence file. If it is invalid, reports the error and returns null. */
 function readEvidence(path: string, output: Output): Evidence | null {
-  const refuse = (why: string) => {
-    output.error(`${path}: ${why}\n  Save the evidence file again from the exam results page.`);
+  const reject = (reason: string) => {
+    output.error(`${path}: ${reason}\n  Save the evidence file again from the exam results page.`);
     return null;
   };
-  if (!existsSync(path) || !statSync(path).isFile()) return refuse('The file was not found.');
+  if (!existsSync(path) || !statSync(path).isFile()) return reject('The file was not found.');
   const text = readJsonText(path, jsonLimits.evidence);
   if (!text.ok) {
     reportLevelErrors(output, [text.error]);
@@ -80,47 +88,49 @@ function readEvidence(path: string, output: Output): Evidence | null {
   try {
     value = JSON.parse(text.value);
   } catch (error) {
-    return refuse(`The file is not valid JSON: ${error instanceof Error ? error.message : error}`);
+    return reject(`The file is not valid JSON: ${error instanceof Error ? error.message : error}`);
   }
   const shape = evidenceSchema.safeParse(value);
   if (!shape.success) {
     const [issue] = shape.error.issues;
-    return refuse(`This is not a valid evidence file: ${issue?.path.join('.')}: ${issue?.message}`);
+    return reject(`This is not a valid evidence file: ${issue?.path.join('.')}: ${issue?.message}`);
   }
-  return isUndamaged(shape.data)
+  return hasValidChecksum(shape.data)
     ? shape.data
-    : refuse('The file is damaged. Its checksum does not match its contents.');
+    : reject('The file is damaged. Its checksum does not match its contents.');
 }
 
 /** Finds runs that do not belong to a lab that the candidate started. */
-function strangeRooms({ rooms, sitting }: Evidence): readonly Difference[] {
-  const begun = sitting.tasks.flatMap((task) =>
+function findUnexpectedRuns({ rooms, sitting }: Evidence): readonly EvidenceMismatch[] {
+  const started = sitting.tasks.flatMap((task) =>
     task.kind === 'room' && task.begunAt !== null ? [task.id] : [],
   );
-  return Object.keys(rooms).flatMap((id) => (begun.includes(id) ? [] : [{ what: 'room', of: id } as const]));
+  return Object.keys(rooms).flatMap((id) =>
+    started.includes(id) ? [] : [{ what: 'room', of: id } as const],
+  );
 }
 
-function factsOf(read: Evidence, stock: Stock): readonly string[] {
-  const { result, sitting } = read;
-  const exam = stock.exams.find(({ id }) => id === read.exam.id);
+function summaryLines(evidenceFile: Evidence, questionBank: QuestionBank): readonly string[] {
+  const { result, sitting } = evidenceFile;
+  const exam = questionBank.exams.find(({ id }) => id === evidenceFile.exam.id);
   const rooms = sitting.tasks.filter(({ kind }) => kind === 'room').length;
   return [
-    `Exam            ${exam?.text['en']?.title ?? read.exam.id}`,
-    `Finished        ${new Date(read.finishedAt).toISOString()}, after ${Math.ceil((sitting.finishedAt ?? 0) / 60_000)} min`,
-    `Number          ${numberOf(read)}`,
+    `Exam            ${exam?.text['en']?.title ?? evidenceFile.exam.id}`,
+    `Finished        ${new Date(evidenceFile.finishedAt).toISOString()}, after ${Math.ceil((sitting.finishedAt ?? 0) / 60_000)} min`,
+    `Number          ${formatCertificateNumber(evidenceFile)}`,
     `Tasks           ${sitting.tasks.length - rooms} questions, ${rooms} labs`,
     `Result          ${result.points} points, ${result.isPassed ? 'passed' : 'not passed'}`,
-    ...heldFacts(read),
-    ...(isOfThisStock(read, stock)
+    ...examSessionLines(evidenceFile),
+    ...(matchesQuestionBank(evidenceFile, questionBank)
       ? []
       : ['The task selection was not verified because this release has a different question bank.']),
   ];
 }
 
 /** Formats the exam session details that a class server adds to the evidence. */
-function heldFacts(read: Evidence): readonly string[] {
-  if (read.version === 1) return [];
-  const { title, candidate, extraMinutes, countsLate, withdrawn } = read.held;
+function examSessionLines(evidenceFile: Evidence): readonly string[] {
+  if (evidenceFile.version === 1) return [];
+  const { title, candidate, extraMinutes, countsLate, withdrawn } = evidenceFile.held;
   return [
     `Exam session    ${title} (candidate: ${candidate})`,
     ...(extraMinutes === 0 ? [] : [`Extra time      ${extraMinutes} min`]),
@@ -129,7 +139,7 @@ function heldFacts(read: Evidence): readonly string[] {
   ];
 }
 
-function differenceText({ what, of }: Difference): string {
+function differenceText({ what, of }: EvidenceMismatch): string {
   const texts = {
     exam: `Exam ${of} is missing from this release or has different settings.`,
     item: `Question ${of}: The answer key is different in this release.`,

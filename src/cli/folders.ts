@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { findFileName, isYamlName, normalFileName } from '#files';
+import { findFileName, isYamlName, normalizeFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { fileError } from './text-file.ts';
@@ -19,18 +19,18 @@ function listFolder(folder: string): Result<readonly string[], LevelError> {
  * Returns a folder's sorted entries, or an empty list if it is unreadable. `findSkippedFiles` reports that
  * error.
  */
-export function namesIn(folder: string): readonly string[] {
+export function listFolderEntries(folder: string): readonly string[] {
   const names = listFolder(folder);
   return names.ok ? names.value : [];
 }
 
 /** Like `join`, but uses the spelling that the entry has on disk, so a folder copied from Windows works on Linux. */
-export const pathIn = (folder: string, name: string): string =>
-  join(folder, findFileName(namesIn(folder), name) ?? name);
+export const joinIgnoringCase = (folder: string, name: string): string =>
+  join(folder, findFileName(listFolderEntries(folder), name) ?? name);
 
 /** Files named `.yaml` come first, so they take precedence over a copy with another extension. */
-export const yamlFilesIn = (folder: string): readonly string[] =>
-  namesIn(folder)
+export const listYamlFiles = (folder: string): readonly string[] =>
+  listFolderEntries(folder)
     .filter(isYamlName)
     .sort((a, b) => Number(b.endsWith('.yaml')) - Number(a.endsWith('.yaml')))
     .map((name) => join(folder, name));
@@ -38,12 +38,12 @@ export const yamlFilesIn = (folder: string): readonly string[] =>
 /**
  * Reports files that would be silently ignored because the folder is unreadable or an editor appended `.txt`.
  */
-export function skippedFilesIn(folder: string, isWanted: (name: string) => boolean): readonly LevelError[] {
+export function findSkippedFiles(folder: string, isWanted: (name: string) => boolean): readonly LevelError[] {
   const names = listFolder(folder);
   if (!names.ok) return [names.error];
   return names.value.flatMap((name) => {
     const meant = name.replace(/\.txt$/i, '');
-    const isSkipped = isWanted(normalFileName(meant)) && findFileName(names.value, meant) === undefined;
+    const isSkipped = isWanted(normalizeFileName(meant)) && findFileName(names.value, meant) === undefined;
     return isSkipped ? [fileError(join(folder, name), 'file.extension', { meant })] : [];
   });
 }

@@ -5,45 +5,48 @@ import { fileURLToPath } from 'node:url';
 import sirv from 'sirv';
 
 /** The build output folder. The relative path is the same from the sources and from the packaged program. */
-export const BUILT_GAME = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
+export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
 /** The strictest policy that the game supports. */
-const POLICY = "default-src 'self'";
+const CONTENT_SECURITY_POLICY = "default-src 'self'";
 /** Accept local connections only. */
 const HOST = '127.0.0.1';
 /** Identifies a running instance of any release. */
 const TITLE = '<title>Cluster Room</title>';
-const PATIENCE_MS = 3000;
+const TIMEOUT_MS = 3000;
 
 /** The reason why the server did not start. */
-export type NoServer = 'alreadyRuns' | 'taken' | 'forbidden';
+export type ListenFailure = 'alreadyRuns' | 'taken' | 'forbidden';
 
 /** Returns the game's URL for a port. Browsers store progress separately for each port. */
-export const addressOf = (port: number): string => `http://${HOST}:${port}/`;
+export const localGameUrl = (port: number): string => `http://${HOST}:${port}/`;
 
 /** Returns a request handler that serves the built game. */
-export function gameFiles() {
-  return sirv(BUILT_GAME, {
+export function createGameFileHandler() {
+  return sirv(DIST_FOLDER, {
     // Read the folder on every request, so that a new build is served immediately.
     dev: true,
     setHeaders: (response, path) => {
-      response.setHeader('Content-Security-Policy', POLICY);
+      response.setHeader('Content-Security-Policy', CONTENT_SECURITY_POLICY);
       // Asset file names contain a content hash.
-      const isLasting = path.startsWith('/assets/');
-      response.setHeader('Cache-Control', isLasting ? 'max-age=31536000, immutable' : 'no-cache');
+      const isImmutable = path.startsWith('/assets/');
+      response.setHeader('Cache-Control', isImmutable ? 'max-age=31536000, immutable' : 'no-cache');
     },
   });
 }
 
 /** Like `createGameFileHandler`, but marks the page so that it shows the links for joining a class. */
-export function classFiles() {
-  const serveFile = gameFiles();
+export function createClassFileHandler() {
+  const serveFile = createGameFileHandler();
   return (request: IncomingMessage, response: ServerResponse): void => {
     if (!/^\/(?:index\.html)?(?:\?|$)/.test(request.url ?? '')) {
       serveFile(request, response);
       return;
     }
-    const page = readFileSync(join(BUILT_GAME, 'index.html'), 'utf8').replace('<html', '<html data-class=""');
-    const headers = { 'Content-Security-Policy': POLICY, 'Cache-Control': 'no-cache' };
+    const page = readFileSync(join(DIST_FOLDER, 'index.html'), 'utf8').replace(
+      '<html',
+      '<html data-class=""',
+    );
+    const headers = { 'Content-Security-Policy': CONTENT_SECURITY_POLICY, 'Cache-Control': 'no-cache' };
     response.writeHead(200, { ...headers, 'Content-Type': 'text/html;charset=utf-8' }).end(page);
   };
 }
@@ -52,22 +55,22 @@ export function classFiles() {
  * Serves the built game. Never falls back to another port, where the player's progress would appear to be
  * lost.
  */
-export async function serveGame(port: number): Promise<Server | NoServer> {
-  const server = createServer(gameFiles());
+export async function serveGame(port: number): Promise<Server | ListenFailure> {
+  const server = createServer(createGameFileHandler());
   return new Promise((done, failed) => {
     server.once('listening', () => done(server));
     server.once('error', (error: NodeJS.ErrnoException) => {
       if (error.code === 'EACCES') done('forbidden');
       else if (error.code !== 'EADDRINUSE') failed(error);
-      else isGame(port).then((itself) => done(itself ? 'alreadyRuns' : 'taken'), failed);
+      else isGameRunning(port).then((isRunning) => done(isRunning ? 'alreadyRuns' : 'taken'), failed);
     });
     server.listen(port, HOST);
   });
 }
 
-async function isGame(port: number): Promise<boolean> {
+async function isGameRunning(port: number): Promise<boolean> {
   try {
-    const response = await fetch(addressOf(port), { signal: AbortSignal.timeout(PATIENCE_MS) });
+    const response = await fetch(localGameUrl(port), { signal: AbortSignal.timeout(TIMEOUT_MS) });
     return (await response.text()).includes(TITLE);
   } catch {
     return false;

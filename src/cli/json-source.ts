@@ -1,12 +1,12 @@
-import { parseYaml, unreadFile, type YamlFile } from '#authoring';
+import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
 import { yamlLimits } from '#files';
-import { readJsonText, shownPath } from './text-file.ts';
+import { displayPath, readJsonText } from './text-file.ts';
 
 /** Reads a JSON file that people edit, with the limits of a level file. JSON is a subset of YAML, so that parser locates its values. */
 export function readJsonFile(path: string): YamlFile {
-  const file = shownPath(path);
+  const file = displayPath(path);
   const read = readJsonText(path, yamlLimits);
-  if (!read.ok) return unreadFile(file, read.error);
+  if (!read.ok) return createUnreadableYamlFile(file, read.error);
   // Text copied from a web page is often indented with no-break spaces.
   const text = read.value.replaceAll('\u00a0', ' ').replace(/\r\n?/g, '\n');
   const parsed = parseYaml(text.replaceAll('\t', ' '), file);
@@ -20,7 +20,12 @@ export function readJsonFile(path: string): YamlFile {
   const lines = text.slice(0, errorOffset(text, message)).split('\n');
   const detail = message.replace(/(?: in JSON)? at position \d+.*|, (?:\.\.\.)?".*/s, '');
   const column = (lines.at(-1)?.length ?? 0) + 1;
-  return unreadFile(file, { line: lines.length, column, code: 'file.json', params: { detail } });
+  return createUnreadableYamlFile(file, {
+    line: lines.length,
+    column,
+    code: 'file.json',
+    params: { detail },
+  });
 }
 
 function syntaxError(text: string): string | null {

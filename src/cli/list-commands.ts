@@ -1,7 +1,7 @@
-import { commandKey } from '#content';
+import { commandNameKey } from '#content';
 import { type CommandType, commandSpecs } from '#domain';
-import { english } from '#i18n/english';
-import { fieldsOf } from '#levels';
+import { translateEnglish } from '#i18n/english';
+import { describeSchemaFields } from '#levels';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 
 /** Runs `sim commands`, which lists every command, its fields and where to find it in the interface. */
@@ -10,10 +10,10 @@ export function listCommands({ json }: JsonOption, output: Output): number {
     const spec = commandSpecs[type];
     return {
       type,
-      title: english(commandKey(type), {}),
+      title: translateEnglish(commandNameKey(type), {}),
       place: spec.place,
       prompt: spec.prompt ?? null,
-      fields: fieldsOf(spec.schema()),
+      fields: describeSchemaFields(spec.schema()),
     };
   });
   if (json) {

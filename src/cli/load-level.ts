@@ -3,8 +3,8 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compileParsedLevel } from '#authoring';
 import { err, ok, type Result } from '#kernel';
-import type { LevelError, LevelPath, ProvableLevel } from '#levels';
-import { pathIn } from './folders.ts';
+import type { LevelError, LevelValuePath, LevelWithFaultyRuns } from '#levels';
+import { joinIgnoringCase } from './folders.ts';
 import type { UsageError } from './output.ts';
 import { readLevelFolder } from './yaml-source.ts';
 
@@ -17,30 +17,30 @@ export type LoadError =
 export const levelsRoot = resolve(dirname(fileURLToPath(import.meta.url)), '../../levels');
 
 /** Returns the sorted IDs of the built-in levels. */
-export function builtInLevels(): readonly string[] {
+export function listBuiltInLevelIds(): readonly string[] {
   return readdirSync(levelsRoot)
     .filter((name) => existsSync(join(levelsRoot, name, 'level.yaml')))
     .sort();
 }
 
 /** Resolves a level ID or path to the level's folder. */
-export function levelFolder(idOrFolder: string): Result<string, UsageError> {
+export function resolveLevelFolder(idOrFolder: string): Result<string, UsageError> {
   const candidates = [join(levelsRoot, idOrFolder), resolve(idOrFolder)];
   if (/[/\\]|^\.+$/.test(idOrFolder)) candidates.reverse();
   const folder = candidates.find((path) => existsSync(path) && statSync(path).isDirectory());
   if (folder !== undefined) return ok(folder);
   return err({
     message: `The level ${JSON.stringify(idOrFolder)} was not found.`,
-    remedy: `Specify a level folder or one of these IDs: ${builtInLevels().join(', ')}.`,
+    remedy: `Specify a level folder or one of these IDs: ${listBuiltInLevelIds().join(', ')}.`,
   });
 }
 
 /** Loads, checks and compiles a level. */
-export function loadLevel(idOrFolder: string): Result<ProvableLevel, LoadError> {
-  const folder = levelFolder(idOrFolder);
+export function loadLevel(idOrFolder: string): Result<LevelWithFaultyRuns, LoadError> {
+  const folder = resolveLevelFolder(idOrFolder);
   if (!folder.ok) return err({ kind: 'usage', error: folder.error });
   const parsed = readLevelFolder(folder.value, [
-    pathIn(dirname(folder.value), 'presets'),
+    joinIgnoringCase(dirname(folder.value), 'presets'),
     join(levelsRoot, 'presets'),
   ]);
   const compiled = compileParsedLevel(parsed);
@@ -48,7 +48,7 @@ export function loadLevel(idOrFolder: string): Result<ProvableLevel, LoadError> 
   // A built-in level's ID must match its folder name. A copy elsewhere can have any folder name.
   const name = basename(folder.value);
   if (compiled.value.id === name || dirname(folder.value) !== levelsRoot) return compiled;
-  const path: LevelPath = ['level', 'id'];
+  const path: LevelValuePath = ['level', 'id'];
   const params = { id: compiled.value.id, folder: name };
   return err({
     kind: 'level',

@@ -1,4 +1,4 @@
-import { runCli } from './run.ts';
-import { stdio } from './stdio.ts';
+import { runSimCli } from './run.ts';
+import { createStdioOutput } from './stdio.ts';
 
-process.exitCode = await runCli(process.argv.slice(2), stdio());
+process.exitCode = await runSimCli(process.argv.slice(2), createStdioOutput());

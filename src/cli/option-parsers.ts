@@ -1,8 +1,8 @@
 import { InvalidArgumentError } from 'commander';
 
-export const LAST_PORT = 65_535;
+export const MAX_PORT = 65_535;
 
-export function integerBetween(min: number, max: number): (text: string) => number {
+export function createIntegerParser(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = Number(text);
     if (/^\d+$/.test(text) && value >= min && value <= max) return value;
@@ -10,7 +10,7 @@ export function integerBetween(min: number, max: number): (text: string) => numb
   };
 }
 
-export const parsePort = integerBetween(1, LAST_PORT);
+export const parsePort = createIntegerParser(1, MAX_PORT);
 
 export function parseDurationMs(text: string): number {
   const match = /^(?=\d)(?:(\d{1,4})h)?(?:(\d{1,6})m)?(?:(\d{1,7})s)?$/.exec(text);

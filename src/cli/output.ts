@@ -1,5 +1,5 @@
 import { describeLevelError } from '#content';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import type { LevelError } from '#levels';
 
 /**
@@ -25,20 +25,20 @@ export interface JsonOption {
 }
 
 /** Prints a usage error and returns the exit code. */
-export function reportUsage(output: Output, { message, remedy }: UsageError): number {
+export function reportUsageError(output: Output, { message, remedy }: UsageError): number {
   output.error(`${message}\n  ${remedy}`);
   return exitCodes.badInput;
 }
 
 /** Prints errors in level or other content files and returns the exit code. */
 export function reportLevelErrors(output: Output, errors: readonly LevelError[]): number {
-  for (const error of errors) output.error(levelErrorText(error));
+  for (const error of errors) output.error(formatLevelError(error));
   return exitCodes.badInput;
 }
 
 /** Formats an error as `file:line:column: path: message`, with the suggested fix on the next line. */
-export function levelErrorText(error: LevelError): string {
-  const { message, remedy } = describeLevelError(error, english);
+export function formatLevelError(error: LevelError): string {
+  const { message, remedy } = describeLevelError(error, translateEnglish);
   const path = error.path === '' ? '' : ` ${error.path}:`;
   return `${error.file}:${error.line}:${error.column}:${path} ${message}\n  ${remedy}`;
 }

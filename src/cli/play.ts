@@ -1,22 +1,29 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
 import type { ScoreReport } from '#domain';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
-  checkShape,
   compileSteps,
-  LevelErrors,
-  type LevelPath,
+  LevelErrorCollector,
+  type LevelValuePath,
+  parseWithSchema,
   type ScriptedCommand,
   scriptSchema,
 } from '#levels';
-import { createSession, runScript, type ScriptRun, type Session, type SparedList, sparedIn } from '#session';
+import {
+  type CounterfactualList,
+  computeCounterfactuals,
+  createSession,
+  runScript,
+  type ScriptResult,
+  type Session,
+} from '#session';
 import { type LoadError, loadLevel } from './load-level.ts';
-import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsage } from './output.ts';
+import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { readSave } from './read-save.ts';
-import { reportLines, sparedLines, timelineLines } from './report-text.ts';
+import { formatCounterfactualLines, formatReportLines, formatTimelineLines } from './report-text.ts';
 import { readYamlFile } from './yaml-source.ts';
 
 export interface PlayOptions extends JsonOption {
@@ -32,14 +39,18 @@ export interface PlayOptions extends JsonOption {
  * Runs `sim play`, which plays a level with its reference solution, a command file or no input, and prints
  * the report.
  */
-export async function play(name: string | undefined, options: PlayOptions, output: Output): Promise<number> {
+export async function runPlayCommand(
+  name: string | undefined,
+  options: PlayOptions,
+  output: Output,
+): Promise<number> {
   const { from, seed } = options;
   if (name === undefined && from !== undefined) {
     const session = await readSave(from, output);
     return session === null ? exitCodes.badInput : playSession(session, options, output);
   }
   if (name === undefined || from !== undefined)
-    return reportUsage(output, {
+    return reportUsageError(output, {
       message: 'Specify either a level or a save.',
       remedy: 'Use play LEVEL or play --from SAVE.',
     });
@@ -56,27 +67,29 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + 1);
   const run = runScript(session, script.value, limit);
   const report = session.report();
-  const spared = sparedIn(session);
-  if (json) output.line(JSON.stringify(jsonOf(session, { ...report, spared })));
+  const spared = computeCounterfactuals(session);
+  if (json) output.line(JSON.stringify(toJson(session, { ...report, spared })));
   else
-    printRun(output, session, [...reportLines(report), ...sparedLines(spared)], {
+    printRun(output, session, [...formatReportLines(report), ...formatCounterfactualLines(spared)], {
       ...run,
-      refused: [...run.refused, ...tooLate(session, script.value, run)],
+      refused: [...run.refused, ...rejectRemainingSteps(session, script.value, run)],
     });
   return report.outcome === 'won' ? exitCodes.ok : exitCodes.notWon;
 }
 
 /** Reports why a level could not be loaded. */
 export function reportLoadError(output: Output, error: LoadError): number {
-  return error.kind === 'usage' ? reportUsage(output, error.error) : reportLevelErrors(output, error.errors);
+  return error.kind === 'usage'
+    ? reportUsageError(output, error.error)
+    : reportLevelErrors(output, error.errors);
 }
 
 function chooseScript(
   level: CompiledLevel,
-  given: PlayOptions,
+  options: PlayOptions,
 ): Result<readonly ScriptedCommand[], LoadError> {
-  if (given.solution) return ok(level.reference);
-  return given.commands === undefined ? ok([]) : readScript(given.commands);
+  if (options.solution) return ok(level.reference);
+  return options.commands === undefined ? ok([]) : readScript(options.commands);
 }
 
 /** Reads a command file, either in `solution.yaml` format or as a plain list of steps or commands. */
@@ -91,9 +104,9 @@ function readScript(path: string): Result<readonly ScriptedCommand[], LoadError>
   const file = readYamlFile(path);
   if (file.problems.length > 0) return err({ kind: 'level', errors: file.problems });
   const isList = Array.isArray(file.value);
-  const locate = ([, ...steps]: LevelPath) => file.locate(isList ? steps.slice(1) : steps);
-  const errors = new LevelErrors(locate);
-  const shape = checkShape(scriptSchema, asScript(file.value), ['solution'], errors);
+  const locate = ([, ...steps]: LevelValuePath) => file.locate(isList ? steps.slice(1) : steps);
+  const errors = new LevelErrorCollector(locate);
+  const shape = parseWithSchema(scriptSchema, asScript(file.value), ['solution'], errors);
   const steps = shape === null ? [] : compileSteps(shape.steps, ['solution', 'steps'], errors);
   return errors.list.length > 0 ? err({ kind: 'level', errors: errors.list }) : ok(steps);
 }
@@ -111,13 +124,17 @@ function asStep(step: unknown): unknown {
   return isCommand ? { do: step } : step;
 }
 
-function jsonOf(session: Session, report: ScoreReport & { readonly spared: SparedList }): unknown {
+function toJson(session: Session, report: ScoreReport & { readonly spared: CounterfactualList }): unknown {
   const { world } = session.frame();
   return { outcome: report.outcome, seed: report.seed, hash: session.hash(), report, events: world.events };
 }
 
 /** Returns the rejections for steps that were still pending when the run ended. */
-function tooLate(session: Session, script: readonly ScriptedCommand[], run: ScriptRun): ScriptRun['refused'] {
+function rejectRemainingSteps(
+  session: Session,
+  script: readonly ScriptedCommand[],
+  run: ScriptResult,
+): ScriptResult['refused'] {
   if (session.frame().world.goal.outcome === 'running') return [];
   return script.slice(run.given).flatMap(({ command }, index) => {
     const verdict = session.submit(command, 'script');
@@ -125,12 +142,12 @@ function tooLate(session: Session, script: readonly ScriptedCommand[], run: Scri
   });
 }
 
-function printRun(output: Output, session: Session, report: readonly string[], run: ScriptRun): void {
-  for (const line of timelineLines(session.frame().world.events)) output.line(line);
+function printRun(output: Output, session: Session, report: readonly string[], run: ScriptResult): void {
+  for (const line of formatTimelineLines(session.frame().world.events)) output.line(line);
   output.line('');
   for (const line of report) output.line(line);
   for (const { step, command, verdict } of run.refused) {
-    output.line(`Step ${step} (${command.type}) was rejected: ${describeReason(verdict, english)}`);
+    output.line(`Step ${step} (${command.type}) was rejected: ${describeReason(verdict, translateEnglish)}`);
   }
   output.line(`Hash            ${session.hash()}`);
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env node
 import { runProgram } from './run.ts';
-import { stdio } from './stdio.ts';
+import { createStdioOutput } from './stdio.ts';
 
-process.exitCode = await runProgram(process.argv.slice(2), stdio());
+process.exitCode = await runProgram(process.argv.slice(2), createStdioOutput());

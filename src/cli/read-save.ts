@@ -1,18 +1,18 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeSaveError } from '#content';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import type { Session } from '#session';
-import { builtInLevels, loadLevel } from './load-level.ts';
-import { type Output, reportLevelErrors, reportUsage } from './output.ts';
+import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
+import { type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { readJsonText } from './text-file.ts';
 
 /** Opens a save file from any release. If it is invalid, reports the error and returns null. */
 export async function readSave(path: string, output: Output): Promise<Session | null> {
   if (!existsSync(path) || !statSync(path).isFile()) {
     const remedy = 'Specify a save file that was exported from the game.';
-    reportUsage(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });
+    reportUsageError(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });
     return null;
   }
   const text = readJsonText(path);
@@ -23,12 +23,12 @@ export async function readSave(path: string, output: Output): Promise<Session | 
   const opened = await openAnySave(text.value, findLevel);
   if (opened.ok) return opened.value;
   const place = opened.error.path === '' ? '' : `${opened.error.path}: `;
-  output.error(`${path}: ${place}${describeSaveError(opened.error, english)}`);
+  output.error(`${path}: ${place}${describeSaveError(opened.error, translateEnglish)}`);
   return null;
 }
 
 function findLevel(id: string): CompiledLevel | null {
-  if (!builtInLevels().includes(id)) return null;
+  if (!listBuiltInLevelIds().includes(id)) return null;
   const level = loadLevel(id);
   return level.ok ? level.value : null;
 }

@@ -1,13 +1,13 @@
 import type { Session } from '#session';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 import { readSave } from './read-save.ts';
-import { reportLines } from './report-text.ts';
+import { formatReportLines } from './report-text.ts';
 
 /**
  * Runs `sim replay`, which opens a save from any release and prints its report. Returns 2 if the save is
  * invalid.
  */
-export async function replay(path: string, { json }: JsonOption, output: Output): Promise<number> {
+export async function runReplayCommand(path: string, { json }: JsonOption, output: Output): Promise<number> {
   const session = await readSave(path, output);
   if (session === null) return exitCodes.badInput;
   const report = session.report();
@@ -25,13 +25,13 @@ export async function replay(path: string, { json }: JsonOption, output: Output)
     output.line(JSON.stringify(result));
     return exitCodes.ok;
   }
-  for (const line of reportLines(report)) output.line(line);
+  for (const line of formatReportLines(report)) output.line(line);
   output.line(`Commands        ${length}`);
-  output.line(`Hash            ${session.hash()}${howOpened(session)}`);
+  output.line(`Hash            ${session.hash()}${describeVerification(session)}`);
   return exitCodes.ok;
 }
 
-function howOpened({ base }: Session): string {
+function describeVerification({ base }: Session): string {
   if (base === null) return ' (matches the save)';
   return `\nThe run was played with rules version ${base.rules} and will continue with version ${base.world.simVersion}.`;
 }

@@ -31,5 +31,5 @@ export const runProgram = (args: readonly string[], output: Output): Promise<num
   runCommand(rootCommand, args, output);
 
 /** Runs `npm run sim` and returns the exit code. */
-export const runCli = (args: readonly string[], output: Output): Promise<number> =>
+export const runSimCli = (args: readonly string[], output: Output): Promise<number> =>
   runCommand(simCommand, args, output);

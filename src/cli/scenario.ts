@@ -4,19 +4,19 @@ import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import {
-  type CaseResult,
+  formatTimeSpan,
   parseScenarios,
-  runCase,
-  type ScenarioCase,
+  runScenario,
+  type ScenarioResult,
   type StepFailure,
-  spanText,
+  type TestScenario,
 } from '#scenarios';
 import {
   exitCodes,
   type JsonOption,
   type Output,
   reportLevelErrors,
-  reportUsage,
+  reportUsageError,
   type UsageError,
 } from './output.ts';
 import { readYamlFile } from './yaml-source.ts';
@@ -36,42 +36,42 @@ export function runScenarioCommand(
   options: ScenarioOptions,
   output: Output,
 ): number {
-  const files = filesOf(paths);
-  if (!files.ok) return reportUsage(output, files.error);
-  const cases: ScenarioCase[] = [];
-  const wrong: LevelError[] = [];
+  const files = listScenarioFiles(paths);
+  if (!files.ok) return reportUsageError(output, files.error);
+  const cases: TestScenario[] = [];
+  const errors: LevelError[] = [];
   for (const file of files.value) {
-    const read = readCases(file);
+    const read = readScenarios(file);
     if (read.ok) cases.push(...read.value);
-    else wrong.push(...read.error);
+    else errors.push(...read.error);
   }
-  if (wrong.length > 0) return reportLevelErrors(output, wrong);
+  if (errors.length > 0) return reportLevelErrors(output, errors);
   const { only, objective } = options;
-  const about = cases.filter(
+  const matching = cases.filter(
     ({ certification }) => objective === undefined || certification?.includes(objective),
   );
-  if (about.length === 0) {
+  if (matching.length === 0) {
     const named = new Set(cases.flatMap(({ certification = [] }) => certification));
-    return reportUsage(output, {
+    return reportUsageError(output, {
       message: `No scenario covers the exam objective ${JSON.stringify(objective)}.`,
       remedy: `Available objectives: ${[...named].join(', ') || 'none'}.`,
     });
   }
-  const chosen = only === undefined ? about : about.filter(({ id }) => id === only);
+  const chosen = only === undefined ? matching : matching.filter(({ id }) => id === only);
   if (chosen.length === 0) {
-    return reportUsage(output, {
+    return reportUsageError(output, {
       message: `The scenario ${JSON.stringify(only)} was not found.`,
-      remedy: `Available scenarios: ${about.map(({ id }) => id).join(', ')}.`,
+      remedy: `Available scenarios: ${matching.map(({ id }) => id).join(', ')}.`,
     });
   }
   return report(
-    chosen.map((scenario) => runCase(scenario)),
+    chosen.map((scenario) => runScenario(scenario)),
     options,
     output,
   );
 }
 
-function filesOf(paths: readonly string[]): Result<readonly string[], UsageError> {
+function listScenarioFiles(paths: readonly string[]): Result<readonly string[], UsageError> {
   const files: string[] = [];
   for (const path of paths) {
     if (!existsSync(path)) {
@@ -97,28 +97,28 @@ function filesOf(paths: readonly string[]): Result<readonly string[], UsageError
 }
 
 /** Reads the scenarios in a YAML file, or returns all of the file's errors. */
-export function readCases(path: string): Result<readonly ScenarioCase[], readonly LevelError[]> {
+export function readScenarios(path: string): Result<readonly TestScenario[], readonly LevelError[]> {
   const file = readYamlFile(path);
   if (file.problems.length > 0) return err(file.problems);
   return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
 }
 
 function report(
-  results: readonly CaseResult[],
+  results: readonly ScenarioResult[],
   { json, trace = false }: ScenarioOptions,
   output: Output,
 ): number {
-  const isFine = results.every(({ failure }) => failure === null);
-  if (json) output.line(JSON.stringify(results.map((result) => jsonOf(result, trace))));
+  const allPassed = results.every(({ failure }) => failure === null);
+  if (json) output.line(JSON.stringify(results.map((result) => toJson(result, trace))));
   else for (const result of results) printResult(result, trace, output);
-  return isFine ? exitCodes.ok : exitCodes.notWon;
+  return allPassed ? exitCodes.ok : exitCodes.notWon;
 }
 
-function jsonOf({ trace, ...result }: CaseResult, withTrace: boolean): unknown {
+function toJson({ trace, ...result }: ScenarioResult, withTrace: boolean): unknown {
   return { ...result, ok: result.failure === null, ...(withTrace ? { trace } : {}) };
 }
 
-function printResult({ id, failure, trace }: CaseResult, withTrace: boolean, output: Output): void {
+function printResult({ id, failure, trace }: ScenarioResult, withTrace: boolean, output: Output): void {
   output.line(failure === null ? `ok ${id}` : `FAILED ${id}`);
   if (withTrace) for (const event of trace) output.line(`  ${eventText(event)}`);
   if (failure !== null) for (const line of failureLines(failure)) output.line(`  ${line}`);
@@ -127,13 +127,13 @@ function printResult({ id, failure, trace }: CaseResult, withTrace: boolean, out
 function failureLines({ step, wanted, was, atMs, events }: StepFailure): readonly string[] {
   const where = step === 0 ? 'given' : `step ${step}`;
   return [
-    `${where} at ${spanText(atMs)}: ${JSON.stringify(wanted)}`,
+    `${where} at ${formatTimeSpan(atMs)}: ${JSON.stringify(wanted)}`,
     `actual: ${was}`,
     ...(events.length === 0 ? [] : ['recent events:', ...events.map((event) => `  ${eventText(event)}`)]),
   ];
 }
 
 function eventText({ atMs, type, data }: StepFailure['events'][number]): string {
-  const facts = Object.entries(data).map(([key, value]) => `${key}=${value}`);
-  return `${spanText(atMs).padStart(9)} ${type} ${facts.join(' ')}`;
+  const fields = Object.entries(data).map(([key, value]) => `${key}=${value}`);
+  return `${formatTimeSpan(atMs).padStart(9)} ${type} ${fields.join(' ')}`;
 }

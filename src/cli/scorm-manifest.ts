@@ -24,7 +24,7 @@ const SCHEMAS = {
 } as const;
 
 /** Generates `imsmanifest.xml` for a package with a single sharable content object (SCO). */
-export function manifestOf({ id, title, version, files }: Manifest): string {
+export function generateManifestXml({ id, title, version, files }: Manifest): string {
   const { names, version: schemaVersion, type } = SCHEMAS[version];
   const [page = ''] = files;
   return `<?xml version="1.0" encoding="UTF-8"?>
@@ -36,20 +36,20 @@ export function manifestOf({ id, title, version, files }: Manifest): string {
   </metadata>
   <organizations default="organization">
     <organization identifier="organization">
-      <title>${escaped(title)}</title>
+      <title>${escapeXml(title)}</title>
       <item identifier="item" identifierref="game">
-        <title>${escaped(title)}</title>
+        <title>${escapeXml(title)}</title>
       </item>
     </organization>
   </organizations>
   <resources>
     <resource identifier="game" type="webcontent" ${type}="sco" href="${page}">
-${files.map((path) => `      <file href="${escaped(path)}"/>`).join('\n')}
+${files.map((path) => `      <file href="${escapeXml(path)}"/>`).join('\n')}
     </resource>
   </resources>
 </manifest>
 `;
 }
 
-const escaped = (text: string): string =>
+const escapeXml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');

@@ -1,7 +1,7 @@
 import open from 'open';
-import { addressOf, type NoServer, serveGame } from './game-server.ts';
-import { LAST_PORT } from './option-parsers.ts';
-import { exitCodes, type Output, reportUsage } from './output.ts';
+import { type ListenFailure, localGameUrl, serveGame } from './game-server.ts';
+import { MAX_PORT } from './option-parsers.ts';
+import { exitCodes, type Output, reportUsageError } from './output.ts';
 
 export interface ServeOptions {
   readonly port: number;
@@ -13,18 +13,18 @@ export async function serve(options: ServeOptions, output: Output): Promise<numb
   const { port } = options;
   const server = await serveGame(port);
   if (typeof server === 'string' && server !== 'alreadyRuns')
-    return reportUsage(output, whyNot(server, port));
+    return reportUsageError(output, describeListenFailure(server, port));
   output.line(
     server === 'alreadyRuns'
-      ? `Cluster Room is already running at ${addressOf(port)}`
-      : `Cluster Room: ${addressOf(port)}\nPress Ctrl+C to stop the server.`,
+      ? `Cluster Room is already running at ${localGameUrl(port)}`
+      : `Cluster Room: ${localGameUrl(port)}\nPress Ctrl+C to stop the server.`,
   );
   // If no browser can be opened, the user can still use the printed URL.
-  if (options.open) await open(addressOf(port)).catch(() => {});
+  if (options.open) await open(localGameUrl(port)).catch(() => {});
   return exitCodes.ok;
 }
 
-function whyNot(reason: Exclude<NoServer, 'alreadyRuns'>, port: number) {
+function describeListenFailure(reason: Exclude<ListenFailure, 'alreadyRuns'>, port: number) {
   if (reason === 'forbidden')
     return {
       message: `You do not have permission to use port ${port}.`,
@@ -32,7 +32,7 @@ function whyNot(reason: Exclude<NoServer, 'alreadyRuns'>, port: number) {
     };
   return {
     message: `Port ${port} is already in use by another program.`,
-    remedy: `Close that program, or choose a different port, for example with --port ${port === LAST_PORT ? port - 1 : port + 1}.
+    remedy: `Close that program, or choose a different port, for example with --port ${port === MAX_PORT ? port - 1 : port + 1}.
   Progress is stored separately for each port. Your medals and saves remain available on port ${port}.
   To transfer them, export your progress from Settings, and then import it on the new port.`,
   };

@@ -1,9 +1,9 @@
 import { Command, Option } from 'commander';
 import type { EvidenceOptions } from './evidence.ts';
-import type { ItemsOptions } from './items/items.ts';
-import { integerBetween, parseDurationMs } from './option-parsers.ts';
+import { createIntegerParser, parseDurationMs } from './option-parsers.ts';
 import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
+import type { ItemsCommandOptions } from './questions/items.ts';
 import type { Invocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
 
@@ -30,12 +30,12 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
     .addOption(new Option('--solution', "play the level's reference solution").conflicts('commands'))
     .option('--commands <file>', 'play the commands in a YAML file')
     .addOption(new Option('--from <save>', 'resume a save from any release').conflicts(['seed', 'solution']))
-    .option('--seed <number>', 'random seed', integerBetween(0, 0xffffffff), 1)
+    .option('--seed <number>', 'random seed', createIntegerParser(0, 0xffffffff), 1)
     .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = level completed, 1 = level not completed, 2 = invalid input.')
     .action(async (level: string | undefined, options: PlayOptions) => {
-      const { play } = await import('./play.ts');
+      const { runPlayCommand: play } = await import('./play.ts');
       invocation.exitCode = await play(level, options, invocation.output);
     });
   sim
@@ -45,7 +45,7 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = valid save, 2 = invalid save.')
     .action(async (file: string, options: JsonOption) => {
-      const { replay } = await import('./replay.ts');
+      const { runReplayCommand: replay } = await import('./replay.ts');
       invocation.exitCode = await replay(file, options, invocation.output);
     });
   sim
@@ -68,10 +68,14 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     .command('levels')
     .description('Validate levels against the simulator.')
     .argument('[levels...]', 'level IDs or folders (default: all built-in levels)')
-    .option('--seeds <count>', 'number of seeds to test the reference solution with', integerBetween(1, 9999))
+    .option(
+      '--seeds <count>',
+      'number of seeds to test the reference solution with',
+      createIntegerParser(1, 9999),
+    )
     .addHelpText('after', '\nExit codes: 0 = all levels passed, 1 = a level failed, 2 = invalid file.')
     .action(async (levels: string[], { seeds }: { seeds?: number }) => {
-      const { proveLevels } = await import('./prove-levels.ts');
+      const { validateLevels: proveLevels } = await import('./validate-levels.ts');
       invocation.exitCode = proveLevels(levels, seeds, invocation.output);
     });
   sim
@@ -81,8 +85,8 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     .option('--only <id>', 'validate only this question')
     .addOption(data())
     .addHelpText('after', '\nExit codes: 0 = success, 1 = incorrect answer key, 2 = invalid file.')
-    .action(async (files: string[], options: ItemsOptions) => {
-      const { items } = await import('./items/items.ts');
+    .action(async (files: string[], options: ItemsCommandOptions) => {
+      const { runItemsCommand: items } = await import('./questions/items.ts');
       invocation.exitCode = items(files, options, invocation.output);
     });
   sim
@@ -96,7 +100,7 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
       '\nExit codes: 0 = verification succeeded, 1 = verification failed, 2 = invalid file.',
     )
     .action(async (file: string, options: EvidenceOptions) => {
-      const { evidence } = await import('./evidence.ts');
+      const { runEvidenceCommand: evidence } = await import('./evidence.ts');
       invocation.exitCode = await evidence(file, options, invocation.output);
     });
 }
@@ -116,7 +120,7 @@ function addReferenceCommands(sim: Command, invocation: Invocation): void {
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = every fact is tested or exempt, 1 = coverage is incomplete.')
     .action(async (options: JsonOption) => {
-      const { coverage } = await import('./coverage/coverage.ts');
+      const { runCoverageCommand: coverage } = await import('./coverage/coverage.ts');
       invocation.exitCode = coverage(options, invocation.output);
     });
   sim
@@ -124,7 +128,7 @@ function addReferenceCommands(sim: Command, invocation: Invocation): void {
     .description("Show a fact's statement, confidence, public sources and tests.")
     .argument('[ids...]', 'fact IDs such as P-16, or prefixes such as P (default: list the prefixes)')
     .action(async (ids: string[]) => {
-      const { fact } = await import('./coverage/fact.ts');
+      const { runFactCommand: fact } = await import('./coverage/fact.ts');
       invocation.exitCode = fact(ids, invocation.output);
     });
 }

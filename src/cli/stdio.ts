@@ -1,7 +1,7 @@
 import type { Output } from './output.ts';
 
 /** The process's output. A closed pipe (`| head`) is not an error, and it does not stop a server. */
-export function stdio(): Output {
+export function createStdioOutput(): Output {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;
   });

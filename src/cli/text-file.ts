@@ -1,16 +1,16 @@
 import { readFileSync, statSync } from 'node:fs';
 import { relative, sep } from 'node:path';
-import { decodeText, jsonLimits, nestingFault, sizeFault, type TextFault } from '#files';
+import { decodeText, findNestingError, findSizeError, jsonLimits, type TextFileError } from '#files';
 import { err, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 
 /** Reads a text file in any supported encoding. */
 export function readTextFile(
   path: string,
-  limits: Parameters<typeof sizeFault>[1],
-): Result<string, TextFault> {
+  limits: Parameters<typeof findSizeError>[1],
+): Result<string, TextFileError> {
   try {
-    const tooLarge = sizeFault(statSync(path).size, limits);
+    const tooLarge = findSizeError(statSync(path).size, limits);
     return tooLarge === null ? decodeText(readFileSync(path)) : err(tooLarge);
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
@@ -20,23 +20,23 @@ export function readTextFile(
 
 /** An error that concerns a whole file or folder. */
 export function fileError(path: string, code: LevelError['code'], params: LevelError['params']): LevelError {
-  return { file: shownPath(path), line: 1, column: 1, path: '', code, params };
+  return { file: displayPath(path), line: 1, column: 1, path: '', code, params };
 }
 
 /** Reads a JSON file as text and enforces size and nesting limits. The default limits are those for saves. */
 export function readJsonText(
   path: string,
-  limits: Parameters<typeof sizeFault>[1] = jsonLimits.save,
+  limits: Parameters<typeof findSizeError>[1] = jsonLimits.save,
 ): Result<string, LevelError> {
   const text = readTextFile(path, limits);
-  const refuse = (fault: TextFault) => err({ file: shownPath(path), path: '', ...fault });
-  if (!text.ok) return refuse(text.error);
-  const tooDeep = nestingFault(text.value, limits.depth);
-  return tooDeep === null ? text : refuse(tooDeep);
+  const reject = (error: TextFileError) => err({ file: displayPath(path), path: '', ...error });
+  if (!text.ok) return reject(text.error);
+  const tooDeep = findNestingError(text.value, limits.depth);
+  return tooDeep === null ? text : reject(tooDeep);
 }
 
 /** Formats a path with forward slashes, relative to the working directory if it is inside that directory. */
-export function shownPath(path: string): string {
+export function displayPath(path: string): string {
   const shown = relative(process.cwd(), path) || path;
   return (shown.startsWith('..') ? path : shown).split(sep).join('/');
 }

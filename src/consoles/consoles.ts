@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { hasSystemManager, nodeNamed } from '#domain/selectors';
+import { findNodeByName, hasSystemManager } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import { type IconName, type LazyView, lazyView } from '#ui';
 import type { ConsoleProps } from './shared/console-props.ts';
@@ -115,7 +115,7 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     width: 820,
     height: 520,
     isInstalled: (world, node) => {
-      const computer = nodeNamed(world, node);
+      const computer = findNodeByName(world, node);
       return computer !== undefined && hasSystemManager(computer);
     },
     load: lazyView(

@@ -1,8 +1,8 @@
 import type { ClusterLogKey } from '#domain';
 import type { Translate } from '#i18n';
-import type { Complete, KeyOf } from './message-key.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
-const complete: Complete<ClusterLogKey, KeyOf<'cluster-log', 'about'>> = true;
+const complete: AssertTranslated<ClusterLogKey, TranslationKeyOf<'cluster-log', 'about'>> = true;
 
 /** The ID of the fact that each type of log line illustrates. */
 const factIds = {
@@ -104,7 +104,7 @@ const factIds = {
 >;
 
 /** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */
-export function clusterLogMeaning(
+export function explainClusterLogLine(
   type: ClusterLogKey,
   translate: Translate,
 ): { readonly text: string; readonly id: string } {

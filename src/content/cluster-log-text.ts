@@ -1,13 +1,16 @@
 import type { ClusterLogComponent, ClusterLogKey, ClusterLogLevel, ClusterLogLine } from '#domain';
 import type { Translate } from '#i18n';
-import type { Complete, KeyOf } from './message-key.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
-const completeLines: Complete<ClusterLogKey, KeyOf<'cluster-log', 'line'>> = true;
-const completeComponents: Complete<ClusterLogComponent, KeyOf<'cluster-log', 'component'>> = true;
-const completeLevels: Complete<ClusterLogLevel, KeyOf<'cluster-log', 'meaning'>> = true;
+const completeLines: AssertTranslated<ClusterLogKey, TranslationKeyOf<'cluster-log', 'line'>> = true;
+const completeComponents: AssertTranslated<
+  ClusterLogComponent,
+  TranslationKeyOf<'cluster-log', 'component'>
+> = true;
+const completeLevels: AssertTranslated<ClusterLogLevel, TranslationKeyOf<'cluster-log', 'meaning'>> = true;
 
 /** The resource failure reasons that have a translation. */
-const failures: Readonly<Record<KeyOf<'cluster-log', 'failure'>, true>> = {
+const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true>> = {
   networkMissing: true,
   adapterInvalid: true,
   interfaceFailed: true,
@@ -54,8 +57,8 @@ export function describeClusterLogLine(
   for (const [name, value] of Object.entries(params))
     shown[name] = typeof value === 'boolean' ? String(value) : value;
   if (type.startsWith('resource.stateChanged')) {
-    shown.from = capital(String(params.from));
-    shown.to = capital(String(params.to));
+    shown.from = capitalize(String(params.from));
+    shown.to = capitalize(String(params.to));
   }
   const { reason } = params;
   if (typeof reason === 'string' && Object.hasOwn(failures, reason))
@@ -78,6 +81,6 @@ export function clusterLogLevelKey(level: ClusterLogLevel): `cluster-log:meaning
 }
 
 /** In every language, cluster.log writes states in PascalCase, such as `OnlinePending`. */
-function capital(state: string): string {
+function capitalize(state: string): string {
   return state.charAt(0).toUpperCase() + state.slice(1);
 }

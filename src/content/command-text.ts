@@ -1,47 +1,51 @@
 import type { Command, CommandOf, CommandType } from '#domain';
 import type { Translate } from '#i18n';
-import type { Complete, KeyOf } from './message-key.ts';
-import { ownName } from './own-names.ts';
-import { formatAdapterLabel, portWords } from './port-words.ts';
-import { targetName } from './target-name.ts';
-import { valueText } from './values.ts';
+import { localizeBuiltInName } from './built-in-names.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
+import { formatAdapterLabel, formatPortLabel } from './port-label.ts';
+import { faultTargetName } from './target-name.ts';
+import { localizeEnumValue } from './values.ts';
 
-const complete: Complete<CommandType, KeyOf<'commands', 'command'>> = true;
+const complete: AssertTranslated<CommandType, TranslationKeyOf<'commands', 'command'>> = true;
 
 /** Returns the translation key for a command's name in the timeline and the command list. */
-export function commandKey(type: CommandType): `commands:command.${CommandType}` {
+export function commandNameKey(type: CommandType): `commands:command.${CommandType}` {
   return complete && `commands:command.${type}`;
 }
 
 /** Formats a command as its localized name, followed by a colon and its subject if it has one. */
 export function describeCommand(command: Command, translate: Translate): string {
-  const name = translate(commandKey(command.type), {});
-  const about = aboutOf[command.type] as About<Command>;
-  const object = about(command, (id) => portWords(id, translate), translate);
-  return object === '' ? name : `${name}: ${object}`;
+  const name = translate(commandNameKey(command.type), {});
+  const formatSubject = subjectFormatters[command.type] as SubjectFormatter<Command>;
+  const subject = formatSubject(command, (id) => formatPortLabel(id, translate), translate);
+  return subject === '' ? name : `${name}: ${subject}`;
 }
 
-const toTarget = (from: string, to: string) => (to === '' ? from : `${from} → ${to}`);
+const joinWithArrow = (from: string, to: string) => (to === '' ? from : `${from} → ${to}`);
 
-type PortWords = (id: string) => string;
-type About<C> = (command: C, words: PortWords, translate: Translate) => string;
+type PortFormatter = (id: string) => string;
+type SubjectFormatter<C> = (command: C, portLabel: PortFormatter, translate: Translate) => string;
 
-const aboutFault: About<Omit<CommandOf<'injectFault'>, 'type'>> = ({ fault, target }, words, translate) =>
-  toTarget(valueText('faultKind', fault, translate), targetName(target, words) ?? '');
+const formatFaultSubject: SubjectFormatter<Omit<CommandOf<'injectFault'>, 'type'>> = (
+  { fault, target },
+  portLabel,
+  translate,
+) =>
+  joinWithArrow(localizeEnumValue('faultKind', fault, translate), faultTargetName(target, portLabel) ?? '');
 
 /** Formats the subject of each command. User-defined names and nlb.exe verbs appear unchanged. */
-const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
-  connectCable: ({ from, to }, words) => `${words(from)} – ${words(to)}`,
-  disconnectCable: ({ port }, words) => words(port),
+const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<CommandOf<T>> } = {
+  connectCable: ({ from, to }, portLabel) => `${portLabel(from)} – ${portLabel(to)}`,
+  disconnectCable: ({ port }, portLabel) => portLabel(port),
   placeDevice: ({ name, rack, unit }) => `${name}, ${rack}${unit}`,
   removeDevice: ({ device }) => device,
   fitCard: ({ device, slot }) => `${device}, ${slot}`,
   removeCard: ({ device, slot }) => `${device}, ${slot}`,
-  setScsiId: ({ port, id }, words) => toTarget(words(port), String(id)),
-  setTermination: ({ port }, words) => words(port),
-  setZones: ({ device, zones }) => toTarget(device, zones.map(({ name }) => name).join(', ')),
-  setLunMask: ({ disk, nodes }) => toTarget(String(disk), (nodes ?? []).join(', ')),
-  setPortalAddress: ({ port, address }, words) => toTarget(words(port), address),
+  setScsiId: ({ port, id }, portLabel) => joinWithArrow(portLabel(port), String(id)),
+  setTermination: ({ port }, portLabel) => portLabel(port),
+  setZones: ({ device, zones }) => joinWithArrow(device, zones.map(({ name }) => name).join(', ')),
+  setLunMask: ({ disk, nodes }) => joinWithArrow(String(disk), (nodes ?? []).join(', ')),
+  setPortalAddress: ({ port, address }, portLabel) => joinWithArrow(portLabel(port), address),
   pressPowerButton: ({ device }) => device,
   holdPowerButton: ({ device }) => device,
   configureConnection: ({ node, name, address }) => `${node}, ${name} ${address}`.trim(),
@@ -49,11 +53,11 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   setBindingOrder: ({ node, adapters }) => `${node}, ${adapters.map(formatAdapterLabel).join(', ')}`,
   addTargetPortal: ({ node, address }) => `${node}, ${address}`,
   removeTargetPortal: ({ node, address }) => `${node}, ${address}`,
-  logOnTarget: ({ node, target }) => toTarget(node, target),
-  logOffTarget: ({ node, target }) => toTarget(node, target),
-  removePersistentTarget: ({ node, target }) => toTarget(node, target),
+  logOnTarget: ({ node, target }) => joinWithArrow(node, target),
+  logOffTarget: ({ node, target }) => joinWithArrow(node, target),
+  removePersistentTarget: ({ node, target }) => joinWithArrow(node, target),
   teamAdapters: ({ node, adapters, name }) =>
-    toTarget(`${node}, ${adapters.map(formatAdapterLabel).join(' + ')}`, name),
+    joinWithArrow(`${node}, ${adapters.map(formatAdapterLabel).join(' + ')}`, name),
   dissolveTeam: ({ node, adapter }) => `${node}, ${formatAdapterLabel(adapter)}`,
   initialiseDisk: ({ node, disk }) => `${node}, ${disk}`,
   formatVolume: ({ node, disk, letter, mountPath }) => `${node}, ${disk} → ${mountPath ?? letter}`,
@@ -68,11 +72,12 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   shutDownComputer: ({ node }) => node,
   restartComputer: ({ node }) => node,
   installWindows: ({ node, edition }, _, translate) =>
-    `${node}, ${valueText('windowsEdition', edition, translate)}`,
+    `${node}, ${localizeEnumValue('windowsEdition', edition, translate)}`,
   setClock: ({ node }) => node,
   synchronizeClock: ({ node }) => node,
-  joinDomain: ({ node, domain }) => toTarget(node, domain),
-  backUpNode: ({ node, media }, _, translate) => toTarget(node, valueText('media', media, translate)),
+  joinDomain: ({ node, domain }) => joinWithArrow(node, domain),
+  backUpNode: ({ node, media }, _, translate) =>
+    joinWithArrow(node, localizeEnumValue('media', media, translate)),
   cancelBackup: ({ node }) => node,
   writeRecoveryFloppy: ({ node }) => node,
   replaceSystemDisk: ({ node }) => node,
@@ -86,11 +91,11 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   logOn: ({ node, account }) => `${node}, ${account}`,
   logOff: ({ node }) => node,
   addToGroup: ({ account, group }, _, translate) =>
-    toTarget(ownName(account, translate), ownName(group, translate)),
+    joinWithArrow(localizeBuiltInName(account, translate), localizeBuiltInName(group, translate)),
   removeFromGroup: ({ account, group }, _, translate) =>
-    `${ownName(account, translate)}, ${ownName(group, translate)}`,
-  setUserRight: ({ node, account }, _, translate) => `${node}, ${ownName(account, translate)}`,
-  delegateExchange: ({ account }, _, translate) => ownName(account, translate),
+    `${localizeBuiltInName(account, translate)}, ${localizeBuiltInName(group, translate)}`,
+  setUserRight: ({ node, account }, _, translate) => `${node}, ${localizeBuiltInName(account, translate)}`,
+  delegateExchange: ({ account }, _, translate) => localizeBuiltInName(account, translate),
   createCluster: ({ cluster, node }) => `${cluster} (${node})`,
   addNode: ({ node }) => node,
   pauseNode: ({ node }) => node,
@@ -105,15 +110,15 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   changeServicePassword: () => '',
   createGroup: ({ group }) => group,
   deleteGroup: ({ group }) => group,
-  renameGroup: ({ group, name }) => toTarget(group, name),
+  renameGroup: ({ group, name }) => joinWithArrow(group, name),
   setGroupProperties: ({ group }) => group,
   onlineGroup: ({ group }) => group,
   offlineGroup: ({ group }) => group,
-  moveGroup: ({ group, to }) => toTarget(group, to),
+  moveGroup: ({ group, to }) => joinWithArrow(group, to),
   createResource: ({ resource, group }) => `${resource} (${group})`,
   deleteResource: ({ resource }) => resource,
-  renameResource: ({ resource, name }) => toTarget(resource, name),
-  changeResourceGroup: ({ resource, group }) => toTarget(resource, group),
+  renameResource: ({ resource, name }) => joinWithArrow(resource, name),
+  changeResourceGroup: ({ resource, group }) => joinWithArrow(resource, group),
   setResourceProperties: ({ resource }) => resource,
   addRegistryCheckpoint: ({ resource, key }) => `${resource}, ${key}`,
   removeRegistryCheckpoint: ({ resource, key }) => `${resource}, ${key}`,
@@ -123,10 +128,10 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   onlineResource: ({ resource }) => resource,
   offlineResource: ({ resource }) => resource,
   failResource: ({ resource }) => resource,
-  setNetworkProperties: ({ network, name }) => toTarget(network, name ?? ''),
-  injectFault: aboutFault,
-  healFault: aboutFault,
-  callTechnician: aboutFault,
+  setNetworkProperties: ({ network, name }) => joinWithArrow(network, name ?? ''),
+  injectFault: formatFaultSubject,
+  healFault: formatFaultSubject,
+  callTechnician: formatFaultSubject,
   scriptResource: ({ resource }) => resource,
   installExchange: ({ node }) => node,
   configureApplication: ({ group, application }) =>
@@ -134,7 +139,7 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   installServicePack: ({ node, pack }) => `${node}, SP${pack}`,
   installWindowsComponents: ({ node }) => node,
   setServiceStartType: ({ node, service, startType }, _, translate) =>
-    `${node}, ${toTarget(service, valueText('startType', startType, translate))}`,
+    `${node}, ${joinWithArrow(service, localizeEnumValue('startType', startType, translate))}`,
   createNlbCluster: ({ name, node }) => `${name} (${node})`,
   addNlbHost: ({ node }) => node,
   deleteNlbHost: ({ node }) => node,
@@ -155,21 +160,22 @@ const aboutOf: { readonly [T in CommandType]: About<CommandOf<T>> } = {
   mountStore: ({ server, store }) => `${server}, ${store}`,
   dismountStore: ({ server, store }) => `${server}, ${store}`,
   setStorageGroupPaths: ({ server, storageGroup, logPath }) =>
-    toTarget(`${server}, ${storageGroup}`, logPath),
-  setStorePath: ({ server, store, database }) => toTarget(`${server}, ${store}`, database),
+    joinWithArrow(`${server}, ${storageGroup}`, logPath),
+  setStorePath: ({ server, store, database }) => joinWithArrow(`${server}, ${store}`, database),
   moveMailboxes: ({ server, store, toServer, toStore }) =>
-    toTarget(`${server}, ${store}`, `${toServer}, ${toStore}`),
+    joinWithArrow(`${server}, ${store}`, `${toServer}, ${toStore}`),
   deleteStore: ({ server, store }) => `${server}, ${store}`,
   deleteStorageGroup: ({ server, storageGroup }) => `${server}, ${storageGroup}`,
   createPublicStore: ({ server, store }) => `${server}, ${store}`,
-  moveReplicas: ({ server, toServer }) => toTarget(server, toServer),
+  moveReplicas: ({ server, toServer }) => joinWithArrow(server, toServer),
   setServerRole: ({ server }) => server,
-  setDefaultPublicStore: ({ server, store, publicServer }) => toTarget(`${server}, ${store}`, publicServer),
+  setDefaultPublicStore: ({ server, store, publicServer }) =>
+    joinWithArrow(`${server}, ${store}`, publicServer),
   setProtocolProperties: ({ server, protocol }) => `${server}, ${protocol.toUpperCase()}`,
   installCertificate: ({ node }) => node,
   setMonitoring: ({ server }) => server,
-  installGoExchange: ({ node, evs = '' }) => toTarget(node, evs),
-  licenseGoExchange: ({ node, evs = '' }) => toTarget(node, evs),
+  installGoExchange: ({ node, evs = '' }) => joinWithArrow(node, evs),
+  licenseGoExchange: ({ node, evs = '' }) => joinWithArrow(node, evs),
   uninstallGoExchange: ({ node }) => node,
   revokeGoExchangeLicence: ({ node }) => node,
   createMaintenanceJob: ({ node, job }) => `${node}, ${job}`,

@@ -32,7 +32,7 @@ export function describeLevelError(
 }
 
 /** Localizes a level validation finding and identifies the run in which it occurred. */
-export function describeFinding(
+export function describeValidationFinding(
   finding: {
     readonly code: string;
     readonly params: Readonly<Record<string, string | number>>;

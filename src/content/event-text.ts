@@ -1,14 +1,14 @@
 import type { CommandType, DomainEvent, DomainEventType, ReasonCode } from '#domain';
 import type { Resources, Translate } from '#i18n';
-import { commandKey } from './command-text.ts';
-import type { Complete, KeyOf } from './message-key.ts';
-import { reasonKey } from './reason-text.ts';
-import { shownParams, valueText } from './values.ts';
+import { commandNameKey } from './command-text.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
+import { reasonMessageKey } from './reason-text.ts';
+import { localizeEnumValue, localizeParams } from './values.ts';
 
-const complete: Complete<DomainEventType, KeyOf<'events', 'line'>> = true;
+const complete: AssertTranslated<DomainEventType, TranslationKeyOf<'events', 'line'>> = true;
 
 /** Returns the translation key for an event's timeline entry. */
-export function eventKey(type: DomainEventType): `events:line.${DomainEventType}` {
+export function eventMessageKey(type: DomainEventType): `events:line.${DomainEventType}` {
   return complete && `events:line.${type}`;
 }
 
@@ -19,31 +19,37 @@ export function eventKey(type: DomainEventType): `events:line.${DomainEventType}
 export function describeEvent(
   event: DomainEvent,
   translate: Translate,
-  known: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): string {
-  const line = translate(eventKey(event.type), { ...eventParams(event, translate), ...known });
+  const line = translate(eventMessageKey(event.type), {
+    ...localizeEventParams(event, translate),
+    ...overrides,
+  });
   // Avoid a double colon after a disk name, such as "Disk Q:".
   return line.replaceAll(':: ', ': ');
 }
 
 /** Returns an event's message parameters, with codes, states and commands localized. */
-export function eventParams(event: DomainEvent, translate: Translate): Record<string, string | number> {
-  const params = shownParams(event.data, translate);
+export function localizeEventParams(
+  event: DomainEvent,
+  translate: Translate,
+): Record<string, string | number> {
+  const params = localizeParams(event.data, translate);
   if (event.type === 'node.stateChanged' || event.type === 'resource.stateChanged') {
-    params.from = valueText('state', topState(event.data.from), translate);
-    params.to = valueText('state', topState(event.data.to), translate);
+    params.from = localizeEnumValue('state', topState(event.data.from), translate);
+    params.to = localizeEnumValue('state', topState(event.data.to), translate);
   }
   if (
     event.type === 'command.accepted' ||
     event.type === 'command.refused' ||
     event.type === 'colleague.acted'
   ) {
-    params.command = translate(commandKey(event.data.command as CommandType), {});
+    params.command = translate(commandNameKey(event.data.command as CommandType), {});
   }
   if (event.type === 'command.refused') {
-    params.reason = translate(reasonKey(event.data.reason as ReasonCode), {});
+    params.reason = translate(reasonMessageKey(event.data.reason as ReasonCode), {});
   }
-  if (event.type === 'job.failed') params.reason = jobReason(event.data.reason, translate);
+  if (event.type === 'job.failed') params.reason = describeJobFailure(event.data.reason, translate);
   // The `healFault` command records the fault kind in `fault`.
   const faultKind = 'faultKind' in event.data ? event.data.faultKind : params.fault;
   if (faultKind === 'disk') params.hit = translate('events:value.drive', { letter: String(params.hit) });
@@ -64,7 +70,7 @@ export function faultEndParams(
   const start = events.find(
     ({ type, data }) => type === 'fault.struck' && data.fault === fault && data.hit === hit,
   );
-  return start === undefined ? {} : { hit: String(eventParams(start, translate).hit) };
+  return start === undefined ? {} : { hit: String(localizeEventParams(start, translate).hit) };
 }
 
 function topState(path: string): string {
@@ -88,10 +94,10 @@ const jobReasons: Readonly<Record<string, keyof Resources['events']['value']['jo
  * Localizes a job's failure reason, which is either a job-specific code or a command rejection code. The
  * event records only the code, so a general message replaces any rejection message that needs parameters.
  */
-function jobReason(reason: string, translate: Translate): string {
+function describeJobFailure(reason: string, translate: Translate): string {
   const key = jobReasons[reason];
   if (key === undefined && reason.includes('.')) {
-    const text = translate(reasonKey(reason as ReasonCode), {});
+    const text = translate(reasonMessageKey(reason as ReasonCode), {});
     if (!text.includes('{{')) return text;
   }
   return translate(`events:value.jobReason.${key ?? 'other'}`, {});

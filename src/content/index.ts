@@ -1,20 +1,31 @@
-export { clusterLogMeaning } from './cluster-log-meaning.ts';
-export { clusterLogComponentKey, clusterLogLevelKey, describeClusterLogLine } from './cluster-log-text.ts';
-export { commandKey, describeCommand } from './command-text.ts';
-export { describeFinding, describeLevelError, describeSaveError, type LevelErrorText } from './error-text.ts';
-export { describeEvent, eventKey, eventParams, faultEndParams } from './event-text.ts';
-export { jobWords } from './job-words.ts';
-export { keptName, keptPath, ownName, ownPath, withOwnNames } from './own-names.ts';
-export { type PagerCard, type PagerTone, pagerCard } from './pager.ts';
-export { analysisKey, describeReason, reasonKey } from './reason-text.ts';
-export { portWords } from './port-words.ts';
-export { targetName } from './target-name.ts';
-export { lossKey, valueText } from './values.ts';
 export {
-  eventMeaning,
+  localizeAdminGroupNames,
+  localizeBuiltInName,
+  localizeWindowsPath,
+  toCanonicalAccountName,
+  toCanonicalWindowsPath,
+} from './built-in-names.ts';
+export { explainClusterLogLine } from './cluster-log-meaning.ts';
+export { clusterLogComponentKey, clusterLogLevelKey, describeClusterLogLine } from './cluster-log-text.ts';
+export { commandNameKey, describeCommand } from './command-text.ts';
+export {
+  describeLevelError,
+  describeSaveError,
+  describeValidationFinding,
+  type LevelErrorText,
+} from './error-text.ts';
+export { describeEvent, eventMessageKey, faultEndParams, localizeEventParams } from './event-text.ts';
+export { describeJob } from './job-text.ts';
+export { createPagerCard, type PagerCard, type PagerTone } from './pager.ts';
+export { formatPortLabel } from './port-label.ts';
+export { analysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
+export { faultTargetName } from './target-name.ts';
+export { localizeEnumValue, lossKindMessageKey } from './values.ts';
+export {
+  type EventReferenceId,
+  explainWindowsEvent,
+  findEventReferenceId,
+  listReferencedEvents,
   type ReferencedEvent,
-  type ReferenceId,
-  referencedEvents,
-  referenceIdOf,
 } from './windows-event-reference.ts';
 export { describeWindowsEvent, type WindowsEventText } from './windows-event-text.ts';

@@ -1,7 +1,7 @@
 import type { DomainEvent, DomainEventType } from '#domain';
 import type { Translate } from '#i18n';
-import { eventParams } from './event-text.ts';
-import type { Complete, KeyOf } from './message-key.ts';
+import { localizeEventParams } from './event-text.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
 /** A pager card's severity. Alarms play a sound, warnings stay visible, and the other tones are transient. */
 export type PagerTone = 'alarm' | 'warning' | 'good' | 'info';
@@ -42,21 +42,24 @@ const tones = {
   'technician.foundNothing': 'warning',
 } as const satisfies Partial<Record<DomainEventType, PagerTone>>;
 
-type Paged = keyof typeof tones;
+type PagedEventType = keyof typeof tones;
 
-const complete: Complete<`${Paged}.title` | `${Paged}.body`, KeyOf<'events', 'pager'>> = true;
+const complete: AssertTranslated<
+  `${PagedEventType}.title` | `${PagedEventType}.body`,
+  TranslationKeyOf<'events', 'pager'>
+> = true;
 
 /**
  * Returns the pager card for an event, or null if the event does not trigger one. `overrides` replaces
  * individual message parameters.
  */
-export function pagerCard(
+export function createPagerCard(
   event: DomainEvent,
   translate: Translate,
-  known: Readonly<Record<string, string>> = {},
+  overrides: Readonly<Record<string, string>> = {},
 ): PagerCard | null {
   if (!isPaged(event.type)) return null;
-  const params = { ...eventParams(event, translate), ...known };
+  const params = { ...localizeEventParams(event, translate), ...overrides };
   return {
     tone: tones[event.type],
     title: translate(`events:pager.${event.type}.title`, params),
@@ -64,6 +67,6 @@ export function pagerCard(
   };
 }
 
-function isPaged(type: DomainEventType): type is Paged {
+function isPaged(type: DomainEventType): type is PagedEventType {
   return complete && Object.hasOwn(tones, type);
 }

@@ -1,31 +1,35 @@
 import type { AnalysisCode, Reason, ReasonCode, ResourceParameterFields } from '#domain';
 import type { Translate } from '#i18n';
-import type { Complete, KeyOf } from './message-key.ts';
-import { withPortWords } from './port-words.ts';
-import { shownParams, valueText } from './values.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
+import { localizePortIds } from './port-label.ts';
+import { localizeEnumValue, localizeParams } from './values.ts';
 
 type Dashed<T extends string> = T extends `${infer A}.${infer B}` ? `${A}-${B}` : T;
 
-const completeReasons: Complete<ReasonCode, KeyOf<'reasons', 'reason'>> = true;
-const completeAnalysis: Complete<Dashed<AnalysisCode>, KeyOf<'reasons', 'analysis'>> = true;
+const completeReasons: AssertTranslated<ReasonCode, TranslationKeyOf<'reasons', 'reason'>> = true;
+const completeAnalysis: AssertTranslated<
+  Dashed<AnalysisCode>,
+  TranslationKeyOf<'reasons', 'analysis'>
+> = true;
 
-const completeParameters: Complete<
+const completeParameters: AssertTranslated<
   keyof ResourceParameterFields | 'dll',
-  KeyOf<'reasons', 'parameterName'>
+  TranslationKeyOf<'reasons', 'parameterName'>
 > = true;
 
 /** Returns the translation key for a rejection or warning. */
-export function reasonKey(code: ReasonCode): `reasons:reason.${ReasonCode}` {
+export function reasonMessageKey(code: ReasonCode): `reasons:reason.${ReasonCode}` {
   return completeReasons && `reasons:reason.${code}`;
 }
 
 /** Returns the localized message for a command rejection or warning. */
 export function describeReason({ reason, params }: Reason, translate: Translate): string {
   const named = reason === 'parameter.missing' ? withParameterName(params, translate) : params;
-  const localized = withPortWords(shownParams(named, translate), translate);
+  const localized = localizePortIds(localizeParams(named, translate), translate);
   // In a rejection, `fault` is a fault kind. In an event, it is the ID of a specific fault.
-  if (typeof params.fault === 'string') localized.fault = valueText('faultKind', params.fault, translate);
-  return translate(reasonKey(reason), localized);
+  if (typeof params.fault === 'string')
+    localized.fault = localizeEnumValue('faultKind', params.fault, translate);
+  return translate(reasonMessageKey(reason), localized);
 }
 
 /** Replaces the ID of a missing parameter with its display name. */
@@ -38,6 +42,6 @@ function withParameterName(params: Reason['params'], translate: Translate): Reas
  * Returns the translation key for a result on the Analyzing Configuration page. The task's params fill its
  * placeholders.
  */
-export function analysisKey(code: AnalysisCode): `reasons:analysis.${Dashed<AnalysisCode>}` {
+export function analysisMessageKey(code: AnalysisCode): `reasons:analysis.${Dashed<AnalysisCode>}` {
   return completeAnalysis && `reasons:analysis.${code.replace('.', '-') as Dashed<AnalysisCode>}`;
 }

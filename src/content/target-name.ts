@@ -1,7 +1,7 @@
 import type { FaultTarget } from '#domain';
 
 /** Returns the display name of a fault target, or null if it has none. `portName` formats port IDs. */
-export function targetName(target: FaultTarget, portName: (id: string) => string): string | null {
+export function faultTargetName(target: FaultTarget, portName: (id: string) => string): string | null {
   switch (target.kind) {
     case 'ownerOfEvs':
     case 'cluster':

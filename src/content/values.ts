@@ -2,10 +2,10 @@ import type {
   BackupKind,
   CableKind,
   CommandOf,
+  DowntimeKind,
   ExchangeRole,
   FaultKind,
   Job,
-  LossKind,
   MaintenanceResult,
   RiskReason,
   ServerRole,
@@ -14,13 +14,13 @@ import type {
   WindowsEdition,
 } from '#domain';
 import type { Translate } from '#i18n';
-import type { Complete, KeyOf } from './message-key.ts';
-import { withOwnNames } from './own-names.ts';
-import { withPortWords } from './port-words.ts';
+import { localizeAdminGroupNames } from './built-in-names.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
+import { localizePortIds } from './port-label.ts';
 
-type ValueKey = KeyOf<'events', 'value'>;
+type ValueKey = TranslationKeyOf<'events', 'value'>;
 
-type Wanted =
+type RequiredValueKey =
   | `cableKind.${CableKind}`
   | `jobKind.${Job['jobKind']}`
   | `faultKind.${FaultKind}`
@@ -33,12 +33,12 @@ type Wanted =
   | `serverRole.${ServerRole}`
   | `maintenanceResult.${MaintenanceResult}`
   | `startType.${CommandOf<'setServiceStartType'>['startType']}`
-  | `loss.${LossKind}`;
+  | `loss.${DowntimeKind}`;
 
-const complete: Complete<Wanted, ValueKey> = true;
+const complete: AssertTranslated<RequiredValueKey, ValueKey> = true;
 
 /** Maps an event field to the section of `events:value` that translates it. */
-const listOf: Readonly<Record<string, string>> = {
+const sectionByField: Readonly<Record<string, string>> = {
   cableKind: 'cableKind',
   jobKind: 'jobKind',
   faultKind: 'faultKind',
@@ -58,7 +58,7 @@ const listOf: Readonly<Record<string, string>> = {
 };
 
 /** Sections in which every value has a translation, as enforced at compile time by {@link complete}. */
-const wholeLists = [
+const completeSections = [
   'cableKind',
   'jobKind',
   'faultKind',
@@ -111,7 +111,7 @@ const states = [
  * The translated values in the remaining sections. Anything else, such as a name or an address, is shown
  * unchanged.
  */
-const lists: Readonly<Record<string, readonly string[]>> = {
+const partialSections: Readonly<Record<string, readonly string[]>> = {
   model: models,
   card: ['network', 'scsi', 'scsi-raid', 'hba'],
   media: ['Tape'],
@@ -123,13 +123,14 @@ const lists: Readonly<Record<string, readonly string[]>> = {
  * Localizes an enum value, such as `power` in `faultKind`. Unknown values in partly translated sections are
  * returned unchanged.
  */
-export function valueText(list: string, value: string, translate: Translate): string {
-  const isKnown = complete && (wholeLists.includes(list) || (lists[list]?.includes(value) ?? false));
-  return isKnown ? translate(`events:value.${list}.${value}`, {}) : value;
+export function localizeEnumValue(section: string, value: string, translate: Translate): string {
+  const isKnown =
+    complete && (completeSections.includes(section) || (partialSections[section]?.includes(value) ?? false));
+  return isKnown ? translate(`events:value.${section}.${value}`, {}) : value;
 }
 
 /** Returns the translation key for a downtime category in the ledger. */
-export function lossKey(kind: LossKind): `events:value.loss.${LossKind}` {
+export function lossKindMessageKey(kind: DowntimeKind): `events:value.loss.${DowntimeKind}` {
   return `events:value.loss.${kind}`;
 }
 
@@ -137,19 +138,21 @@ export function lossKey(kind: LossKind): `events:value.loss.${LossKind}` {
  * Converts event or rejection data to message parameters, localizing enum values, ports and built-in group
  * names.
  */
-export function shownParams(
+export function localizeParams(
   data: Readonly<Record<string, string | number | boolean>>,
   translate: Translate,
 ): Record<string, string | number> {
   const shown: Record<string, string | number> = {};
-  for (const [field, value] of Object.entries(withOwnNames(withPortWords(data, translate), translate))) {
-    const list = listOf[field];
+  for (const [field, value] of Object.entries(
+    localizeAdminGroupNames(localizePortIds(data, translate), translate),
+  )) {
+    const section = sectionByField[field];
     if (typeof value === 'boolean') shown[field] = String(value);
-    else if (list === undefined || typeof value === 'number') shown[field] = value;
+    else if (section === undefined || typeof value === 'number') shown[field] = value;
     else
       shown[field] = value
         .split(',')
-        .map((part) => valueText(list, part, translate))
+        .map((part) => localizeEnumValue(section, part, translate))
         .join(', ');
   }
   return shown;

@@ -1,11 +1,11 @@
 import type { WindowsEventKey } from '#domain';
 import type { Translate } from '#i18n';
-import type { Complete, KeyOf } from './message-key.ts';
+import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
 /** The fact ID of an entry in the Windows event reference. */
-export type ReferenceId = `V-${number}`;
+export type EventReferenceId = `V-${number}`;
 
-const complete: Complete<WindowsEventKey, KeyOf<'event-reference', 'meaning'>> = true;
+const complete: AssertTranslated<WindowsEventKey, TranslationKeyOf<'event-reference', 'meaning'>> = true;
 
 /** Maps each event to its reference entry, or to null if it needs none. Several events can share an entry. */
 const referenceIds = {
@@ -97,7 +97,7 @@ const referenceIds = {
   'SceCli 1704': null,
   'EventLog 6013': null,
   'Userenv 1517': null,
-} satisfies Record<WindowsEventKey, ReferenceId | null>;
+} satisfies Record<WindowsEventKey, EventReferenceId | null>;
 
 /** A Windows event that is listed in the reference. */
 export interface ReferencedEvent {
@@ -107,13 +107,13 @@ export interface ReferencedEvent {
 }
 
 /** Returns the ID of an event's reference entry, or null if there is none. */
-export function referenceIdOf(source: string, eventId: number): ReferenceId | null {
+export function findEventReferenceId(source: string, eventId: number): EventReferenceId | null {
   const key = `${source} ${eventId}`;
   return isKnown(key) ? referenceIds[key] : null;
 }
 
 /** Returns the events in a reference entry, sorted by event ID. */
-export function referencedEvents(id: ReferenceId): readonly ReferencedEvent[] {
+export function listReferencedEvents(id: EventReferenceId): readonly ReferencedEvent[] {
   return (Object.keys(referenceIds) as WindowsEventKey[])
     .filter((key) => referenceIds[key] === id)
     .map((key) => {
@@ -124,7 +124,7 @@ export function referencedEvents(id: ReferenceId): readonly ReferencedEvent[] {
 }
 
 /** Returns a localized explanation of an event and its causes, or an empty string if there is none. */
-export function eventMeaning(source: string, eventId: number, translate: Translate): string {
+export function explainWindowsEvent(source: string, eventId: number, translate: Translate): string {
   const key = `${source} ${eventId}`;
   return complete && isKnown(key) ? translate(`event-reference:meaning.${key}`, {}) : '';
 }

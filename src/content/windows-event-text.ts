@@ -3,7 +3,7 @@ import type { Resources, Translate } from '#i18n';
 type EventId = keyof Resources['events']['windows'] & string;
 
 /** The Windows event IDs that have a translation. A test compares them with the engine's event catalog. */
-const known = {
+const translatedEventIds = {
   1000: 1,
   1003: 1,
   1009: 1,
@@ -102,7 +102,7 @@ export interface WindowsEventText {
 }
 
 /** The fields that select an event's text. `source` and `type` distinguish events that share an ID. */
-export interface WindowsEventFacts {
+export interface WindowsEventSelector {
   readonly eventId: number;
   readonly source?: string;
   readonly type?: string;
@@ -111,7 +111,7 @@ export interface WindowsEventFacts {
 type Variant = keyof Resources['events']['windowsVariant'];
 
 /** Alternative texts for event IDs that are shared by several sources or event types. */
-const variants: readonly (WindowsEventFacts & { readonly text: Variant })[] = [
+const variants: readonly (WindowsEventSelector & { readonly text: Variant })[] = [
   { eventId: 1000, source: 'ClusSvc', text: 'clusterFatal' },
   { eventId: 1063, type: 'node.cleanedUp', text: 'cleanedUp' },
   { eventId: 1207, type: 'resource.kerberosMissing', text: 'kerberosMissing' },
@@ -121,26 +121,26 @@ const variants: readonly (WindowsEventFacts & { readonly text: Variant })[] = [
 
 /** Localizes a Windows event using its params. Returns null if the event ID has no text. */
 export function describeWindowsEvent(
-  event: WindowsEventFacts & {
+  event: WindowsEventSelector & {
     readonly params: Readonly<Record<string, string | number | boolean>>;
   },
   translate: Translate,
 ): WindowsEventText | null {
-  if (!Object.hasOwn(known, event.eventId)) return null;
+  if (!Object.hasOwn(translatedEventIds, event.eventId)) return null;
   const params = Object.fromEntries(
     Object.entries(event.params).map(([key, value]) => [
       key,
       typeof value === 'boolean' ? String(value) : value,
     ]),
   );
-  const place = placeOf(event);
-  const text = (part: keyof WindowsEventText) => translate(`events:${place}.${part}`, params);
+  const keyPrefix = getKeyPrefix(event);
+  const text = (part: keyof WindowsEventText) => translate(`events:${keyPrefix}.${part}`, params);
   // If the other node is down, the usual advice to check the network would be misleading.
   const advice = 'gone' in params ? translate('events:adviceNodeGone', params) : text('advice');
   return { title: text('title'), description: text('description'), advice };
 }
 
-function placeOf(event: WindowsEventFacts): string {
+function getKeyPrefix(event: WindowsEventSelector): string {
   const variant = variants.find(
     ({ eventId, source, type }) =>
       eventId === event.eventId &&

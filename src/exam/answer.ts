@@ -1,4 +1,4 @@
-import type { PracticeItem } from './item-schema.ts';
+import type { ExamQuestion } from './question-schema.ts';
 
 /**
  * The IDs of the selected options, in selection order. A matching question has one entry per option, in file
@@ -7,13 +7,13 @@ import type { PracticeItem } from './item-schema.ts';
 export type Answer = readonly string[];
 
 /** Whether exactly the correct options are selected, in the correct order if the question requires it. */
-export function isRightAnswer({ kind, options }: PracticeItem, answer: Answer): boolean {
-  if (kind === 'sequence' || kind === 'match') return options.every(({ id }, place) => answer[place] === id);
+export function isCorrectAnswer({ kind, options }: ExamQuestion, answer: Answer): boolean {
+  if (kind === 'sequence' || kind === 'match') return options.every(({ id }, index) => answer[index] === id);
   return options.every(({ id, isRight }) => isRight === answer.includes(id));
 }
 
 /** Whether an answer is complete. Sequence and matching questions need an entry for every option. */
-export function isWholeAnswer({ kind, options }: PracticeItem, answer: Answer): boolean {
-  const isOfAll = kind === 'sequence' || kind === 'match';
-  return answer.length >= (isOfAll ? options.length : 1) && !answer.includes('');
+export function isCompleteAnswer({ kind, options }: ExamQuestion, answer: Answer): boolean {
+  const needsAllOptions = kind === 'sequence' || kind === 'match';
+  return answer.length >= (needsAllOptions ? options.length : 1) && !answer.includes('');
 }

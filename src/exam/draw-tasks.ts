@@ -1,22 +1,22 @@
-import { draw, shuffled } from '#kernel';
+import { drawRandom, shuffled } from '#kernel';
+import type { ExamAttempt, ExamTask } from './exam-attempt.ts';
 import type { Exam } from './exam-schema.ts';
-import type { PracticeItem } from './item-schema.ts';
-import type { Sitting, Task } from './sitting.ts';
-import type { Stock } from './stock.ts';
+import type { QuestionBank } from './question-bank.ts';
+import type { ExamQuestion } from './question-schema.ts';
 
 /** Returns the IDs of the case studies for an exam objective. */
-export const studiesOf = (items: readonly PracticeItem[], objective: string): readonly string[] => [
+export const listCaseStudies = (items: readonly ExamQuestion[], objective: string): readonly string[] => [
   ...new Set(items.flatMap((item) => (item.objective === objective && item.study ? [item.study] : []))),
 ];
 
 /** Picks `count` questions. A topic (`point`) is repeated only if there are too few distinct ones. */
-function withNewPoints(
-  items: readonly PracticeItem[],
+function pickDistinctTopics(
+  items: readonly ExamQuestion[],
   count: number,
-  before: readonly PracticeItem[],
-): readonly PracticeItem[] {
+  before: readonly ExamQuestion[],
+): readonly ExamQuestion[] {
   const all = [...before, ...items];
-  const isNew = (item: PracticeItem) =>
+  const isNew = (item: ExamQuestion) =>
     item.point === undefined || all.find(({ point }) => point === item.point) === item;
   return [...items.filter(isNew), ...items.filter((item) => !isNew(item))].slice(0, count);
 }
@@ -25,12 +25,12 @@ function withNewPoints(
  * Draws an exam's tasks deterministically from the seed. The questions in a case study stay together, and
  * labs come last.
  */
-export function beginSitting(
+export function createExamAttempt(
   exam: Exam,
-  { items, rooms }: Pick<Stock, 'items' | 'rooms'>,
+  { items, rooms }: Pick<QuestionBank, 'items' | 'rooms'>,
   seed: number,
-): Sitting {
-  const asked = ({ id, objective }: PracticeItem): Task => ({
+): ExamAttempt {
+  const toTask = ({ id, objective }: ExamQuestion): ExamTask => ({
     kind: 'item',
     id,
     objective,
@@ -38,23 +38,23 @@ export function beginSitting(
     answer: [],
     at: null,
   });
-  const questions: PracticeItem[] = [];
+  const questions: ExamQuestion[] = [];
   for (const { objective, items: count } of exam.tasks) {
-    const alone = items.filter((item) => item.objective === objective && item.study === undefined);
-    questions.push(...withNewPoints(shuffled(alone, seed, objective), count, questions));
+    const standalone = items.filter((item) => item.objective === objective && item.study === undefined);
+    questions.push(...pickDistinctTopics(shuffled(standalone, seed, objective), count, questions));
   }
   const studies = exam.tasks.flatMap(({ objective, cases: count = 0 }) =>
-    shuffled(studiesOf(items, objective), seed, `cases of ${objective}`)
+    shuffled(listCaseStudies(items, objective), seed, `cases of ${objective}`)
       .slice(0, count)
-      .flatMap((study) => items.filter((item) => item.study === study).map(asked)),
+      .flatMap((study) => items.filter((item) => item.study === study).map(toTask)),
   );
   const taken = new Set<string>();
-  const drawn: Task[] = [];
+  const drawn: ExamTask[] = [];
   for (const { objective, rooms: count } of exam.tasks) {
     const free = rooms.filter(({ level, objectives }) => objectives.includes(objective) && !taken.has(level));
     for (const { level: id } of shuffled(free, seed, `rooms of ${objective}`).slice(0, count)) {
       taken.add(id);
-      const { value } = draw(undefined, seed, id);
+      const { value } = drawRandom(undefined, seed, id);
       const times = { begunAt: null, endedAt: null };
       drawn.push({ kind: 'room', id, objective, isFlagged: false, seed: value % 1_000_000, ...times });
     }
@@ -62,7 +62,7 @@ export function beginSitting(
   return {
     exam: exam.id,
     seed,
-    tasks: [...shuffled(questions.map(asked), seed, 'questions'), ...studies, ...drawn],
+    tasks: [...shuffled(questions.map(toTask), seed, 'questions'), ...studies, ...drawn],
     now: 0,
     finishedAt: null,
   };

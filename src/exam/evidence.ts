@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import { canonical, hashOf } from '#kernel';
-import { beginSitting } from './draw-tasks.ts';
-import { type Exam, limitOf } from './exam-schema.ts';
-import type { PracticeItem } from './item-schema.ts';
-import { type ExamResult, mark, type RoomReport } from './mark.ts';
-import { type Sitting, sittingSchema, type Task } from './sitting.ts';
-import type { Stock } from './stock.ts';
+import { hashOf, serializeCanonical } from '#kernel';
+import { createExamAttempt } from './draw-tasks.ts';
+import { type ExamAttempt, type ExamTask, examAttemptSchema } from './exam-attempt.ts';
+import { type Exam, getTimeLimitMs } from './exam-schema.ts';
+import { type ExamResult, gradeExam, type LabReport } from './grading.ts';
+import type { QuestionBank } from './question-bank.ts';
+import type { ExamQuestion } from './question-schema.ts';
 
 const hash = z.string().regex(/^[0-9a-f]{16}$/);
 
@@ -18,7 +18,7 @@ const contentShape = {
   /** Wall-clock times in ms. */
   begunAt: z.number(),
   finishedAt: z.number(),
-  sitting: sittingSchema,
+  sitting: examAttemptSchema,
   /** The saves of the labs that were started, by level ID. */
   rooms: z.record(z.string(), z.unknown()),
   result: z.strictObject({
@@ -35,7 +35,7 @@ const contentShape = {
 const checksum = hash;
 
 /** The fields that the class server adds for a hosted exam. */
-const heldSchema = z.strictObject({
+const hostedSchema = z.strictObject({
   title: z.string(),
   candidate: z.string(),
   extraMinutes: z.int().min(0),
@@ -60,141 +60,149 @@ export const evidenceSchema = z.discriminatedUnion('version', [
     format,
     version: z.literal(2),
     ...contentShape,
-    held: heldSchema,
+    held: hostedSchema,
     checksum,
     signature: signatureSchema,
   }),
 ]);
 
 export type Evidence = z.output<typeof evidenceSchema>;
-export type HeldEvidence = Extract<Evidence, { version: 2 }>;
-type Alone = Extract<Evidence, { version: 1 }>;
+export type SignedEvidence = Extract<Evidence, { version: 2 }>;
+type UnsignedEvidence = Extract<Evidence, { version: 1 }>;
 
 /** The fields that the caller supplies. The others are computed. */
-type Content = Omit<Alone, 'format' | 'version' | 'exam' | 'stock' | 'items' | 'checksum' | 'signature'>;
+type Content = Omit<
+  UnsignedEvidence,
+  'format' | 'version' | 'exam' | 'stock' | 'items' | 'checksum' | 'signature'
+>;
 
-const hashesOf = (exam: Exam, stock: Stock, { sitting }: Content) => ({
+const hashesOf = (exam: Exam, bank: QuestionBank, { sitting }: Content) => ({
   exam: { id: exam.id, hash: hashOfExam(exam) },
-  stock: hashOfStock(stock),
+  stock: hashOfBank(bank),
   items: Object.fromEntries(
-    stock.items
+    bank.items
       .filter(({ id }) => sitting.tasks.some((task) => task.id === id))
-      .map((item) => [item.id, hashOfItem(item)]),
+      .map((item) => [item.id, hashOfQuestion(item)]),
   ),
 });
 
 /** Creates the unsigned evidence for a finished exam. */
-export function makeEvidence(exam: Exam, stock: Stock, content: Content): Alone {
-  const whole = {
+export function createEvidence(exam: Exam, bank: QuestionBank, content: Content): UnsignedEvidence {
+  const body = {
     format: 'cluster-room-evidence',
     version: 1,
-    ...hashesOf(exam, stock, content),
+    ...hashesOf(exam, bank, content),
     ...content,
   } as const;
-  return { ...whole, checksum: hashOf(whole), signature: null };
+  return { ...body, checksum: hashOf(body), signature: null };
 }
 
 /** Creates the evidence for a hosted exam. `sign` receives the canonical text to sign. */
-export function makeHeldEvidence(
+export function createSignedEvidence(
   exam: Exam,
-  stock: Stock,
-  content: Content & Pick<HeldEvidence, 'held'>,
-  sign: (text: string) => HeldEvidence['signature'],
-): HeldEvidence {
-  const whole = {
+  bank: QuestionBank,
+  content: Content & Pick<SignedEvidence, 'held'>,
+  sign: (text: string) => SignedEvidence['signature'],
+): SignedEvidence {
+  const body = {
     format: 'cluster-room-evidence',
     version: 2,
-    ...hashesOf(exam, stock, content),
+    ...hashesOf(exam, bank, content),
     ...content,
   } as const;
-  const summed = { ...whole, checksum: hashOf(whole) };
-  return { ...summed, signature: sign(canonical(summed)) };
+  const summed = { ...body, checksum: hashOf(body) };
+  return { ...summed, signature: sign(serializeCanonical(summed)) };
 }
 
 /** Returns the text that the signature covers. */
-export const signedText = ({ signature: _, ...whole }: HeldEvidence): string => canonical(whole);
+export const getSignaturePayload = ({ signature: _, ...body }: SignedEvidence): string =>
+  serializeCanonical(body);
 
-export function isUndamaged({ checksum, signature: _, ...whole }: Evidence): boolean {
-  return hashOf(whole) === checksum;
+export function hasValidChecksum({ checksum, signature: _, ...body }: Evidence): boolean {
+  return hashOf(body) === checksum;
 }
 
 /** Formats the checksum as the number that links a certificate to its evidence file. */
-export const numberOf = ({ checksum }: Pick<Evidence, 'checksum'>): string =>
+export const formatCertificateNumber = ({ checksum }: Pick<Evidence, 'checksum'>): string =>
   (checksum.match(/.{4}/g) ?? []).join('-');
 
 // Texts do not affect grading. They are excluded from the hashes so that they can be corrected.
 const hashOfExam = ({ text: _, ...rules }: Exam): string => hashOf(rules);
-const hashOfItem = ({ text: _, point: __, ...key }: PracticeItem): string => hashOf(key);
-const hashOfStock = ({ items, rooms }: Pick<Stock, 'items' | 'rooms'>): string =>
-  hashOf({ items: items.map(({ id, objective, point = '' }) => [id, objective, point]), rooms });
+const hashOfQuestion = ({ text: _, point: __, ...key }: ExamQuestion): string => hashOf(key);
+const hashOfBank = ({ items, rooms: labs }: Pick<QuestionBank, 'items' | 'rooms'>): string =>
+  hashOf({ items: items.map(({ id, objective, point = '' }) => [id, objective, point]), rooms: labs });
 
 /** A discrepancy found while verifying evidence. `of` is the task ID, the exam ID or the recomputed score. */
-export interface Difference {
+export interface EvidenceMismatch {
   readonly what: 'exam' | 'item' | 'tasks' | 'time' | 'room' | 'result';
   readonly of: string;
 }
 
 /** The report for each replayed lab, or null if the save is not a valid run of that task. */
-export type LivedRooms = ReadonlyMap<string, RoomReport | null>;
+export type ReplayedLabReports = ReadonlyMap<string, LabReport | null>;
 
 /**
  * Regrades the exam and lists every discrepancy. `labs` holds the results of replaying the saves in the
  * evidence.
  */
-export function differencesIn(evidence: Evidence, stock: Stock, rooms: LivedRooms): readonly Difference[] {
+export function findEvidenceMismatches(
+  evidence: Evidence,
+  bank: QuestionBank,
+  labs: ReplayedLabReports,
+): readonly EvidenceMismatch[] {
   const { sitting } = evidence;
-  const exam = stock.exams.find(({ id }) => id === evidence.exam.id);
+  const exam = bank.exams.find(({ id }) => id === evidence.exam.id);
   if (exam === undefined || hashOfExam(exam) !== evidence.exam.hash || sitting.exam !== exam.id)
     return [{ what: 'exam', of: evidence.exam.id }];
-  const known = new Map(stock.items.map((item) => [item.id, hashOfItem(item)]));
+  const known = new Map(bank.items.map((item) => [item.id, hashOfQuestion(item)]));
   const changed = sitting.tasks.filter(
     ({ kind, id }) =>
       kind === 'item' && (evidence.items[id] === undefined || evidence.items[id] !== known.get(id)),
   );
-  const found: Difference[] = changed.map(({ id }) => ({ what: 'item', of: id }));
-  if (isOfThisStock(evidence, stock))
-    found.push(...wronglyDrawn(sitting, beginSitting(exam, stock, sitting.seed)));
-  const limit = limitOf(exam) + (evidence.version === 2 ? evidence.held.extraMinutes * 60_000 : 0);
+  const found: EvidenceMismatch[] = changed.map(({ id }) => ({ what: 'item', of: id }));
+  if (matchesQuestionBank(evidence, bank))
+    found.push(...findDrawMismatches(sitting, createExamAttempt(exam, bank, sitting.seed)));
+  const limit = getTimeLimitMs(exam) + (evidence.version === 2 ? evidence.held.extraMinutes * 60_000 : 0);
   const end = Math.min(sitting.finishedAt ?? 0, limit);
   for (const task of sitting.tasks)
     if (timesOf(task).some((at) => at > end)) found.push({ what: 'time', of: task.id });
   if ((sitting.finishedAt ?? Number.POSITIVE_INFINITY) > limit) found.push({ what: 'time', of: exam.id });
   // A lab without a save scores 0, so a removed save is detected as a mismatch in the result.
-  for (const [id, report] of rooms) if (report === null) found.push({ what: 'room', of: id });
+  for (const [id, report] of labs) if (report === null) found.push({ what: 'room', of: id });
   const reports = new Map(
-    [...rooms].flatMap(([id, report]) => (report === null ? [] : [[id, report] as const])),
+    [...labs].flatMap(([id, report]) => (report === null ? [] : [[id, report] as const])),
   );
   const withdrawn = evidence.version === 2 ? evidence.held.withdrawn : [];
-  const again = mark(exam, sitting, stock, reports, withdrawn);
-  if (hashOf(again) !== hashOf(evidence.result)) found.push({ what: 'result', of: pointsOf(again) });
+  const regraded = gradeExam(exam, sitting, bank, reports, withdrawn);
+  if (hashOf(regraded) !== hashOf(evidence.result)) found.push({ what: 'result', of: pointsOf(regraded) });
   return found;
 }
 
 /** Whether a question bank has the exam rules and the answer keys that the evidence was graded with. */
-export function wasGradedWith(evidence: Evidence, { exams, items }: Stock): boolean {
+export function wasGradedWith(evidence: Evidence, { exams, items }: QuestionBank): boolean {
   const exam = exams.find(({ id }) => id === evidence.exam.id);
   return (
     exam !== undefined &&
     hashOfExam(exam) === evidence.exam.hash &&
     Object.entries(evidence.items).every(([id, hash]) =>
-      items.some((item) => item.id === id && hashOfItem(item) === hash),
+      items.some((item) => item.id === id && hashOfQuestion(item) === hash),
     )
   );
 }
 
 /** Whether the draw can be reproduced with this question bank. Another release may contain more questions. */
-export const isOfThisStock = (evidence: Evidence, stock: Stock): boolean =>
-  evidence.stock === hashOfStock(stock);
+export const matchesQuestionBank = (evidence: Evidence, bank: QuestionBank): boolean =>
+  evidence.stock === hashOfBank(bank);
 
 const pointsOf = ({ points }: ExamResult): string => String(points);
 
-function timesOf(task: Task): readonly number[] {
+function timesOf(task: ExamTask): readonly number[] {
   const times = task.kind === 'item' ? [task.at] : [task.begunAt, task.endedAt];
   return times.filter((at) => at !== null);
 }
 
-function wronglyDrawn({ tasks }: Sitting, drawn: Sitting): readonly Difference[] {
-  const nameOf = (task: Task | undefined) =>
+function findDrawMismatches({ tasks }: ExamAttempt, drawn: ExamAttempt): readonly EvidenceMismatch[] {
+  const nameOf = (task: ExamTask | undefined) =>
     task && [task.kind, task.id, task.objective, task.kind === 'room' ? task.seed : ''].join(' ');
   const wrong = tasks.filter((task, index) => nameOf(task) !== nameOf(drawn.tasks[index]));
   const isShort = tasks.length < drawn.tasks.length;

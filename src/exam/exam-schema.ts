@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 const name = z.string().min(1);
-const count = (most: number) => z.int().min(0).max(most).default(0);
+const count = (max: number) => z.int().min(0).max(max).default(0);
 
 /** Validates an exam definition in the `exams` folder. */
 export const examSchema = z.strictObject({
@@ -31,4 +31,4 @@ export const examSchema = z.strictObject({
 
 export type Exam = z.output<typeof examSchema>;
 
-export const limitOf = ({ minutes }: Pick<Exam, 'minutes'>): number => minutes * 60_000;
+export const getTimeLimitMs = ({ minutes }: Pick<Exam, 'minutes'>): number => minutes * 60_000;

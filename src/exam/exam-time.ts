@@ -1,8 +1,8 @@
-import { type Exam, limitOf } from './exam-schema.ts';
-import { type Act, afterAct, type Sitting } from './sitting.ts';
+import { applyExamAction, type ExamAction, type ExamAttempt } from './exam-attempt.ts';
+import { type Exam, getTimeLimitMs } from './exam-schema.ts';
 
 /** The elapsed exam time, and the wall-clock time at which it was recorded. */
-export interface TimeUsed {
+export interface ElapsedExamTime {
   readonly usedMs: number;
   readonly seenAt: number;
 }
@@ -11,8 +11,8 @@ export interface TimeUsed {
  * Returns the elapsed time when a candidate resumes an exam. Setting the clock back does not restore any
  * time.
  */
-export function usedOnReturn(
-  { usedMs, seenAt }: TimeUsed,
+export function getElapsedOnResume(
+  { usedMs, seenAt }: ElapsedExamTime,
   now: number,
   exam: Pick<Exam, 'saveAndReturn'>,
 ): number {
@@ -21,15 +21,15 @@ export function usedOnReturn(
 
 /** Advances the exam timer and applies an action. At the time limit, the exam ends and the action is ignored. */
 export function advanceExam(
-  current: TimeUsed & { readonly sitting: Sitting },
+  current: ElapsedExamTime & { readonly sitting: ExamAttempt },
   exam: Pick<Exam, 'minutes'>,
-  time: TimeUsed,
-  act: Act | null,
-): TimeUsed & { readonly sitting: Sitting } {
+  time: ElapsedExamTime,
+  action: ExamAction | null,
+): ElapsedExamTime & { readonly sitting: ExamAttempt } {
   // Another tab may be ahead.
-  const usedMs = Math.min(limitOf(exam), Math.max(current.usedMs, time.usedMs));
-  const done = usedMs === limitOf(exam) ? ({ act: 'finish' } as const) : act;
-  const sitting = done === null ? current.sitting : afterAct(current.sitting, done, usedMs);
+  const usedMs = Math.min(getTimeLimitMs(exam), Math.max(current.usedMs, time.usedMs));
+  const done = usedMs === getTimeLimitMs(exam) ? ({ act: 'finish' } as const) : action;
+  const sitting = done === null ? current.sitting : applyExamAction(current.sitting, done, usedMs);
   return { sitting, usedMs, seenAt: time.seenAt };
 }
 
@@ -42,11 +42,11 @@ export interface AttemptsLeft {
 /** @param startTimes the wall-clock start times of earlier attempts */
 export function attemptsLeft(
   { attempts: { count, waitHours } }: Pick<Exam, 'attempts'>,
-  begun: readonly number[],
+  startTimes: readonly number[],
   now: number,
 ): AttemptsLeft {
   const waitMs = waitHours * 3_600_000;
-  const recent = notLater(begun, now)
+  const recent = clampStartTimes(startTimes, now)
     .filter((at) => now - at < waitMs)
     .toSorted((a, b) => a - b);
   const left = Math.max(0, count - recent.length);
@@ -56,6 +56,6 @@ export function attemptsLeft(
 /**
  * Clamps future start times to `now`, so that correcting a wrong clock cannot lock a candidate out for years.
  */
-export function notLater(begun: readonly number[], now: number): readonly number[] {
-  return begun.map((at) => Math.min(at, now));
+export function clampStartTimes(startTimes: readonly number[], now: number): readonly number[] {
+  return startTimes.map((at) => Math.min(at, now));
 }

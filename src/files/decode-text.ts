@@ -4,7 +4,7 @@ import { err, ok, type Result } from '#kernel';
  * An error that prevents a file from being read. Its message and suggested fix are in
  * `levels-schema:error.<code>`.
  */
-export interface TextFault {
+export interface TextFileError {
   readonly line: number;
   readonly column: number;
   readonly code: 'file.encoding' | 'file.large' | 'file.deep' | 'file.unreadable';
@@ -17,18 +17,18 @@ type Encoding = 'utf-8' | 'utf-16le' | 'utf-16be';
  * Decodes UTF-8, UTF-16 with or without a byte-order mark, and unambiguous Windows-1252. Anything else is
  * rejected rather than guessed.
  */
-export function decodeText(bytes: Uint8Array): Result<string, TextFault> {
-  const encoding = encodingOf(bytes);
-  const text = strictly(bytes, encoding);
+export function decodeText(bytes: Uint8Array): Result<string, TextFileError> {
+  const encoding = detectEncoding(bytes);
+  const text = decodeStrictly(bytes, encoding);
   if (text !== null) return ok(text);
-  return encoding === 'utf-8' ? decodeWestern(bytes) : refuse(1, 1, 'UTF-16');
+  return encoding === 'utf-8' ? decodeWestern(bytes) : encodingError(1, 1, 'UTF-16');
 }
 
 /**
  * Detects the encoding from the byte-order mark, or from a zero byte in the first character, which is ASCII
  * in all our formats.
  */
-function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
+function detectEncoding([first, second, third, fourth]: Uint8Array): Encoding {
   const isWide = third === 0 && fourth === 0;
   if (first === 0xff && second === 0xfe && !isWide) return 'utf-16le';
   if (first === 0xfe && second === 0xff) return 'utf-16be';
@@ -36,7 +36,7 @@ function encodingOf([first, second, third, fourth]: Uint8Array): Encoding {
   return first !== undefined && first !== 0 && second === 0 && !isWide ? 'utf-16le' : 'utf-8';
 }
 
-function strictly(bytes: Uint8Array, encoding: Encoding): string | null {
+function decodeStrictly(bytes: Uint8Array, encoding: Encoding): string | null {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes);
   } catch {
@@ -55,14 +55,14 @@ const western: ReadonlyMap<number, string> = new Map([
 /** Matches symbols in implausible positions, which indicate a DOS or classic Mac encoding. */
 const misplaced = /[€§”…]\p{L}|\p{L}[€§„‚]|„[^“”]*$/u;
 
-function decodeWestern(bytes: Uint8Array): Result<string, TextFault> {
+function decodeWestern(bytes: Uint8Array): Result<string, TextFileError> {
   const parts: string[] = [];
   let [line, column, from] = [1, 1, 0];
   const ascii = new TextDecoder();
   for (const [index, byte] of bytes.entries()) {
     if (byte >= 0x80) {
       const letter = western.get(byte);
-      if (letter === undefined) return refuse(line, column, hexOf(byte));
+      if (letter === undefined) return encodingError(line, column, hexOf(byte));
       parts.push(ascii.decode(bytes.subarray(from, index)), letter);
       from = index + 1;
     }
@@ -73,11 +73,11 @@ function decodeWestern(bytes: Uint8Array): Result<string, TextFault> {
   const wrong = misplaced.exec(text);
   if (wrong === null) return ok(text);
   const before = text.slice(0, wrong.index).split('\n');
-  return refuse(before.length, (before.at(-1) ?? '').length + 1, wrong[0].slice(0, 2));
+  return encodingError(before.length, (before.at(-1) ?? '').length + 1, wrong[0].slice(0, 2));
 }
 
 const hexOf = (byte: number): string => `0x${byte.toString(16).toUpperCase()}`;
 
-function refuse(line: number, column: number, found: string): Result<never, TextFault> {
+function encodingError(line: number, column: number, found: string): Result<never, TextFileError> {
   return err({ line, column, code: 'file.encoding', params: { found } });
 }

@@ -1,5 +1,5 @@
 /** Normalizes a file name for comparison by lowercasing it and replacing `.yml` with `.yaml`. */
-export const normalFileName = (name: string): string => name.toLowerCase().replace(/\.yml$/, '.yaml');
+export const normalizeFileName = (name: string): string => name.toLowerCase().replace(/\.yml$/, '.yaml');
 
 /**
  * Finds `wanted` in `names`, ignoring case and the spelling of the YAML extension. An exact match takes
@@ -7,7 +7,7 @@ export const normalFileName = (name: string): string => name.toLowerCase().repla
  */
 export function findFileName(names: readonly string[], wanted: string): string | undefined {
   if (names.includes(wanted)) return wanted;
-  return names.find((name) => normalFileName(name) === normalFileName(wanted));
+  return names.find((name) => normalizeFileName(name) === normalizeFileName(wanted));
 }
 
 /** Excludes the companion and lock files that macOS, Emacs and Office create next to a document. */

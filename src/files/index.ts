@@ -1,3 +1,3 @@
-export { decodeText, type TextFault } from './decode-text.ts';
-export { findFileName, isYamlName, normalFileName } from './file-names.ts';
-export { jsonLimits, nestingFault, sizeFault, yamlLimits, zipLimits } from './limits.ts';
+export { decodeText, type TextFileError } from './decode-text.ts';
+export { findFileName, isYamlName, normalizeFileName } from './file-names.ts';
+export { findNestingError, findSizeError, jsonLimits, yamlLimits, zipLimits } from './limits.ts';

@@ -1,4 +1,4 @@
-import type { TextFault } from './decode-text.ts';
+import type { TextFileError } from './decode-text.ts';
 
 /** A file's maximum size and nesting depth. */
 interface FileLimits {
@@ -20,7 +20,7 @@ export const jsonLimits = {
 } as const satisfies Readonly<Record<string, FileLimits>>;
 
 /** Returns an error if the size exceeds the limit, or null. Call this before reading the file. */
-export function sizeFault(bytes: number, { bytes: limit }: FileLimits): TextFault | null {
+export function findSizeError(bytes: number, { bytes: limit }: FileLimits): TextFileError | null {
   if (bytes <= limit) return null;
   const params = { size: kilobytes(bytes), limit: kilobytes(limit) };
   return { line: 1, column: 1, code: 'file.large', params };
@@ -36,7 +36,7 @@ const closers = new Set([0x5d, 0x7d]);
  * Returns an error if brackets outside double quotes are nested too deeply, or null. Scans the text directly
  * because a recursive parser could overflow the stack.
  */
-export function nestingFault(text: string, limit: number): TextFault | null {
+export function findNestingError(text: string, limit: number): TextFileError | null {
   let depth = 0;
   let isQuoted = false;
   let line = 1;

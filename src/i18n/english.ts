@@ -21,7 +21,7 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
 /**
  * An English-only `translate` for the command line. It reads the locale files directly and needs no bundler.
  */
-export const english: Translate = (key, params) => {
+export const translateEnglish: Translate = (key, params) => {
   const [namespace = '', path = ''] = key.split(':');
   let node: string | MessageTree | undefined = namespaces[namespace];
   for (const step of path.split('.')) node = typeof node === 'object' ? node[step] : undefined;

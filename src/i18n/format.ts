@@ -35,8 +35,8 @@ export function formatNumber(value: number, fractionDigits = 0): string {
 /** Formats a fraction from 0 to 1 as a percentage. Truncates so that 99.996% is never displayed as 100%. */
 export function formatPercent(fraction: number, fractionDigits = 2): string {
   const scale = 10 ** (fractionDigits + 2);
-  const cut = Math.trunc(Number((fraction * scale).toPrecision(12))) / 10 ** fractionDigits;
-  return formatNumber(cut, fractionDigits) + currentLanguage().numbers.percent;
+  const truncated = Math.trunc(Number((fraction * scale).toPrecision(12))) / 10 ** fractionDigits;
+  return formatNumber(truncated, fractionDigits) + currentLanguage().numbers.percent;
 }
 
 function unsignedDuration(spanMs: number): string {

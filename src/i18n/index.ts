@@ -3,18 +3,18 @@ export {
   currentLanguage,
   i18n,
   initI18n,
-  loadTexts,
+  loadTranslations,
   onLanguageChange,
   setLanguage,
   t,
 } from './instance.ts';
 export {
+  getLanguageById,
   type Language,
   type LanguageId,
-  languageOf,
   languages,
   negotiateLanguage,
-  textsFor,
+  selectTranslation,
 } from './languages.ts';
 export type { Namespace, Resources } from './resources.ts';
 export { type Translate, translate } from './translate.ts';

@@ -1,13 +1,13 @@
 import i18next, { type i18n as I18n, type TFunction } from 'i18next';
-import { type Language, type LanguageId, languageOf } from './languages.ts';
+import { getLanguageById, type Language, type LanguageId } from './languages.ts';
 import { loadLanguage } from './load-language.ts';
 import type { Namespace } from './resources.ts';
-import type { TextPart } from './text-parts.ts';
+import type { TranslationChunk } from './text-parts.ts';
 
 /** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;
 
-const loadedParts = new Set<TextPart>();
+const loadedParts = new Set<TranslationChunk>();
 let current: LanguageId = 'en';
 let latestRequest = 0;
 
@@ -17,7 +17,7 @@ let latestRequest = 0;
  */
 export async function initI18n(language: LanguageId): Promise<void> {
   await i18next.init({
-    lng: languageOf(language).tag,
+    lng: getLanguageById(language).tag,
     fallbackLng: false,
     load: 'currentOnly',
     defaultNS: 'common',
@@ -33,7 +33,7 @@ export async function initI18n(language: LanguageId): Promise<void> {
 /**
  * Loads translation chunks for the current language. They are also loaded after any later language change.
  */
-export async function loadTexts(...parts: readonly TextPart[]): Promise<void> {
+export async function loadTranslations(...parts: readonly TranslationChunk[]): Promise<void> {
   for (const part of parts) loadedParts.add(part);
   await fetchParts(current);
 }
@@ -45,7 +45,7 @@ export async function setLanguage(language: LanguageId): Promise<void> {
   await fetchParts(language);
   if (request !== latestRequest) return;
   current = language;
-  const { tag, dir } = languageOf(language);
+  const { tag, dir } = getLanguageById(language);
   await i18next.changeLanguage(tag);
   // There is no document in Node or in unit tests.
   if (typeof document === 'undefined') return;
@@ -54,7 +54,7 @@ export async function setLanguage(language: LanguageId): Promise<void> {
 }
 
 export function currentLanguage(): Language {
-  return languageOf(current);
+  return getLanguageById(current);
 }
 
 /** Calls `listener` when the language changes or translations are added. Returns an unsubscribe function. */
@@ -74,7 +74,7 @@ export function onLanguageChange(listener: () => void): () => void {
 export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]> = i18next.t as never;
 
 async function fetchParts(language: LanguageId): Promise<void> {
-  const { tag } = languageOf(language);
+  const { tag } = getLanguageById(language);
   for (const part of loadedParts) {
     const bundle = await loadLanguage(language, part);
     for (const [namespace, tree] of Object.entries(bundle)) {

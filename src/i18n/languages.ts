@@ -1,4 +1,4 @@
-interface LanguageRow {
+interface LanguageDefinition {
   /** The two-letter code used for the folder in `locales` and for each level's `text.<id>.yaml`. */
   readonly id: string;
   /** The BCP 47 tag for `<html lang>`, `Intl` and i18next. It starts with `id`. */
@@ -17,7 +17,7 @@ interface LanguageRow {
 }
 
 /** The selectable languages, in menu order. To add one, add an entry here and a folder in `locales`. */
-const spoken = [
+const translatedLanguages = [
   {
     id: 'en',
     tag: 'en',
@@ -32,17 +32,17 @@ const spoken = [
     dir: 'ltr',
     numbers: { decimal: ',', group: '.', groupsFrom: 1_000, percent: '\u00a0%' },
   },
-] as const satisfies readonly LanguageRow[];
+] as const satisfies readonly LanguageDefinition[];
 
-const [english] = spoken;
+const [english] = translatedLanguages;
 
 /** The ID of a language that has locale files. */
-export type SpokenId = (typeof spoken)[number]['id'];
+export type TranslatedLanguageId = (typeof translatedLanguages)[number]['id'];
 
 /** Any selectable language. The `pseudo` locale is used to detect clipped and untranslated text. */
-export type LanguageId = SpokenId | 'pseudo';
+export type LanguageId = TranslatedLanguageId | 'pseudo';
 
-export interface Language extends LanguageRow {
+export interface Language extends LanguageDefinition {
   readonly id: LanguageId;
   /** Whether the language is available only in tests and development. */
   readonly isForTests: boolean;
@@ -50,29 +50,32 @@ export interface Language extends LanguageRow {
 
 /** All languages, including the pseudo-locale, in menu order. */
 export const languages: readonly Language[] = [
-  ...spoken.map((row) => ({ ...row, isForTests: false })),
+  ...translatedLanguages.map((row) => ({ ...row, isForTests: false })),
   { ...english, id: 'pseudo', tag: 'en-XA', nativeName: '[Þšéûðö]', isForTests: true },
 ];
 
-export const spokenIds: readonly SpokenId[] = spoken.map(({ id }) => id);
+export const translatedLanguageIds: readonly TranslatedLanguageId[] = translatedLanguages.map(({ id }) => id);
 
 /** Returns the language with this ID, falling back to English. */
-export function languageOf(id: string): Language {
+export function getLanguageById(id: string): Language {
   return languages.find((language) => language.id === id) ?? { ...english, isForTests: false };
 }
 
 /** Returns the first supported language in a preference list such as `navigator.languages`, or English. */
-export function negotiateLanguage(wanted: readonly string[]): LanguageId {
-  for (const tag of wanted) {
+export function negotiateLanguage(preferredTags: readonly string[]): LanguageId {
+  for (const tag of preferredTags) {
     const base = baseOf(tag.toLowerCase());
-    const match = spokenIds.find((id) => id === base);
+    const match = translatedLanguageIds.find((id) => id === base);
     if (match !== undefined) return match;
   }
   return english.id;
 }
 
 /** Selects the translation for a language tag, falling back to English. */
-export function textsFor<T>(texts: Readonly<Record<string, T | undefined>>, tag: string): T | undefined {
+export function selectTranslation<T>(
+  texts: Readonly<Record<string, T | undefined>>,
+  tag: string,
+): T | undefined {
   return texts[baseOf(tag)] ?? texts[english.id];
 }
 

@@ -56,7 +56,7 @@ const ACCENTS: Readonly<Record<string, string>> = {
 };
 
 /** Matches placeholders, nested keys, tags and entities, which must not be altered. */
-const KEPT = /(\{\{[^}]*\}\}|\$t\([^)]*\)|<\/?[^>]+>|&[a-z]+;)/;
+const MARKUP = /(\{\{[^}]*\}\}|\$t\([^)]*\)|<\/?[^>]+>|&[a-z]+;)/;
 const GROWTH = 0.35;
 const PADDING = ' ·~·~·~·~';
 
@@ -65,45 +65,49 @@ const PADDING = ' ·~·~·~·~';
  * any translation, is as long as the longest translation, and is at least 35% longer than the English. A
  * layout that fits it therefore fits every language.
  */
-export function pseudoText(english: string, others: readonly string[] = []): string {
+export function pseudoLocalizeText(english: string, others: readonly string[] = []): string {
   if (english === '') return '';
   const all = [english, ...others];
   const text = all.reduce((one, other) => (longestWord(other) > longestWord(one) ? other : one));
   const accented = text
-    .split(KEPT)
+    .split(MARKUP)
     .map((part, index) =>
       index % 2 === 1 ? part : Array.from(part, (letter) => ACCENTS[letter] ?? letter).join(''),
     );
-  const wanted = Math.max(Math.ceil(letters(english) * (1 + GROWTH)), ...others.map(letters));
-  return `[${accented.join('')}${padding(wanted - letters(text))}]`;
+  const targetLength = Math.max(
+    Math.ceil(plainTextLength(english) * (1 + GROWTH)),
+    ...others.map(plainTextLength),
+  );
+  return `[${accented.join('')}${padding(targetLength - plainTextLength(text))}]`;
 }
 
 /** Pseudo-localizes a message tree. `others` contains the same tree in the other languages. */
-export function pseudoTree(english: MessageTree, others: readonly MessageTree[] = []): MessageTree {
+export function pseudoLocalizeTree(english: MessageTree, others: readonly MessageTree[] = []): MessageTree {
   const out: Record<string, string | MessageTree> = {};
   for (const [key, value] of Object.entries(english)) {
-    const same = others.flatMap((tree) => tree[key] ?? []);
+    const translations = others.flatMap((tree) => tree[key] ?? []);
     out[key] =
       typeof value === 'string'
-        ? pseudoText(
+        ? pseudoLocalizeText(
             value,
-            same.filter((other) => typeof other === 'string'),
+            translations.filter((other) => typeof other === 'string'),
           )
-        : pseudoTree(
+        : pseudoLocalizeTree(
             value,
-            same.filter((other) => typeof other !== 'string'),
+            translations.filter((other) => typeof other !== 'string'),
           );
   }
   return out;
 }
 
-const spoken = (text: string): readonly string[] => text.split(KEPT).filter((_, index) => index % 2 === 0);
+const plainTextParts = (text: string): readonly string[] =>
+  text.split(MARKUP).filter((_, index) => index % 2 === 0);
 
 /** Counts characters, excluding placeholders and markup. */
-const letters = (text: string): number => spoken(text).join('').length;
+const plainTextLength = (text: string): number => plainTextParts(text).join('').length;
 
 const longestWord = (text: string): number =>
-  Math.max(...spoken(text).flatMap((part) => part.split(/[\s-]+/).map((word) => word.length)));
+  Math.max(...plainTextParts(text).flatMap((part) => part.split(/[\s-]+/).map((word) => word.length)));
 
 function padding(length: number): string {
   let out = '';

@@ -5,9 +5,9 @@ import type { Namespace } from './resources.ts';
  * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
  * and `game` (everything else).
  */
-export type TextPart = 'practice' | 'shell' | 'game' | 'consoles' | 'class' | 'editor' | 'handbook';
+export type TranslationChunk = 'practice' | 'shell' | 'game' | 'consoles' | 'class' | 'editor' | 'handbook';
 
-export const partOf = {
+export const chunkByNamespace = {
   common: 'shell',
   ui: 'shell',
   app: 'shell',
@@ -39,4 +39,4 @@ export const partOf = {
   'consoles-task-manager': 'consoles',
   'consoles-windows': 'consoles',
   'event-reference': 'consoles',
-} as const satisfies Readonly<Record<Namespace, TextPart>>;
+} as const satisfies Readonly<Record<Namespace, TranslationChunk>>;

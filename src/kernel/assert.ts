@@ -7,6 +7,6 @@ export class InvariantError extends Error {
  * Throws if `condition` is false. Enabled in production too, so that a corrupted run stops instead of
  * producing a wrong score.
  */
-export function invariant(condition: unknown, what: string): asserts condition {
-  if (!condition) throw new InvariantError(what);
+export function invariant(condition: unknown, message: string): asserts condition {
+  if (!condition) throw new InvariantError(message);
 }

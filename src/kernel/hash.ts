@@ -1,20 +1,20 @@
 /** Caches the serialized form of immutable items. */
-const kept = new WeakMap<object, string>();
+const serializationCache = new WeakMap<object, string>();
 
-function keptText(item: object): string {
-  const known = kept.get(item);
-  if (known !== undefined) return known;
-  const text = canonical(item);
-  kept.set(item, text);
+function serializeCached(item: object): string {
+  const cached = serializationCache.get(item);
+  if (cached !== undefined) return cached;
+  const text = serializeCanonical(item);
+  serializationCache.set(item, text);
   return text;
 }
 
-function writeValue(value: unknown, out: string[], record?: readonly object[]): void {
+function writeValue(value: unknown, out: string[], appendOnlyList?: readonly object[]): void {
   if (Array.isArray(value)) {
     out.push('[');
     for (const item of value) {
-      if (value === record) out.push(keptText(item));
-      else writeValue(item, out, record);
+      if (value === appendOnlyList) out.push(serializeCached(item));
+      else writeValue(item, out, appendOnlyList);
       out.push(',');
     }
     out.push(']');
@@ -24,7 +24,7 @@ function writeValue(value: unknown, out: string[], record?: readonly object[]): 
       const member = (value as Record<string, unknown>)[key];
       if (member === undefined) continue;
       out.push(JSON.stringify(key), ':');
-      writeValue(member, out, record);
+      writeValue(member, out, appendOnlyList);
       out.push(',');
     }
     out.push('}');
@@ -35,9 +35,9 @@ function writeValue(value: unknown, out: string[], record?: readonly object[]): 
  * Serializes a value to JSON-like text with sorted keys and no undefined members. Equal values produce
  * identical text on every platform.
  */
-export function canonical(value: unknown, record?: readonly object[]): string {
+export function serializeCanonical(value: unknown, appendOnlyList?: readonly object[]): string {
   const out: string[] = [];
-  writeValue(value, out, record);
+  writeValue(value, out, appendOnlyList);
   return out.join('');
 }
 
@@ -46,8 +46,8 @@ export function canonical(value: unknown, record?: readonly object[]): string {
  * secure.
  * `appendOnlyList` is an array inside the value whose items never change, so their serialized form is cached.
  */
-export function hashOf(value: unknown, record?: readonly object[]): string {
-  return digestOf(absorb(INITIAL_STATE, canonical(value, record)));
+export function hashOf(value: unknown, appendOnlyList?: readonly object[]): string {
+  return digestOf(absorb(INITIAL_STATE, serializeCanonical(value, appendOnlyList)));
 }
 
 type HashState = readonly [a: number, b: number];
@@ -89,16 +89,18 @@ const OBJECT_START = absorb(INITIAL_STATE, '{');
 export class IncrementalHasher {
   private readonly members = new Map<string, HashedMember>();
 
-  hash(object: object, record?: readonly object[]): string {
+  hash(object: object, appendOnlyList?: readonly object[]): string {
     let state = OBJECT_START;
     for (const key of Object.keys(object).sort()) {
       const value = (object as Record<string, unknown>)[key];
       if (value === undefined) continue;
       const length = Array.isArray(value) ? value.length : 0;
-      const known = this.members.get(key);
-      const isUnchanged = known?.value === value && known.length === length;
-      const text = isUnchanged ? known.text : `${JSON.stringify(key)}:${canonical(value, record)},`;
-      const after = isUnchanged && known.before === state ? known.after : absorb(state, text);
+      const cached = this.members.get(key);
+      const isUnchanged = cached?.value === value && cached.length === length;
+      const text = isUnchanged
+        ? cached.text
+        : `${JSON.stringify(key)}:${serializeCanonical(value, appendOnlyList)},`;
+      const after = isUnchanged && cached.before === state ? cached.after : absorb(state, text);
       this.members.set(key, { value, length, text, before: state, after });
       state = after;
     }

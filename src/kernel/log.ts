@@ -6,7 +6,7 @@ export type Actor = `trainee:${string}` | 'script' | 'tutorial' | 'instructor';
 /**
  * An entry in the command log, which records all external input to the world, including rejected commands.
  */
-export interface Envelope<C> {
+export interface CommandLogEntry<C> {
   readonly seq: number;
   readonly at: SimTime;
   readonly actor: Actor;

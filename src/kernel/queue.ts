@@ -1,14 +1,14 @@
 import type { SimTime } from './time.ts';
 
 /** Delivery priorities for items that are due at the same time, lowest first. Sequence numbers break ties. */
-export const lanes = { injection: 0, command: 1, ask: 2, timer: 3 } as const;
+export const queuePriorities = { injection: 0, command: 1, ask: 2, timer: 3 } as const;
 
-export type Lane = (typeof lanes)[keyof typeof lanes];
+export type QueuePriority = (typeof queuePriorities)[keyof typeof queuePriorities];
 
 /** A scheduled event. It must be plain JSON because the queue is part of the saved state. */
 export interface QueueItem {
   readonly at: SimTime;
-  readonly lane: Lane;
+  readonly lane: QueuePriority;
   readonly seq: number;
   /** The recipient: a statechart ID or a domain handler name. */
   readonly to: string;
@@ -24,7 +24,7 @@ export interface QueuedEvent {
   readonly [key: string]: unknown;
 }
 
-function before(a: QueueItem, b: QueueItem): boolean {
+function isDeliveredBefore(a: QueueItem, b: QueueItem): boolean {
   if (a.at !== b.at) return a.at < b.at;
   if (a.lane !== b.lane) return a.lane < b.lane;
   return a.seq < b.seq;
@@ -37,7 +37,7 @@ export function enqueue(queue: readonly QueueItem[], item: QueueItem): readonly 
   while (low < high) {
     const middle = (low + high) >> 1;
     const other = queue[middle];
-    if (other !== undefined && before(other, item)) low = middle + 1;
+    if (other !== undefined && isDeliveredBefore(other, item)) low = middle + 1;
     else high = middle;
   }
   return queue.toSpliced(low, 0, item);

@@ -1,4 +1,4 @@
-import { draw } from './rng.ts';
+import { drawRandom } from './rng.ts';
 
 /**
  * Returns a deterministically shuffled copy. Different `stream` names give independent orders for the same
@@ -7,7 +7,7 @@ import { draw } from './rng.ts';
 export function shuffled<T>(list: readonly T[], seed: number, stream: string): readonly T[] {
   let state: number | undefined;
   const placed = list.map((item) => {
-    const drawn = draw(state, seed, stream);
+    const drawn = drawRandom(state, seed, stream);
     state = drawn.state;
     return { item, place: drawn.value };
   });

@@ -2,7 +2,7 @@ import type { AnyStateMachine } from 'xstate';
 import { invariant } from './assert.ts';
 
 /** A side effect that a transition requests. The host applies effects in order. */
-export type ChartEffect =
+export type StatechartEffect =
   | { readonly kind: 'action'; readonly type: string; readonly params: Readonly<Record<string, unknown>> }
   | {
       readonly kind: 'startTimer';
@@ -13,21 +13,21 @@ export type ChartEffect =
   | { readonly kind: 'cancelTimer'; readonly timerId: string };
 
 /** Mutable state during a statechart step. Each action sees the context changes made by earlier actions. */
-export interface Moment {
+export interface StepState {
   context: Readonly<Record<string, unknown>>;
   readonly event: { readonly type: string };
-  readonly effects: ChartEffect[];
+  readonly effects: StatechartEffect[];
 }
 
 /** An executable action that updates the context or appends an effect. */
-export type Deed = (moment: Moment) => void;
+export type CompiledAction = (step: StepState) => void;
 
-export type Guard = (moment: Moment) => boolean;
+export type CompiledGuard = (step: StepState) => boolean;
 
-type Callback = (args: Pick<Moment, 'context' | 'event'>, params?: unknown) => unknown;
+type Callback = (args: Pick<StepState, 'context' | 'event'>, params?: unknown) => unknown;
 
 /** A built-in XState action, which is a function that exposes its configuration as properties. */
-interface OwnAction {
+interface BuiltInAction {
   readonly type: string;
   readonly assignment?: unknown;
   readonly sendId?: unknown;
@@ -39,19 +39,20 @@ interface OwnAction {
 const isCallback = (value: unknown): value is Callback => typeof value === 'function';
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
-const isOwnAction = (value: unknown): value is OwnAction => typeof value === 'function' && 'resolve' in value;
+const isBuiltInAction = (value: unknown): value is BuiltInAction =>
+  typeof value === 'function' && 'resolve' in value;
 
 /**
  * An action or guard resolved from a name, a name with parameters, or an inline function. `made` is its
  * implementation.
  */
-interface Named {
+interface ResolvedReference {
   readonly type: string;
   readonly params: unknown;
   readonly made: unknown;
 }
 
-function named(entry: unknown, table: Readonly<Record<string, unknown>>): Named {
+function resolveReference(entry: unknown, table: Readonly<Record<string, unknown>>): ResolvedReference {
   if (typeof entry === 'function')
     return { type: entry.name || '(anonymous)', params: undefined, made: entry };
   const { type, params } = isRecord(entry) ? entry : { type: entry, params: undefined };
@@ -59,25 +60,29 @@ function named(entry: unknown, table: Readonly<Record<string, unknown>>): Named 
   return { type, params, made: table[type] };
 }
 
-const resolved = (params: unknown, { context, event }: Moment): unknown =>
+const resolveParams = (params: unknown, { context, event }: StepState): unknown =>
   isCallback(params) ? params({ context, event }) : params;
 
 /** Compiles an entry, exit or transition action. */
-export function deedOf(machine: AnyStateMachine, action: unknown): Deed {
-  const { type, params, made } = named(action, machine.implementations.actions);
-  if (isOwnAction(made)) return ownDeedOf(machine, made, params);
+export function compileAction(machine: AnyStateMachine, action: unknown): CompiledAction {
+  const { type, params, made: implementation } = resolveReference(action, machine.implementations.actions);
+  if (isBuiltInAction(implementation)) return compileBuiltInAction(machine, implementation, params);
   if (!isCallback(params)) {
     const effect = { kind: 'action', type, params: isRecord(params) ? params : {} } as const;
     return ({ effects }) => effects.push(effect);
   }
-  return (moment) => {
-    const found = resolved(params, moment);
-    moment.effects.push({ kind: 'action', type, params: isRecord(found) ? found : {} });
+  return (step) => {
+    const found = resolveParams(params, step);
+    step.effects.push({ kind: 'action', type, params: isRecord(found) ? found : {} });
   };
 }
 
-function ownDeedOf(machine: AnyStateMachine, action: OwnAction, params: unknown): Deed {
-  if (action.type === 'xstate.assign') return assigning(action.assignment, params);
+function compileBuiltInAction(
+  machine: AnyStateMachine,
+  action: BuiltInAction,
+  params: unknown,
+): CompiledAction {
+  if (action.type === 'xstate.assign') return compileAssignment(action.assignment, params);
   if (action.type === 'xstate.cancel') {
     const effect = { kind: 'cancelTimer', timerId: String(action.sendId) } as const;
     return ({ effects }) => effects.push(effect);
@@ -98,22 +103,26 @@ function ownDeedOf(machine: AnyStateMachine, action: OwnAction, params: unknown)
   return ({ effects }) => effects.push(effect);
 }
 
-function assigning(assignment: unknown, params: unknown): Deed {
-  return (moment) => {
-    const { context, event } = moment;
-    const own = resolved(params, moment);
-    const given = (value: unknown) => (isCallback(value) ? value({ context, event }, own) : value);
+function compileAssignment(assignment: unknown, params: unknown): CompiledAction {
+  return (step) => {
+    const { context, event } = step;
+    const resolvedParams = resolveParams(params, step);
+    const evaluate = (value: unknown) =>
+      isCallback(value) ? value({ context, event }, resolvedParams) : value;
     const fields = isCallback(assignment)
-      ? assignment({ context, event }, own)
-      : Object.fromEntries(Object.entries(assignment ?? {}).map(([key, value]) => [key, given(value)]));
-    moment.context = Object.assign({}, context, fields);
+      ? assignment({ context, event }, resolvedParams)
+      : Object.fromEntries(Object.entries(assignment ?? {}).map(([key, value]) => [key, evaluate(value)]));
+    step.context = Object.assign({}, context, fields);
   };
 }
 
 /** Compiles a transition guard. Returns null if the transition is unconditional. */
-export function guardOf(machine: AnyStateMachine, guard: unknown): Guard | null {
+export function compileGuard(machine: AnyStateMachine, guard: unknown): CompiledGuard | null {
   if (guard === undefined) return null;
-  const { type, params, made } = named(guard, machine.implementations.guards);
-  invariant(isCallback(made) && !('check' in made), `machine ${machine.id} has no plain guard ${type}`);
-  return (moment) => Boolean(made(moment, resolved(params, moment)));
+  const { type, params, made: implementation } = resolveReference(guard, machine.implementations.guards);
+  invariant(
+    isCallback(implementation) && !('check' in implementation),
+    `machine ${machine.id} has no plain guard ${type}`,
+  );
+  return (step) => Boolean(implementation(step, resolveParams(params, step)));
 }

@@ -1,7 +1,12 @@
 import type { AnyStateMachine, StateValue } from 'xstate';
 import { invariant } from './assert.ts';
-import type { ChartEffect, Moment } from './statechart-actions.ts';
-import { type ChartTable, type Course, compileTable, type Leaf } from './statechart-table.ts';
+import type { StatechartEffect, StepState } from './statechart-actions.ts';
+import {
+  type CompiledTransition,
+  compileTransitionTable,
+  type LeafState,
+  type TransitionTable,
+} from './statechart-table.ts';
 
 /** A statechart's state as plain JSON. Its timers are stored separately, in the event queue. */
 export interface ChartState {
@@ -16,53 +21,57 @@ export interface ChartState {
  */
 export interface ChartStep {
   readonly state: ChartState;
-  readonly effects: readonly ChartEffect[];
+  readonly effects: readonly StatechartEffect[];
   readonly changed: boolean;
 }
 
-const tables = new WeakMap<AnyStateMachine, ChartTable>();
+const tables = new WeakMap<AnyStateMachine, TransitionTable>();
 
-function tableOf(machine: AnyStateMachine): ChartTable {
-  const known = tables.get(machine);
-  if (known !== undefined) return known;
-  const table = compileTable(machine);
+function getTransitionTable(machine: AnyStateMachine): TransitionTable {
+  const cached = tables.get(machine);
+  if (cached !== undefined) return cached;
+  const table = compileTransitionTable(machine);
   tables.set(machine, table);
   return table;
 }
 
-interface Run extends Moment {
-  leaf: Leaf;
+interface ActiveStep extends StepState {
+  leaf: LeafState;
   /** Whether the state or context changed at any point in the step, even if it later changed back. */
   changed: boolean;
 }
 
 /** Takes the first enabled transition. Returns whether the state or context changed. */
-function take(run: Run, courses: readonly Course[]): boolean {
-  const course = courses.find(({ guard }) => guard === null || guard(run));
-  if (course === undefined) return false;
+function takeTransition(run: ActiveStep, transitions: readonly CompiledTransition[]): boolean {
+  const transition = transitions.find(({ guard }) => guard === null || guard(run));
+  if (transition === undefined) return false;
   const { leaf, context } = run;
-  for (const deed of course.deeds) deed(run);
-  run.leaf = course.to;
+  for (const action of transition.deeds) action(run);
+  run.leaf = transition.to;
   const moved = run.leaf !== leaf || run.context !== context;
   run.changed ||= moved;
   return moved;
 }
 
 /** Takes one transition for the event, then eventless transitions until the statechart is stable. */
-function finish(machine: string, run: Run, courses: readonly Course[]): ChartStep {
-  take(run, courses);
-  while (take(run, run.leaf.always));
+function runToCompletion(
+  machine: string,
+  run: ActiveStep,
+  transitions: readonly CompiledTransition[],
+): ChartStep {
+  takeTransition(run, transitions);
+  while (takeTransition(run, run.leaf.always));
   const { leaf, context, effects, changed } = run;
   return { state: { machine, value: leaf.value, context }, effects, changed };
 }
 
 /** Starts a statechart, passing `input` to the machine's context factory. */
 export function startChart(machine: AnyStateMachine, input?: unknown): ChartStep {
-  const { start } = tableOf(machine);
-  const given: unknown = machine.config.context;
-  const context = typeof given === 'function' ? given({ input }) : (given ?? {});
+  const { start } = getTransitionTable(machine);
+  const contextConfig: unknown = machine.config.context;
+  const context = typeof contextConfig === 'function' ? contextConfig({ input }) : (contextConfig ?? {});
   const event = { type: 'xstate.init', input };
-  return finish(machine.id, { leaf: start.to, context, event, effects: [], changed: true }, [start]);
+  return runToCompletion(machine.id, { leaf: start.to, context, event, effects: [], changed: true }, [start]);
 }
 
 /** Delivers an event to a statechart. This function is pure. */
@@ -71,17 +80,17 @@ export function stepChart(
   state: ChartState,
   event: { readonly type: string },
 ): ChartStep {
-  const leaf = tableOf(machine).leaves.get(pathOf(state.value));
+  const leaf = getTransitionTable(machine).leaves.get(toStatePath(state.value));
   invariant(leaf !== undefined, `machine ${machine.id} has no state ${JSON.stringify(state.value)}`);
-  const run: Run = { leaf, context: state.context, event, effects: [], changed: false };
-  return finish(state.machine, run, leaf.on.get(event.type) ?? []);
+  const run: ActiveStep = { leaf, context: state.context, event, effects: [], changed: false };
+  return runToCompletion(state.machine, run, leaf.on.get(event.type) ?? []);
 }
 
 /** Converts a state value to a dotted path, such as `moving.takingOffline`. */
-export function pathOf(value: StateValue): string {
+export function toStatePath(value: StateValue): string {
   if (typeof value === 'string') return value;
   const [key] = Object.keys(value);
   if (key === undefined) return '';
   const inner = value[key];
-  return inner === undefined ? key : `${key}.${pathOf(inner)}`;
+  return inner === undefined ? key : `${key}.${toStatePath(inner)}`;
 }

@@ -1,81 +1,87 @@
 import type { AnyStateMachine, AnyStateNode, StateValue } from 'xstate';
 import { invariant } from './assert.ts';
-import { type Deed, deedOf, type Guard, guardOf } from './statechart-actions.ts';
+import {
+  type CompiledAction,
+  type CompiledGuard,
+  compileAction,
+  compileGuard,
+} from './statechart-actions.ts';
 
 /** A precomputed transition. `deeds` holds its exit, transition and entry actions, in that order. */
-export interface Course {
-  readonly guard: Guard | null;
-  readonly deeds: readonly Deed[];
-  readonly to: Leaf;
+export interface CompiledTransition {
+  readonly guard: CompiledGuard | null;
+  readonly deeds: readonly CompiledAction[];
+  readonly to: LeafState;
 }
 
 /** A state with no child states. For each event, the first transition whose guard passes is taken. */
-export interface Leaf {
+export interface LeafState {
   readonly value: StateValue;
-  readonly on: ReadonlyMap<string, readonly Course[]>;
+  readonly on: ReadonlyMap<string, readonly CompiledTransition[]>;
   /** Eventless transitions, which are checked as soon as the state is entered. */
-  readonly always: readonly Course[];
+  readonly always: readonly CompiledTransition[];
 }
 
 /** A precompiled machine, in which each step is a table lookup. */
-export interface ChartTable {
+export interface TransitionTable {
   /** The initial transition. */
-  readonly start: Course;
+  readonly start: CompiledTransition;
   /** Keyed by state path, such as `moving.takingOffline`. */
-  readonly leaves: ReadonlyMap<string, Leaf>;
+  readonly leaves: ReadonlyMap<string, LeafState>;
 }
 
 type Transition = NonNullable<AnyStateNode['always']>[number];
 
-interface OpenLeaf extends Leaf {
-  readonly on: Map<string, Course[]>;
-  readonly always: Course[];
+interface MutableLeafState extends LeafState {
+  readonly on: Map<string, CompiledTransition[]>;
+  readonly always: CompiledTransition[];
 }
 
 /**
  * Compiles an XState machine into a transition table. Throws on unsupported features, such as parallel
  * states, history and `invoke`.
  */
-export function compileTable(machine: AnyStateMachine): ChartTable {
-  const open = new Map(leavesBelow(machine.root).map((node) => [node, openLeaf(node)]));
-  const leafOf = (node: AnyStateNode): Leaf => {
-    const leaf = open.get(firstLeaf(node));
+export function compileTransitionTable(machine: AnyStateMachine): TransitionTable {
+  const leafByNode = new Map(leavesBelow(machine.root).map((node) => [node, createLeafState(node)]));
+  const leafOf = (node: AnyStateNode): LeafState => {
+    const leaf = leafByNode.get(firstLeaf(node));
     invariant(leaf !== undefined, `machine ${machine.id} has no state ${node.id}`);
     return leaf;
   };
-  const deeds = (actions: readonly unknown[]) => actions.map((action) => deedOf(machine, action));
-  const courseFrom = (node: AnyStateNode, transition: Transition): Course => {
-    const guard = guardOf(machine, transition.guard);
+  const compileActions = (actions: readonly unknown[]) =>
+    actions.map((action) => compileAction(machine, action));
+  const compileTransition = (node: AnyStateNode, transition: Transition): CompiledTransition => {
+    const guard = compileGuard(machine, transition.guard);
     const [target] = transition.target ?? [];
-    if (target === undefined) return { guard, deeds: deeds(transition.actions), to: leafOf(node) };
-    const kept = keptDepth(transition, target);
-    const left = lineOf(node).slice(kept).reverse();
-    const entered = lineOf(firstLeaf(target)).slice(kept);
+    if (target === undefined) return { guard, deeds: compileActions(transition.actions), to: leafOf(node) };
+    const depth = retainedDepth(transition, target);
+    const exited = pathFromRoot(node).slice(depth).reverse();
+    const entered = pathFromRoot(firstLeaf(target)).slice(depth);
     const actions = [
-      ...left.flatMap(({ exit }) => exit),
+      ...exited.flatMap(({ exit }) => exit),
       ...transition.actions,
       ...entered.flatMap(({ entry }) => entry),
     ];
-    return { guard, deeds: deeds(actions), to: leafOf(target) };
+    return { guard, deeds: compileActions(actions), to: leafOf(target) };
   };
-  for (const [node, leaf] of open) {
+  for (const [node, leaf] of leafByNode) {
     // Events that a state does not handle bubble up to its ancestors.
-    for (const source of lineOf(node).reverse()) {
-      leaf.always.push(...(source.always ?? []).map((transition) => courseFrom(node, transition)));
+    for (const source of pathFromRoot(node).reverse()) {
+      leaf.always.push(...(source.always ?? []).map((transition) => compileTransition(node, transition)));
       for (const [type, transitions] of source.transitions) {
         invariant(
           !type.includes('*'),
           `machine ${machine.id} matches events by the pattern ${type}, but wildcards are not supported`,
         );
-        const courses = transitions.map((transition) => courseFrom(node, transition));
-        leaf.on.set(type, [...(leaf.on.get(type) ?? []), ...courses]);
+        const compiled = transitions.map((transition) => compileTransition(node, transition));
+        leaf.on.set(type, [...(leaf.on.get(type) ?? []), ...compiled]);
       }
     }
   }
   const first = firstLeaf(machine.root);
-  const entries = lineOf(first).flatMap(({ entry }) => entry);
-  const leaves = new Map([...open].map(([node, leaf]) => [node.path.join('.'), leaf]));
-  return { start: { guard: null, deeds: deeds(entries), to: leafOf(first) }, leaves };
+  const entries = pathFromRoot(first).flatMap(({ entry }) => entry);
+  const leaves = new Map([...leafByNode].map(([node, leaf]) => [node.path.join('.'), leaf]));
+  return { start: { guard: null, deeds: compileActions(entries), to: leafOf(first) }, leaves };
 }
 
 function leavesBelow(node: AnyStateNode): readonly AnyStateNode[] {
@@ -88,14 +94,14 @@ function leavesBelow(node: AnyStateNode): readonly AnyStateNode[] {
   return inner.length === 0 ? [node] : inner.flatMap(leavesBelow);
 }
 
-function openLeaf({ path }: AnyStateNode): OpenLeaf {
+function createLeafState({ path }: AnyStateNode): MutableLeafState {
   const value = path.reduceRight<StateValue>((inner, key) => (inner === '' ? key : { [key]: inner }), '');
   return { value, on: new Map(), always: [] };
 }
 
 /** Returns the states from the root down to `node`, inclusive. */
-function lineOf(node: AnyStateNode): AnyStateNode[] {
-  return node.parent === undefined ? [node] : [...lineOf(node.parent), node];
+function pathFromRoot(node: AnyStateNode): AnyStateNode[] {
+  return node.parent === undefined ? [node] : [...pathFromRoot(node.parent), node];
 }
 
 function firstLeaf(node: AnyStateNode): AnyStateNode {
@@ -104,11 +110,11 @@ function firstLeaf(node: AnyStateNode): AnyStateNode {
 }
 
 /** Returns the number of ancestor states, counted from the root, that stay active throughout a transition. */
-function keptDepth({ source, reenter }: Transition, target: AnyStateNode): number {
-  const from = lineOf(source);
-  const to = lineOf(target);
+function retainedDepth({ source, reenter }: Transition, target: AnyStateNode): number {
+  const from = pathFromRoot(source);
+  const to = pathFromRoot(target);
   if (!reenter && to.includes(source)) return from.length;
-  const around = from.slice(0, -1);
-  const common = to.slice(0, -1).filter((node) => around.includes(node)).length;
+  const ancestors = from.slice(0, -1);
+  const common = to.slice(0, -1).filter((node) => ancestors.includes(node)).length;
   return common === 0 && !reenter ? 1 : common;
 }

@@ -4,4 +4,4 @@ export const chapters = ['foundation', 'life', 'design', 'change', 'cases', 'cal
 export type ChapterId = (typeof chapters)[number];
 
 /** The chapter for a level that does not specify one. */
-export const lastChapter = 'change' satisfies ChapterId;
+export const defaultChapter = 'change' satisfies ChapterId;

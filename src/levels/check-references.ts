@@ -1,51 +1,51 @@
 import { type CableKind, faultSpecs, type PortKind } from '#domain';
-import { nearest } from '#kernel';
-import { deviceModel } from './device-models.ts';
-import type { LevelErrors, LevelPath } from './level-error.ts';
+import { findClosestMatch } from '#kernel';
+import { findDeviceModel } from './device-models.ts';
+import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
-import { checkTwists, everyFault, everyTrouble } from './twists.ts';
-import { durationMs } from './units.ts';
+import { durationToMs } from './units.ts';
+import { checkVariants, listFaultsAndColleagueActions, listLevelFaults } from './variants.ts';
 
 type Step = string | number;
 
 /**
  * Checks rules that the schema cannot express: name references, ports, rack positions and objective order.
  */
-export function checkReferences(level: LevelFile, errors: LevelErrors): void {
-  const at = (...steps: Step[]): LevelPath => ['level', ...steps];
+export function checkReferences(level: LevelFile, errors: LevelErrorCollector): void {
+  const at = (...steps: Step[]): LevelValuePath => ['level', ...steps];
   checkNames(level, errors, at);
-  checkRackPlaces(level, errors, at);
+  checkRackPositions(level, errors, at);
   checkCables(level, errors, at);
   checkDisksAndComputers(level, errors, at);
   for (const [index, name] of (level.frontEnds ?? []).entries()) {
     const names = level.computers.map((computer) => computer.name);
-    known(name, names, 'computer', at('frontEnds', index), errors);
+    checkKnownName(name, names, 'computer', at('frontEnds', index), errors);
   }
   checkShelf(level, errors, at);
   checkObjectives(level, errors, at);
-  checkTwists(level, errors);
-  checkMoments(level, errors);
+  checkVariants(level, errors);
+  checkSchedules(level, errors);
   checkFaults(level, errors);
 }
 
-type At = (...steps: Step[]) => LevelPath;
+type PathBuilder = (...steps: Step[]) => LevelValuePath;
 
 /** Returns true if `name` is in `names`. Otherwise, reports an error and returns false. */
-function known(
+function checkKnownName(
   name: string,
   names: readonly string[],
   what: string,
-  path: LevelPath,
-  errors: LevelErrors,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
 ): boolean {
   if (names.includes(name)) return true;
-  const meant = nearest(name, names);
+  const meant = findClosestMatch(name, names);
   if (meant === null) errors.add(path, 'name.unknown', { name, what, known: names.join(', ') });
   else errors.add(path, 'name.unknownMeant', { name, what, meant });
   return false;
 }
 
-function checkNames(level: LevelFile, errors: LevelErrors, at: At): void {
+function checkNames(level: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
   const lists = {
     devices: 'name',
     computers: 'name',
@@ -63,10 +63,10 @@ function checkNames(level: LevelFile, errors: LevelErrors, at: At): void {
   }
 }
 
-function checkRackPlaces(level: LevelFile, errors: LevelErrors, at: At): void {
+function checkRackPositions(level: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
   const taken = new Map<string, string>();
   for (const [index, device] of level.devices.entries()) {
-    const height = deviceModel(device.model)?.heightUnits ?? 1;
+    const height = findDeviceModel(device.model)?.heightUnits ?? 1;
     for (let unit = device.unit; unit < device.unit + height; unit++) {
       const place = `${device.rack}${unit}`;
       const other = taken.get(place);
@@ -87,31 +87,36 @@ function checkRackPlaces(level: LevelFile, errors: LevelErrors, at: At): void {
 export function portKindOf(level: LevelFile, port: string): PortKind | null {
   const [deviceName = '', portName = ''] = port.split('/');
   const device = level.devices.find((candidate) => candidate.name === deviceName);
-  const model = device === undefined ? undefined : deviceModel(device.model);
+  const model = device === undefined ? undefined : findDeviceModel(device.model);
   return model?.ports.find((candidate) => candidate.name === portName)?.portKind ?? null;
 }
 
-function checkPort(level: LevelFile, port: string, path: LevelPath, errors: LevelErrors): PortKind | null {
+function checkPort(
+  level: LevelFile,
+  port: string,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
+): PortKind | null {
   const kind = portKindOf(level, port);
   if (kind !== null) return kind;
   const [deviceName = ''] = port.split('/');
   const device = level.devices.find((candidate) => candidate.name === deviceName);
   if (device === undefined) {
     const names = level.devices.map((candidate) => candidate.name);
-    known(deviceName, names, 'device', path, errors);
+    checkKnownName(deviceName, names, 'device', path, errors);
     return null;
   }
-  const ports = (deviceModel(device.model)?.ports ?? []).map(
+  const ports = (findDeviceModel(device.model)?.ports ?? []).map(
     (candidate) => `${deviceName}/${candidate.name}`,
   );
-  const meant = nearest(port, ports);
+  const meant = findClosestMatch(port, ports);
   if (meant === null)
     errors.add(path, 'port.unknown', { port, model: device.model, known: ports.join(', ') });
   else errors.add(path, 'port.unknownMeant', { port, model: device.model, meant });
   return null;
 }
 
-const plugs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKind])[]>> = {
+const connectorsByCable: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKind])[]>> = {
   lan: [['rj45', 'rj45']],
   crossover: [['rj45', 'rj45']],
   fc: [['fc', 'fc']],
@@ -122,7 +127,7 @@ const plugs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKind])
   ],
 };
 
-function checkCables(level: LevelFile, errors: LevelErrors, at: At): void {
+function checkCables(level: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
   const used = new Set<string>();
   for (const [index, cable] of level.cables.entries()) {
     for (const end of ['from', 'to'] as const) {
@@ -133,7 +138,7 @@ function checkCables(level: LevelFile, errors: LevelErrors, at: At): void {
     const from = checkPort(level, cable.from, at('cables', index, 'from'), errors);
     const to = checkPort(level, cable.to, at('cables', index, 'to'), errors);
     if (from === null || to === null) continue;
-    if (!plugs[cable.kind].some(([a, b]) => a === from && b === to)) {
+    if (!connectorsByCable[cable.kind].some(([a, b]) => a === from && b === to)) {
       const params = { kind: cable.kind, from: cable.from, to: cable.to };
       errors.add(at('cables', index), 'port.doesNotFit', params);
     }
@@ -144,17 +149,17 @@ function checkDevice(
   level: LevelFile,
   name: string,
   kinds: readonly string[],
-  path: LevelPath,
-  errors: LevelErrors,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
 ): void {
   const names = level.devices.map((device) => device.name);
-  if (!known(name, names, 'device', path, errors)) return;
+  if (!checkKnownName(name, names, 'device', path, errors)) return;
   const model = level.devices.find((device) => device.name === name)?.model ?? '';
-  const kind = deviceModel(model)?.deviceKind ?? '';
+  const kind = findDeviceModel(model)?.deviceKind ?? '';
   if (!kinds.includes(kind)) errors.add(path, 'device.kind', { name, kind, expected: kinds.join(', ') });
 }
 
-function checkDisksAndComputers(level: LevelFile, errors: LevelErrors, at: At): void {
+function checkDisksAndComputers(level: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
   const numbers = new Set<number>();
   for (const [index, disk] of level.disks.entries()) {
     checkDevice(level, disk.array, ['storageArray'], at('disks', index, 'array'), errors);
@@ -163,13 +168,13 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrors, at: At): 
     }
     numbers.add(disk.number);
   }
-  const seats = new Set<string>();
+  const usedDevices = new Set<string>();
   for (const [index, computer] of level.computers.entries()) {
     checkDevice(level, computer.device, ['server'], at('computers', index, 'device'), errors);
-    if (seats.has(computer.device)) {
+    if (usedDevices.has(computer.device)) {
       errors.add(at('computers', index, 'device'), 'name.duplicate', { name: computer.device });
     }
-    seats.add(computer.device);
+    usedDevices.add(computer.device);
   }
   checkDevice(level, level.directory.controller, ['domainController'], at('directory', 'controller'), errors);
 }
@@ -178,12 +183,12 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrors, at: At): 
  * Checks that the parts shelf has no duplicates or domain controllers, that only storage arrays have disks,
  * and that the installed devices fit the rack height.
  */
-function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrors, at: At): void {
+function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
   if (shelf === undefined) return;
   const seen = new Set<string>();
   for (const [index, { model, disks }] of shelf.devices.entries()) {
     const path = at('shelf', 'devices', index, 'model');
-    const kind = deviceModel(model)?.deviceKind ?? '';
+    const kind = findDeviceModel(model)?.deviceKind ?? '';
     if (seen.has(model)) errors.add(path, 'name.duplicate', { name: model });
     seen.add(model);
     const isWrong = kind === 'domainController' || (disks.length > 0 && kind !== 'storageArray');
@@ -202,7 +207,7 @@ function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrors, at: At):
     seen.add(card);
   }
   for (const device of devices) {
-    const top = device.unit + (deviceModel(device.model)?.heightUnits ?? 1) - 1;
+    const top = device.unit + (findDeviceModel(device.model)?.heightUnits ?? 1) - 1;
     if (top > shelf.units)
       errors.add(at('shelf', 'units'), 'device.place', {
         place: `${device.rack}${top}`,
@@ -212,61 +217,61 @@ function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrors, at: At):
   }
 }
 
-const namesOfComputers = (level: LevelFile): readonly string[] => level.computers.map(({ name }) => name);
+const computerNames = (level: LevelFile): readonly string[] => level.computers.map(({ name }) => name);
 
-function checkNeed(
+function checkCondition(
   level: LevelFile,
   need: NonNullable<LevelFile['objectives'][number]['steps']>[number]['need'],
-  path: LevelPath,
-  errors: LevelErrors,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
 ): void {
   if (need.kind === 'groupOnline')
     for (const [index, node] of (need.on ?? []).entries())
-      known(node, namesOfComputers(level), 'computer', [...path, 'on', index], errors);
+      checkKnownName(node, computerNames(level), 'computer', [...path, 'on', index], errors);
   const computers = level.computers.map((computer) => computer.name);
   if (need.kind === 'exchangeRemoved' || need.kind === 'nodeEvicted')
-    known(need.node, computers, 'computer', [...path, 'node'], errors);
+    checkKnownName(need.node, computers, 'computer', [...path, 'node'], errors);
   if (!('fault' in need)) return;
-  const faults = everyFault(level).map(({ fault }) => fault.id);
-  known(need.fault, faults, 'fault', [...path, 'fault'], errors);
+  const faults = listLevelFaults(level).map(({ fault }) => fault.id);
+  checkKnownName(need.fault, faults, 'fault', [...path, 'fault'], errors);
 }
 
-function checkObjectives(level: LevelFile, errors: LevelErrors, at: At): void {
+function checkObjectives(level: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
   const ids = level.objectives.map((objective) => objective.id);
   for (const [index, objective] of level.objectives.entries()) {
-    checkNeed(level, objective.need, at('objectives', index, 'need'), errors);
+    checkCondition(level, objective.need, at('objectives', index, 'need'), errors);
     const steps = objective.steps ?? [];
     for (const [place, { id, need }] of steps.entries()) {
       const path = at('objectives', index, 'steps', place);
-      checkNeed(level, need, [...path, 'need'], errors);
+      checkCondition(level, need, [...path, 'need'], errors);
       if (steps.findIndex((step) => step.id === id) < place)
         errors.add([...path, 'id'], 'name.duplicate', { name: id });
     }
     for (const [place, other] of objective.after.entries()) {
       const path = at('objectives', index, 'after', place);
-      if (!known(other, ids, 'objective', path, errors)) continue;
+      if (!checkKnownName(other, ids, 'objective', path, errors)) continue;
       // An objective can depend only on earlier ones. This prevents cycles and keeps the list in task order.
       if (ids.indexOf(other) >= index) errors.add(path, 'objective.cycle', { name: objective.id, other });
     }
   }
 }
 
-function checkMoments(level: LevelFile, errors: LevelErrors): void {
-  for (const { trouble, path } of everyTrouble(level)) {
+function checkSchedules(level: LevelFile, errors: LevelErrorCollector): void {
+  for (const { trouble, path } of listFaultsAndColleagueActions(level)) {
     const [low, high] = trouble.delay;
-    if (durationMs(low) > durationMs(high)) errors.add([...path, 'delay'], 'fault.window', { low, high });
-    if (trouble.when !== undefined) checkNeed(level, trouble.when, [...path, 'when'], errors);
+    if (durationToMs(low) > durationToMs(high)) errors.add([...path, 'delay'], 'fault.window', { low, high });
+    if (trouble.when !== undefined) checkCondition(level, trouble.when, [...path, 'when'], errors);
   }
 }
 
 /** Shorter phases would add simulation load without being visible to the player. */
-const SHORTEST_TURN = '1s';
+const MIN_FLAPPING_PHASE = '1s';
 
 /** Only faults that a technician repairs can be intermittent, because nothing else would end the cycle. */
 function checkFlapping(
   { kind, flapping }: LevelFile['faults'][number],
-  path: LevelPath,
-  errors: LevelErrors,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
 ): void {
   if (flapping === undefined) return;
   const allowed = Object.entries(faultSpecs).flatMap(([name, { visitMs }]) =>
@@ -274,24 +279,28 @@ function checkFlapping(
   );
   if (!allowed.includes(kind)) errors.add(path, 'fault.flapping', { kind, allowed: allowed.join(', ') });
   for (const key of ['bad', 'good'] as const)
-    if (durationMs(flapping[key]) < durationMs(SHORTEST_TURN))
-      errors.add([...path, key], 'value.range', { bound: '≥', limit: SHORTEST_TURN, found: flapping[key] });
+    if (durationToMs(flapping[key]) < durationToMs(MIN_FLAPPING_PHASE))
+      errors.add([...path, key], 'value.range', {
+        bound: '≥',
+        limit: MIN_FLAPPING_PHASE,
+        found: flapping[key],
+      });
 }
 
-function checkFaults(level: LevelFile, errors: LevelErrors): void {
-  for (const { fault, path: place } of everyFault(level)) {
+function checkFaults(level: LevelFile, errors: LevelErrorCollector): void {
+  for (const { fault, path: place } of listLevelFaults(level)) {
     checkFlapping(fault, [...place, 'flapping'], errors);
     const { target } = fault;
     const path = [...place, 'target'];
     if (target.kind === 'node')
-      known(target.node, namesOfComputers(level), 'computer', [...path, 'node'], errors);
+      checkKnownName(target.node, computerNames(level), 'computer', [...path, 'node'], errors);
     if (target.kind === 'port') checkPort(level, target.port, [...path, 'port'], errors);
     if (target.kind === 'network')
       for (const [side, names] of (target.between ?? []).entries())
         for (const [place, name] of names.entries())
-          known(name, namesOfComputers(level), 'computer', [...path, 'between', side, place], errors);
+          checkKnownName(name, computerNames(level), 'computer', [...path, 'between', side, place], errors);
     if (target.kind === 'device') {
-      known(
+      checkKnownName(
         target.device,
         level.devices.map((device) => device.name),
         'device',

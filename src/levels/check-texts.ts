@@ -1,9 +1,9 @@
-import { checkShape } from './check-shape.ts';
-import type { LevelSources, WrongAnswer } from './compiled-level.ts';
-import type { LevelErrors } from './level-error.ts';
+import type { LevelSources, ScriptedMistake } from './compiled-level.ts';
+import type { LevelErrorCollector } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
+import { parseWithSchema } from './parse-with-schema.ts';
 import { type LevelText, textSchema } from './text-schema.ts';
-import { everyFault, everyTrouble, twistsOf } from './twists.ts';
+import { listFaultsAndColleagueActions, listLevelFaults, listVariants } from './variants.ts';
 
 /** Languages that every level must have. */
 export const requiredLanguages = ['en', 'de'] as const;
@@ -15,7 +15,7 @@ const HINT_STAGES = 3;
 export function checkTexts(
   sources: LevelSources,
   level: LevelFile,
-  errors: LevelErrors,
+  errors: LevelErrorCollector,
 ): Readonly<Record<string, LevelText>> {
   const texts: Record<string, LevelText> = {};
   for (const language of requiredLanguages) {
@@ -23,12 +23,12 @@ export function checkTexts(
   }
   for (const [language, source] of Object.entries(sources.text)) {
     if (source === undefined) continue;
-    const text = checkShape(textSchema, source, ['text', language], errors);
+    const text = parseWithSchema(textSchema, source, ['text', language], errors);
     if (text === null) continue;
     texts[language] = text;
     checkObjectiveTexts(language, text, level.objectives, errors);
-    checkTwistTexts(language, text, level, errors);
-    checkLeftOpen(language, text, level, errors);
+    checkVariantTexts(language, text, level, errors);
+    checkPlaceholders(language, text, level, errors);
   }
   return texts;
 }
@@ -37,7 +37,7 @@ function checkObjectiveTexts(
   language: string,
   text: LevelText,
   objectives: LevelFile['objectives'],
-  errors: LevelErrors,
+  errors: LevelErrorCollector,
 ): void {
   const base = ['text', language, 'objectives'];
   for (const { id, steps = [] } of objectives) {
@@ -69,18 +69,18 @@ function checkObjectiveTexts(
  * Checks that each variant has debrief text and that each ticket refers to a fault, colleague action or
  * variant that causes one.
  */
-function checkTwistTexts(
+function checkVariantTexts(
   language: string,
   { twists = {}, tickets = {} }: LevelText,
   level: LevelFile,
-  errors: LevelErrors,
+  errors: LevelErrorCollector,
 ): void {
-  const ids = twistsOf(level).map(({ twist }) => twist.id);
+  const ids = listVariants(level).map(({ twist }) => twist.id);
   for (const id of ids)
     if (!Object.hasOwn(twists, id)) errors.add(['text', language, 'twists'], 'text.twist', { language, id });
   const failing = [
-    ...everyTrouble(level).map(({ trouble }) => trouble),
-    ...twistsOf(level).flatMap(({ twist }) =>
+    ...listFaultsAndColleagueActions(level).map(({ trouble }) => trouble),
+    ...listVariants(level).flatMap(({ twist }) =>
       twist.faults.length + twist.colleagues.length > 0 ? twist : [],
     ),
   ];
@@ -92,20 +92,25 @@ function checkTwistTexts(
 }
 
 /** Checks that each faulty run marked `tempting` has debrief text in every language. */
-export function checkTemptingTexts(
+export function checkMistakeTexts(
   texts: Readonly<Record<string, LevelText>>,
-  answers: readonly WrongAnswer[],
-  errors: LevelErrors,
+  mistakes: readonly ScriptedMistake[],
+  errors: LevelErrorCollector,
 ): void {
   for (const [language, { tempting = {} }] of Object.entries(texts))
-    for (const { id } of answers)
+    for (const { id } of mistakes)
       if (!Object.hasOwn(tempting, id))
         errors.add(['text', language, 'tempting'], 'text.tempting', { language, id });
 }
 
 /** Checks that placeholders such as `{hit:power-loss|the failed node}` refer to a fault in the level. */
-function checkLeftOpen(language: string, text: LevelText, level: LevelFile, errors: LevelErrors): void {
-  const ids = everyFault(level).map(({ fault }) => fault.id);
+function checkPlaceholders(
+  language: string,
+  text: LevelText,
+  level: LevelFile,
+  errors: LevelErrorCollector,
+): void {
+  const ids = listLevelFaults(level).map(({ fault }) => fault.id);
   for (const [, name = ''] of JSON.stringify(text).matchAll(/\{(?:hit|taker):([^|}]*)/g))
     if (!ids.includes(name))
       errors.add(['text', language], 'name.unknown', { name, what: 'fault', known: ids.join(', ') });

@@ -7,58 +7,58 @@ import {
   type TimingProfile,
   type WorldSetup,
   windowsComponents,
-  withNeededComponents,
+  withComponentDependencies,
 } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import { checkReferences } from './check-references.ts';
-import { checkShape } from './check-shape.ts';
-import { checkTemptingTexts, checkTexts } from './check-texts.ts';
-import { compileBlunders, compileSteps } from './compile-script.ts';
-import { compileColleagues, compileTwists, toFault } from './compile-twists.ts';
-import type { LevelPast, LevelSources, ProvableLevel } from './compiled-level.ts';
+import { checkMistakeTexts, checkTexts } from './check-texts.ts';
+import { compileFaultyRuns, compileSteps } from './compile-script.ts';
+import { compileColleagueActions, compileVariants, toScheduledFault } from './compile-variants.ts';
+import type { LevelSetupSteps, LevelSources, LevelWithFaultyRuns } from './compiled-level.ts';
 import { consoleIds } from './console-ids.ts';
-import { withDeclaredNames } from './declared-names.ts';
-import { cardModels, deviceModel, deviceModels } from './device-models.ts';
-import { type LevelError, LevelErrors, type Locate } from './level-error.ts';
+import { cardModels, deviceModels, findDeviceModel } from './device-models.ts';
+import { type LevelError, LevelErrorCollector, type SourceLocator } from './level-error.ts';
 import { levelHashOf } from './level-hash.ts';
 import { type LevelFile, levelSchema } from './level-schema.ts';
-import { blundersSchema, scriptSchema } from './script-schema.ts';
-import { checkTwistNames } from './twists.ts';
-import { durationMs, sizeMb, timeOfDayMs, weekdayMs } from './units.ts';
+import { normalizeNameCase } from './normalize-name-case.ts';
+import { parseWithSchema } from './parse-with-schema.ts';
+import { faultyRunsSchema, scriptSchema } from './script-schema.ts';
+import { durationToMs, sizeToMb, timeOfDayToMs, weekdayOffsetMs } from './units.ts';
+import { checkVariantReferences } from './variants.ts';
 
 /**
  * Checks and compiles a level's files. Returns either a complete level or all errors, never a partial level.
  */
 export function compileLevel(
   sources: LevelSources,
-  locate: Locate,
-): Result<ProvableLevel, readonly LevelError[]> {
-  const errors = new LevelErrors(locate);
+  locate: SourceLocator,
+): Result<LevelWithFaultyRuns, readonly LevelError[]> {
+  const errors = new LevelErrorCollector(locate);
   for (const file of ['level', 'solution', 'blunders'] as const) {
     if (sources[file] === undefined) errors.add([file], 'file.missing', { file: `${file}.yaml` });
   }
   if (errors.list.length > 0) return err(errors.list);
-  const written = checkShape(levelSchema, sources.level, ['level'], errors);
-  const solution = checkShape(scriptSchema, sources.solution, ['solution'], errors);
-  const blunders = checkShape(blundersSchema, sources.blunders, ['blunders'], errors);
-  if (written === null || solution === null || blunders === null) return err(errors.list);
-  const level = withDeclaredNames(written);
+  const parsed = parseWithSchema(levelSchema, sources.level, ['level'], errors);
+  const solution = parseWithSchema(scriptSchema, sources.solution, ['solution'], errors);
+  const blunders = parseWithSchema(faultyRunsSchema, sources.blunders, ['blunders'], errors);
+  if (parsed === null || solution === null || blunders === null) return err(errors.list);
+  const level = normalizeNameCase(parsed);
   checkReferences(level, errors);
   const objectives = level.objectives.map((objective) => objective.id);
   const texts = checkTexts(sources, level, errors);
   const reference = compileSteps(solution.steps, ['solution', 'steps'], errors);
-  const past = compilePast(level, sources, errors);
-  const twists = compileTwists(level, errors);
-  const wrongRuns = compileBlunders(blunders, reference, objectives, errors);
-  const colleagues = compileColleagues(level.colleagues, ['level'], errors);
-  const tempting = wrongRuns
+  const past = compileSetupSteps(level, sources, errors);
+  const twists = compileVariants(level, errors);
+  const faultyRuns = compileFaultyRuns(blunders, reference, objectives, errors);
+  const colleagues = compileColleagueActions(level.colleagues, ['level'], errors);
+  const tempting = faultyRuns
     .filter((_, index) => blunders.blunders[index]?.tempting)
     .map(({ expect: _, ...answer }) => answer);
-  checkTemptingTexts(texts, tempting, errors);
-  checkTwistNames(level, solution, blunders, errors);
+  checkMistakeTexts(texts, tempting, errors);
+  checkVariantReferences(level, solution, blunders, errors);
   if (errors.list.length > 0) return err(errors.list);
   const setup = { ...toSetup(level), ...colleagues };
-  const horizonMs = durationMs(level.horizon);
+  const horizonMs = durationToMs(level.horizon);
   return ok({
     id: level.id,
     hash: levelHashOf({ setup, horizonMs, past, ...(twists === null ? {} : { twists }) }),
@@ -78,31 +78,35 @@ export function compileLevel(
     ...(tempting.length === 0 ? {} : { tempting }),
     past,
     ...(twists === null ? {} : { twists }),
-    blunders: wrongRuns,
+    blunders: faultyRuns,
     texts,
   });
 }
 
 /** Compiles the preset steps, followed by the level's own. Errors in a preset point to the preset's file. */
-function compilePast({ past }: LevelFile, sources: LevelSources, errors: LevelErrors): LevelPast | null {
+function compileSetupSteps(
+  { past }: LevelFile,
+  sources: LevelSources,
+  errors: LevelErrorCollector,
+): LevelSetupSteps | null {
   if (past === undefined) return null;
-  const before = past.presets.flatMap((name, index) => {
+  const presetSteps = past.presets.flatMap((name, index) => {
     const preset = sources.presets?.[name];
     if (preset === undefined) {
       errors.add(['level', 'past', 'presets', index], 'file.missing', { file: `presets/${name}.yaml` });
       return [];
     }
-    const script = checkShape(scriptSchema, preset, ['preset', name], errors);
+    const script = parseWithSchema(scriptSchema, preset, ['preset', name], errors);
     return compileSteps(script?.steps ?? [], ['preset', name, 'steps'], errors);
   });
-  const own = compileSteps(past.steps, ['level', 'past', 'steps'], errors);
-  return { steps: [...before, ...own], lengthMs: durationMs(past.lasts) };
+  const levelSteps = compileSteps(past.steps, ['level', 'past', 'steps'], errors);
+  return { steps: [...presetSteps, ...levelSteps], lengthMs: durationToMs(past.lasts) };
 }
 
 function toSetup(level: LevelFile): WorldSetup {
   return {
     levelId: level.id,
-    startsAtMs: weekdayMs(level.weekday) + timeOfDayMs(level.starts),
+    startsAtMs: weekdayOffsetMs(level.weekday) + timeOfDayToMs(level.starts),
     timing: toTiming(level.timing ?? {}),
     devices: level.devices.map(toDevice),
     ...(level.shelf === undefined ? {} : { shelf: toShelf(level.shelf) }),
@@ -119,8 +123,8 @@ function toSetup(level: LevelFile): WorldSetup {
     ...(level.clients === undefined ? {} : { clients: level.clients }),
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds }),
     objectives: level.objectives.map(({ id, need, after }) => ({ id, predicate: need, after })),
-    deadlineMs: durationMs(level.deadline),
-    faults: level.faults.map(toFault),
+    deadlineMs: durationToMs(level.deadline),
+    faults: level.faults.map(toScheduledFault),
   };
 }
 
@@ -132,7 +136,7 @@ function toDisk({
   gpt = false,
 }: LevelFile['disks'][number]): DiskSetup {
   const kind = { ...(dynamic ? { dynamic } : {}), ...(gpt ? { gpt } : {}) };
-  return { array, number, sizeMb: sizeMb(size), ...kind };
+  return { array, number, sizeMb: sizeToMb(size), ...kind };
 }
 
 /** `exchangePrepared` is shorthand for both ForestPrep and DomainPrep (E-39b). */
@@ -154,19 +158,19 @@ function toComputer({
   clock,
   ...rest
 }: LevelFile['computers'][number]): ComputerSetup {
-  const installed = exchangePrerequisites ? windowsComponents : withNeededComponents(components);
+  const installed = exchangePrerequisites ? windowsComponents : withComponentDependencies(components);
   return {
     ...rest,
     windowsComponents: installed,
     ...(domain === 'none' ? { outsideDomain: true } : {}),
     ...(clock === undefined
       ? {}
-      : { clockOffsetMs: 'ahead' in clock ? durationMs(clock.ahead) : -durationMs(clock.behind) }),
+      : { clockOffsetMs: 'ahead' in clock ? durationToMs(clock.ahead) : -durationToMs(clock.behind) }),
   };
 }
 
 function toDevice(device: LevelFile['devices'][number]): WorldSetup['devices'][number] {
-  const model = deviceModel(device.model);
+  const model = findDeviceModel(device.model);
   return {
     name: device.name,
     deviceKind: model?.deviceKind ?? 'server',
@@ -192,7 +196,7 @@ function toShelf({ units, devices, cards }: NonNullable<LevelFile['shelf']>): Sh
       model,
       edition,
       left: count,
-      disksMb: disks.map(sizeMb),
+      disksMb: disks.map(sizeToMb),
       windowsComponents: exchangePrerequisites ? windowsComponents : [],
     })),
     cards: cards.map(({ card, count = null }) => ({ card, ...cardModels[card], left: count })),
@@ -200,6 +204,6 @@ function toShelf({ units, devices, cards }: NonNullable<LevelFile['shelf']>): Sh
 }
 
 function toTiming(overrides: NonNullable<LevelFile['timing']>): TimingProfile {
-  const changed = Object.entries(overrides).map(([key, text]) => [key, durationMs(text ?? '0s')]);
+  const changed = Object.entries(overrides).map(([key, text]) => [key, durationToMs(text ?? '0s')]);
   return { ...defaultTiming, ...Object.fromEntries(changed) };
 }

@@ -1,14 +1,18 @@
 import { type Command, parseCommand } from '#domain';
-import { nearest } from '#kernel';
-import type { Blunder, ScriptedCommand } from './compiled-level.ts';
-import type { LevelErrors, LevelPath } from './level-error.ts';
-import type { BlundersFile, ScriptFile } from './script-schema.ts';
-import { durationMs } from './units.ts';
+import { findClosestMatch } from '#kernel';
+import type { FaultyRun, ScriptedCommand } from './compiled-level.ts';
+import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
+import type { FaultyRunsFile, ScriptFile } from './script-schema.ts';
+import { durationToMs } from './units.ts';
 
 type Steps = ScriptFile['steps'];
 
 /** Compiles YAML steps to scripted commands, checking each command against the registry. */
-export function compileSteps(steps: Steps, base: LevelPath, errors: LevelErrors): readonly ScriptedCommand[] {
+export function compileSteps(
+  steps: Steps,
+  base: LevelValuePath,
+  errors: LevelErrorCollector,
+): readonly ScriptedCommand[] {
   const compiled: ScriptedCommand[] = [];
   for (const [index, step] of steps.entries()) {
     const command = checkCommand(step.do, [...base, index, 'do'], errors);
@@ -16,8 +20,8 @@ export function compileSteps(steps: Steps, base: LevelPath, errors: LevelErrors)
     compiled.push({
       name: step.name ?? '',
       ...(step.for === undefined ? {} : { for: step.for }),
-      waitMs: durationMs(step.wait ?? '0s'),
-      patienceMs: durationMs(step.patience ?? '0s'),
+      waitMs: durationToMs(step.wait ?? '0s'),
+      patienceMs: durationToMs(step.patience ?? '0s'),
       untilObjective: step.untilObjective ?? null,
       ...(step.untilFault === undefined ? {} : { untilFault: step.untilFault }),
       command,
@@ -27,7 +31,11 @@ export function compileSteps(steps: Steps, base: LevelPath, errors: LevelErrors)
 }
 
 /** Parses a command. If it is invalid, reports the error and returns null. */
-export function checkCommand(value: unknown, base: LevelPath, errors: LevelErrors): Command | null {
+export function checkCommand(
+  value: unknown,
+  base: LevelValuePath,
+  errors: LevelErrorCollector,
+): Command | null {
   const parsed = parseCommand(value);
   if (parsed.ok) return parsed.value;
   const { path, message, expected } = parsed.error;
@@ -37,30 +45,35 @@ export function checkCommand(value: unknown, base: LevelPath, errors: LevelError
 }
 
 /** Builds the script for each faulty run by modifying the reference solution. */
-export function compileBlunders(
-  file: BlundersFile,
+export function compileFaultyRuns(
+  file: FaultyRunsFile,
   solution: readonly ScriptedCommand[],
   objectives: readonly string[],
-  errors: LevelErrors,
-): readonly Blunder[] {
+  errors: LevelErrorCollector,
+): readonly FaultyRun[] {
   const names = new Set(solution.map((step) => step.name).filter((name) => name !== ''));
-  return file.blunders.map((blunder, index) => {
-    const base: LevelPath = ['blunders', 'blunders', index];
-    for (const [place, name] of blunder.leaveOut.entries()) {
+  return file.blunders.map((faultyRun, index) => {
+    const base: LevelValuePath = ['blunders', 'blunders', index];
+    for (const [place, name] of faultyRun.leaveOut.entries()) {
       checkName(name, [...names], 'step', [...base, 'leaveOut', place], errors);
     }
-    for (const [place, id] of blunder.expect.unmet.entries()) {
+    for (const [place, id] of faultyRun.expect.unmet.entries()) {
       checkName(id, objectives, 'objective', [...base, 'expect', 'unmet', place], errors);
     }
-    const inserted = blunder.insert.map((insert, place) => {
+    const inserted = faultyRun.insert.map((insert, place) => {
       const path = [...base, 'insert', place];
       checkName(insert.after, ['start', ...names], 'step', [...path, 'after'], errors);
       return { after: insert.after, steps: compileSteps(insert.steps, [...path, 'steps'], errors) };
     });
-    const { outcome, medal, loss, refused, unmet } = blunder.expect;
+    const { outcome, medal, loss, refused, unmet } = faultyRun.expect;
     const expect = { outcome, medal: medal ?? null, loss: loss ?? null, refused: refused ?? null, unmet };
-    const twist = blunder.for === undefined ? {} : { for: blunder.for };
-    return { id: blunder.id, ...twist, script: weave(solution, blunder.leaveOut, inserted), expect };
+    const variant = faultyRun.for === undefined ? {} : { for: faultyRun.for };
+    return {
+      id: faultyRun.id,
+      ...variant,
+      script: applyScriptEdits(solution, faultyRun.leaveOut, inserted),
+      expect,
+    };
   });
 }
 
@@ -69,17 +82,17 @@ export function checkName(
   name: string,
   names: readonly string[],
   what: string,
-  path: LevelPath,
-  errors: LevelErrors,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
 ): void {
   if (names.includes(name)) return;
-  const meant = nearest(name, names);
+  const meant = findClosestMatch(name, names);
   if (meant === null) errors.add(path, 'name.unknown', { name, what, known: names.join(', ') });
   else errors.add(path, 'name.unknownMeant', { name, what, meant });
 }
 
 /** Removes and inserts solution steps. If several steps share a name, insertions follow the last one. */
-function weave(
+function applyScriptEdits(
   solution: readonly ScriptedCommand[],
   leaveOut: readonly string[],
   inserts: readonly { readonly after: string; readonly steps: readonly ScriptedCommand[] }[],

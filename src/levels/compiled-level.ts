@@ -1,4 +1,4 @@
-import type { Command, LossKind, Medal, Monitoring, Need, WorldSetup } from '#domain';
+import type { Command, DowntimeKind, Medal, MonitoringMode, StepCondition, WorldSetup } from '#domain';
 import type { ConsoleId } from './console-ids.ts';
 import type { LevelText } from './text-schema.ts';
 
@@ -25,14 +25,14 @@ export interface CompiledLevel {
    */
   readonly coach?: 'on' | 'offered';
   /** How much the "At risk" indicator reports. Defaults to full monitoring. */
-  readonly monitoring?: Monitoring;
+  readonly monitoring?: MonitoringMode;
   readonly reference: readonly ScriptedCommand[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
-  readonly tempting?: readonly WrongAnswer[];
+  readonly tempting?: readonly ScriptedMistake[];
   /** The setup steps that run before time 0, or null if there are none. */
-  readonly past: LevelPast | null;
+  readonly past: LevelSetupSteps | null;
   /** The variant pools. Absent if the level has no variants or has already been instantiated for a seed. */
-  readonly twists?: readonly TwistPool[];
+  readonly twists?: readonly VariantPool[];
   /** The IDs of the variants that the seed selected. */
   readonly drawn?: readonly string[];
   /** Maps each selected variant without setup steps to the fault or colleague action that triggers it. */
@@ -47,36 +47,36 @@ export interface LevelObjective {
   /** The number of hints. */
   readonly hints: number;
   /** The ordered checklist for the objective. Absent for a single-step objective. */
-  readonly steps?: readonly LevelStep[];
+  readonly steps?: readonly ObjectiveStep[];
 }
 
 /** An item in an objective's checklist, checked off automatically when its condition is met. */
-export interface LevelStep {
+export interface ObjectiveStep {
   readonly id: string;
-  readonly need: Need;
+  readonly need: StepCondition;
 }
 
 /** Commands that run before the level starts, beginning at time `-lengthMs`. */
-export interface LevelPast {
+export interface LevelSetupSteps {
   readonly steps: readonly ScriptedCommand[];
   readonly lengthMs: number;
 }
 
 /** A set of variants from which each run selects `draw`. */
-export interface TwistPool {
+export interface VariantPool {
   readonly draw: number;
-  readonly from: readonly Twist[];
+  readonly from: readonly LevelVariant[];
 }
 
 /** A version of a level that the seed can select. It adds setup steps, faults or colleague actions. */
-export interface Twist extends Pick<WorldSetup, 'faults' | 'colleagues'> {
+export interface LevelVariant extends Pick<WorldSetup, 'faults' | 'colleagues'> {
   readonly id: string;
   readonly past: readonly ScriptedCommand[];
 }
 
 /** A compiled level including its faulty runs, which are used for validation and not sent to the browser. */
-export interface ProvableLevel extends CompiledLevel {
-  readonly blunders: readonly Blunder[];
+export interface LevelWithFaultyRuns extends CompiledLevel {
+  readonly blunders: readonly FaultyRun[];
 }
 
 /** A script step. Its command is submitted as soon as its wait conditions are met. */
@@ -101,7 +101,7 @@ export interface ScriptedCommand {
 }
 
 /** A script that contains a deliberate mistake. */
-export interface WrongAnswer {
+export interface ScriptedMistake {
   readonly id: string;
   /** The variant to which this mistake applies. */
   readonly for?: string;
@@ -109,11 +109,11 @@ export interface WrongAnswer {
 }
 
 /** A scripted mistake and its expected result. */
-export interface Blunder extends WrongAnswer {
+export interface FaultyRun extends ScriptedMistake {
   readonly expect: {
     readonly outcome: 'won' | 'lost';
     readonly medal: Medal | null;
-    readonly loss: { readonly kind: LossKind; readonly userMinutes: number } | null;
+    readonly loss: { readonly kind: DowntimeKind; readonly userMinutes: number } | null;
     readonly refused: string | null;
     readonly unmet: readonly string[];
   };

@@ -1,4 +1,4 @@
-import type { DeviceKind, Listing, PartPort, ShelfCard } from '#domain';
+import type { DeviceKind, HardwareCertification, PartPort, ShelfCard } from '#domain';
 
 /** The properties shared by all devices of a model. The model's drawing uses the same port names. */
 export interface DeviceModel {
@@ -10,7 +10,7 @@ export interface DeviceModel {
   /**
    * Its status on the hardware compatibility list (L-49). Defaults to listed as part of a cluster solution.
    */
-  readonly listing?: Listing;
+  readonly listing?: HardwareCertification;
   /** The number of accessible PCI slots. Defaults to none. */
   readonly slots?: number;
 }
@@ -22,7 +22,7 @@ const port = (name: string, portKind: PartPort['portKind'], label = name.toUpper
 });
 
 /** Creates ports named `<prefix>1` through `<prefix><count>`. */
-function row(
+function numberedPorts(
   prefix: string,
   count: number,
   portKind: PartPort['portKind'],
@@ -33,9 +33,9 @@ function row(
   );
 }
 
-const networkCards = row('nic', 2, 'rj45', 'NIC');
-const twoSupplies = row('psu', 2, 'inlet', 'PSU');
-const oneSupply = row('psu', 1, 'inlet', 'PSU');
+const networkCards = numberedPorts('nic', 2, 'rj45', 'NIC');
+const twoSupplies = numberedPorts('psu', 2, 'inlet', 'PSU');
+const oneSupply = numberedPorts('psu', 1, 'inlet', 'PSU');
 const fibreControllers = [port('a0', 'fc'), port('a1', 'fc'), port('b0', 'fc'), port('b1', 'fc')];
 
 /** The device models that a level can install, keyed by drawing name. */
@@ -44,7 +44,7 @@ export const deviceModels = {
     deviceKind: 'server',
     heightUnits: 2,
     uplink: false,
-    ports: [...networkCards, ...row('hba', 2, 'fc', 'HBA'), ...twoSupplies],
+    ports: [...networkCards, ...numberedPorts('hba', 2, 'fc', 'HBA'), ...twoSupplies],
   },
   'server-2u-scsi': {
     deviceKind: 'server',
@@ -58,7 +58,7 @@ export const deviceModels = {
     heightUnits: 2,
     uplink: false,
     slots: 3,
-    ports: [...row('nic', 1, 'rj45', 'NIC'), ...twoSupplies],
+    ports: [...numberedPorts('nic', 1, 'rj45', 'NIC'), ...twoSupplies],
   },
   'server-1u': {
     deviceKind: 'domainController',
@@ -70,26 +70,26 @@ export const deviceModels = {
     deviceKind: 'lanSwitch',
     heightUnits: 1,
     uplink: false,
-    ports: [...row('', 16, 'rj45', ''), ...oneSupply],
+    ports: [...numberedPorts('', 16, 'rj45', ''), ...oneSupply],
   },
   'hub-8': {
     deviceKind: 'hub',
     heightUnits: 1,
     uplink: false,
-    ports: [...row('', 8, 'rj45', ''), ...oneSupply],
+    ports: [...numberedPorts('', 8, 'rj45', ''), ...oneSupply],
   },
   'fc-switch-8': {
     deviceKind: 'fcSwitch',
     heightUnits: 1,
     uplink: false,
-    ports: [...row('', 8, 'fc', ''), ...oneSupply],
+    ports: [...numberedPorts('', 8, 'fc', ''), ...oneSupply],
   },
   // All devices connected to the hub share one arbitrated loop (T-16).
   'fc-hub-8': {
     deviceKind: 'fcHub',
     heightUnits: 1,
     uplink: false,
-    ports: [...row('', 8, 'fc', ''), ...oneSupply],
+    ports: [...numberedPorts('', 8, 'fc', ''), ...oneSupply],
   },
   'storage-array': {
     deviceKind: 'storageArray',
@@ -122,14 +122,19 @@ export const deviceModels = {
     deviceKind: 'powerStrip',
     heightUnits: 1,
     uplink: true,
-    ports: row('out', 8, 'outlet', 'OUT'),
+    ports: numberedPorts('out', 8, 'outlet', 'OUT'),
   },
-  'ups-2u': { deviceKind: 'ups', heightUnits: 2, uplink: true, ports: row('out', 6, 'outlet', 'OUT') },
+  'ups-2u': {
+    deviceKind: 'ups',
+    heightUnits: 2,
+    uplink: true,
+    ports: numberedPorts('out', 6, 'outlet', 'OUT'),
+  },
 } as const satisfies Readonly<Record<string, DeviceModel>>;
 
 export type DeviceModelName = keyof typeof deviceModels;
 
-export function deviceModel(name: string): DeviceModel | undefined {
+export function findDeviceModel(name: string): DeviceModel | undefined {
   return Object.hasOwn(deviceModels, name) ? deviceModels[name as DeviceModelName] : undefined;
 }
 

@@ -1,17 +1,23 @@
 import { z } from 'zod';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
-import { duration, groupName, machineName, portName, serverName } from './field-schemas.ts';
-import { durationMs } from './units.ts';
+import {
+  durationSchema,
+  evsNameSchema,
+  groupNameSchema,
+  machineNameSchema,
+  portNameSchema,
+} from './field-schemas.ts';
+import { durationToMs } from './units.ts';
 
 const name = z.string().min(1).max(64);
 
 /** Fault target schemas, by kind. */
 const targets = {
-  node: z.strictObject({ kind: z.literal('node'), node: machineName }),
+  node: z.strictObject({ kind: z.literal('node'), node: machineNameSchema }),
   ownerOfEvs: z.strictObject({ kind: z.literal('ownerOfEvs') }),
-  ownerOfGroup: z.strictObject({ kind: z.literal('ownerOfGroup'), group: groupName }),
-  port: z.strictObject({ kind: z.literal('port'), port: portName }),
-  device: z.strictObject({ kind: z.literal('device'), device: machineName }),
+  ownerOfGroup: z.strictObject({ kind: z.literal('ownerOfGroup'), group: groupNameSchema }),
+  port: z.strictObject({ kind: z.literal('port'), port: portNameSchema }),
+  device: z.strictObject({ kind: z.literal('device'), device: machineNameSchema }),
   disk: z.strictObject({ kind: z.literal('disk'), letter: z.string().regex(/^[A-Z]$/, 'driveLetter') }),
   resource: z.strictObject({
     kind: z.literal('resource'),
@@ -27,15 +33,17 @@ const targets = {
     kind: z.literal('network'),
     network: name.describe('The name of a cluster network.'),
     between: z
-      .array(z.array(machineName).min(1))
+      .array(z.array(machineNameSchema).min(1))
       .min(2)
       .optional()
       .describe('The sets of nodes that can no longer communicate with each other.'),
   }),
   evs: z.strictObject({
     kind: z.literal('evs'),
-    evs: serverName,
-    takes: duration.optional().describe('The time required to replay the outstanding transaction logs.'),
+    evs: evsNameSchema,
+    takes: durationSchema
+      .optional()
+      .describe('The time required to replay the outstanding transaction logs.'),
   }),
   cluster: z.strictObject({ kind: z.literal('cluster') }),
 } satisfies Readonly<Record<FaultTarget['kind'], z.ZodObject>>;
@@ -46,16 +54,16 @@ type TargetSchema = (typeof targets)[keyof typeof targets];
 export const targetKinds = Object.keys(targets) as FaultTarget['kind'][];
 
 /** Accepts any fault kind that the engine supports. */
-export const faultKind = z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]);
+export const faultKindSchema = z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]);
 
-export const faultTarget = z.discriminatedUnion(
+export const faultTargetSchema = z.discriminatedUnion(
   'kind',
   Object.values(targets) as [TargetSchema, ...TargetSchema[]],
 );
 
 /** Converts a YAML fault target to the engine's format. */
-export function toFaultTarget(target: z.output<typeof faultTarget>): FaultTarget {
+export function toFaultTarget(target: z.output<typeof faultTargetSchema>): FaultTarget {
   if (target.kind !== 'evs') return target as FaultTarget;
   const { takes, ...evs } = target;
-  return takes === undefined ? evs : { ...evs, takesMs: durationMs(takes) };
+  return takes === undefined ? evs : { ...evs, takesMs: durationToMs(takes) };
 }

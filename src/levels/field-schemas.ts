@@ -2,33 +2,33 @@ import { z } from 'zod';
 import { durationPattern } from './units.ts';
 
 /** The second argument of `regex` is a format name, which is used to build the error message. */
-export const duration = z
+export const durationSchema = z
   .string()
   .regex(durationPattern, 'duration')
   .describe('A duration, such as 90s, 20m or 1h30m.');
 
 /** A device or computer name. */
-export const machineName = z
+export const machineNameSchema = z
   .string()
   .regex(/^[A-Za-z0-9](?:[A-Za-z0-9-]*[A-Za-z0-9])?$/, 'machineName')
   .max(15)
   .describe('A device or computer name of up to 15 letters, digits and hyphens.');
-export const portName = z
+export const portNameSchema = z
   .string()
   .regex(/^[^/\s]+\/[^/\s]+$/, 'portName')
   .describe('A port in the format DEVICE/port, such as NODE1/nic1.');
 
-export const groupName = z
+export const groupNameSchema = z
   .string()
   .min(1)
   .max(64)
   .describe('The name of a cluster group. It does not need to exist when the level starts.');
 
 /** The network name of an Exchange Virtual Server. */
-export const serverName = z.string().min(1).max(15);
+export const evsNameSchema = z.string().min(1).max(15);
 
 /** An ID that a level's files use to refer to its objectives, faults and other entries. */
-export const slug = z
+export const slugSchema = z
   .string()
   .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug')
   .max(40);

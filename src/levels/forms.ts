@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { type FaultKind, faultSpecs } from '#domain';
-import { faultTarget } from './fault-schema.ts';
-import { objectiveNeed, stepNeed } from './need-schema.ts';
+import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
+import { faultTargetSchema } from './fault-schema.ts';
 
 /** A form field in the level editor. */
 export interface FormField {
@@ -13,21 +13,21 @@ export interface FormField {
 }
 
 /** The form fields for each kind of condition or fault target. */
-export type Forms = Readonly<Record<string, readonly FormField[]>>;
+export type FormFieldsByKind = Readonly<Record<string, readonly FormField[]>>;
 
-interface Json {
+interface JsonSchema {
   readonly type?: string;
   readonly const?: unknown;
   readonly enum?: readonly string[];
-  readonly items?: Json;
-  readonly properties?: Readonly<Record<string, Json>>;
+  readonly items?: JsonSchema;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly required?: readonly string[];
-  readonly anyOf?: readonly Json[];
-  readonly oneOf?: readonly Json[];
+  readonly anyOf?: readonly JsonSchema[];
+  readonly oneOf?: readonly JsonSchema[];
 }
 
-function formsOf(union: z.ZodType): Forms {
-  const json = z.toJSONSchema(union, { io: 'input' }) as Json;
+function formsOf(union: z.ZodType): FormFieldsByKind {
+  const json = z.toJSONSchema(union, { io: 'input' }) as JsonSchema;
   return Object.fromEntries(
     (json.oneOf ?? json.anyOf ?? []).map(({ properties = {}, required = [] }) => [
       String(properties['kind']?.const),
@@ -41,7 +41,7 @@ function formsOf(union: z.ZodType): Forms {
 }
 
 /** Returns null for fields that can be edited only in YAML, such as the sides of a network partition. */
-function typeOf({ type, enum: choices, items }: Json): FormField['type'] | null {
+function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] | null {
   if (choices !== undefined) return 'choice';
   if (type === 'integer' || type === 'number') return 'number';
   if (type === 'string') return 'text';
@@ -49,13 +49,13 @@ function typeOf({ type, enum: choices, items }: Json): FormField['type'] | null 
 }
 
 /** Returns the form fields for each objective condition. */
-export const objectiveForms = (): Forms => formsOf(objectiveNeed);
+export const objectiveForms = (): FormFieldsByKind => formsOf(objectiveConditionSchema);
 /** Returns the form fields for each checklist step condition. */
-export const stepForms = (): Forms => formsOf(stepNeed);
+export const stepForms = (): FormFieldsByKind => formsOf(stepConditionSchema);
 /** Returns the form fields for each fault target. */
-export const targetForms = (): Forms => formsOf(faultTarget);
+export const targetForms = (): FormFieldsByKind => formsOf(faultTargetSchema);
 
 /** Returns the target kinds that a fault kind supports. */
-export const targetsOf = (kind: FaultKind): readonly string[] => faultSpecs[kind].hits;
+export const getFaultTargetKinds = (kind: FaultKind): readonly string[] => faultSpecs[kind].hits;
 
 export const faultKinds = Object.keys(faultSpecs) as readonly FaultKind[];

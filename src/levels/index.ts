@@ -1,40 +1,48 @@
 export type { ChapterId } from './chapters.ts';
-export { checkShape } from './check-shape.ts';
 export { compileLevel } from './compile-level.ts';
 export { compileSteps } from './compile-script.ts';
 export type * from './compiled-level.ts';
 export { type ConsoleId, consoleIds } from './console-ids.ts';
-export type { CourseFacts, Skill } from './course-facts.ts';
+export type { CourseMetadata, Skill } from './course-metadata.ts';
+export * from './deprecated.ts';
 export {
   type CardModelName,
   cardModels,
   type DeviceModel,
   type DeviceModelName,
-  deviceModel,
   deviceModels,
+  findDeviceModel,
 } from './device-models.ts';
 export { examObjectives } from './exam-objectives.ts';
 export {
   type FormField,
-  type Forms,
+  type FormFieldsByKind,
   faultKinds,
+  getFaultTargetKinds,
   objectiveForms,
   stepForms,
   targetForms,
-  targetsOf,
 } from './forms.ts';
-export { type FieldText, fieldsOf, levelJsonSchema } from './json-schema.ts';
+export { describeSchemaFields, type FieldDescription, levelJsonSchema } from './json-schema.ts';
 export {
   type LevelError,
   type LevelErrorCode,
-  LevelErrors,
-  type LevelPath,
-  type Locate,
+  LevelErrorCollector,
+  type LevelValuePath,
   levelErrorCodes,
-  type Place,
+  type SourceLocation,
+  type SourceLocator,
 } from './level-error.ts';
 export { levelHashOf } from './level-hash.ts';
-export type { WrittenLevel } from './level-schema.ts';
-export { scriptSchema, type WrittenStep } from './script-schema.ts';
+export type { LevelFileInput } from './level-schema.ts';
+export { parseWithSchema } from './parse-with-schema.ts';
+export { type ScriptStepInput, scriptSchema } from './script-schema.ts';
 export type { LevelText } from './text-schema.ts';
-export { durationMs, durationPattern, sizeMb, sizePattern, timeOfDayMs, timeOfDayPattern } from './units.ts';
+export {
+  durationPattern,
+  durationToMs,
+  sizePattern,
+  sizeToMb,
+  timeOfDayPattern,
+  timeOfDayToMs,
+} from './units.ts';

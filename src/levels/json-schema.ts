@@ -12,7 +12,7 @@ export function levelJsonSchema(): Readonly<Record<string, unknown>> {
 }
 
 /** A human-readable description of a field in an object schema. */
-export interface FieldText {
+export interface FieldDescription {
   readonly name: string;
   /** For example `string`, `"NTFS" | "FAT32"`, `string[]`. */
   readonly type: string;
@@ -20,8 +20,8 @@ export interface FieldText {
 }
 
 /** Describes an object schema's fields for the `sim commands` listing. */
-export function fieldsOf(schema: z.core.$ZodType): readonly FieldText[] {
-  const json = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as Json;
+export function describeSchemaFields(schema: z.core.$ZodType): readonly FieldDescription[] {
+  const json = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as JsonSchema;
   const required = json.required ?? [];
   return Object.entries(json.properties ?? {}).map(([name, field]) => ({
     name,
@@ -30,18 +30,18 @@ export function fieldsOf(schema: z.core.$ZodType): readonly FieldText[] {
   }));
 }
 
-interface Json {
+interface JsonSchema {
   readonly type?: string;
   readonly enum?: readonly unknown[];
   readonly const?: unknown;
-  readonly items?: Json;
-  readonly properties?: Readonly<Record<string, Json>>;
+  readonly items?: JsonSchema;
+  readonly properties?: Readonly<Record<string, JsonSchema>>;
   readonly required?: readonly string[];
-  readonly anyOf?: readonly Json[];
-  readonly oneOf?: readonly Json[];
+  readonly anyOf?: readonly JsonSchema[];
+  readonly oneOf?: readonly JsonSchema[];
 }
 
-function typeText(json: Json): string {
+function typeText(json: JsonSchema): string {
   if (json.enum !== undefined) return json.enum.map((value) => JSON.stringify(value)).join(' | ');
   if (json.const !== undefined) return JSON.stringify(json.const);
   const variants = json.anyOf ?? json.oneOf;

@@ -82,20 +82,20 @@ export type LevelErrorCode = (typeof levelErrorCodes)[number];
  * The keys and indexes that lead to a value in a level's sources. The first element identifies the file:
  * `level`, `solution`, `blunders`, `text` (followed by a language) or `preset` (followed by a name).
  */
-export type LevelPath = readonly (string | number)[];
+export type LevelValuePath = readonly (string | number)[];
 
 /** A position in a file. Lines and columns are 1-based. */
-export interface Place {
+export interface SourceLocation {
   readonly file: string;
   readonly line: number;
   readonly column: number;
 }
 
 /** Returns the source location of a value, or of its nearest existing ancestor. */
-export type Locate = (path: LevelPath) => Place;
+export type SourceLocator = (path: LevelValuePath) => SourceLocation;
 
 /** An error in a level file. The code selects the message and the suggested fix. */
-export interface LevelError extends Place {
+export interface LevelError extends SourceLocation {
   /** For example `devices[3].model`. */
   readonly path: string;
   readonly code: LevelErrorCode;
@@ -105,21 +105,21 @@ export interface LevelError extends Place {
 }
 
 /** Collects a level's errors and resolves their source locations. */
-export class LevelErrors {
+export class LevelErrorCollector {
   readonly list: LevelError[] = [];
-  private readonly locate: Locate;
+  private readonly locate: SourceLocator;
 
-  constructor(locate: Locate) {
+  constructor(locate: SourceLocator) {
     this.locate = locate;
   }
 
-  add(path: LevelPath, code: LevelErrorCode, params: LevelError['params'] = {}): void {
-    this.list.push({ ...this.locate(path), path: pathText(path), code, params });
+  add(path: LevelValuePath, code: LevelErrorCode, params: LevelError['params'] = {}): void {
+    this.list.push({ ...this.locate(path), path: formatValuePath(path), code, params });
   }
 }
 
 /** Formats a path without its file prefix, for example `devices[3].model`. */
-export function pathText(path: LevelPath): string {
+export function formatValuePath(path: LevelValuePath): string {
   let text = '';
   const inFile = path.slice(path[0] === 'text' || path[0] === 'preset' ? 2 : 1);
   for (const step of inFile) {

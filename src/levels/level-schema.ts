@@ -1,15 +1,20 @@
 import { z } from 'zod';
-import { clientKinds, monitoringGrades, windowsComponents, windowsEditions } from '#domain';
-import { chapters, lastChapter } from './chapters.ts';
+import { clientKinds, monitoringModes, windowsComponents, windowsEditions } from '#domain';
+import { chapters, defaultChapter } from './chapters.ts';
+import {
+  objectiveConditionKinds,
+  objectiveConditionSchema,
+  stepConditionSchema,
+  stepOnlyConditionKinds,
+} from './condition-schema.ts';
 import { consoleIds } from './console-ids.ts';
-import { skills } from './course-facts.ts';
+import { skills } from './course-metadata.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
-import { examAreas, examObjectives } from './exam-objectives.ts';
+import { examObjectives, legacyExamIds } from './exam-objectives.ts';
 import { targetKinds } from './fault-schema.ts';
-import { duration, machineName, portName, slug } from './field-schemas.ts';
-import { needKinds, objectiveNeed, preparationKinds, stepNeed } from './need-schema.ts';
-import { scriptSteps } from './script-schema.ts';
-import { colleagues, fault, twistPool } from './trouble-schema.ts';
+import { durationSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
+import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
+import { scriptStepsSchema } from './script-schema.ts';
 import { sizePattern, timeOfDayPattern, weekdays } from './units.ts';
 
 const timeOfDay = z.string().regex(timeOfDayPattern, 'timeOfDay').describe('A time of day, such as 09:00.');
@@ -23,14 +28,14 @@ const cardNames = Object.keys(cardModels) as [CardModelName, ...CardModelName[]]
 const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
 
 /** The `kind` values of each discriminated union, for spelling suggestions. A test keeps them in sync. */
-export const kindsOf = {
-  need: needKinds,
-  step: [...needKinds, ...preparationKinds],
+export const kindsByUnion = {
+  need: objectiveConditionKinds,
+  step: [...objectiveConditionKinds, ...stepOnlyConditionKinds],
   target: targetKinds,
 } as const;
 
 const device = z.strictObject({
-  name: machineName,
+  name: machineNameSchema,
   model: z.enum(modelNames),
   rack: z.string().regex(/^[A-Z]$/, 'rackLetter'),
   unit: z
@@ -42,7 +47,7 @@ const device = z.strictObject({
   uplink: z.boolean().optional().describe('Whether a LAN switch has an uplink to the client network.'),
 });
 
-const onShelf = z
+const shelfCount = z
   .int()
   .min(1)
   .max(20)
@@ -56,7 +61,7 @@ const shelf = z
       .array(
         z.strictObject({
           model: z.enum(modelNames),
-          count: onShelf,
+          count: shelfCount,
           edition: z
             .enum(['enterprise', 'datacenter', 'standard'])
             .optional()
@@ -75,36 +80,40 @@ const shelf = z
       .max(20)
       .default([]),
     cards: z
-      .array(z.strictObject({ card: z.enum(cardNames), count: onShelf }))
+      .array(z.strictObject({ card: z.enum(cardNames), count: shelfCount }))
       .max(20)
       .default([]),
   })
   .describe('The devices and expansion cards that the trainee can install from the parts shelf.');
 
 const timing = z.strictObject({
-  bootMs: duration.optional(),
-  shutdownMs: duration.optional(),
-  createClusterMs: duration.optional(),
-  addNodeMs: duration.optional(),
-  installExchangeMs: duration.optional(),
-  removeExchangeMs: duration.optional(),
-  installWindowsMs: duration.optional(),
-  windowsComponentsMs: duration.optional(),
-  prepareForestMs: duration.optional(),
-  prepareDomainMs: duration.optional(),
-  formatVolumeMs: duration.optional(),
-  asrBackupMs: duration.optional(),
-  systemStateBackupMs: duration.optional(),
-  restoreNodeMs: duration.optional(),
-  reinstallWindowsMs: duration.optional(),
-  restoreSystemStateMs: duration.optional(),
+  bootMs: durationSchema.optional(),
+  shutdownMs: durationSchema.optional(),
+  createClusterMs: durationSchema.optional(),
+  addNodeMs: durationSchema.optional(),
+  installExchangeMs: durationSchema.optional(),
+  removeExchangeMs: durationSchema.optional(),
+  installWindowsMs: durationSchema.optional(),
+  windowsComponentsMs: durationSchema.optional(),
+  prepareForestMs: durationSchema.optional(),
+  prepareDomainMs: durationSchema.optional(),
+  formatVolumeMs: durationSchema.optional(),
+  asrBackupMs: durationSchema.optional(),
+  systemStateBackupMs: durationSchema.optional(),
+  restoreNodeMs: durationSchema.optional(),
+  reinstallWindowsMs: durationSchema.optional(),
+  restoreSystemStateMs: durationSchema.optional(),
 });
 
-const past = z
+const setupSteps = z
   .strictObject({
-    presets: z.array(slug).max(12).default([]).describe('The scripts from levels/presets to run, in order.'),
-    steps: scriptSteps.default([]).describe('Additional setup steps that run after the presets.'),
-    lasts: duration.describe(
+    presets: z
+      .array(slugSchema)
+      .max(12)
+      .default([])
+      .describe('The scripts from levels/presets to run, in order.'),
+    steps: scriptStepsSchema.default([]).describe('Additional setup steps that run after the presets.'),
+    lasts: durationSchema.describe(
       'The time reserved for setup before the level starts. It must be long enough for all steps.',
     ),
   })
@@ -116,7 +125,10 @@ export const levelSchema = z.strictObject({
     .string()
     .regex(/^\d{2}-[a-z0-9]+(-[a-z0-9]+)*$/, 'levelId')
     .describe('The level ID and folder name, consisting of two digits, a hyphen and a lowercase name.'),
-  chapter: z.enum(chapters).default(lastChapter).describe('The course map chapter that contains the level.'),
+  chapter: z
+    .enum(chapters)
+    .default(defaultChapter)
+    .describe('The course map chapter that contains the level.'),
   course: z
     .strictObject({
       minutes: z.int().min(1).max(240).describe('The estimated duration of a first attempt, in minutes.'),
@@ -131,8 +143,8 @@ export const levelSchema = z.strictObject({
     .describe('The level details shown on the course map.'),
   weekday: z.enum(weekdays).describe('The day of the week on which the level starts.'),
   starts: timeOfDay,
-  deadline: duration.describe('The time limit for completing the level.'),
-  horizon: duration.describe('The service period over which availability is calculated.'),
+  deadline: durationSchema.describe('The time limit for completing the level.'),
+  horizon: durationSchema.describe('The service period over which availability is calculated.'),
   mailUsers: z.int().min(1).max(100_000),
   mailboxes: z
     .record(
@@ -148,13 +160,13 @@ export const levelSchema = z.strictObject({
     .optional()
     .describe('The relative share of users for each client type. By default, all users use Outlook.'),
   frontEnds: z
-    .array(machineName)
+    .array(machineNameSchema)
     .min(1)
     .optional()
     .describe('The Outlook Web Access front-end servers, which browsers reach through an NLB cluster.'),
   tools: z.array(z.enum(consoleIds)).min(1),
   certification: z
-    .array(z.enum([...examObjectives, ...examAreas]))
+    .array(z.enum([...examObjectives, ...legacyExamIds]))
     .min(1)
     .describe('The exam objectives that the level covers, specified as IDs from exams/objectives.yaml.'),
   coach: z
@@ -166,12 +178,12 @@ export const levelSchema = z.strictObject({
     .optional()
     .describe('Marks the level as a skills test, which disables undo and the coach.'),
   monitoring: z
-    .enum(monitoringGrades)
+    .enum(monitoringModes)
     .optional()
     .describe(
       'Whether the "At risk" indicator reports all risks (the default), only risks that raise alarms, or none.',
     ),
-  past: past.optional(),
+  past: setupSteps.optional(),
   timing: timing.optional().describe('Overrides for the default operation durations.'),
   devices: z.array(device).min(1).max(40),
   shelf: shelf.optional(),
@@ -179,15 +191,15 @@ export const levelSchema = z.strictObject({
     .array(
       z.strictObject({
         kind: z.enum(['lan', 'crossover', 'fc', 'scsi', 'power']),
-        from: portName,
-        to: portName,
+        from: portNameSchema,
+        to: portNameSchema,
       }),
     )
     .default([]),
   disks: z
     .array(
       z.strictObject({
-        array: machineName,
+        array: machineNameSchema,
         number: z.int().min(1).max(64),
         size,
         dynamic: z
@@ -208,8 +220,8 @@ export const levelSchema = z.strictObject({
   computers: z
     .array(
       z.strictObject({
-        name: machineName,
-        device: machineName,
+        name: machineNameSchema,
+        device: machineNameSchema,
         edition: z
           .enum(['enterprise', 'datacenter', 'standard', 'web', 'none'])
           .describe(
@@ -230,7 +242,7 @@ export const levelSchema = z.strictObject({
             'Use "none" for a computer that has not joined the domain. By default, it is a domain member.',
           ),
         clock: z
-          .union([z.strictObject({ ahead: duration }), z.strictObject({ behind: duration })])
+          .union([z.strictObject({ ahead: durationSchema }), z.strictObject({ behind: durationSchema })])
           .optional()
           .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
@@ -258,7 +270,7 @@ export const levelSchema = z.strictObject({
   directory: z.strictObject({
     domain: z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'domain'),
     netbiosName: z.string().regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName'),
-    controller: machineName,
+    controller: machineNameSchema,
     controllerAddress: address,
     gateway: address,
     exchangePrepared: z.boolean().describe('Whether ForestPrep and DomainPrep have been run.'),
@@ -283,11 +295,11 @@ export const levelSchema = z.strictObject({
   objectives: z
     .array(
       z.strictObject({
-        id: slug,
-        need: objectiveNeed,
-        after: z.array(slug).default([]),
+        id: slugSchema,
+        need: objectiveConditionSchema,
+        after: z.array(slugSchema).default([]),
         steps: z
-          .array(z.strictObject({ id: slug, need: stepNeed }))
+          .array(z.strictObject({ id: slugSchema, need: stepConditionSchema }))
           .min(1)
           .max(10)
           .optional()
@@ -296,10 +308,10 @@ export const levelSchema = z.strictObject({
     )
     .min(1)
     .max(20),
-  faults: z.array(fault).default([]),
-  colleagues,
+  faults: z.array(scheduledFaultSchema).default([]),
+  colleagues: colleagueActionsSchema,
   twists: z
-    .array(twistPool)
+    .array(variantPoolSchema)
     .min(1)
     .max(10)
     .optional()
@@ -312,4 +324,4 @@ export const levelSchema = z.strictObject({
 export type LevelFile = z.output<typeof levelSchema>;
 
 /** The contents of `level.yaml` before defaults are applied. */
-export type WrittenLevel = z.input<typeof levelSchema>;
+export type LevelFileInput = z.input<typeof levelSchema>;

@@ -5,12 +5,12 @@ const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug');
 const duration = z.string().regex(durationPattern, 'duration');
 
 /** Checks only for a `type`. The other fields are checked later against the command registry. */
-export const writtenCommand = z
+export const scriptCommandSchema = z
   .looseObject({ type: z.string() })
   .describe('The command to run, including its type and fields.');
 
 const step = z.strictObject({
-  do: writtenCommand,
+  do: scriptCommandSchema,
   name: slug
     .optional()
     .describe('The name that faulty runs use to refer to this step. Several steps can share a name.'),
@@ -26,13 +26,13 @@ const step = z.strictObject({
 });
 
 /** The step list used by scripts, presets and setup steps. */
-export const scriptSteps = z.array(step).max(500);
+export const scriptStepsSchema = z.array(step).max(500);
 
 /** The schema for `solution.yaml`, presets and `play --commands` files. */
-export const scriptSchema = z.strictObject({ steps: scriptSteps.min(1) });
+export const scriptSchema = z.strictObject({ steps: scriptStepsSchema.min(1) });
 
 /** The schema for `blunders.yaml`, which lists scripted mistakes and the results that they must produce. */
-export const blundersSchema = z.strictObject({
+export const faultyRunsSchema = z.strictObject({
   blunders: z
     .array(
       z.strictObject({
@@ -51,7 +51,7 @@ export const blundersSchema = z.strictObject({
               after: slug.describe(
                 'Inserts the steps after the last step with this name. Use "start" to insert them at the beginning.',
               ),
-              steps: scriptSteps.min(1),
+              steps: scriptStepsSchema.min(1),
             }),
           )
           .default([]),
@@ -79,7 +79,7 @@ export const blundersSchema = z.strictObject({
 /** The parsed contents of `solution.yaml` or another script. */
 export type ScriptFile = z.output<typeof scriptSchema>;
 /** The contents of `blunders.yaml` with defaults applied. */
-export type BlundersFile = z.output<typeof blundersSchema>;
+export type FaultyRunsFile = z.output<typeof faultyRunsSchema>;
 
 /** A script step as written in YAML. */
-export type WrittenStep = z.input<typeof step>;
+export type ScriptStepInput = z.input<typeof step>;

@@ -6,13 +6,13 @@ export const timeOfDayPattern = /^([01]\d|2[0-3]):([0-5]\d)$/;
 export const sizePattern = /^([1-9]\d{0,5})(MB|GB)$/;
 
 /** Converts a string that matches `durationPattern` to milliseconds. */
-export function durationMs(text: string): number {
+export function durationToMs(text: string): number {
   const [, hours = '0', minutes = '0', seconds = '0', millis = '0'] = durationPattern.exec(text) ?? [];
   return ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000 + Number(millis);
 }
 
 /** Converts a string that matches `timeOfDayPattern` to milliseconds since midnight. */
-export function timeOfDayMs(text: string): number {
+export function timeOfDayToMs(text: string): number {
   const [, hours = '0', minutes = '0'] = timeOfDayPattern.exec(text) ?? [];
   return (Number(hours) * 60 + Number(minutes)) * 60_000;
 }
@@ -29,12 +29,12 @@ export const weekdays = [
 ] as const;
 
 /** Returns the milliseconds from the start of Monday to the start of `day`. */
-export function weekdayMs(day: (typeof weekdays)[number]): number {
+export function weekdayOffsetMs(day: (typeof weekdays)[number]): number {
   return weekdays.indexOf(day) * 86_400_000;
 }
 
 /** Converts a string that matches `sizePattern` to megabytes. */
-export function sizeMb(text: string): number {
+export function sizeToMb(text: string): number {
   const [, count = '0', unit = 'MB'] = sizePattern.exec(text) ?? [];
   return Number(count) * (unit === 'GB' ? 1_024 : 1);
 }

@@ -1,7 +1,7 @@
-export { readKept, writeKept } from './kept-text.ts';
-export { type Host, LmsLine } from './lms-line.ts';
+export { type CompactRun, expandToRecordedRun, expandToSaveFile, toCompactRun } from './compact-run.ts';
 export type { LmsPackage } from './lms-package.ts';
+export { computePackageResult, type LmsLevelResult } from './package-result.ts';
 export { packValue, unpackValue } from './packed-text.ts';
-export type { ScormVersion, Standing } from './scorm-api.ts';
-export { recordedRunOf, type ShortRun, saveOf, shortRun } from './short-run.ts';
-export { type LevelStanding, standingOf } from './standing.ts';
+export type { ScormResult, ScormVersion } from './scorm-api.ts';
+export { ScormConnection, type ScormHost } from './scorm-connection.ts';
+export { parseSuspendData, serializeSuspendData } from './suspend-data.ts';

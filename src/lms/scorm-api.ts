@@ -2,17 +2,17 @@
 export type ScormVersion = '1.2' | '2004';
 
 /** The API object that an LMS exposes on its window. All values are passed as strings. */
-export type ScormApi = Readonly<Record<string, (...words: readonly string[]) => unknown>>;
+export type ScormApi = Readonly<Record<string, (...args: readonly string[]) => unknown>>;
 
 /** The grade and completion status that are reported to the LMS. */
-export interface Standing {
+export interface ScormResult {
   /** From 0 to 100. */
   readonly grade: number;
   readonly status: 'incomplete' | 'passed' | 'failed';
 }
 
 /** The method and data element names of one SCORM version. */
-export interface Dialect {
+export interface ScormDialect {
   readonly api: string;
   readonly start: string;
   readonly get: string;
@@ -37,17 +37,17 @@ export interface Dialect {
   readonly kept: string;
   /** The maximum length of the suspend data. */
   readonly limit: number;
-  readonly standing: (standing: Standing, sessionMs: number) => Readonly<Record<string, string>>;
+  readonly standing: (standing: ScormResult, sessionMs: number) => Readonly<Record<string, string>>;
   /** For each element that an LMS may send only when it changes: a different value that is safe to store briefly. */
   readonly placeholders: Readonly<Record<string, (value: string) => string>>;
 }
 
 /** An unfinished attempt without points has no score yet. Reporting 0 would put a grade in the gradebook. */
-const hasScore = ({ grade, status }: Standing): boolean => grade > 0 || status !== 'incomplete';
+const hasScore = ({ grade, status }: ScormResult): boolean => grade > 0 || status !== 'incomplete';
 
-const two = (value: number): string => String(Math.floor(value)).padStart(2, '0');
+const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
 
-export const dialects: Readonly<Record<ScormVersion, Dialect>> = {
+export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
   '1.2': {
     api: 'API',
     start: 'LMSInitialize',
@@ -69,7 +69,7 @@ export const dialects: Readonly<Record<ScormVersion, Dialect>> = {
       'cmi.core.score.max': '100',
       ...(hasScore({ grade, status }) && { 'cmi.core.score.raw': String(grade) }),
       'cmi.core.lesson_status': status,
-      'cmi.core.session_time': `${two(ms / 3_600_000).padStart(4, '0')}:${two((ms / 60_000) % 60)}:${two((ms / 1000) % 60)}`,
+      'cmi.core.session_time': `${twoDigits(ms / 3_600_000).padStart(4, '0')}:${twoDigits((ms / 60_000) % 60)}:${twoDigits((ms / 1000) % 60)}`,
     }),
     placeholders: {
       // Moodle compares scores as numbers, so a different spelling is not enough.
@@ -111,47 +111,47 @@ export const dialects: Readonly<Record<ScormVersion, Dialect>> = {
 };
 
 /** The subset of `Window` that API discovery uses. */
-interface Place {
-  readonly parent: Place | null;
-  readonly opener?: Place | null;
+interface WindowLike {
+  readonly parent: WindowLike | null;
+  readonly opener?: WindowLike | null;
 }
 
 /** Some LMSs nest frames, but none should exceed this depth. */
-const MOST_FRAMES = 50;
+const MAX_FRAME_DEPTH = 50;
 
 /** Searches the parent frames and then the opener window for the API. Returns null if it is not found. */
-export function findApi(page: Place, name: string): ScormApi | null {
+export function findScormApi(page: WindowLike, name: string): ScormApi | null {
   return searchUpwards(page, name) ?? searchOpener(page, name);
 }
 
-function searchUpwards(page: Place, name: string): ScormApi | null {
-  let place = page;
-  for (let count = 0; count < MOST_FRAMES; count++) {
-    const found = read(place, name) as ScormApi | undefined;
+function searchUpwards(page: WindowLike, name: string): ScormApi | null {
+  let current = page;
+  for (let count = 0; count < MAX_FRAME_DEPTH; count++) {
+    const found = read(current, name) as ScormApi | undefined;
     if (found !== undefined && found !== null) return found;
-    const parent = read(place, 'parent') as Place | undefined;
-    if (parent === undefined || parent === null || parent === place) return null;
-    place = parent;
+    const parent = read(current, 'parent') as WindowLike | undefined;
+    if (parent === undefined || parent === null || parent === current) return null;
+    current = parent;
   }
   return null;
 }
 
-function searchOpener(page: Place, name: string): ScormApi | null {
-  let place = page;
-  for (let count = 0; count < MOST_FRAMES; count++) {
-    const opener = read(place, 'opener') as Place | undefined;
+function searchOpener(page: WindowLike, name: string): ScormApi | null {
+  let current = page;
+  for (let count = 0; count < MAX_FRAME_DEPTH; count++) {
+    const opener = read(current, 'opener') as WindowLike | undefined;
     if (opener !== undefined && opener !== null) return searchUpwards(opener, name);
-    const parent = read(place, 'parent') as Place | undefined;
-    if (parent === undefined || parent === null || parent === place) return null;
-    place = parent;
+    const parent = read(current, 'parent') as WindowLike | undefined;
+    if (parent === undefined || parent === null || parent === current) return null;
+    current = parent;
   }
   return null;
 }
 
 /** Reading a property of a cross-origin window throws. */
-function read(place: Place, key: string): unknown {
+function read(current: WindowLike, key: string): unknown {
   try {
-    return (place as unknown as Readonly<Record<string, unknown>>)[key];
+    return (current as unknown as Readonly<Record<string, unknown>>)[key];
   } catch {
     return undefined;
   }

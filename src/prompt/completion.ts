@@ -1,8 +1,8 @@
 import { members, registryOf, resourceTypeNames, resourceTypesOf, rows, type World } from '#domain';
-import { type ClusterObject, readClusterLine } from './cluster/cluster-line.ts';
-import { clusterObjects } from './cluster/cluster-program.ts';
+import { type ClusterObjectType, parseClusterCommandLine } from './cluster/cluster-command-line.ts';
+import { clusterSubcommands } from './cluster/cluster-program.ts';
 import { programNames } from './programs/registry.ts';
-import { bare, splitWords } from './tokens.ts';
+import { stripQuotes, tokenize } from './tokens.ts';
 
 /** Tab completion candidates for the last token on a command line. */
 export interface Completion {
@@ -12,16 +12,16 @@ export interface Completion {
   readonly choices: readonly string[];
 }
 
-const objectWords = ['node', 'group', 'resource', 'resourcetype', 'network', 'netinterface'];
+const subcommandNames = ['node', 'group', 'resource', 'resourcetype', 'network', 'netinterface'];
 
 /** Completes program names, cluster object names and the options of the current subcommand. */
 export function completeLine(world: World, line: string): Completion {
-  const words = splitWords(line);
-  const last = endsOpen(line) ? (words.at(-1) ?? '') : '';
+  const tokens = tokenize(line);
+  const last = endsInsideToken(line) ? (tokens.at(-1) ?? '') : '';
   const before = line.slice(0, line.length - last.length);
-  const earlier = last === '' ? words : words.slice(0, -1);
+  const earlier = last === '' ? tokens : tokens.slice(0, -1);
   const [lead, part] = partToComplete(last);
-  const typed = bare(part).toLowerCase();
+  const typed = stripQuotes(part).toLowerCase();
   const choices = candidates(world, earlier, last)
     .filter((name) => name.toLowerCase().startsWith(typed))
     .map((name) => `${lead}${/[\s,]/.test(name) ? `"${name}"` : name}`);
@@ -29,7 +29,7 @@ export function completeLine(world: World, line: string): Completion {
 }
 
 /** Whether the line ends inside a token, rather than with unquoted whitespace. */
-function endsOpen(line: string): boolean {
+function endsInsideToken(line: string): boolean {
   const quotes = [...line].filter((char) => char === '"').length;
   return quotes % 2 === 1 || !/\s$/.test(line);
 }
@@ -44,22 +44,22 @@ function candidates(world: World, earlier: readonly string[], last: string): rea
   const [program] = earlier;
   if (program === undefined) return programNames;
   const nodes = members(world).map(({ name }) => name);
-  if (/^reg(\.exe)?$/i.test(bare(program)))
+  if (/^reg(\.exe)?$/i.test(stripQuotes(program)))
     return earlier.length === 1 ? ['query', 'add'] : registryKeys(world).map((key) => `HKLM\\${key}`);
-  if (!/^cluster(\.exe)?$/i.test(bare(program)))
+  if (!/^cluster(\.exe)?$/i.test(stripQuotes(program)))
     return [...nodes, ...rows(world, 'node').map(({ name }) => name)];
-  const read = readClusterLine(earlier.slice(1));
-  const object: ClusterObject = read.ok ? read.value.object : 'cluster';
+  const read = parseClusterCommandLine(earlier.slice(1));
+  const object: ClusterObjectType = read.ok ? read.value.object : 'cluster';
   if (/^[/-][a-z]+[:=]/i.test(last)) return valuesFor(world, last);
   if (/^[/-]/.test(last)) return optionsOf(object);
-  if (object === 'cluster') return objectWords;
+  if (object === 'cluster') return subcommandNames;
   return read.ok && read.value.name === null && read.value.options.length === 0
     ? namesOf(world, object)
     : optionsOf(object);
 }
 
-function optionsOf(object: ClusterObject): readonly string[] {
-  return Object.values(clusterObjects[object].options).map(
+function optionsOf(object: ClusterObjectType): readonly string[] {
+  return Object.values(clusterSubcommands[object].options).map(
     ({ spelling }) => `/${spelling.replace(/[[\]]/g, '')}`,
   );
 }
@@ -80,7 +80,7 @@ function registryKeys(world: World): readonly string[] {
   return rows(world, 'node').flatMap((node) => registryOf(node).map(({ key }) => key));
 }
 
-function namesOf(world: World, object: ClusterObject): readonly string[] {
+function namesOf(world: World, object: ClusterObjectType): readonly string[] {
   if (object === 'group') return rows(world, 'group').map(({ name }) => name);
   if (object === 'resource') return rows(world, 'resource').map(({ name }) => name);
   if (object === 'resourceType') return resourceTypesOf(world).map(({ name }) => name);

@@ -4,16 +4,16 @@ import type { ReasonCode } from '#domain';
  * The Windows error codes that simulated programs can return. Each has a message at `error.e<code>` (C-11 to
  * C-13, winerror.h).
  */
-export const windowsErrors = [
+export const windowsErrorCodes = [
   1, 2, 5, 21, 50, 53, 67, 86, 87, 112, 145, 160, 161, 183, 997, 1051, 1056, 1058, 1060, 1062, 1067, 1116,
   1317, 1355, 1376, 1377, 1378, 1722, 2182, 2185, 2250, 2351, 3506, 3521, 3523, 3534, 5002, 5003, 5004, 5007,
   5010, 5012, 5013, 5016, 5018, 5019, 5020, 5021, 5023, 5026, 5036, 5038, 5042, 5045, 5047, 5048, 5050, 5054,
   5057, 5058, 5060, 5065, 5066, 5067, 5069, 5070, 5071, 5073, 5078, 5079, 5086, 5089, 5895, 5898, 5900, 5908,
 ] as const;
 
-export type WindowsErrorCode = (typeof windowsErrors)[number];
+export type WindowsErrorCode = (typeof windowsErrorCodes)[number];
 
-const ofReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
+const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'node.unknown': 5042,
   'node.notMember': 5042,
   'node.notRunning': 53,
@@ -109,11 +109,11 @@ const ofReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
 };
 
 /** Maps a rejection reason to a Windows error code. Defaults to 87 (invalid parameter). */
-export function codeOfReason(reason: ReasonCode): WindowsErrorCode {
-  return ofReason[reason] ?? 87;
+export function toWindowsErrorCode(reason: ReasonCode): WindowsErrorCode {
+  return codeByReason[reason] ?? 87;
 }
 
 /** Whether an exit code indicates failure. Code 997 only means that the operation is still in progress. */
-export function isFailure(exitCode: number): boolean {
+export function isFailureExitCode(exitCode: number): boolean {
   return exitCode !== 0 && exitCode !== 997;
 }

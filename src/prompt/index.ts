@@ -1,17 +1,17 @@
 export { type Completion, completeLine } from './completion.ts';
-export { codeOfReason, isFailure, type WindowsErrorCode, windowsErrors } from './errors.ts';
+export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export type {
+  CommandLinePlan,
   PromptColumn,
   PromptEffect,
+  PromptFormatter,
   PromptLine,
   PromptOutcome,
   PromptParams,
-  PromptPlace,
-  PromptReader,
-  PromptRun,
-  PromptTexts,
+  PromptTranslator,
   PromptWait,
+  ShellState,
 } from './prompt-types.ts';
 export { renderOutput } from './render.ts';
-export { homeOf, promptText, runLine } from './shell.ts';
-export { type PromptKey, promptKeys } from './text-keys.ts';
+export { formatPromptString, initialShellState, interpretCommandLine } from './shell.ts';
+export { type PromptMessageKey, promptMessageKeys } from './text-keys.ts';

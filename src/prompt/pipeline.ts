@@ -1,20 +1,20 @@
-import { printed, say } from './answers.ts';
-import { find, more } from './programs/text-files.ts';
-import type { Answer, Program, PromptReader, PromptRun } from './prompt-types.ts';
+import { findProgram, moreProgram } from './programs/text-files.ts';
+import type { CommandLinePlan, Program, ProgramResponse, PromptFormatter } from './prompt-types.ts';
 import { renderOutput } from './render.ts';
-import { cut } from './tokens.ts';
+import { messageLine, outputResponse } from './responses.ts';
+import { splitOnce } from './tokens.ts';
 
 /** The programs that accept piped input. */
-const filters: Readonly<Record<string, Program>> = { find, more };
+const filters: Readonly<Record<string, Program>> = { find: findProgram, more: moreProgram };
 
 /** Splits a command line at unquoted pipe characters. */
-export function partsOf(line: string): readonly [first: string, ...rest: string[]] {
-  const [head, tail] = cut(line, '|');
-  return tail === null ? [head] : [head, ...partsOf(tail)];
+export function splitPipeline(line: string): readonly [first: string, ...rest: string[]] {
+  const [head, tail] = splitOnce(line, '|');
+  return tail === null ? [head] : [head, ...splitPipeline(tail)];
 }
 
 /** Returns the named program if it accepts piped input. */
-export function filterNamed(name: string): Program | undefined {
+export function findFilterByName(name: string): Program | undefined {
   return Object.hasOwn(filters, name) ? filters[name] : undefined;
 }
 
@@ -22,11 +22,11 @@ export function filterNamed(name: string): Program | undefined {
  * Pipes a run's complete output through a filter. Only the filter's output is shown, and window effects are
  * suppressed.
  */
-export function piped(
-  run: PromptRun,
-  reader: PromptReader,
-  filter: (input: readonly string[]) => Answer,
-): PromptRun {
+export function pipeThrough(
+  run: CommandLinePlan,
+  reader: PromptFormatter,
+  filter: (input: readonly string[]) => ProgramResponse,
+): CommandLinePlan {
   return {
     ...run,
     opening: [],
@@ -40,4 +40,4 @@ export function piped(
 }
 
 /** The response to a pipeline with an empty stage. */
-export const badPipe: Answer = printed([say('shell.badSyntax')], 1);
+export const pipeSyntaxError: ProgramResponse = outputResponse([messageLine('shell.badSyntax')], 1);

@@ -1,8 +1,8 @@
 import type { ClusterLogLine, Command, ReasonCode, ReasonParams, Verdict, World } from '#domain';
-import type { PromptKey } from './text-keys.ts';
+import type { PromptMessageKey } from './text-keys.ts';
 
 /** Shell state that persists between command lines. */
-export interface PromptPlace {
+export interface ShellState {
   /** The name of the server that the command prompt is running on. */
   readonly node: string;
   /** The current directory, initially `C:\`. */
@@ -16,21 +16,21 @@ export type PromptParams = Readonly<Record<string, string | number>>;
 
 /** A table column. `width` is the minimum width in characters. The last column is not padded. */
 export interface PromptColumn {
-  readonly header: PromptKey;
+  readonly header: PromptMessageKey;
   readonly width: number;
   readonly align?: 'right';
 }
 
 /** Output text, either a translatable message or a literal string. */
 export type PromptText =
-  | { readonly kind: 'text'; readonly key: PromptKey; readonly params: PromptParams }
+  | { readonly kind: 'text'; readonly key: PromptMessageKey; readonly params: PromptParams }
   | { readonly kind: 'raw'; readonly text: string };
 
 /** An output item: text, a labeled field, a table, or the engine's explanation of a rejection or warning. */
 export type PromptLine =
   | PromptText
   /** A label and a value separated by dots, as in `ipconfig` output. */
-  | { readonly kind: 'field'; readonly label: PromptKey; readonly value: PromptText }
+  | { readonly kind: 'field'; readonly label: PromptMessageKey; readonly value: PromptText }
   | {
       readonly kind: 'table';
       readonly columns: readonly PromptColumn[];
@@ -56,7 +56,7 @@ export interface PromptOutcome {
 export type PromptEffect = 'none' | 'clear' | 'exit' | 'openBackup';
 
 /** An interpreted command line: the engine commands to submit, and how to report their result. */
-export interface PromptRun {
+export interface CommandLinePlan {
   /** Submit these in order, and stop at the first rejection. */
   readonly commands: readonly Command[];
   /** Output to print before the commands are submitted. */
@@ -66,25 +66,25 @@ export interface PromptRun {
   readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutcome;
   readonly effect: PromptEffect;
   /** The shell state for the next command line. The caller must set its `errorLevel` from the outcome. */
-  readonly place: PromptPlace;
+  readonly place: ShellState;
 }
 
 /** Translates output messages. The CLI and the Command Prompt window each provide an implementation. */
-export interface PromptTexts {
-  readonly text: (key: PromptKey, params: PromptParams) => string;
+export interface PromptTranslator {
+  readonly text: (key: PromptMessageKey, params: PromptParams) => string;
   readonly reason: (reason: ReasonCode, params: ReasonParams) => string;
 }
 
 /** The formatters needed by programs that process text from pipes or files. */
-export interface PromptReader extends PromptTexts {
+export interface PromptFormatter extends PromptTranslator {
   /** Formats a line as it appears in cluster.log. */
   readonly logLine: (line: ClusterLogLine) => string;
 }
 
 export interface ProgramCall {
   readonly world: World;
-  readonly at: PromptPlace;
-  readonly reader: PromptReader;
+  readonly at: ShellState;
+  readonly reader: PromptFormatter;
   /** The piped input lines, or null if there is no pipe. */
   readonly input: readonly string[] | null;
   /** The arguments after the program name, including any quotes. */
@@ -94,12 +94,12 @@ export interface ProgramCall {
 }
 
 /** A simulated Windows command-line program. */
-export type Program = (call: ProgramCall) => Answer;
+export type Program = (call: ProgramCall) => ProgramResponse;
 
 /** A program's response. Omitted fields default to doing nothing. */
-export type Answer = Partial<Omit<PromptRun, 'outcome'>> & {
+export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome'>> & {
   /** Fixed output, used when there is no `outcome` function. */
   readonly output?: readonly PromptLine[];
   readonly exitCode?: number;
-  readonly outcome?: PromptRun['outcome'];
+  readonly outcome?: CommandLinePlan['outcome'];
 };

@@ -1,8 +1,8 @@
-import type { PromptColumn, PromptLine, PromptText, PromptTexts } from './prompt-types.ts';
-import type { PromptKey } from './text-keys.ts';
+import type { PromptColumn, PromptLine, PromptText, PromptTranslator } from './prompt-types.ts';
+import type { PromptMessageKey } from './text-keys.ts';
 
 /** Renders output as localized lines of monospaced text. */
-export function renderOutput(output: readonly PromptLine[], texts: PromptTexts): readonly string[] {
+export function renderOutput(output: readonly PromptLine[], texts: PromptTranslator): readonly string[] {
   return output.flatMap((line) => {
     if (line.kind === 'raw') return line.text.split('\n');
     if (line.kind === 'text') return texts.text(line.key, line.params).split('\n');
@@ -15,7 +15,7 @@ export function renderOutput(output: readonly PromptLine[], texts: PromptTexts):
 /** The width of a field label, including its dot leader. */
 const labelWidth = 36;
 
-function renderField(label: PromptKey, value: PromptText, texts: PromptTexts): string {
+function renderField(label: PromptMessageKey, value: PromptText, texts: PromptTranslator): string {
   const dotted = `${texts.text(label, {})} `.padEnd(labelWidth, '. ').slice(0, labelWidth);
   const shown = value.kind === 'raw' ? value.text : texts.text(value.key, value.params);
   return `        ${dotted}: ${shown}`.trimEnd();
@@ -24,7 +24,7 @@ function renderField(label: PromptKey, value: PromptText, texts: PromptTexts): s
 function renderTable(
   columns: readonly PromptColumn[],
   rows: readonly (readonly string[])[],
-  texts: PromptTexts,
+  texts: PromptTranslator,
 ): readonly string[] {
   const headers = columns.map(({ header }) => texts.text(header, {}));
   const widths = columns.map(({ width }, index) =>

@@ -2,7 +2,7 @@
  * The translation keys of all simulated program output. The Command Prompt window checks that each has a
  * translation.
  */
-export const promptKeys = [
+export const promptMessageKeys = [
   'shell.notRecognized',
   'shell.noPipes',
   'shell.badSyntax',
@@ -371,4 +371,4 @@ export const promptKeys = [
   'help.shutdown',
 ] as const;
 
-export type PromptKey = (typeof promptKeys)[number];
+export type PromptMessageKey = (typeof promptMessageKeys)[number];

@@ -2,69 +2,69 @@
  * Splits a line at unquoted whitespace and preserves the quotes. An unterminated quote extends to the end of
  * the line.
  */
-export function splitWords(line: string): readonly string[] {
-  const words: string[] = [];
-  let word = '';
+export function tokenize(line: string): readonly string[] {
+  const tokens: string[] = [];
+  let token = '';
   let quoted = false;
   for (const char of line) {
     if (char === '"') quoted = !quoted;
     if (!quoted && /\s/.test(char)) {
-      if (word !== '') words.push(word);
-      word = '';
-    } else word += char;
+      if (token !== '') tokens.push(token);
+      token = '';
+    } else token += char;
   }
-  return word === '' ? words : [...words, word];
+  return token === '' ? tokens : [...tokens, token];
 }
 
 /** Returns the indexes of unquoted separators. */
-function placesOf(word: string, separators: string): readonly number[] {
-  const places: number[] = [];
+function findSeparators(token: string, separators: string): readonly number[] {
+  const indexes: number[] = [];
   let quoted = false;
-  for (const [index, char] of [...word].entries()) {
+  for (const [index, char] of [...token].entries()) {
     if (char === '"') quoted = !quoted;
-    else if (!quoted && separators.includes(char)) places.push(index);
+    else if (!quoted && separators.includes(char)) indexes.push(index);
   }
-  return places;
+  return indexes;
 }
 
 /** Splits at the first unquoted separator. `tail` is null if there is none. */
-export function cut(word: string, separators: string): readonly [head: string, tail: string | null] {
-  const [at] = placesOf(word, separators);
-  if (at === undefined) return [word, null];
-  const chars = [...word];
+export function splitOnce(token: string, separators: string): readonly [head: string, tail: string | null] {
+  const [at] = findSeparators(token, separators);
+  if (at === undefined) return [token, null];
+  const chars = [...token];
   return [chars.slice(0, at).join(''), chars.slice(at + 1).join('')];
 }
 
 /** Splits at every unquoted separator, then unquotes and trims each part. */
-export function listOf(word: string, separators = ','): readonly string[] {
-  const chars = [...word];
-  const ends = [...placesOf(word, separators), chars.length];
+export function splitList(token: string, separators = ','): readonly string[] {
+  const chars = [...token];
+  const ends = [...findSeparators(token, separators), chars.length];
   return ends.map((end, index) => {
     const from = index === 0 ? 0 : (ends[index - 1] ?? 0) + 1;
-    return bare(chars.slice(from, end).join('')).trim();
+    return stripQuotes(chars.slice(from, end).join('')).trim();
   });
 }
 
 /** Whether the line contains any of these characters outside quotes. */
 export function hasOutsideQuotes(line: string, separators: string): boolean {
-  return placesOf(line, separators).length > 0;
+  return findSeparators(line, separators).length > 0;
 }
 
-export function bare(word: string): string {
-  return word.replaceAll('"', '');
+export function stripQuotes(token: string): string {
+  return token.replaceAll('"', '');
 }
 
 /** Whether the token starts with a slash or hyphen, followed by a letter or question mark. */
-export function isOption(word: string): boolean {
-  return /^[/-][A-Za-z?]/.test(word);
+export function isOption(token: string): boolean {
+  return /^[/-][A-Za-z?]/.test(token);
 }
 
 /**
  * Whether `typed` matches a pattern such as `key[word]`, in which the bracketed suffix can be shortened or
  * omitted.
  */
-export function spells(pattern: string, typed: string): boolean {
-  const [least = '', more = ''] = pattern.split(/[[\]]/);
+export function matchesAbbreviation(pattern: string, typed: string): boolean {
+  const [required = '', optional = ''] = pattern.split(/[[\]]/);
   const lower = typed.toLowerCase();
-  return lower.startsWith(least) && `${least}${more}`.startsWith(lower);
+  return lower.startsWith(required) && `${required}${optional}`.startsWith(lower);
 }

@@ -1,8 +1,8 @@
 import { simVersion } from '#domain';
-import type { Stock } from '#exam';
-import { canonical } from '#kernel';
+import type { QuestionBank } from '#exam';
+import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { dealLevel, type RecordedRun, type SaveFile, segmentsOf } from '#session';
+import { instantiateLevel, listRunSegments, type RecordedRun, type SaveFile } from '#session';
 import type { ArchivedEngine } from './archive-types.ts';
 
 /** Archived releases, newest first. Each part is a separate module that is loaded on first use. */
@@ -35,14 +35,14 @@ export async function findPlayedLevel(
   run: RecordedRun,
 ): Promise<CompiledLevel | null> {
   const matches = (level: CompiledLevel) => {
-    const { id, hash, reference } = dealLevel(level, played.seed);
+    const { id, hash, reference } = instantiateLevel(level, played.seed);
     return (
       id === played.levelId &&
       hash === played.levelHash &&
-      canonical(reference) === canonical(played.level?.reference ?? reference)
+      serializeCanonical(reference) === serializeCanonical(played.level?.reference ?? reference)
     );
   };
-  const rules = segmentsOf(run)[0]?.simVersion;
+  const rules = listRunSegments(run)[0]?.simVersion;
   const fallback = current !== null && matches(current) ? current : null;
   if (fallback !== null && rules === simVersion) return fallback;
   for (const archive of archives.filter((one) => one.simVersion === rules)) {
@@ -53,7 +53,9 @@ export async function findPlayedLevel(
 }
 
 /** Finds the newest released question bank that satisfies a condition. */
-export async function findArchivedQuestions(matches: (bank: Stock) => boolean): Promise<Stock | null> {
+export async function findArchivedQuestions(
+  matches: (bank: QuestionBank) => boolean,
+): Promise<QuestionBank | null> {
   for (const archive of archives) {
     const { questions } = await archive.questions();
     if (matches(questions)) return questions;

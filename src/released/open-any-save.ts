@@ -1,13 +1,13 @@
-import { currentRules, type Rules } from '#domain';
+import { currentRules, type RulesVersion } from '#domain';
 import { ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   continueSession,
-  type FirstSaveFile,
-  laterSave,
   openSave,
   type SaveError,
+  type SaveFileV1,
   type Session,
+  upgradeVersion1Save,
 } from '#session';
 import { loadArchivedEngine } from './archives.ts';
 
@@ -21,17 +21,17 @@ const NEEDS_ARCHIVE: readonly SaveError['code'][] = ['simVersion', 'level', 'lev
 export async function openAnySave(
   json: unknown,
   findLevel: FindLevel,
-  rules: Rules = currentRules,
+  rules: RulesVersion = currentRules,
 ): Promise<Opened> {
   const opened = openSave(json, findLevel, rules);
   if (opened.ok) return ok(await withOriginalCriteria(opened.value));
   if (!NEEDS_ARCHIVE.includes(opened.error.code)) return opened;
-  const save = (typeof json === 'string' ? JSON.parse(json) : json) as FirstSaveFile;
+  const save = (typeof json === 'string' ? JSON.parse(json) : json) as SaveFileV1;
   if (save.version !== 1 || save.simVersion !== 9) return opened;
   // Saves from the first release contain no world, so its engine has to rebuild one from the log.
   const { liveThrough } = await import('./rules-9.js');
   const snapshot = liveThrough(save);
-  return snapshot.ok ? openSave(laterSave(save, snapshot.value), findLevel, rules) : snapshot;
+  return snapshot.ok ? openSave(upgradeVersion1Save(save, snapshot.value), findLevel, rules) : snapshot;
 }
 
 /** Attaches the previous rules' medal criteria to a session that has just been migrated for the first time. */

@@ -3,13 +3,13 @@ import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   createSession,
+  listRunSegments,
   type RecordedRun,
   type ReplayFailure,
   type RunSegment,
   replaySegment,
   type SaveFile,
   type Session,
-  segmentsOf,
 } from '#session';
 import type { ArchivedEngine } from './archive-types.ts';
 import { loadArchivedEngine } from './archives.ts';
@@ -39,7 +39,7 @@ export async function replayEarlierRules(
   seed: number,
   run: RecordedRun,
 ): Promise<Result<Session, ReplayFailure>> {
-  const segments = segmentsOf(run);
+  const segments = listRunSegments(run);
   if (run.simVersion > simVersion || !isAscending(segments)) return UNSUPPORTED;
   let save: SaveFile | null = null;
   let offset = 0;

@@ -1,5 +1,5 @@
 import type { Result } from '#kernel';
-import type { Lived, SaveError } from '#session';
+import type { RunSnapshot, SaveError } from '#session';
 
 /** Replays a save from the first release, using that release's rules and levels. */
-export function liveThrough(save: unknown): Result<Lived, SaveError>;
+export function liveThrough(save: unknown): Result<RunSnapshot, SaveError>;

@@ -1,9 +1,9 @@
-import { accountNamed, type Command, principalName, type World } from '#domain';
+import { type Command, findAccountByName, normalizePrincipalName, type World } from '#domain';
 import { servicePassword } from './lab-builder.ts';
-import { said } from './properties.ts';
-import type { Step } from './scenario-schema.ts';
+import { omitUndefined } from './properties.ts';
+import type { ScenarioStep } from './scenario-schema.ts';
 
-type Word =
+type StepKey =
   | 'createAccount'
   | 'logOn'
   | 'logOff'
@@ -12,15 +12,18 @@ type Word =
   | 'userRight'
   | 'delegate';
 
-type Deeds = {
-  readonly [W in Word]: (value: NonNullable<Step[W]>, scene: { readonly world: World }) => readonly Command[];
+type StepHandlers = {
+  readonly [W in StepKey]: (
+    value: NonNullable<ScenarioStep[W]>,
+    scene: { readonly world: World },
+  ) => readonly Command[];
 };
 
 /**
  * Converts logon and permission steps to commands (E-35, L-47, L-48). `logOn` defaults to the correct
  * password.
  */
-export const accountDeeds: Deeds = {
+export const accountStepHandlers: StepHandlers = {
   createAccount: (name) => [
     {
       type: 'createUser',
@@ -32,14 +35,17 @@ export const accountDeeds: Deeds = {
     },
   ],
   logOn: ({ node, account, password }, { world }) => {
-    const right = accountNamed(world, principalName(world, account))?.password ?? servicePassword;
-    return [{ type: 'logOn', node, account, password: password ?? right }];
+    const correctPassword =
+      findAccountByName(world, normalizePrincipalName(world, account))?.password ?? servicePassword;
+    return [{ type: 'logOn', node, account, password: password ?? correctPassword }];
   },
   logOff: (node) => [{ type: 'logOff', node }],
-  addToGroup: ({ node, from, ...given }) => [{ type: 'addToGroup', ...given, ...said({ node, from }) }],
-  removeFromGroup: ({ node, from, ...given }) => [
-    { type: 'removeFromGroup', ...given, ...said({ node, from }) },
+  addToGroup: ({ node, from, ...fields }) => [
+    { type: 'addToGroup', ...fields, ...omitUndefined({ node, from }) },
   ],
-  userRight: (given) => [{ type: 'setUserRight', ...given }],
-  delegate: ({ from, ...given }) => [{ type: 'delegateExchange', ...given, ...said({ from }) }],
+  removeFromGroup: ({ node, from, ...fields }) => [
+    { type: 'removeFromGroup', ...fields, ...omitUndefined({ node, from }) },
+  ],
+  userRight: (fields) => [{ type: 'setUserRight', ...fields }],
+  delegate: ({ from, ...fields }) => [{ type: 'delegateExchange', ...fields, ...omitUndefined({ from }) }],
 };

@@ -1,6 +1,6 @@
-import { groupNamed, resourcesOf } from '#domain';
-import { attendantParameters, type LabBuilder } from './lab-builder.ts';
-import { groupCommand, said } from './properties.ts';
+import { findGroupByName, resourcesOf } from '#domain';
+import { type LabBuilder, systemAttendantParameters } from './lab-builder.ts';
+import { groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type { GivenEvs } from './scenario-schema.ts';
 
 /** The short names of an EVS's resources, by resource type (E-8 to E-19). */
@@ -21,43 +21,47 @@ const shortNames: Readonly<Record<string, string>> = {
  */
 export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
   const { name, owner, possibleOwners, preferredOwners = [] } = evs;
-  const named = (short: string): string => `${short} (${name})`;
-  builder.insist({ type: 'createGroup', group: name, description: '', preferredOwners });
-  builder.insistIf(groupCommand(name, evs));
+  const resourceName = (short: string): string => `${short} (${name})`;
+  builder.submitWhenAllowed({ type: 'createGroup', group: name, description: '', preferredOwners });
+  builder.submitIfPresent(groupPropertiesCommand(name, evs));
   builder.moveTo(name, owner);
-  const owners = said({ possibleOwners });
-  builder.addResource(name, { name: named('IP'), type: 'IP Address', ...owners });
-  builder.insist({
+  const owners = omitUndefined({ possibleOwners });
+  builder.addResource(name, { name: resourceName('IP'), type: 'IP Address', ...owners });
+  builder.submitWhenAllowed({
     type: 'createResource',
-    resource: named('Name'),
+    resource: resourceName('Name'),
     description: '',
     resourceType: 'Network Name',
     group: name,
     separateMonitor: false,
     possibleOwners: possibleOwners ?? [],
-    dependsOn: [named('IP')],
+    dependsOn: [resourceName('IP')],
     parameters: { networkName: name },
   });
-  builder.addResource(name, { name: named('Disk'), type: 'Physical Disk', ...owners });
-  builder.insist({ type: 'onlineGroup', group: name });
-  builder.awaitState(named('Name'), 'Online');
-  builder.awaitState(named('Disk'), 'Online');
-  builder.insist({
+  builder.addResource(name, { name: resourceName('Disk'), type: 'Physical Disk', ...owners });
+  builder.submitWhenAllowed({ type: 'onlineGroup', group: name });
+  builder.awaitState(resourceName('Name'), 'Online');
+  builder.awaitState(resourceName('Disk'), 'Online');
+  builder.submitWhenAllowed({
     type: 'createResource',
-    resource: named('SA'),
+    resource: resourceName('SA'),
     description: '',
     resourceType: 'Microsoft Exchange System Attendant',
     group: name,
     separateMonitor: false,
     possibleOwners: possibleOwners ?? [],
-    dependsOn: [named('Name'), named('Disk')],
-    parameters: attendantParameters(builder.world, [named('Disk')]),
+    dependsOn: [resourceName('Name'), resourceName('Disk')],
+    parameters: systemAttendantParameters(builder.world, [resourceName('Disk')]),
   });
-  const group = groupNamed(builder.world, name);
+  const group = findGroupByName(builder.world, name);
   for (const resource of group === undefined ? [] : resourcesOf(builder.world, group)) {
     const short = shortNames[resource.resourceType];
     if (short !== undefined)
-      builder.insist({ type: 'renameResource', resource: resource.name, name: named(short) });
+      builder.submitWhenAllowed({
+        type: 'renameResource',
+        resource: resource.name,
+        name: resourceName(short),
+      });
   }
-  builder.insist({ type: 'onlineGroup', group: name });
+  builder.submitWhenAllowed({ type: 'onlineGroup', group: name });
 }

@@ -1,19 +1,19 @@
 import {
   type Command,
   computerLoad,
-  diskHolders,
-  freeMb,
-  nodeNamed,
-  resourceNamed,
+  findNodeByName,
+  findResourceByName,
+  freeDiskSpaceMb,
+  nodesMountingDisk,
   riskReasons,
   rows,
   volumeName,
   type World,
 } from '#domain';
-import { sizeMb } from '#levels';
-import type { DiskStep } from './disk-words.ts';
-import type { Mismatch } from './hardware.ts';
-import { said } from './properties.ts';
+import { sizeToMb } from '#levels';
+import type { DiskStep } from './disk-schema.ts';
+import type { ExpectationMismatch } from './hardware.ts';
+import { omitUndefined } from './properties.ts';
 import type { Expectation } from './scenario-schema.ts';
 
 /** Converts a Disk Management step to a command. */
@@ -22,7 +22,15 @@ export function diskCommand(step: DiskStep): Command {
   if (step.do === 'format') {
     const { fileSystem = 'NTFS', letter = '', folder } = step;
     const label = `Disk ${disk}`;
-    return { type: 'formatVolume', node, disk, fileSystem, label, letter, ...said({ mountPath: folder }) };
+    return {
+      type: 'formatVolume',
+      node,
+      disk,
+      fileSystem,
+      label,
+      letter,
+      ...omitUndefined({ mountPath: folder }),
+    };
   }
   if (step.do === 'letter') return { type: 'changeDriveLetter', node, disk, letter: step.letter };
   if (step.do === 'mount') return { type: 'addMountPoint', node, disk, path: step.folder };
@@ -37,47 +45,52 @@ export function diskCommand(step: DiskStep): Command {
 }
 
 function isWithin(mb: number, { atLeast, atMost }: Expectation['free'] = {}): boolean {
-  return (atLeast === undefined || mb >= sizeMb(atLeast)) && (atMost === undefined || mb <= sizeMb(atMost));
+  return (
+    (atLeast === undefined || mb >= sizeToMb(atLeast)) && (atMost === undefined || mb <= sizeToMb(atMost))
+  );
 }
 
 /**
  * Checks a shared volume's size, file system and mount path, and the computers that have it mounted (L-41,
  * L-57).
  */
-export function lookAtVolume(
+export function checkVolume(
   world: World,
   { volume, fileSystem, at, heldBy, free, size }: Expectation,
-): Mismatch {
-  const ofResource = resourceNamed(world, volume?.resource ?? '')?.parameters.disk;
+): ExpectationMismatch {
+  const ofResource = findResourceByName(world, volume?.resource ?? '')?.parameters.disk;
   const disk = rows(world, 'disk').find(({ id, number }) => number === volume?.disk || id === ofResource);
   if (disk === undefined) return `disk ${volume?.disk ?? volume?.resource} does not exist`;
-  if (!isWithin(freeMb(world, disk), free) || !isWithin(disk.sizeMb, size))
-    return `disk ${disk.number} has ${freeMb(world, disk)} of ${disk.sizeMb} MB free`;
+  if (!isWithin(freeDiskSpaceMb(world, disk), free) || !isWithin(disk.sizeMb, size))
+    return `disk ${disk.number} has ${freeDiskSpaceMb(world, disk)} of ${disk.sizeMb} MB free`;
   const system = disk.volume?.fileSystem ?? 'none';
   if (fileSystem !== undefined && fileSystem !== system)
     return `the file system on disk ${disk.number} is ${system}`;
   const where = volumeName(world, disk);
   if (at !== undefined && at !== where)
     return `disk ${disk.number} ${where ? `is mounted at ${where}` : 'has no drive letter or mount path'}`;
-  const holders = diskHolders(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
-  const isSo =
+  const holders = nodesMountingDisk(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
+  const matches =
     heldBy === undefined ||
     (holders.length === heldBy.length && holders.every((node) => heldBy.includes(node)));
-  return isSo ? null : `disk ${disk.number} is mounted on ${holders.join(', ') || 'no node'}`;
+  return matches ? null : `disk ${disk.number} is mounted on ${holders.join(', ') || 'no node'}`;
 }
 
 /** Checks a computer's CPU utilization, in percent (L-11). */
-export function lookAtProcessors(world: World, { processors, atLeast, atMost }: Expectation): Mismatch {
-  const node = nodeNamed(world, processors?.node ?? '');
+export function checkCpuUsage(
+  world: World,
+  { processors, atLeast, atMost }: Expectation,
+): ExpectationMismatch {
+  const node = findNodeByName(world, processors?.node ?? '');
   if (node === undefined) return `computer ${processors?.node} does not exist`;
   const { cpuPercent } = computerLoad(world, node);
-  const isRight = cpuPercent >= (atLeast ?? 0) && cpuPercent <= (atMost ?? 100);
-  return isRight ? null : `CPU utilization on ${node.name} is ${cpuPercent}%`;
+  const matches = cpuPercent >= (atLeast ?? 0) && cpuPercent <= (atMost ?? 100);
+  return matches ? null : `CPU utilization on ${node.name} is ${cpuPercent}%`;
 }
 
 /** Checks whether a single point of failure or an overload risk exists. */
-export function lookAtRisk(world: World, { risk, is = true }: Expectation): Mismatch {
+export function checkRisk(world: World, { risk, is = true }: Expectation): ExpectationMismatch {
   const reasons = riskReasons(world);
-  const isThere = reasons.some((reason) => reason === risk);
-  return isThere === is ? null : `current risks: ${reasons.join(', ') || 'none'}`;
+  const isPresent = reasons.some((reason) => reason === risk);
+  return isPresent === is ? null : `current risks: ${reasons.join(', ') || 'none'}`;
 }

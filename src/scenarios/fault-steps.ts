@@ -3,67 +3,67 @@ import {
   type FaultKind,
   type FaultTarget,
   faultSpecs,
-  resourceNamed,
+  findResourceByName,
   type World,
 } from '#domain';
-import type { ScenarioFault } from './fault-words.ts';
+import type { ScenarioFault } from './fault-schema.ts';
 import {
-  adapterOn,
-  arrayName,
-  controllerName,
-  feedOf,
+  adapterNameFor,
+  DOMAIN_CONTROLLER_NAME,
   fibreCablesOf,
   hubCableOf,
+  iscsiCableOf,
   type LabPlan,
-  lanCableOf,
-  switchOf,
-  switchSocket,
+  powerStripNameFor,
+  STORAGE_ARRAY_NAME,
+  switchNameFor,
+  switchPortFor,
 } from './lab-setup.ts';
-import { said } from './properties.ts';
-import type { Scene } from './scene.ts';
-import { spanMs } from './spans.ts';
+import { omitUndefined } from './properties.ts';
+import type { StepContext } from './step-context.ts';
+import { timeSpanToMs } from './time-spans.ts';
 
 type Port = `${string}/${string}`;
 
 const portOf = (plan: LabPlan, { node = '', network = '' }: ScenarioFault): Port =>
-  `${node}/${adapterOn(plan, network)}`;
+  `${node}/${adapterNameFor(plan, network)}`;
 
 function letterOf(world: World, { resource = '' }: ScenarioFault): string {
-  const disk = resourceNamed(world, resource)?.parameters.disk;
+  const disk = findResourceByName(world, resource)?.parameters.disk;
   return disk === undefined ? '' : (world.entities.disk[disk]?.volume?.letter ?? '');
 }
 
 /** Builds an engine fault target from a scenario fault, keyed by the fault's primary target kind. */
-const targetOf: {
+const targetBuilders: {
   readonly [K in FaultTarget['kind']]: (
     fault: ScenarioFault,
-    scene: Scene,
+    context: StepContext,
   ) => Extract<FaultTarget, { kind: K }>;
 } = {
   node: ({ node = '' }) => ({ kind: 'node', node }),
   ownerOfEvs: () => ({ kind: 'ownerOfEvs' }),
   ownerOfGroup: () => ({ kind: 'ownerOfGroup', group: '' }),
   port: (fault, { plan }) => ({ kind: 'port', port: portOf(plan, fault) }),
-  device: ({ network = '' }) => ({ kind: 'device', device: switchOf(network) }),
+  device: ({ network = '' }) => ({ kind: 'device', device: switchNameFor(network) }),
   disk: (fault, { world }) => ({ kind: 'disk', letter: letterOf(world, fault) }),
-  resource: ({ resource = '', seenBy }) => ({ kind: 'resource', resource, ...said({ seenBy }) }),
-  network: ({ network = '', between }) => ({ kind: 'network', network, ...said({ between }) }),
+  resource: ({ resource = '', seenBy }) => ({ kind: 'resource', resource, ...omitUndefined({ seenBy }) }),
+  network: ({ network = '', between }) => ({ kind: 'network', network, ...omitUndefined({ between }) }),
   evs: ({ evs = '', takes }) => ({
     kind: 'evs',
     evs,
-    ...said({ takesMs: takes === undefined ? undefined : spanMs(takes) }),
+    ...omitUndefined({ takesMs: takes === undefined ? undefined : timeSpanToMs(takes) }),
   }),
   cluster: () => ({ kind: 'cluster' }),
 };
 
 /** Returns the fault that causes a complete device failure. */
-export const deadDevice = (device: string) =>
+export const deviceFailureFault = (device: string) =>
   ({ fault: 'switch', target: { kind: 'device', device } }) as const;
 
 /** Returns the engine fault to inject, or null if the fault is simulated by unplugging cables. */
-function partOf(
+function toEngineFault(
   fault: ScenarioFault,
-  scene: Scene,
+  context: StepContext,
 ): { readonly fault: FaultKind; readonly target: FaultTarget } | null {
   switch (fault.kind) {
     case 'cable':
@@ -71,47 +71,52 @@ function partOf(
     case 'path':
       return null;
     case 'power':
-      return deadDevice(feedOf(fault.node ?? ''));
+      return deviceFailureFault(powerStripNameFor(fault.node ?? ''));
     case 'array':
-      return deadDevice(arrayName);
+      return deviceFailureFault(STORAGE_ARRAY_NAME);
     case 'domainController':
-      return deadDevice(controllerName);
+      return deviceFailureFault(DOMAIN_CONTROLLER_NAME);
     default:
-      return { fault: fault.kind, target: targetOf[faultSpecs[fault.kind].hits[0]](fault, scene) };
+      return { fault: fault.kind, target: targetBuilders[faultSpecs[fault.kind].hits[0]](fault, context) };
   }
 }
 
 /** Returns both ends of each cable that the fault disconnects. */
-function plugsOf(fault: ScenarioFault, plan: LabPlan): readonly (readonly [Port, Port])[] {
+function affectedCables(fault: ScenarioFault, plan: LabPlan): readonly (readonly [Port, Port])[] {
   const { nodes } = plan;
   const { kind, node = '', network = '' } = fault;
-  if (kind === 'cable') return [[portOf(plan, fault), switchSocket(nodes, node, network) as Port]];
+  if (kind === 'cable') return [[portOf(plan, fault), switchPortFor(nodes, node, network) as Port]];
   if (plan.storage === 'hub') return [hubCableOf(nodes, node) as readonly [Port, Port]];
-  if (plan.storage === 'iscsi') return [lanCableOf(nodes, node) as readonly [Port, Port]];
+  if (plan.storage === 'iscsi') return [iscsiCableOf(nodes, node) as readonly [Port, Port]];
   const paths = fibreCablesOf(nodes, node) as readonly (readonly [Port, Port])[];
   return kind === 'path' ? paths.slice(0, 1) : paths;
 }
 
 /** Returns the commands that inject a fault. */
-export function faultCommands(fault: ScenarioFault, scene: Scene): readonly Command[] {
-  const part = partOf(fault, scene);
-  if (part !== null) return [{ type: 'injectFault', ...part }];
-  return plugsOf(fault, scene.plan).map(([port]) => ({ type: 'disconnectCable', port }));
+export function injectFaultCommands(fault: ScenarioFault, context: StepContext): readonly Command[] {
+  const engineFault = toEngineFault(fault, context);
+  if (engineFault !== null) return [{ type: 'injectFault', ...engineFault }];
+  return affectedCables(fault, context.plan).map(([port]) => ({ type: 'disconnectCable', port }));
 }
 
 /**
  * Returns the commands that repair a fault. A server that lost power or stopped responding is also restarted.
  */
-export function healCommands(fault: ScenarioFault, scene: Scene): readonly Command[] {
+export function repairCommands(fault: ScenarioFault, context: StepContext): readonly Command[] {
   const { kind, node = '' } = fault;
   const start = { type: 'pressPowerButton', device: node } as const;
   if (kind === 'hang') return [{ type: 'holdPowerButton', device: node }, start];
   if (kind === 'serviceCrash') return [{ type: 'startClusterService', node }];
-  const part = partOf(fault, scene);
-  if (part === null) {
-    const cableKind = kind === 'cable' || scene.plan.storage === 'iscsi' ? 'lan' : 'fc';
-    return plugsOf(fault, scene.plan).map(([from, to]) => ({ type: 'connectCable', cableKind, from, to }));
+  const engineFault = toEngineFault(fault, context);
+  if (engineFault === null) {
+    const cableKind = kind === 'cable' || context.plan.storage === 'iscsi' ? 'lan' : 'fc';
+    return affectedCables(fault, context.plan).map(([from, to]) => ({
+      type: 'connectCable',
+      cableKind,
+      from,
+      to,
+    }));
   }
-  const repair = { type: 'healFault', ...part } as const;
+  const repair = { type: 'healFault', ...engineFault } as const;
   return kind === 'power' ? [repair, start] : [repair];
 }

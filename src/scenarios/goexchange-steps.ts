@@ -1,58 +1,62 @@
 import {
   type Command,
-  designatedServer,
+  findDesignatedEvs,
+  findNodeByName,
+  listJobStoreNames,
   type MaintenanceResult,
-  nodeNamed,
   type StoreName,
   sameName,
-  storesOfJob,
   type World,
 } from '#domain';
-import type { Mismatch } from './hardware.ts';
-import { said } from './properties.ts';
-import type { Expectation, Step } from './scenario-schema.ts';
-import type { Scene } from './scene.ts';
+import type { ExpectationMismatch } from './hardware.ts';
+import { omitUndefined } from './properties.ts';
+import type { Expectation, ScenarioStep } from './scenario-schema.ts';
+import type { StepContext } from './step-context.ts';
 
-type Deed = NonNullable<Step['goexchange']>;
+type GoExchangeStep = NonNullable<ScenarioStep['goexchange']>;
 
 /** Returns the first store on the designated EVS that matches the step. */
-function storeMeant(
+function resolveStore(
   world: World,
-  { node, storageGroup, store }: Extract<Deed, { do: 'createJob' }>,
+  { node, storageGroup, store }: Extract<GoExchangeStep, { do: 'createJob' }>,
 ): StoreName {
-  const computer = nodeNamed(world, node);
-  const all = storesOfJob(computer && designatedServer(world, computer), { script: 'preventive' });
-  const fits = (one: StoreName) =>
+  const computer = findNodeByName(world, node);
+  const all = listJobStoreNames(computer && findDesignatedEvs(world, computer), { script: 'preventive' });
+  const matches = (one: StoreName) =>
     sameName(one.storageGroup, storageGroup ?? one.storageGroup) && sameName(one.store, store ?? one.store);
-  return all.find(fits) ?? { storageGroup: storageGroup ?? '', store: store ?? '' };
+  return all.find(matches) ?? { storageGroup: storageGroup ?? '', store: store ?? '' };
 }
 
 /**
  * Converts GOexchange steps to commands. If it is already installed, `install` replaces the license (GX-43).
  */
-export const goExchangeDeeds = {
-  install({ node, evs, mailboxes }: NonNullable<Step['install']>, { world }: Scene): readonly Command[] {
-    const type = nodeNamed(world, node)?.goexchange === undefined ? 'installGoExchange' : 'licenseGoExchange';
-    return [{ type, node, ...said({ evs, mailboxes }) }];
+export const goExchangeStepHandlers = {
+  install(
+    { node, evs, mailboxes }: NonNullable<ScenarioStep['install']>,
+    { world }: StepContext,
+  ): readonly Command[] {
+    const type =
+      findNodeByName(world, node)?.goexchange === undefined ? 'installGoExchange' : 'licenseGoExchange';
+    return [{ type, node, ...omitUndefined({ evs, mailboxes }) }];
   },
-  uninstall: ({ node }: NonNullable<Step['uninstall']>): readonly Command[] => [
+  uninstall: ({ node }: NonNullable<ScenarioStep['uninstall']>): readonly Command[] => [
     { type: 'uninstallGoExchange', node },
   ],
-  goexchange(deed: Deed, { world }: Scene): readonly Command[] {
-    const { node } = deed;
-    if (deed.do === 'createJob') {
-      const { job = 'Maintenance', script = 'preventive' } = deed;
-      return [{ type: 'createMaintenanceJob', node, job, script, only: storeMeant(world, deed) }];
+  goexchange(step: GoExchangeStep, { world }: StepContext): readonly Command[] {
+    const { node } = step;
+    if (step.do === 'createJob') {
+      const { job = 'Maintenance', script = 'preventive' } = step;
+      return [{ type: 'createMaintenanceJob', node, job, script, only: resolveStore(world, step) }];
     }
-    if (deed.do === 'stop') return [{ type: 'stopMaintenanceJob', node }];
-    const job = deed.job ?? nodeNamed(world, node)?.goexchange?.jobs.at(-1)?.name ?? '';
-    if (deed.do === 'run') return [{ type: 'runMaintenanceJob', node, job }];
-    const { clock, every, endsAt } = deed;
-    return [{ type: 'planMaintenanceJob', node, job, beginsAt: clock, ...said({ every, endsAt }) }];
+    if (step.do === 'stop') return [{ type: 'stopMaintenanceJob', node }];
+    const job = step.job ?? findNodeByName(world, node)?.goexchange?.jobs.at(-1)?.name ?? '';
+    if (step.do === 'run') return [{ type: 'runMaintenanceJob', node, job }];
+    const { clock, every, endsAt } = step;
+    return [{ type: 'planMaintenanceJob', node, job, beginsAt: clock, ...omitUndefined({ every, endsAt }) }];
   },
 };
 
-const resultWords: Readonly<Record<MaintenanceResult, Expectation['result']>> = {
+const resultLabels: Readonly<Record<MaintenanceResult, Expectation['result']>> = {
   running: 'Running',
   completed: 'Completed',
   evsNotHere: 'EvsNotHere',
@@ -73,12 +77,12 @@ const resultWords: Readonly<Record<MaintenanceResult, Expectation['result']>> = 
  * Checks a run in a node's GOexchange history, selected by 1-based number. Defaults to the latest run
  * (GX-39).
  */
-export function lookAtMaintenance(world: World, { goexchange, result }: Expectation): Mismatch {
+export function checkMaintenanceRun(world: World, { goexchange, result }: Expectation): ExpectationMismatch {
   const { node = '', run: number = 0 } = goexchange ?? {};
-  const run = nodeNamed(world, node)?.goexchange?.runs.at(number - 1);
+  const run = findNodeByName(world, node)?.goexchange?.runs.at(number - 1);
   if (run === undefined) return `the run was not found in the GOexchange history on ${node}`;
-  const word = resultWords[run.result];
-  return result === undefined || result === word
+  const label = resultLabels[run.result];
+  return result === undefined || result === label
     ? null
-    : `the result of the run on ${node} is ${word} (${run.result})`;
+    : `the result of the run on ${node} is ${label} (${run.result})`;
 }

@@ -1,37 +1,47 @@
 import {
   type AnalysisTask,
-  analyseConfiguration,
+  analyzeConfiguration,
   type Command,
+  findNodeByName,
+  findResourceByName,
+  isDiskVisible,
   nicId,
-  nodeNamed,
   type PortId,
   portId,
-  resourceNamed,
   rows,
-  seesDisk,
   type World,
 } from '#domain';
 import { firstRack } from './lab-racks.ts';
-import { adapterOn, arrayName, fabrics, fibreCablesOf, type LabPlan, portalAddress } from './lab-setup.ts';
-import { said } from './properties.ts';
-import type { Expectation, Step } from './scenario-schema.ts';
-import type { Scene } from './scene.ts';
+import {
+  adapterNameFor,
+  FC_SWITCH_NAMES,
+  fibreCablesOf,
+  ISCSI_PORTAL_ADDRESS,
+  type LabPlan,
+  STORAGE_ARRAY_NAME,
+} from './lab-setup.ts';
+import { omitUndefined } from './properties.ts';
+import type { Expectation, ScenarioStep } from './scenario-schema.ts';
+import type { StepContext } from './step-context.ts';
 
 /** A description of the actual state if an expectation fails, or null if it is met. */
-export type Mismatch = string | null;
+export type ExpectationMismatch = string | null;
 
 /** The name that scenarios use for the storage array. */
-const theArray = 'array';
+const ARRAY_ALIAS = 'array';
 
 /** Sets identical zones on both fabrics. Each zone contains the switch ports of its members (T-17). */
-export function zoneCommands(zones: NonNullable<Step['zones']>, { nodes }: LabPlan): readonly Command[] {
-  return fabrics.map((device, index) => ({
+export function zoneCommands(
+  zones: NonNullable<ScenarioStep['zones']>,
+  { nodes }: LabPlan,
+): readonly Command[] {
+  return FC_SWITCH_NAMES.map((device, index) => ({
     type: 'setZones',
     device,
     zones: Object.entries(zones).map(([name, members]) => ({
       name,
       ports: members.flatMap((member) => {
-        const socket = member === theArray ? `${device}/1` : fibreCablesOf(nodes, member)[index]?.[1];
+        const socket = member === ARRAY_ALIAS ? `${device}/1` : fibreCablesOf(nodes, member)[index]?.[1];
         return socket === undefined ? [] : [socket.slice(socket.indexOf('/') + 1)];
       }),
     })),
@@ -39,18 +49,21 @@ export function zoneCommands(zones: NonNullable<Step['zones']>, { nodes }: LabPl
 }
 
 function diskOf(world: World, resource: string): number {
-  const id = resourceNamed(world, resource)?.parameters.disk;
+  const id = findResourceByName(world, resource)?.parameters.disk;
   return rows(world, 'disk').find((disk) => disk.id === id)?.number ?? 0;
 }
 
 /** Sets a disk's LUN mask. If `nodes` is omitted, the disk is visible to all computers (T-17). */
-export function maskCommands({ disk, nodes }: NonNullable<Step['mask']>, world: World): readonly Command[] {
+export function lunMaskCommands(
+  { disk, nodes }: NonNullable<ScenarioStep['mask']>,
+  world: World,
+): readonly Command[] {
   return [{ type: 'setLunMask', disk: diskOf(world, disk), nodes: nodes === undefined ? null : [...nodes] }];
 }
 
 /** Sets the SCSI ID and termination of a controller or the storage array (T-15). */
-export function scsiCommands({ of, id, terminated }: NonNullable<Step['scsi']>): readonly Command[] {
-  const port: PortId = of === theArray ? `${arrayName}/a0` : `${of}/scsi1`;
+export function scsiCommands({ of, id, terminated }: NonNullable<ScenarioStep['scsi']>): readonly Command[] {
+  const port: PortId = of === ARRAY_ALIAS ? `${STORAGE_ARRAY_NAME}/a0` : `${of}/scsi1`;
   return [
     ...(id === undefined ? [] : [{ type: 'setScsiId', port, id } as const]),
     ...(terminated === undefined ? [] : [{ type: 'setTermination', port, terminated } as const]),
@@ -60,38 +73,38 @@ export function scsiCommands({ of, id, terminated }: NonNullable<Step['scsi']>):
 /** Converts an iSCSI initiator step to a command (T-18). */
 export function iscsiCommands({
   node,
-  do: deed,
-  portal: address = portalAddress,
+  do: action,
+  portal: address = ISCSI_PORTAL_ADDRESS,
   persistent = true,
-}: NonNullable<Step['iscsi']>): readonly Command[] {
-  const target = arrayName;
+}: NonNullable<ScenarioStep['iscsi']>): readonly Command[] {
+  const target = STORAGE_ARRAY_NAME;
   const commands = {
     addPortal: { type: 'addTargetPortal', node, address },
     removePortal: { type: 'removeTargetPortal', node, address },
     logOn: { type: 'logOnTarget', node, target, persistent },
     logOff: { type: 'logOffTarget', node, target },
     forget: { type: 'removePersistentTarget', node, target },
-  } as const satisfies Readonly<Record<typeof deed, Command>>;
-  return [commands[deed]];
+  } as const satisfies Readonly<Record<typeof action, Command>>;
+  return [commands[action]];
 }
 
 /** Creates or dissolves an adapter team, which is named after its first network (W-36). */
-export function teamCommands(
-  { node, networks, dissolve }: NonNullable<Step['team']>,
+export function nicTeamCommands(
+  { node, networks, dissolve }: NonNullable<ScenarioStep['team']>,
   plan: LabPlan,
 ): readonly Command[] {
   const [name = ''] = networks;
-  const adapters = networks.map((network) => adapterOn(plan, network));
+  const adapters = networks.map((network) => adapterNameFor(plan, network));
   if (dissolve === true) return [{ type: 'dissolveTeam', node, adapter: adapters[0] ?? '' }];
   return [{ type: 'teamAdapters', node, adapters, name }];
 }
 
 /** Changes a connection's IP address or subnet mask and preserves its other settings (I-1). */
 export function connectionCommands(
-  { node, network, ...changed }: NonNullable<Step['connection']>,
-  { world, plan }: Scene,
+  { node, network, ...changed }: NonNullable<ScenarioStep['connection']>,
+  { world, plan }: StepContext,
 ): readonly Command[] {
-  const adapter = adapterOn(plan, network);
+  const adapter = adapterNameFor(plan, network);
   const nic = world.entities.nic[nicId(portId(node, adapter))];
   if (nic === undefined) return [];
   const { name, address, mask, gateway, dns, wins, registerInDns, netbios } = nic;
@@ -102,15 +115,15 @@ export function connectionCommands(
       node,
       adapter,
       ...settings,
-      ...said({ wins: wins && [...wins] }),
-      ...said(changed),
+      ...omitUndefined({ wins: wins && [...wins] }),
+      ...omitUndefined(changed),
     },
   ];
 }
 
 /** Installs a device from the parts shelf, by default above the topmost device in the rack. */
-export function placeCommands(
-  { model, name, unit }: NonNullable<Step['place']>,
+export function installDeviceCommands(
+  { model, name, unit }: NonNullable<ScenarioStep['place']>,
   world: World,
 ): readonly Command[] {
   const placed = rows(world, 'device').filter(({ rack }) => rack === firstRack);
@@ -119,29 +132,34 @@ export function placeCommands(
 }
 
 /** Returns a device or card to the parts shelf. */
-export function takeOutCommands(given: NonNullable<Step['takeOut']>): readonly Command[] {
+export function removePartCommands(given: NonNullable<ScenarioStep['takeOut']>): readonly Command[] {
   if (typeof given === 'string') return [{ type: 'removeDevice', device: given }];
   return [{ type: 'removeCard', ...given }];
 }
 
 /** Checks that a resource's disk is visible to exactly the listed computers. */
-export function lookAtDisk(world: World, { disk: name = '', seenBy = [] }: Expectation): Mismatch {
-  const disk = resourceNamed(world, name)?.parameters.disk;
+export function checkDiskVisibility(
+  world: World,
+  { disk: name = '', seenBy = [] }: Expectation,
+): ExpectationMismatch {
+  const disk = findResourceByName(world, name)?.parameters.disk;
   if (disk === undefined) return `disk ${name} does not exist`;
-  const seeing = rows(world, 'node').flatMap((node) => (seesDisk(world, node.id, disk) ? [node.name] : []));
-  const isSo = seeing.length === seenBy.length && seeing.every((node) => seenBy.includes(node));
-  return isSo ? null : `${name} is visible to ${seeing.join(', ') || 'no node'}`;
+  const visibleTo = rows(world, 'node').flatMap((node) =>
+    isDiskVisible(world, node.id, disk) ? [node.name] : [],
+  );
+  const matches = visibleTo.length === seenBy.length && visibleTo.every((node) => seenBy.includes(node));
+  return matches ? null : `${name} is visible to ${visibleTo.join(', ') || 'no node'}`;
 }
 
 const codesOf = (tasks: readonly AnalysisTask[]): readonly string[] =>
   tasks.flatMap(({ code, children }) => [code, ...codesOf(children)]);
 
 /** Checks what the configuration analysis would report if the computer were added to the cluster now. */
-export function lookAtAnalysis(world: World, { analysis, finds, lacks }: Expectation): Mismatch {
+export function checkAnalysis(world: World, { analysis, finds, lacks }: Expectation): ExpectationMismatch {
   const name = analysis?.node ?? '';
-  if (nodeNamed(world, name) === undefined) return `computer ${name} does not exist`;
+  if (findNodeByName(world, name) === undefined) return `computer ${name} does not exist`;
   const found = codesOf(
-    analyseConfiguration(world, {
+    analyzeConfiguration(world, {
       kind: 'add',
       nodes: [name],
       cluster: world.cluster?.name ?? '',

@@ -1,6 +1,6 @@
-export type { Lab } from './build-given.ts';
-export { foresee, type GivenRoom, openRoom } from './given-room.ts';
+export type { ScenarioLab } from './build-initial-state.ts';
+export { buildScenarioLab, type LabDefinition, previewStepCommands } from './lab-definition.ts';
 export { parseScenarios } from './parse-scenarios.ts';
-export { type CaseResult, runCase, type StepFailure, stepsIn } from './run-case.ts';
-export { type ScenarioCase, type Step, scenarioJsonSchema } from './scenario-schema.ts';
-export { spanMs, spanText } from './spans.ts';
+export { createStepRunner, runScenario, type ScenarioResult, type StepFailure } from './run-scenario.ts';
+export { type ScenarioStep, scenarioJsonSchema, type TestScenario } from './scenario-schema.ts';
+export { formatTimeSpan, timeSpanToMs } from './time-spans.ts';

@@ -1,32 +1,32 @@
 import {
   type Command,
   type CommandOf,
-  groupNamed,
+  findGroupByName,
+  findNodeByName,
+  findResourceByName,
   groupState,
   members,
-  nodeNamed,
   nodeState,
   type ResourceTypeName,
-  resourceNamed,
   resourceState,
   resourcesOf,
   rows,
   runningJobs,
   type World,
 } from '#domain';
-import { passUntil, type Stage } from '#session';
+import { type ScriptTarget, simulateUntil } from '#session';
+import { formatRejection } from './format-rejection.ts';
 import {
-  adapterOn,
-  addressOn,
-  arrayName,
+  adapterNameFor,
+  hostAddressOn,
+  ISCSI_NETWORK_NAME,
+  ISCSI_PORTAL_ADDRESS,
   type LabPlan,
-  portalAddress,
   publicNetwork,
-  storageLan,
+  STORAGE_ARRAY_NAME,
   witnessShare,
 } from './lab-setup.ts';
-import { resourceCommands } from './properties.ts';
-import { reasonText } from './reason-text.ts';
+import { configureResourceCommands } from './properties.ts';
 import type { GivenResource } from './scenario-schema.ts';
 
 const hourMs = 3_600_000;
@@ -42,14 +42,14 @@ export const servicePassword = account.password;
  * Thrown if the requested cluster cannot be built. The message identifies the rejected command or the
  * timeout.
  */
-export class Impossible extends Error {}
+export class LabBuildError extends Error {}
 
 /** Builds a lab by submitting commands, advancing time until each one is allowed and has finished. */
 export class LabBuilder {
-  readonly stage: Stage;
+  readonly stage: ScriptTarget;
   readonly plan: LabPlan;
 
-  constructor(stage: Stage, plan: LabPlan) {
+  constructor(stage: ScriptTarget, plan: LabPlan) {
     this.stage = stage;
     this.plan = plan;
   }
@@ -66,10 +66,10 @@ export class LabBuilder {
   prepareWindows(): void {
     const { nodes, networks, disks } = this.plan;
     for (const [index, node] of nodes.entries())
-      for (const network of networks) this.insist(this.#connection(node, index + 1, network));
+      for (const network of networks) this.submitWhenAllowed(this.#connection(node, index + 1, network));
     if (this.plan.storage === 'iscsi')
       for (const [index, node] of nodes.entries()) this.#logOnToArray(node, index + 1);
-    this.insist({
+    this.submitWhenAllowed({
       type: 'createUser',
       ...account,
       displayName: 'Cluster Service',
@@ -79,8 +79,15 @@ export class LabBuilder {
     const [first = ''] = nodes;
     for (let disk = 1; disk <= disks; disk += 1) {
       const letter = disk === 1 ? quorumLetter : (letters[disk - 2] ?? '');
-      this.insist({ type: 'initialiseDisk', node: first, disk });
-      this.insist({ type: 'formatVolume', node: first, disk, fileSystem: 'NTFS', label: letter, letter });
+      this.submitWhenAllowed({ type: 'initialiseDisk', node: first, disk });
+      this.submitWhenAllowed({
+        type: 'formatVolume',
+        node: first,
+        disk,
+        fileSystem: 'NTFS',
+        label: letter,
+        letter,
+      });
       this.waitForJobs(first);
     }
   }
@@ -93,7 +100,7 @@ export class LabBuilder {
     const { quorum } = this.plan;
     const [first, ...others] = this.#members;
     if (first === undefined) return;
-    this.insist({
+    this.submitWhenAllowed({
       type: 'createCluster',
       node: first,
       cluster: 'CLUSTER',
@@ -105,16 +112,16 @@ export class LabBuilder {
     });
     this.waitForJobs(first);
     if (this.plan.storage === 'iscsi')
-      this.insist({ type: 'setNetworkProperties', network: storageLan, role: 'disabled' });
+      this.submitWhenAllowed({ type: 'setNetworkProperties', network: ISCSI_NETWORK_NAME, role: 'disabled' });
     for (const node of others) {
-      this.insist({ type: 'addNode', node, password: account.password });
+      this.submitWhenAllowed({ type: 'addNode', node, password: account.password });
       this.waitForJobs(node);
-      this.await(`node ${node} is Up`, () => this.stateOf(node) === 'Up');
+      this.waitUntil(`node ${node} is Up`, () => this.stateOf(node) === 'Up');
     }
     this.awaitOnline('Cluster Group');
     this.#freeDisks();
     if (this.plan.witness)
-      this.insist({
+      this.submitWhenAllowed({
         type: 'setResourceProperties',
         resource: 'Majority Node Set',
         parameters: { mnsFileShare: witnessShare },
@@ -132,10 +139,10 @@ export class LabBuilder {
       type: 'Distributed Transaction Coordinator',
       dependsOn: ['Cluster Name', disk],
     });
-    this.insist({ type: 'onlineGroup', group: 'Cluster Group' });
+    this.submitWhenAllowed({ type: 'onlineGroup', group: 'Cluster Group' });
     this.awaitOnline('Cluster Group');
     for (const node of this.#members) {
-      this.insist(exchangeSetup(node, this.plan.version));
+      this.submitWhenAllowed(installExchangeCommand(node, this.plan.version));
       this.waitForJobs(node);
     }
   }
@@ -143,18 +150,19 @@ export class LabBuilder {
   /** Creates a resource with its specified properties and leaves it offline. */
   addResource(group: string, resource: GivenResource): void {
     const { behaviour: _later, ...plain } = resource;
-    for (const command of newResourceCommands(this.world, this.plan, group, plain)) this.insist(command);
+    for (const command of newResourceCommands(this.world, this.plan, group, plain))
+      this.submitWhenAllowed(command);
   }
 
   moveTo(group: string, owner: string | undefined): void {
     if (owner === undefined || this.ownerOf(group) === owner) return;
-    this.insist({ type: 'moveGroup', group, to: owner });
-    this.await(`group ${group} is on ${owner}`, () => this.ownerOf(group) === owner);
+    this.submitWhenAllowed({ type: 'moveGroup', group, to: owner });
+    this.waitUntil(`group ${group} is on ${owner}`, () => this.ownerOf(group) === owner);
     if (group === 'Cluster Group') this.awaitOnline(group);
   }
 
   ownerOf(group: string): string | undefined {
-    const row = groupNamed(this.world, group);
+    const row = findGroupByName(this.world, group);
     return row === undefined ? undefined : this.world.entities.node[row.owner]?.name;
   }
 
@@ -164,43 +172,43 @@ export class LabBuilder {
   }
 
   awaitOnline(group: string): void {
-    this.await(`group ${group} is Online`, () => {
-      const row = groupNamed(this.world, group);
+    this.waitUntil(`group ${group} is Online`, () => {
+      const row = findGroupByName(this.world, group);
       if (row === undefined) return false;
       return groupState(this.world, row) === 'Online' && resourcesOf(this.world, row).length > 0;
     });
   }
 
   awaitState(resource: string, state: string): void {
-    this.await(`resource ${resource} is ${state}`, () => {
-      const row = resourceNamed(this.world, resource);
+    this.waitUntil(`resource ${resource} is ${state}`, () => {
+      const row = findResourceByName(this.world, resource);
       return row !== undefined && resourceState(this.world, row.id) === state;
     });
   }
 
   waitForJobs(node: string): void {
-    const row = nodeNamed(this.world, node);
+    const row = findNodeByName(this.world, node);
     if (row !== undefined)
-      this.await(`all jobs on ${node} have finished`, () => runningJobs(this.world, row).length === 0);
+      this.waitUntil(`all jobs on ${node} have finished`, () => runningJobs(this.world, row).length === 0);
   }
 
-  await(what: string, done: () => boolean): void {
-    if (!passUntil(this.stage, this.world.now + hourMs, done))
-      throw new Impossible(`timed out waiting until ${what}`);
+  waitUntil(condition: string, done: () => boolean): void {
+    if (!simulateUntil(this.stage, this.world.now + hourMs, done))
+      throw new LabBuildError(`timed out waiting until ${condition}`);
   }
 
-  insistIf(command: Command | null): void {
-    if (command !== null) this.insist(command);
+  submitIfPresent(command: Command | null): void {
+    if (command !== null) this.submitWhenAllowed(command);
   }
 
   /**
    * Waits until the command is allowed, then submits it. Throws if it is still rejected after 30 simulated
    * minutes.
    */
-  insist(command: Command): void {
-    passUntil(this.stage, this.world.now + hourMs / 2, () => this.stage.query(command).ok);
+  submitWhenAllowed(command: Command): void {
+    simulateUntil(this.stage, this.world.now + hourMs / 2, () => this.stage.query(command).ok);
     const verdict = this.stage.submit(command);
-    if (!verdict.ok) throw new Impossible(`${command.type} was rejected: ${reasonText(verdict)}`);
+    if (!verdict.ok) throw new LabBuildError(`${command.type} was rejected: ${formatRejection(verdict)}`);
   }
 
   /**
@@ -208,20 +216,20 @@ export class LabBuilder {
    */
   #freeDisks(): void {
     for (const group of rows(this.world, 'group').filter(({ name }) => name.startsWith('Disk Group '))) {
-      this.insist({ type: 'offlineGroup', group: group.name });
+      this.submitWhenAllowed({ type: 'offlineGroup', group: group.name });
       for (const { name } of resourcesOf(this.world, group))
-        this.insist({ type: 'deleteResource', resource: name });
-      this.insist({ type: 'deleteGroup', group: group.name });
+        this.submitWhenAllowed({ type: 'deleteResource', resource: name });
+      this.submitWhenAllowed({ type: 'deleteGroup', group: group.name });
     }
   }
 
   /** Configures a dedicated iSCSI connection and logs on to the target persistently (T-18). */
   #logOnToArray(node: string, host: number): void {
-    this.insist({
+    this.submitWhenAllowed({
       type: 'configureConnection',
       node,
       adapter: 'iscsi1',
-      name: storageLan,
+      name: ISCSI_NETWORK_NAME,
       address: `192.168.130.${host}`,
       mask: '255.255.255.0',
       gateway: '',
@@ -229,8 +237,8 @@ export class LabBuilder {
       registerInDns: false,
       netbios: false,
     });
-    this.insist({ type: 'addTargetPortal', node, address: portalAddress });
-    this.insist({ type: 'logOnTarget', node, target: arrayName, persistent: true });
+    this.submitWhenAllowed({ type: 'addTargetPortal', node, address: ISCSI_PORTAL_ADDRESS });
+    this.submitWhenAllowed({ type: 'logOnTarget', node, target: STORAGE_ARRAY_NAME, persistent: true });
   }
 
   #connection(node: string, host: number, network: string): Command {
@@ -238,9 +246,9 @@ export class LabBuilder {
     return {
       type: 'configureConnection',
       node,
-      adapter: adapterOn(this.plan, network),
+      adapter: adapterNameFor(this.plan, network),
       name: network,
-      ...addressOn(this.plan, network, host),
+      ...hostAddressOn(this.plan, network, host),
       gateway: isPublic ? '10.1.0.1' : '',
       dns: isPublic ? ['10.1.0.10'] : [],
       registerInDns: isPublic,
@@ -250,7 +258,10 @@ export class LabBuilder {
 }
 
 /** Returns the command that runs Exchange Setup on a node with the default settings. */
-export function exchangeSetup(node: string, version: '2000' | null = null): CommandOf<'installExchange'> {
+export function installExchangeCommand(
+  node: string,
+  version: '2000' | null = null,
+): CommandOf<'installExchange'> {
   return {
     type: 'installExchange',
     node,
@@ -282,21 +293,21 @@ export function newResourceCommands(
       separateMonitor: resource.separateMonitor ?? false,
       possibleOwners,
       dependsOn,
-      parameters: parametersOf({ world, plan }, resource, before),
+      parameters: defaultParameters({ world, plan }, resource, before),
     },
-    ...resourceCommands(name, rest),
+    ...configureResourceCommands(name, rest),
   ];
 }
 
 type Parameters = Extract<Command, { type: 'createResource' }>['parameters'];
 
 /** Supplies the parameters that a resource type requires but a scenario can omit. */
-function parametersOf(
+function defaultParameters(
   { world, plan }: { readonly world: World; readonly plan: LabPlan },
   { name, type = 'Generic Application', dependsOn = [], disk }: GivenResource,
   before: number,
 ): Parameters {
-  if (type === 'Microsoft Exchange System Attendant') return attendantParameters(world, dependsOn);
+  if (type === 'Microsoft Exchange System Attendant') return systemAttendantParameters(world, dependsOn);
   if (type === 'IP Address') {
     const used = rows(world, 'resource').filter((row) => row.resourceType === type).length + before;
     return { address: `10.1.1.${used}`, mask: '255.255.0.0', network: publicNetwork(plan) };
@@ -322,8 +333,8 @@ const programParameters: Readonly<Record<string, (name: string) => Parameters>> 
 };
 
 /** Returns the System Attendant parameters, with the data directory on a disk that it depends on (E-30). */
-export function attendantParameters(world: World, dependsOn: readonly string[]): Parameters {
-  const disks = dependsOn.map((name) => resourceNamed(world, name)?.parameters.disk);
+export function systemAttendantParameters(world: World, dependsOn: readonly string[]): Parameters {
+  const disks = dependsOn.map((name) => findResourceByName(world, name)?.parameters.disk);
   const letters = disks.flatMap((disk) => world.entities.disk[disk ?? 'disk:']?.volume?.letter ?? []);
   return {
     administrativeGroup: 'First Administrative Group',

@@ -7,7 +7,7 @@ export const firstRack = 'A';
 const RACK_UNITS = 42;
 
 /** Placeholder values for a device that has not been assigned a rack position. */
-export const unplaced = { model: 'lab', rack: firstRack, unit: 1, heightUnits: 1 } as const;
+export const defaultPlacement = { model: 'lab', rack: firstRack, unit: 1, heightUnits: 1 } as const;
 
 /** Bottom to top. Heavy devices go at the bottom, and cables run from above. */
 const order: readonly DeviceSetup['deviceKind'][] = [
@@ -15,27 +15,27 @@ const order: readonly DeviceSetup['deviceKind'][] = [
 ];
 
 /** Assigns rack positions, grouping devices by kind. Power strips go in an adjacent rack. */
-export function inRacks(
+export function assignRackPositions(
   machines: readonly DeviceSetup[],
   feeds: readonly DeviceSetup[],
 ): readonly DeviceSetup[] {
   const rank = ({ deviceKind }: DeviceSetup) => order.indexOf(deviceKind);
   // The first device of each kind goes on top.
   const upwards = machines.toReversed().toSorted((a, b) => rank(a) - rank(b));
-  const placed = stacked(upwards, 0);
-  return [...placed, ...stacked(feeds.toReversed(), 1 + Math.max(...placed.map(numberOfRack)))];
+  const placed = stackDevices(upwards, 0);
+  return [...placed, ...stackDevices(feeds.toReversed(), 1 + Math.max(...placed.map(numberOfRack)))];
 }
 
 const rackOf = (number: number): string => String.fromCharCode(firstRack.charCodeAt(0) + number);
 const numberOfRack = ({ rack }: DeviceSetup): number => rack.charCodeAt(0) - firstRack.charCodeAt(0);
 
-function stacked(devices: readonly DeviceSetup[], firstNumber: number): readonly DeviceSetup[] {
+function stackDevices(devices: readonly DeviceSetup[], firstNumber: number): readonly DeviceSetup[] {
   let [number, unit] = [firstNumber, 1];
   return devices.map((device) => {
-    const look = lookOf(device);
-    if (unit + look.heightUnits > RACK_UNITS + 1) [number, unit] = [number + 1, 1];
-    const placed = { ...device, ...look, rack: rackOf(number), unit };
-    unit += look.heightUnits;
+    const appearance = selectModel(device);
+    if (unit + appearance.heightUnits > RACK_UNITS + 1) [number, unit] = [number + 1, 1];
+    const placed = { ...device, ...appearance, rack: rackOf(number), unit };
+    unit += appearance.heightUnits;
     return placed;
   });
 }
@@ -43,15 +43,15 @@ function stacked(devices: readonly DeviceSetup[], firstNumber: number): readonly
 const plainUnits: Partial<Record<DeviceSetup['deviceKind'], number>> = { server: 2, storageArray: 3 };
 
 /** Selects a model that has all of the device's ports, or falls back to a generic enclosure. */
-function lookOf({ deviceKind, model, ports }: DeviceSetup): Pick<DeviceSetup, 'model' | 'heightUnits'> {
-  const fitting = Object.entries<DeviceModel>(deviceModels).find(
+function selectModel({ deviceKind, model, ports }: DeviceSetup): Pick<DeviceSetup, 'model' | 'heightUnits'> {
+  const match = Object.entries<DeviceModel>(deviceModels).find(
     ([, known]) =>
       known.deviceKind === deviceKind &&
       ports.every((port) =>
         known.ports.some(({ name, portKind }) => name === port.name && portKind === port.portKind),
       ),
   );
-  if (model !== unplaced.model || fitting === undefined)
+  if (model !== defaultPlacement.model || match === undefined)
     return { model, heightUnits: plainUnits[deviceKind] ?? 1 };
-  return { model: fitting[0], heightUnits: fitting[1].heightUnits };
+  return { model: match[0], heightUnits: match[1].heightUnits };
 }

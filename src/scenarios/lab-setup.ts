@@ -15,13 +15,13 @@ import {
   type WorldSetup,
   windowsComponents,
 } from '#domain';
-import { cardModels, deviceModels, timeOfDayMs } from '#levels';
-import { inRacks, unplaced } from './lab-racks.ts';
-import type { Given } from './scenario-schema.ts';
+import { cardModels, deviceModels, timeOfDayToMs } from '#levels';
+import { assignRackPositions, defaultPlacement } from './lab-racks.ts';
+import type { InitialState } from './scenario-schema.ts';
 
 const dayMs = 86_400_000;
 /** The lab is built at negative times, so that the scenario always starts at time 0. */
-export const labBeginsMs = -6 * 3_600_000;
+export const LAB_BUILD_START_MS = -6 * 3_600_000;
 /** Longer than any scenario. */
 const deadlineMs = 400 * dayMs;
 
@@ -45,7 +45,7 @@ export interface LabPlan {
   /** Size overrides, by disk number. */
   readonly disksMb?: Readonly<Record<number, number>>;
   /** Additional, unformatted shared disks. */
-  readonly spareDisks: NonNullable<Given['spareDisks']>;
+  readonly spareDisks: NonNullable<InitialState['spareDisks']>;
   /** Computers that are not joined to the domain. */
   readonly outsideDomain: readonly string[];
   readonly exchange: boolean;
@@ -82,43 +82,47 @@ export function publicNetwork({ networks }: LabPlan): string {
   return networks.find((name) => name === 'public') ?? networks[0] ?? 'public';
 }
 
-export const switchOf = (network: string): string => `SW-${network}`;
+export const switchNameFor = (network: string): string => `SW-${network}`;
 /** Each device has a dedicated power strip, so that it can lose power independently. */
-export const feedOf = (device: string): string => `FEED-${device}`;
+export const powerStripNameFor = (device: string): string => `FEED-${device}`;
 /** Returns the port name of the adapter that connects each computer to `network`. */
-export const adapterOn = ({ networks }: LabPlan, network: string): string =>
+export const adapterNameFor = ({ networks }: LabPlan, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;
 /** The domain controller is also the DNS server and hosts the file share witness. */
-export const controllerName = 'DC';
+export const DOMAIN_CONTROLLER_NAME = 'DC';
 /** The file share witness (Q-37). */
-export const witnessShare = `\\\\${controllerName}\\witness`;
+export const witnessShare = `\\\\${DOMAIN_CONTROLLER_NAME}\\witness`;
 /** The storage array that provides all shared disks. */
-export const arrayName = 'ARRAY';
+export const STORAGE_ARRAY_NAME = 'ARRAY';
 /** The two Fibre Channel switches. */
-export const fabrics = ['FC-A', 'FC-B'] as const;
+export const FC_SWITCH_NAMES = ['FC-A', 'FC-B'] as const;
 
 /** The hub of the lab's arbitrated loop. */
 const hubName = 'FC-HUB';
 /** The name of the iSCSI network. */
-export const storageLan = 'iSCSI';
+export const ISCSI_NETWORK_NAME = 'iSCSI';
 /** The iSCSI array's factory default IP address (T-18). */
-export const portalAddress = '192.168.130.101';
+export const ISCSI_PORTAL_ADDRESS = '192.168.130.101';
 
 /**
  * Returns a host's IP address and mask. The public network uses the domain controller's subnet, and every
  * other network has its own.
  */
-export function addressOn(plan: LabPlan, network: string, host: number): { address: string; mask: string } {
+export function hostAddressOn(
+  plan: LabPlan,
+  network: string,
+  host: number,
+): { address: string; mask: string } {
   if (network === publicNetwork(plan)) return { address: `10.1.0.${host + 20}`, mask: '255.255.0.0' };
   return { address: `192.168.${plan.networks.indexOf(network) + 10}.${host}`, mask: '255.255.255.0' };
 }
 
 /** Creates the hardware setup for a plan, cabled and powered on but not yet configured. */
-export function labSetup(plan: LabPlan): WorldSetup {
+export function createLabSetup(plan: LabPlan): WorldSetup {
   const { nodes, networks, disks, mailboxes } = plan;
   const servers = nodes.map((node, index) => server(plan, node, index));
   const switches = networks.map((name) => lanSwitch(plan, name));
-  const controller = device(controllerName, 'domainController', [
+  const controller = device(DOMAIN_CONTROLLER_NAME, 'domainController', [
     ['nic1', 'rj45'],
     ['psu1', 'inlet'],
   ]);
@@ -126,19 +130,19 @@ export function labSetup(plan: LabPlan): WorldSetup {
   const machines = [controller, ...switches, ...storage, ...servers];
   return {
     levelId: 'scenario',
-    startsAtMs: timeOfDayMs(plan.startsAt),
+    startsAtMs: timeOfDayToMs(plan.startsAt),
     timing: defaultTiming,
-    devices: inRacks(machines, machines.map(feed)),
+    devices: assignRackPositions(machines, machines.map(powerStrip)),
     ...(plan.shelf ? { shelf: labShelf } : {}),
     cables: [...machines.map(powerCable), ...lanCables(plan), ...storageCables(plan)],
     disks: [
       ...Array.from({ length: disks }, (_, index) => ({
-        array: arrayName,
+        array: STORAGE_ARRAY_NAME,
         number: index + 1,
         sizeMb: index === 0 ? 1_024 : (plan.disksMb?.[index + 1] ?? 102_400),
       })),
       ...plan.spareDisks.map((kind, index) => ({
-        array: arrayName,
+        array: STORAGE_ARRAY_NAME,
         number: disks + index + 1,
         sizeMb: 102_400,
         gpt: kind === 'gpt',
@@ -153,7 +157,7 @@ export function labSetup(plan: LabPlan): WorldSetup {
       outsideDomain: plan.outsideDomain.includes(name),
     })),
     directory: {
-      ...exampleDirectory(controllerName),
+      ...exampleActiveDirectory(DOMAIN_CONTROLLER_NAME),
       ...preparedParts[plan.prepared],
       ...(plan.recipientPolicies.length > 0 ? { smtpDomains: plan.recipientPolicies } : {}),
     },
@@ -169,7 +173,7 @@ export function labSetup(plan: LabPlan): WorldSetup {
 }
 
 /** Returns a domain that is prepared for Exchange and uses the same addresses as the course levels. */
-export function exampleDirectory(controller: string): Directory {
+export function exampleActiveDirectory(controller: string): Directory {
   return {
     domain: 'corp.example',
     netbiosName: 'CORP',
@@ -188,12 +192,15 @@ export function fibreCablesOf(
   nodes: readonly string[],
   node: string,
 ): readonly (readonly [string, string])[] {
-  return fabrics.map((fabric, index) => [`${node}/hba${index + 1}`, `${fabric}/${nodes.indexOf(node) + 2}`]);
+  return FC_SWITCH_NAMES.map((fabric, index) => [
+    `${node}/hba${index + 1}`,
+    `${fabric}/${nodes.indexOf(node) + 2}`,
+  ]);
 }
 
 /** Returns the switch port that connects a computer to a network. */
-export function switchSocket(nodes: readonly string[], node: string, network: string): string {
-  return `${switchOf(network)}/${nodes.indexOf(node) + 2}`;
+export function switchPortFor(nodes: readonly string[], node: string, network: string): string {
+  return `${switchNameFor(network)}/${nodes.indexOf(node) + 2}`;
 }
 
 /** Returns both ends of the cable between a computer's HBA and the hub. */
@@ -202,27 +209,32 @@ export function hubCableOf(nodes: readonly string[], node: string): readonly [st
 }
 
 /** Returns both ends of a computer's iSCSI cable. */
-export function lanCableOf(nodes: readonly string[], node: string): readonly [string, string] {
-  return [`${node}/iscsi1`, switchSocket(nodes, node, storageLan)];
+export function iscsiCableOf(nodes: readonly string[], node: string): readonly [string, string] {
+  return [`${node}/iscsi1`, switchPortFor(nodes, node, ISCSI_NETWORK_NAME)];
 }
 
-type Socket = readonly [name: string, kind: PortKind];
+type PortSpec = readonly [name: string, kind: PortKind];
 type CableSetup = WorldSetup['cables'][number];
 
 const cable = (cableKind: CableKind, from: string, to: string): CableSetup => ({ cableKind, from, to });
 
-const socket = ([name, portKind]: Socket): PartPort => ({ name, portKind, label: name.toUpperCase() });
+const toPort = ([name, portKind]: PortSpec): PartPort => ({ name, portKind, label: name.toUpperCase() });
 
-function sockets(prefix: string, count: number, kind: PortKind): readonly Socket[] {
+function numberedPorts(prefix: string, count: number, kind: PortKind): readonly PortSpec[] {
   return Array.from({ length: count }, (_, index) => [`${prefix}${index + 1}`, kind]);
 }
 
-function device(name: string, deviceKind: DeviceKind, ports: readonly Socket[], uplink = false): DeviceSetup {
+function device(
+  name: string,
+  deviceKind: DeviceKind,
+  ports: readonly PortSpec[],
+  uplink = false,
+): DeviceSetup {
   return {
     name,
     deviceKind,
-    ...unplaced,
-    ports: ports.map(socket),
+    ...defaultPlacement,
+    ports: ports.map(toPort),
     switchedOn: true,
     uplink,
   };
@@ -231,19 +243,19 @@ function device(name: string, deviceKind: DeviceKind, ports: readonly Socket[], 
 const listings = { listedAlone: 'alone', unlisted: 'none' } as const;
 
 function storageAdapters({ storage }: LabPlan, index: number): readonly PartPort[] {
-  if (storage === 'iscsi') return sockets('iscsi', 1, 'rj45').map(socket);
-  if (storage !== 'scsi') return sockets('hba', 2, 'fc').map(socket);
+  if (storage === 'iscsi') return numberedPorts('iscsi', 1, 'rj45').map(toPort);
+  if (storage !== 'scsi') return numberedPorts('hba', 2, 'fc').map(toPort);
   // The two controllers on the bus need different SCSI IDs (T-15).
   return [{ name: 'scsi1', portKind: 'scsi', label: 'SCSI1', ...(index === 1 ? { scsiId: 6 } : {}) }];
 }
 
 function server(plan: LabPlan, name: string, index: number): DeviceSetup {
   const storage = plan.nlbHosts.includes(name) ? [] : storageAdapters(plan, index);
-  const nics = sockets('nic', plan.networks.length, 'rj45').map(socket);
+  const nics = numberedPorts('nic', plan.networks.length, 'rj45').map(toPort);
   const own = plan.hardware[name];
   return {
     ...device(name, 'server', []),
-    ports: [...nics, ...storage, socket(['psu1', 'inlet'])],
+    ports: [...nics, ...storage, toPort(['psu1', 'inlet'])],
     ...(own === 'different' ? { model: 'other' } : {}),
     ...(own === 'listedAlone' || own === 'unlisted' ? { listing: listings[own] } : {}),
   };
@@ -258,21 +270,21 @@ function storageOf(plan: LabPlan): readonly DeviceSetup[] {
   const { storage } = plan;
   const nodes = withStorage(plan);
   if (storage === 'loop') {
-    const own = nodes.map((_, index): Socket => [`a${index}`, 'fc']);
-    return [device(arrayName, 'storageArray', [...own, ['psu1', 'inlet']])];
+    const own = nodes.map((_, index): PortSpec => [`a${index}`, 'fc']);
+    return [device(STORAGE_ARRAY_NAME, 'storageArray', [...own, ['psu1', 'inlet']])];
   }
   if (storage === 'hub')
     return [
-      device(hubName, 'fcHub', [...sockets('', fibreSockets(plan), 'fc'), ['psu1', 'inlet']]),
-      device(arrayName, 'storageArray', [
+      device(hubName, 'fcHub', [...numberedPorts('', fibrePortCount(plan), 'fc'), ['psu1', 'inlet']]),
+      device(STORAGE_ARRAY_NAME, 'storageArray', [
         ['a0', 'fc'],
         ['psu1', 'inlet'],
       ]),
     ];
   if (storage === 'iscsi')
     return [
-      lanSwitch(plan, storageLan),
-      device(arrayName, 'storageArray', [
+      lanSwitch(plan, ISCSI_NETWORK_NAME),
+      device(STORAGE_ARRAY_NAME, 'storageArray', [
         ['a0', 'rj45'],
         ['b0', 'rj45'],
         ['psu1', 'inlet'],
@@ -280,16 +292,16 @@ function storageOf(plan: LabPlan): readonly DeviceSetup[] {
     ];
   if (storage === 'fabric')
     return [
-      ...fabrics.map((name) =>
-        device(name, 'fcSwitch', [...sockets('', fibreSockets(plan), 'fc'), ['psu1', 'inlet']]),
+      ...FC_SWITCH_NAMES.map((name) =>
+        device(name, 'fcSwitch', [...numberedPorts('', fibrePortCount(plan), 'fc'), ['psu1', 'inlet']]),
       ),
-      device(arrayName, 'storageArray', [
+      device(STORAGE_ARRAY_NAME, 'storageArray', [
         ['a0', 'fc'],
         ['b0', 'fc'],
         ['psu1', 'inlet'],
       ]),
     ];
-  const array = device(arrayName, 'storageArray', [['psu1', 'inlet']]);
+  const array = device(STORAGE_ARRAY_NAME, 'storageArray', [['psu1', 'inlet']]);
   const isBetween = nodes.length > 1;
   const [a0, b0] = ['a0', 'b0'].map(
     (name): PartPort => ({ name, portKind: 'scsi', label: name.toUpperCase() }),
@@ -316,27 +328,27 @@ const labShelf: Shelf = {
 };
 
 /** One port per computer plus one for the array, with a minimum of eight. */
-const fibreSockets = ({ nodes }: LabPlan): number => Math.max(8, nodes.length + 1);
+const fibrePortCount = ({ nodes }: LabPlan): number => Math.max(8, nodes.length + 1);
 
 function lanSwitch(plan: LabPlan, network: string): DeviceSetup {
   const count = Math.max(16, plan.nodes.length + 1);
-  const ports: readonly Socket[] = [...sockets('', count, 'rj45'), ['psu1', 'inlet']];
-  return device(switchOf(network), 'lanSwitch', ports, network === publicNetwork(plan));
+  const ports: readonly PortSpec[] = [...numberedPorts('', count, 'rj45'), ['psu1', 'inlet']];
+  return device(switchNameFor(network), 'lanSwitch', ports, network === publicNetwork(plan));
 }
 
-const feed = ({ name }: DeviceSetup): DeviceSetup =>
-  device(feedOf(name), 'powerStrip', [['out1', 'outlet']], true);
+const powerStrip = ({ name }: DeviceSetup): DeviceSetup =>
+  device(powerStripNameFor(name), 'powerStrip', [['out1', 'outlet']], true);
 
 const powerCable = ({ name }: DeviceSetup): CableSetup =>
-  cable('power', `${feedOf(name)}/out1`, `${name}/psu1`);
+  cable('power', `${powerStripNameFor(name)}/out1`, `${name}/psu1`);
 
 function lanCables(plan: LabPlan): readonly CableSetup[] {
   const { nodes, networks } = plan;
   return [
-    cable('lan', `${controllerName}/nic1`, `${switchOf(publicNetwork(plan))}/1`),
+    cable('lan', `${DOMAIN_CONTROLLER_NAME}/nic1`, `${switchNameFor(publicNetwork(plan))}/1`),
     ...networks.flatMap((network) =>
       nodes.map((node) =>
-        cable('lan', `${node}/${adapterOn(plan, network)}`, switchSocket(nodes, node, network)),
+        cable('lan', `${node}/${adapterNameFor(plan, network)}`, switchPortFor(nodes, node, network)),
       ),
     ),
   ];
@@ -346,25 +358,27 @@ function storageCables(plan: LabPlan): readonly CableSetup[] {
   const { storage } = plan;
   const nodes = withStorage(plan);
   if (storage === 'loop')
-    return nodes.map((node, index) => cable('fc', `${node}/hba1`, `${arrayName}/a${index}`));
+    return nodes.map((node, index) => cable('fc', `${node}/hba1`, `${STORAGE_ARRAY_NAME}/a${index}`));
   if (storage === 'hub')
     return [
-      cable('fc', `${arrayName}/a0`, `${hubName}/1`),
+      cable('fc', `${STORAGE_ARRAY_NAME}/a0`, `${hubName}/1`),
       ...nodes.map((node) => cable('fc', ...hubCableOf(nodes, node))),
     ];
   if (storage === 'iscsi')
     return [
-      cable('lan', `${arrayName}/a0`, `${switchOf(storageLan)}/1`),
-      ...nodes.map((node) => cable('lan', ...lanCableOf(nodes, node))),
+      cable('lan', `${STORAGE_ARRAY_NAME}/a0`, `${switchNameFor(ISCSI_NETWORK_NAME)}/1`),
+      ...nodes.map((node) => cable('lan', ...iscsiCableOf(nodes, node))),
     ];
   // The bus has only two ends, so a third computer cannot be connected.
   if (storage === 'scsi')
     return nodes
       .slice(0, 2)
-      .map((node, index) => cable('scsi', `${node}/scsi1`, `${arrayName}/${index === 0 ? 'a0' : 'b0'}`));
+      .map((node, index) =>
+        cable('scsi', `${node}/scsi1`, `${STORAGE_ARRAY_NAME}/${index === 0 ? 'a0' : 'b0'}`),
+      );
   return [
-    cable('fc', `${arrayName}/a0`, `${fabrics[0]}/1`),
-    cable('fc', `${arrayName}/b0`, `${fabrics[1]}/1`),
+    cable('fc', `${STORAGE_ARRAY_NAME}/a0`, `${FC_SWITCH_NAMES[0]}/1`),
+    cable('fc', `${STORAGE_ARRAY_NAME}/b0`, `${FC_SWITCH_NAMES[1]}/1`),
     ...nodes.flatMap((node) => fibreCablesOf(nodes, node).map(([from, to]) => cable('fc', from, to))),
   ];
 }

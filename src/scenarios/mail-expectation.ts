@@ -1,16 +1,16 @@
 import {
-  clientService,
-  clientsOf,
+  computeClientUserCounts,
+  countDismountedMailboxes,
+  countMailboxes,
+  countUnavailableMailboxes,
   type ExchangeVirtualServer,
-  mailboxesMissing,
-  mailboxesNotMounted,
-  mailboxesOf,
+  findStorageGroupByName,
+  getClientUserCounts,
   rows,
   sameName,
-  storageGroupNamed,
   type World,
 } from '#domain';
-import type { Mismatch } from './hardware.ts';
+import type { ExpectationMismatch } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
 /**
@@ -18,30 +18,34 @@ import type { Expectation } from './scenario-schema.ts';
  * other server problem is spread evenly across all users.
  */
 function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string) {
-  const group = storageGroupNamed(evs, name);
+  const group = findStorageGroupByName(evs, name);
   const part = { ...evs, storageGroups: group === undefined ? [] : [group] };
-  const own = mailboxesOf(part);
-  if (own === 0) return [];
-  const mounted = evs.users - mailboxesNotMounted(world, evs);
-  const served = (evs.users - mailboxesMissing(world, evs)) / Math.max(1, mounted);
-  const share = (served * (own - mailboxesNotMounted(world, part))) / own;
-  return clientsOf(world, evs.id, Math.round(evs.users * (1 - share))).map(({ client, users, without }) => ({
-    client,
-    users: (users * own) / evs.users,
-    without: (without * own) / evs.users,
-  }));
+  const groupMailboxes = countMailboxes(part);
+  if (groupMailboxes === 0) return [];
+  const mounted = evs.users - countDismountedMailboxes(world, evs);
+  const served = (evs.users - countUnavailableMailboxes(world, evs)) / Math.max(1, mounted);
+  const share = (served * (groupMailboxes - countDismountedMailboxes(world, part))) / groupMailboxes;
+  return computeClientUserCounts(world, evs.id, Math.round(evs.users * (1 - share))).map(
+    ({ client, users, without }) => ({
+      client,
+      users: (users * groupMailboxes) / evs.users,
+      without: (without * groupMailboxes) / evs.users,
+    }),
+  );
 }
 
 /** Checks the percentage of the selected users who can currently access their mailboxes (GX-35). */
-export function lookAtUsers(
+export function checkMailboxAccess(
   world: World,
   { usersWithMail = {}, atLeast = 0, atMost = 100 }: Expectation,
-): Mismatch {
+): ExpectationMismatch {
   const { evs, storageGroup, by } = usersWithMail;
   const chosen = rows(world, 'evs')
     .filter(({ name }) => sameName(name, evs ?? name))
     .flatMap((row) =>
-      storageGroup === undefined ? clientService(world, row.id) : clientsOfGroup(world, row, storageGroup),
+      storageGroup === undefined
+        ? getClientUserCounts(world, row.id)
+        : clientsOfGroup(world, row, storageGroup),
     )
     .filter(({ client }) => client === (by ?? client));
   const all = chosen.reduce((sum, { users }) => sum + users, 0);

@@ -1,41 +1,47 @@
 import { resourceTypeNames } from '#domain';
-import { err, nearest, ok, type Result } from '#kernel';
-import { checkShape, type LevelError, LevelErrors, type LevelPath, type Locate } from '#levels';
-import { computersOf } from './build-given.ts';
-import { selectorsOf } from './expectations.ts';
-import { fieldsOfFault } from './fault-words.ts';
-import { expandGroup, named } from './given-words.ts';
+import { err, findClosestMatch, ok, type Result } from '#kernel';
+import {
+  type LevelError,
+  LevelErrorCollector,
+  type LevelValuePath,
+  parseWithSchema,
+  type SourceLocator,
+} from '#levels';
+import { listComputerNames } from './build-initial-state.ts';
+import { getSelectorKeys } from './expectations.ts';
+import { requiredFaultFields } from './fault-schema.ts';
 import {
   type Expectation,
   type GivenGroup,
   type GivenResource,
   type GivenVirtualServer,
-  type ScenarioCase,
-  type Step,
+  type ScenarioStep,
   scenarioSchema,
+  type TestScenario,
 } from './scenario-schema.ts';
-import { statesOf } from './scenario-states.ts';
-import { serverResources } from './virtual-server.ts';
+import { statesByKind } from './scenario-states.ts';
+import { expandGroupTemplate, expandNameShorthand } from './shorthand.ts';
+import { virtualServerResourceNames } from './virtual-server.ts';
 
 /** Checks a parsed scenario file. Returns either all of its scenarios or all errors with their locations. */
 export function parseScenarios(
   value: unknown,
-  locate: Locate,
-): Result<readonly ScenarioCase[], readonly LevelError[]> {
-  const errors = new LevelErrors(locate);
-  const file = checkShape(scenarioSchema, value, ['scenarios'], errors);
+  locate: SourceLocator,
+): Result<readonly TestScenario[], readonly LevelError[]> {
+  const errors = new LevelErrorCollector(locate);
+  const file = parseWithSchema(scenarioSchema, value, ['scenarios'], errors);
   if (file === null) return err(errors.list);
   for (const [index, scenario] of file.cases.entries()) {
-    const at: LevelPath = ['scenarios', 'cases', index];
+    const at: LevelValuePath = ['scenarios', 'cases', index];
     if (file.cases.findIndex(({ id }) => id === scenario.id) < index)
       errors.add([...at, 'id'], 'name.duplicate', { name: scenario.id });
-    new CaseCheck(scenario, at, errors).run();
+    new ScenarioChecker(scenario, at, errors).run();
   }
   const { cases, certification = [] } = file;
   return errors.list.length > 0 ? err(errors.list) : ok(cases.map((one) => ({ ...one, certification })));
 }
 
-type Named = 'node' | 'network' | 'group' | 'resource' | 'evs';
+type ObjectKind = 'node' | 'network' | 'group' | 'resource' | 'evs';
 
 /** The short names of an EVS's resources (E-8 to E-17). */
 const evsResources = [
@@ -54,24 +60,24 @@ const evsResources = [
 ];
 
 /** Collects the names of the groups, resources and EVSs that exist initially or are created by a step. */
-function namesOf({
+function collectNames({
   given,
   steps,
-}: ScenarioCase): Readonly<Record<'group' | 'resource' | 'evs', readonly string[]>> {
-  const made = steps.flatMap(({ create }) => (create === undefined ? [] : [create]));
+}: TestScenario): Readonly<Record<'group' | 'resource' | 'evs', readonly string[]>> {
+  const created = steps.flatMap(({ create }) => (create === undefined ? [] : [create]));
   const groups = [
-    ...(given.groups ?? []).flatMap(expandGroup),
-    ...made
+    ...(given.groups ?? []).flatMap(expandGroupTemplate),
+    ...created
       .filter(({ resource }) => resource === undefined)
-      .map(({ group }) => named<GivenGroup>(group))
+      .map(({ group }) => expandNameShorthand<GivenGroup>(group))
       .filter((group) => group !== undefined)
-      .flatMap(expandGroup),
+      .flatMap(expandGroupTemplate),
   ];
-  const evs = [...(given.evs ?? []), ...made.map((part) => named(part.evs))]
+  const evs = [...(given.evs ?? []), ...created.map((part) => expandNameShorthand(part.evs))]
     .filter((part) => part !== undefined)
     .map(({ name }) => name);
-  const servers = made
-    .map((part) => named<GivenVirtualServer>(part.virtualServer))
+  const servers = created
+    .map((part) => expandNameShorthand<GivenVirtualServer>(part.virtualServer))
     .filter((part) => part !== undefined);
   return {
     evs,
@@ -84,11 +90,11 @@ function namesOf({
       'Local Quorum',
       'MSDTC',
       ...groups.flatMap((group) => (group.resources ?? []).map(({ name }) => name)),
-      ...made.flatMap(({ resource }) => named(resource)?.name ?? []),
+      ...created.flatMap(({ resource }) => expandNameShorthand(resource)?.name ?? []),
       ...evs.flatMap((name) => evsResources.map((short) => `${short} (${name})`)),
       ...servers.flatMap(({ name, application }) => [
-        ...serverResources(name),
-        ...(application === undefined ? [] : [named<GivenResource>(application)?.name ?? '']),
+        ...virtualServerResourceNames(name),
+        ...(application === undefined ? [] : [expandNameShorthand<GivenResource>(application)?.name ?? '']),
       ]),
     ],
   };
@@ -98,25 +104,25 @@ function namesOf({
  * Checks rules that the schema cannot express: one action per step, existing names, and valid types and
  * states.
  */
-class CaseCheck {
-  readonly #scenario: ScenarioCase;
-  readonly #at: LevelPath;
-  readonly #errors: LevelErrors;
-  readonly #names: Readonly<Record<Named, readonly string[]>>;
+class ScenarioChecker {
+  readonly #scenario: TestScenario;
+  readonly #at: LevelValuePath;
+  readonly #errors: LevelErrorCollector;
+  readonly #names: Readonly<Record<ObjectKind, readonly string[]>>;
   /**
    * Whether steps can introduce names: a command line can rename objects, and a new subnet creates a network.
    */
   readonly #hasDynamicNames: boolean;
 
-  constructor(scenario: ScenarioCase, at: LevelPath, errors: LevelErrors) {
+  constructor(scenario: TestScenario, at: LevelValuePath, errors: LevelErrorCollector) {
     this.#scenario = scenario;
     this.#at = at;
     this.#errors = errors;
     const { networks } = scenario.given;
     this.#names = {
-      node: computersOf(scenario),
+      node: listComputerNames(scenario),
       network: Object.keys(networks ?? { public: {}, private: {} }),
-      ...namesOf(scenario),
+      ...collectNames(scenario),
     };
     this.#hasDynamicNames = scenario.steps.some(
       ({ run, connection }) => run !== undefined || connection !== undefined,
@@ -147,32 +153,32 @@ class CaseCheck {
     }
   }
 
-  #checkType(type: string | undefined, at: LevelPath): void {
+  #checkType(type: string | undefined, at: LevelValuePath): void {
     if (type === undefined || resourceTypeNames.includes(type)) return;
     this.#reportUnknown('resource type', type, resourceTypeNames, at);
   }
 
-  #checkStep(step: Step, at: LevelPath): void {
-    const words = Object.keys(step);
-    if (words.length !== 1) {
-      this.#errors.add(at, 'step.one', { found: words.join(', ') || '-' });
+  #checkStep(step: ScenarioStep, at: LevelValuePath): void {
+    const keys = Object.keys(step);
+    if (keys.length !== 1) {
+      this.#errors.add(at, 'step.one', { found: keys.join(', ') || '-' });
       return;
     }
     const { refused, expect, within, never, always, ...simple } = step;
-    for (const [word, holder] of Object.entries({ within, never, always }))
-      if (holder !== undefined) this.#checkExpectation(holder.expect, [...at, word, 'expect']);
+    for (const [key, holder] of Object.entries({ within, never, always }))
+      if (holder !== undefined) this.#checkExpectation(holder.expect, [...at, key, 'expect']);
     if (expect !== undefined) this.#checkExpectation(expect, [...at, 'expect']);
     if (refused === undefined) this.#checkSimple(simple, at);
     else this.#checkStep(refused.step, [...at, 'refused', 'step']);
   }
 
-  #checkSimple(step: Step, at: LevelPath): void {
+  #checkSimple(step: ScenarioStep, at: LevelValuePath): void {
     const { create, addDependency, set, fault, heal } = step;
     this.#checkName('node', typeof step.run === 'object' ? step.run.on : undefined, [...at, 'run', 'on']);
     if (create !== undefined) this.#checkCreation(create, [...at, 'create']);
     this.#checkName('resource', addDependency?.from, [...at, 'addDependency', 'from']);
     this.#checkName('resource', addDependency?.on, [...at, 'addDependency', 'on']);
-    for (const word of [
+    for (const key of [
       'pause',
       'resume',
       'evict',
@@ -182,7 +188,7 @@ class CaseCheck {
       'shutdown',
       'reboot',
     ] as const)
-      this.#checkName('node', step[word], [...at, word]);
+      this.#checkName('node', step[key], [...at, key]);
     this.#checkName(
       'node',
       typeof step.startService === 'object' ? step.startService.node : step.startService,
@@ -192,43 +198,43 @@ class CaseCheck {
     this.#checkName('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
     this.#checkName('node', step.certificate, [...at, 'certificate']);
     this.#checkName('node', typeof step.setup === 'object' ? step.setup.node : step.setup, [...at, 'setup']);
-    for (const word of ['disks', 'connection', 'install', 'uninstall', 'goexchange'] as const)
-      this.#checkName('node', step[word]?.node, [...at, word, 'node']);
+    for (const key of ['disks', 'connection', 'install', 'uninstall', 'goexchange'] as const)
+      this.#checkName('node', step[key]?.node, [...at, key, 'node']);
     this.#checkName('node', step.nlb?.host, [...at, 'nlb', 'host']);
     this.#checkName('resource', step.fail, [...at, 'fail']);
     this.#checkName('group', step.move?.group, [...at, 'move', 'group']);
     if (step.move?.to !== 'best') this.#checkName('node', step.move?.to, [...at, 'move', 'to']);
     this.#checkOneTarget(set, [...at, 'set'], ['resource', 'group', 'network']);
-    for (const word of ['online', 'offline', 'delete'] as const) {
-      this.#checkOneTarget(step[word], [...at, word], ['group', 'resource']);
-      this.#checkName('group', step[word]?.group, [...at, word, 'group']);
-      this.#checkName('resource', step[word]?.resource, [...at, word, 'resource']);
+    for (const key of ['online', 'offline', 'delete'] as const) {
+      this.#checkOneTarget(step[key], [...at, key], ['group', 'resource']);
+      this.#checkName('group', step[key]?.group, [...at, key, 'group']);
+      this.#checkName('resource', step[key]?.resource, [...at, key, 'resource']);
     }
     if (set !== undefined) {
       for (const kind of ['resource', 'group', 'network'] as const)
         this.#checkName(kind, set[kind], [...at, 'set', kind]);
     }
-    for (const [word, part] of Object.entries({ fault, heal })) {
+    for (const [key, part] of Object.entries({ fault, heal })) {
       if (part === undefined) continue;
-      for (const kind of fieldsOfFault(part.kind))
-        if (part[kind] === undefined && !(word === 'heal' && kind === 'between'))
-          this.#errors.add([...at, word], 'key.missing', { key: kind });
+      for (const kind of requiredFaultFields(part.kind))
+        if (part[kind] === undefined && !(key === 'heal' && kind === 'between'))
+          this.#errors.add([...at, key], 'key.missing', { key: kind });
       for (const kind of ['node', 'network', 'resource', 'evs'] as const)
-        this.#checkName(kind, part[kind], [...at, word, kind]);
+        this.#checkName(kind, part[kind], [...at, key, kind]);
     }
   }
 
-  #checkExpectation(expected: Expectation, at: LevelPath): void {
-    const chosen = selectorsOf(expected);
+  #checkExpectation(expected: Expectation, at: LevelValuePath): void {
+    const chosen = getSelectorKeys(expected);
     if (chosen.length !== 1) this.#errors.add(at, 'expect.one', { found: chosen.join(', ') || '-' });
     for (const kind of ['node', 'network', 'group', 'resource'] as const)
       this.#checkName(kind, expected[kind], [...at, kind]);
     for (const kind of ['node', 'group', 'resource', 'network', 'interface', 'nlbHost'] as const) {
-      const possible: readonly string[] = statesOf[kind];
-      for (const word of ['state', 'stateNot'] as const) {
-        const state = expected[word];
+      const possible: readonly string[] = statesByKind[kind];
+      for (const key of ['state', 'stateNot'] as const) {
+        const state = expected[key];
         if (expected[kind] !== undefined && state !== undefined && !possible.includes(state))
-          this.#reportUnknown('state', state, possible, [...at, word]);
+          this.#reportUnknown('state', state, possible, [...at, key]);
       }
     }
     for (const node of expected.heldBy ?? []) this.#checkName('node', node, [...at, 'heldBy']);
@@ -242,12 +248,15 @@ class CaseCheck {
     this.#checkName('network', expected.interface?.network, [...at, 'interface', 'network']);
   }
 
-  #checkCreation({ resource, group, evs, virtualServer }: NonNullable<Step['create']>, at: LevelPath): void {
+  #checkCreation(
+    { resource, group, evs, virtualServer }: NonNullable<ScenarioStep['create']>,
+    at: LevelValuePath,
+  ): void {
     if (resource === undefined) {
       this.#checkOneTarget({ group, evs, virtualServer }, at, ['group', 'evs', 'virtualServer']);
-      const server = named<GivenVirtualServer>(virtualServer);
+      const server = expandNameShorthand<GivenVirtualServer>(virtualServer);
       this.#checkName('group', server?.inGroup, [...at, 'virtualServer', 'inGroup']);
-      const application = named<GivenResource>(server?.application);
+      const application = expandNameShorthand<GivenResource>(server?.application);
       if (application !== undefined)
         this.#checkType(application.type, [...at, 'virtualServer', 'application', 'type']);
       return;
@@ -260,7 +269,7 @@ class CaseCheck {
   /** Requires exactly one target, because a step without a target would silently do nothing. */
   #checkOneTarget<K extends string>(
     target: { readonly [W in K]?: unknown } | undefined,
-    at: LevelPath,
+    at: LevelValuePath,
     kinds: readonly K[],
   ): void {
     if (target === undefined) return;
@@ -268,14 +277,14 @@ class CaseCheck {
     if (named.length !== 1) this.#errors.add(at, 'step.one', { found: named.join(', ') || '-' });
   }
 
-  #checkName(kind: Named, name: string | undefined, at: LevelPath): void {
+  #checkName(kind: ObjectKind, name: string | undefined, at: LevelValuePath): void {
     if (name === undefined || (this.#hasDynamicNames && kind !== 'node')) return;
     if (!this.#names[kind].some((known) => known.toLowerCase() === name.toLowerCase()))
       this.#reportUnknown(kind, name, this.#names[kind], at);
   }
 
-  #reportUnknown(what: string, name: string, known: readonly string[], at: LevelPath): void {
-    const meant = nearest(name, known);
+  #reportUnknown(what: string, name: string, known: readonly string[], at: LevelValuePath): void {
+    const meant = findClosestMatch(name, known);
     if (meant === null) this.#errors.add(at, 'name.unknown', { what, name, known: known.join(', ') });
     else this.#errors.add(at, 'name.unknownMeant', { what, name, meant });
   }

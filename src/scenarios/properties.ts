@@ -1,81 +1,89 @@
-import type { Command, CommandOf, Failback, ResourceBehaviour, RestartAction } from '#domain';
-import type { GivenGroup, GivenResource, NewProperties } from './scenario-schema.ts';
-import { spanMs } from './spans.ts';
+import type { Command, CommandOf, FailbackPolicy, RestartAction, ScriptedResourceBehavior } from '#domain';
+import type { GivenGroup, GivenResource, PropertyChanges } from './scenario-schema.ts';
+import { timeSpanToMs } from './time-spans.ts';
 
-type ResourceWords = Partial<GivenResource> & Pick<NewProperties, 'threshold'>;
-type GroupWords = Pick<GivenGroup, 'preferredOwners' | 'failover' | 'failback' | 'antiAffinity'>;
+type ResourceSettings = Partial<GivenResource> & Pick<PropertyChanges, 'threshold'>;
+type GroupSettings = Pick<GivenGroup, 'preferredOwners' | 'failover' | 'failback' | 'antiAffinity'>;
 
 /** Removes undefined properties, which commands do not accept. */
-export function said<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
+export function omitUndefined<T extends object>(fields: T): { [K in keyof T]?: Exclude<T[K], undefined> } {
   return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as never;
 }
 
 /** Returns the command that scripts a resource's behavior, or null if no behavior is specified. */
-export function behaviourCommand(
+export function resourceBehaviorCommand(
   resource: string,
-  { behaviour }: Pick<ResourceWords, 'behaviour'>,
+  { behaviour }: Pick<ResourceSettings, 'behaviour'>,
 ): CommandOf<'scriptResource'> | null {
   if (behaviour === undefined) return null;
   const { onlineAfter, reportsEvery, offlineAfter, ...rest } = behaviour;
   const ms = (text: string | undefined): number | undefined =>
-    text === undefined ? undefined : spanMs(text);
+    text === undefined ? undefined : timeSpanToMs(text);
   const times = {
     onlineAfterMs: ms(onlineAfter),
     reportsEveryMs: ms(reportsEvery),
     offlineAfterMs: ms(offlineAfter),
   };
-  return { type: 'scriptResource', resource, behaviour: said({ ...rest, ...times }) as ResourceBehaviour };
+  return {
+    type: 'scriptResource',
+    resource,
+    behaviour: omitUndefined({ ...rest, ...times }) as ScriptedResourceBehavior,
+  };
 }
 
 /** Returns the commands that set a resource's specified properties and behavior. */
-export function resourceCommands(resource: string, words: ResourceWords): readonly Command[] {
-  return [resourceCommand(resource, words), behaviourCommand(resource, words)].filter(
+export function configureResourceCommands(resource: string, settings: ResourceSettings): readonly Command[] {
+  return [resourcePropertiesCommand(resource, settings), resourceBehaviorCommand(resource, settings)].filter(
     (command) => command !== null,
   );
 }
 
 /** Returns the command that sets a resource's properties, or null if none are specified. */
-export function resourceCommand(
+export function resourcePropertiesCommand(
   resource: string,
-  words: ResourceWords,
+  settings: ResourceSettings,
 ): CommandOf<'setResourceProperties'> | null {
   const span = (text: string | undefined): number | undefined =>
-    text === undefined ? undefined : spanMs(text);
-  const fields = said({
-    possibleOwners: words.possibleOwners,
-    dependsOn: words.dependsOn,
-    separateMonitor: words.separateMonitor,
-    restartAction: restartAction(words),
-    restartThreshold: words.threshold,
-    restartPeriodMs: span(words.period),
-    pendingTimeoutMs: span(words.pendingTimeout),
-    retryPeriodMs: span(words.retryPeriod),
-    looksAliveMs: span(words.looksAlive),
-    isAliveMs: span(words.isAlive),
-    parameters: words.requireDns === undefined ? undefined : { requireDns: words.requireDns },
+    text === undefined ? undefined : timeSpanToMs(text);
+  const fields = omitUndefined({
+    possibleOwners: settings.possibleOwners,
+    dependsOn: settings.dependsOn,
+    separateMonitor: settings.separateMonitor,
+    restartAction: restartAction(settings),
+    restartThreshold: settings.threshold,
+    restartPeriodMs: span(settings.period),
+    pendingTimeoutMs: span(settings.pendingTimeout),
+    retryPeriodMs: span(settings.retryPeriod),
+    looksAliveMs: span(settings.looksAlive),
+    isAliveMs: span(settings.isAlive),
+    parameters: settings.requireDns === undefined ? undefined : { requireDns: settings.requireDns },
   });
   return Object.keys(fields).length === 0 ? null : { type: 'setResourceProperties', resource, ...fields };
 }
 
 /** Returns the command that sets a group's properties, or null if none are specified (P-1 to P-5). */
-export function groupCommand(group: string, words: GroupWords): CommandOf<'setGroupProperties'> | null {
-  const { preferredOwners, failover, failback, antiAffinity } = words;
-  const fields = said({
+export function groupPropertiesCommand(
+  group: string,
+  settings: GroupSettings,
+): CommandOf<'setGroupProperties'> | null {
+  const { preferredOwners, failover, failback, antiAffinity } = settings;
+  const fields = omitUndefined({
     preferredOwners,
     antiAffinityClasses: antiAffinity,
     failoverThreshold: failover?.threshold,
-    failoverPeriodHours: failover?.period === undefined ? undefined : spanMs(failover.period) / 3_600_000,
+    failoverPeriodHours:
+      failover?.period === undefined ? undefined : timeSpanToMs(failover.period) / 3_600_000,
     failback: failback === undefined ? undefined : toFailback(failback),
   });
   return Object.keys(fields).length === 0 ? null : { type: 'setGroupProperties', group, ...fields };
 }
 
-function toFailback(word: NonNullable<GroupWords['failback']>): Failback {
-  return typeof word === 'string' ? { kind: word } : { kind: 'window', ...word };
+function toFailback(value: NonNullable<GroupSettings['failback']>): FailbackPolicy {
+  return typeof value === 'string' ? { kind: value } : { kind: 'window', ...value };
 }
 
 /** Maps two flags to the three restart options on the property sheet. */
-function restartAction({ restart, affectGroup }: ResourceWords): RestartAction | undefined {
+function restartAction({ restart, affectGroup }: ResourceSettings): RestartAction | undefined {
   if (restart === undefined && affectGroup === undefined) return undefined;
   if (restart === false) return 'doNotRestart';
   return affectGroup === false ? 'restart' : 'restartAffectGroup';

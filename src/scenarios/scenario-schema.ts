@@ -10,16 +10,21 @@ import {
   windowsEditions,
 } from '#domain';
 import { examObjectives, timeOfDayPattern } from '#levels';
-import { diskStepSchema, roomExpectations, roomWords, size } from './disk-words.ts';
-import { faultSchema } from './fault-words.ts';
-import { goExchangeExpectations, goExchangeSteps } from './goexchange-words.ts';
-import { nlbSchema, nlbStepSchema } from './nlb-words.ts';
-import { anyState, groupState } from './scenario-states.ts';
-import { spanPattern } from './spans.ts';
+import {
+  diskStepSchema,
+  environmentExpectationFields,
+  environmentFields,
+  sizeSchema,
+} from './disk-schema.ts';
+import { faultSchema } from './fault-schema.ts';
+import { goExchangeExpectationFields, goExchangeStepFields } from './goexchange-schema.ts';
+import { nlbSchema, nlbStepSchema } from './nlb-schema.ts';
+import { anyStateSchema, groupStateSchema } from './scenario-states.ts';
 import { systemManagerSchema } from './system-manager.ts';
+import { timeSpanPattern } from './time-spans.ts';
 
 const name = z.string().min(1);
-const span = z.string().regex(spanPattern, 'span');
+const span = z.string().regex(timeSpanPattern, 'span');
 const clock = z.string().regex(timeOfDayPattern, 'timeOfDay');
 const count = z.number().int().min(0);
 const hour = z.number().int().min(0).max(23);
@@ -81,8 +86,8 @@ const evsSchema = z.strictObject({
   owner: name.optional(),
   users: count.optional(),
   storageGroups: z.number().int().min(1).max(4).optional(),
-  storeSize: size.optional(),
-  free: size.optional(),
+  storeSize: sizeSchema.optional(),
+  free: sizeSchema.optional(),
   possibleOwners: z.array(name).optional(),
   ...groupProperties,
 });
@@ -125,10 +130,10 @@ const givenSchema = z.strictObject({
   groups: z.array(groupSchema).optional(),
   evs: z.array(evsSchema).optional(),
   nlb: nlbSchema.optional(),
-  ...roomWords,
+  ...environmentFields,
 });
 
-const oneOfTwo = z.strictObject({ group: name.optional(), resource: name.optional() });
+const groupOrResource = z.strictObject({ group: name.optional(), resource: name.optional() });
 
 const setSchema = z.strictObject({
   resource: name.optional(),
@@ -167,8 +172,8 @@ const expectSchema = z.strictObject({
       type: name.optional(),
     })
     .optional(),
-  state: anyState.optional(),
-  stateNot: anyState.optional(),
+  state: anyStateSchema.optional(),
+  stateNot: anyStateSchema.optional(),
   service: z.enum(['Running', 'Stopped']).optional(),
   screen: z.enum(['off', 'starting', 'running', 'shuttingDown', 'hung', 'noSystem', 'setup']).optional(),
   exchange: z.boolean().optional(),
@@ -178,7 +183,7 @@ const expectSchema = z.strictObject({
   ownerNot: name.optional(),
   ownerIn: z.array(name).optional(),
   ownersAtLeast: count.optional(),
-  allState: groupState.optional(),
+  allState: groupStateSchema.optional(),
   held: z.boolean().optional(),
   source: name.optional(),
   on: name.optional(),
@@ -198,8 +203,8 @@ const expectSchema = z.strictObject({
   exchangeServers: z.array(name).optional(),
   monitoring: z.strictObject({ evs: name }).optional(),
   status: z.enum(['available', 'critical', 'unreachable']).optional(),
-  ...roomExpectations,
-  ...goExchangeExpectations,
+  ...environmentExpectationFields,
+  ...goExchangeExpectationFields,
   usersWithMail: z
     .strictObject({ evs: name.optional(), storageGroup: name.optional(), by: z.enum(clientKinds).optional() })
     .optional(),
@@ -227,7 +232,7 @@ const virtualServerSchema = z.strictObject({
 });
 
 /** The Exchange Setup modes. */
-const setupDeed = z.enum(['install', 'remove', 'forestPrep', 'domainPrep']);
+const setupAction = z.enum(['install', 'remove', 'forestPrep', 'domainPrep']);
 
 /** Steps for accounts and permissions (E-35, L-47, L-48). */
 const accountSteps = {
@@ -263,8 +268,8 @@ const simpleStep = {
   powerOn: name.optional(),
   shutdown: name.optional(),
   reboot: name.optional(),
-  online: oneOfTwo.optional(),
-  offline: oneOfTwo.optional(),
+  online: groupOrResource.optional(),
+  offline: groupOrResource.optional(),
   move: z.strictObject({ group: name, to: name }).optional(),
   fail: name.optional(),
   set: setSchema.optional(),
@@ -281,11 +286,11 @@ const simpleStep = {
   setup: z
     .union([
       name,
-      z.strictObject({ node: name, do: setupDeed, administrator: name.optional(), path: name.optional() }),
+      z.strictObject({ node: name, do: setupAction, administrator: name.optional(), path: name.optional() }),
     ])
     .optional(),
   ...accountSteps,
-  ...goExchangeSteps,
+  ...goExchangeStepFields,
   backUp: z.strictObject({ node: name, kind: z.enum(['asr', 'systemState']), media: name }).optional(),
   cancelBackup: name.optional(),
   floppy: name.optional(),
@@ -355,9 +360,9 @@ export const scenarioSchema = z.strictObject({
 });
 
 /** A test scenario: an initial cluster, followed by actions and expectations. */
-export type ScenarioCase = z.output<typeof caseSchema> & { readonly certification?: readonly string[] };
+export type TestScenario = z.output<typeof caseSchema> & { readonly certification?: readonly string[] };
 /** A scenario's initial state (its `given` section). */
-export type Given = z.output<typeof givenSchema>;
+export type InitialState = z.output<typeof givenSchema>;
 /** A group in the initial state or in a `create` step. */
 export type GivenGroup = z.output<typeof groupSchema>;
 /** A resource in the initial state or in a `create` step. */
@@ -367,11 +372,11 @@ export type GivenEvs = z.output<typeof evsSchema>;
 /** A virtual server that a step creates or adds an application to. */
 export type GivenVirtualServer = z.output<typeof virtualServerSchema>;
 /** A scenario step. Exactly one key must be present. */
-export type Step = z.output<typeof stepSchema>;
+export type ScenarioStep = z.output<typeof stepSchema>;
 /** An assertion about the simulation state. */
 export type Expectation = z.output<typeof expectSchema>;
 /** The target and new property values of a `set` step. */
-export type NewProperties = z.output<typeof setSchema>;
+export type PropertyChanges = z.output<typeof setSchema>;
 
 /** Returns the JSON Schema that editors use for test scenario files. */
 export function scenarioJsonSchema(): Readonly<Record<string, unknown>> {

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 const nodeState = z.enum(['Up', 'Down', 'Paused', 'Joining', 'Unknown', 'Evicted']);
-export const groupState = z.enum(['Online', 'Offline', 'Failed', 'Partially Online', 'Pending']);
+export const groupStateSchema = z.enum(['Online', 'Offline', 'Failed', 'Partially Online', 'Pending']);
 const resourceState = z.enum(['Online', 'Offline', 'Failed', 'Online Pending', 'Offline Pending']);
 const networkState = z.enum(['Up', 'Down', 'Partitioned', 'Unavailable']);
 const interfaceState = z.enum(['Up', 'Failed', 'Unreachable', 'Unavailable']);
@@ -19,10 +19,10 @@ const nlbHostState = z.enum([
 ]);
 
 /** Accepts the states of all object kinds. */
-export const anyState = z.enum([
+export const anyStateSchema = z.enum([
   ...new Set([
     ...nodeState.options,
-    ...groupState.options,
+    ...groupStateSchema.options,
     ...resourceState.options,
     ...networkState.options,
     ...interfaceState.options,
@@ -31,9 +31,9 @@ export const anyState = z.enum([
 ]);
 
 /** The valid states for each object kind, used to reject expectations that name another kind's state. */
-export const statesOf = {
+export const statesByKind = {
   node: nodeState.options,
-  group: groupState.options,
+  group: groupStateSchema.options,
   resource: resourceState.options,
   network: networkState.options,
   interface: interfaceState.options,

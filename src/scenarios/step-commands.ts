@@ -1,86 +1,92 @@
 import {
-  attendantOf,
   type Command,
   deviceId,
   deviceStatus,
-  evsNamed,
-  resourceNamed,
+  findEvsByName,
+  findResourceByName,
+  findSystemAttendant,
   type World,
 } from '#domain';
-import { accountDeeds } from './account-steps.ts';
+import { accountStepHandlers } from './account-steps.ts';
 import { nlbCommands } from './build-nlb.ts';
 import { diskCommand } from './disk-steps.ts';
-import { deadDevice, faultCommands, healCommands } from './fault-steps.ts';
-import { expandGroup, inOrder, named } from './given-words.ts';
-import { goExchangeDeeds } from './goexchange-steps.ts';
+import { deviceFailureFault, injectFaultCommands, repairCommands } from './fault-steps.ts';
+import { goExchangeStepHandlers } from './goexchange-steps.ts';
 import {
   connectionCommands,
+  installDeviceCommands,
   iscsiCommands,
-  maskCommands,
-  placeCommands,
+  lunMaskCommands,
+  nicTeamCommands,
+  removePartCommands,
   scsiCommands,
-  takeOutCommands,
-  teamCommands,
   zoneCommands,
 } from './hardware.ts';
-import { exchangeSetup, newResourceCommands, servicePassword } from './lab-builder.ts';
-import { feedOf, type LabPlan } from './lab-setup.ts';
-import { groupCommand, resourceCommands, said } from './properties.ts';
+import { installExchangeCommand, newResourceCommands, servicePassword } from './lab-builder.ts';
+import { type LabPlan, powerStripNameFor } from './lab-setup.ts';
+import { configureResourceCommands, groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type {
   GivenGroup,
   GivenResource,
   GivenVirtualServer,
-  NewProperties,
-  Step,
+  PropertyChanges,
+  ScenarioStep,
 } from './scenario-schema.ts';
-import type { Scene } from './scene.ts';
+import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
+import type { StepContext } from './step-context.ts';
 import { systemManagerCommand } from './system-manager.ts';
 import { virtualServerCommands } from './virtual-server.ts';
 
-type Deeds = {
-  readonly [W in keyof Step]?: (value: NonNullable<Step[W]>, scene: Scene) => readonly Command[];
+type StepHandlers = {
+  readonly [W in keyof ScenarioStep]?: (
+    value: NonNullable<ScenarioStep[W]>,
+    context: StepContext,
+  ) => readonly Command[];
 };
 
-type SetupWords = Exclude<NonNullable<Step['setup']>, string>;
+type SetupStep = Exclude<NonNullable<ScenarioStep['setup']>, string>;
 
-const setupDeeds = {
-  install: (node: string, { path }: SetupWords) => ({ ...exchangeSetup(node), ...said({ path }) }),
+const setupHandlers = {
+  install: (node: string, { path }: SetupStep) => ({
+    ...installExchangeCommand(node),
+    ...omitUndefined({ path }),
+  }),
   remove: (node: string) => ({ type: 'removeExchange', node }) as const,
-  forestPrep: (node: string, { administrator }: SetupWords) =>
-    ({ type: 'prepareForest', node, ...said({ administrator }) }) as const,
+  forestPrep: (node: string, { administrator }: SetupStep) =>
+    ({ type: 'prepareForest', node, ...omitUndefined({ administrator }) }) as const,
   domainPrep: (node: string) => ({ type: 'prepareDomain', node }) as const,
 };
 
-const deeds: Deeds = {
+const stepHandlers: StepHandlers = {
   pause: (node) => [{ type: 'pauseNode', node }],
   resume: (node) => [{ type: 'resumeNode', node }],
   evict: (node) => [{ type: 'evictNode', node }],
   add: (node) => [{ type: 'addNode', node, password: servicePassword }],
-  installComponents: (given) => [{ type: 'installWindowsComponents', ...given }],
-  setup: (given) => [
-    typeof given === 'string' ? exchangeSetup(given) : setupDeeds[given.do](given.node, given),
+  installComponents: (value) => [{ type: 'installWindowsComponents', ...value }],
+  setup: (value) => [
+    typeof value === 'string' ? installExchangeCommand(value) : setupHandlers[value.do](value.node, value),
   ],
-  ...accountDeeds,
-  ...goExchangeDeeds,
-  startService: (given) => [
-    typeof given === 'string'
-      ? { type: 'startClusterService', node: given }
-      : { type: 'startClusterService', node: given.node, ...said({ switches: given.switches }) },
+  ...accountStepHandlers,
+  ...goExchangeStepHandlers,
+  startService: (value) => [
+    typeof value === 'string'
+      ? { type: 'startClusterService', node: value }
+      : { type: 'startClusterService', node: value.node, ...omitUndefined({ switches: value.switches }) },
   ],
   stopService: (node) => [{ type: 'stopClusterService', node }],
-  backUp: (given) => [{ type: 'backUpNode', ...given }],
+  backUp: (value) => [{ type: 'backUpNode', ...value }],
   cancelBackup: (node) => [{ type: 'cancelBackup', node }],
   floppy: (node) => [{ type: 'writeRecoveryFloppy', node }],
   replaceDisk: newSystemDisk,
-  restore: (given) => [
-    { type: 'restoreNode', ...(typeof given === 'string' ? { node: given, floppy: 1, media: 1 } : given) },
+  restore: (value) => [
+    { type: 'restoreNode', ...(typeof value === 'string' ? { node: value, floppy: 1, media: 1 } : value) },
   ],
   reinstall: (node) => [{ type: 'reinstallWindows', node }],
-  restoreState: (given) => [{ type: 'restoreSystemState', ...given }],
+  restoreState: (value) => [{ type: 'restoreSystemState', ...value }],
   powerOn: switchOn,
   shutdown: (node) => [{ type: 'shutDownComputer', node }],
-  reboot: (node, scene) =>
-    isHung(node, scene) ? switchOn(node, scene) : [{ type: 'restartComputer', node }],
+  reboot: (node, context) =>
+    isHung(node, context) ? switchOn(node, context) : [{ type: 'restartComputer', node }],
   online: ({ group = '', resource }) => [
     resource === undefined ? { type: 'onlineGroup', group } : { type: 'onlineResource', resource },
   ],
@@ -91,10 +97,10 @@ const deeds: Deeds = {
     resource === undefined ? { type: 'deleteGroup', group } : { type: 'deleteResource', resource },
   ],
   move: ({ group, to }) => [{ type: 'moveGroup', group, to: to === 'best' ? '' : to }],
-  systemManager: (deed, { plan }) => [systemManagerCommand(deed, plan.nodes[0] ?? '')],
+  systemManager: (action, { plan }) => [systemManagerCommand(action, plan.nodes[0] ?? '')],
   disks: (step) => [diskCommand(step)],
   nlb: (step, { plan, world }) => nlbCommands(step, plan, world),
-  create: creationOf,
+  create: createCommands,
   removeEvs: (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],
   upgradeEvs: (evs, { world }) => [{ type: 'upgradeVirtualServer', resource: attendantName(world, evs) }],
   certificate: (node) => [{ type: 'installCertificate', node }],
@@ -106,28 +112,28 @@ const deeds: Deeds = {
     },
   ],
   fail: (resource) => [{ type: 'failResource', resource }],
-  set: propertiesOf,
+  set: setCommands,
   zones: (zones, { plan }) => zoneCommands(zones, plan),
-  mask: (given, { world }) => maskCommands(given, world),
-  scsi: (given) => scsiCommands(given),
-  team: (given, { plan }) => teamCommands(given, plan),
+  mask: (value, { world }) => lunMaskCommands(value, world),
+  scsi: (value) => scsiCommands(value),
+  team: (value, { plan }) => nicTeamCommands(value, plan),
   connection: connectionCommands,
-  iscsi: (given) => iscsiCommands(given),
-  place: (given, { world }) => placeCommands(given, world),
-  takeOut: (given) => takeOutCommands(given),
-  fit: (given) => [{ type: 'fitCard', ...given }],
-  fault: faultCommands,
-  heal: healCommands,
+  iscsi: (value) => iscsiCommands(value),
+  place: (value, { world }) => installDeviceCommands(value, world),
+  takeOut: (value) => removePartCommands(value),
+  fit: (value) => [{ type: 'fitCard', ...value }],
+  fault: injectFaultCommands,
+  heal: repairCommands,
 };
 
 /** Converts a step to commands, which are submitted in order without advancing time. */
-export function commandsOf(step: Step, world: World, plan: LabPlan): readonly Command[] {
-  const [word] = Object.keys(step) as (keyof Step)[];
-  const deed = word === undefined ? undefined : deeds[word];
-  return word === undefined || deed === undefined ? [] : deed(step[word] as never, { world, plan });
+export function stepToCommands(step: ScenarioStep, world: World, plan: LabPlan): readonly Command[] {
+  const [key] = Object.keys(step) as (keyof ScenarioStep)[];
+  const action = key === undefined ? undefined : stepHandlers[key];
+  return key === undefined || action === undefined ? [] : action(step[key] as never, { world, plan });
 }
 
-function isHung(node: string, { world }: Scene): boolean {
+function isHung(node: string, { world }: StepContext): boolean {
   return deviceStatus(world, deviceId(node)) === 'hung';
 }
 
@@ -135,23 +141,25 @@ function isHung(node: string, { world }: Scene): boolean {
  * Starts a computer, first restoring its power or forcing it off if it has stopped responding. Does nothing
  * if it is already running or starting.
  */
-function switchOn(node: string, { world }: Scene): readonly Command[] {
+function switchOn(node: string, { world }: StepContext): readonly Command[] {
   const status = deviceStatus(world, deviceId(node));
   if (status === 'on' || status === 'starting') return [];
   const press = { type: 'pressPowerButton', device: node } as const;
   if (status === 'hung') return [{ type: 'holdPowerButton', device: node }, press];
-  return status === 'noPower' ? [{ type: 'healFault', ...deadDevice(feedOf(node)) }, press] : [press];
+  return status === 'noPower'
+    ? [{ type: 'healFault', ...deviceFailureFault(powerStripNameFor(node)) }, press]
+    : [press];
 }
 
 /** Returns the name of an EVS's System Attendant resource, or the default name if it does not exist. */
 function attendantName(world: World, name: string): string {
-  const evs = evsNamed(world, name);
-  const attendant = evs === undefined ? undefined : attendantOf(world, evs);
+  const evs = findEvsByName(world, name);
+  const attendant = evs === undefined ? undefined : findSystemAttendant(world, evs);
   return attendant?.name ?? `SA (${name})`;
 }
 
 /** Powers off the server, replaces its system disk and boots it from the CD. */
-function newSystemDisk(node: string, { world }: Scene): readonly Command[] {
+function newSystemDisk(node: string, { world }: StepContext): readonly Command[] {
   const isOff = deviceStatus(world, deviceId(node)) === 'off';
   return [
     ...(isOff ? [] : [{ type: 'holdPowerButton', device: node } as const]),
@@ -161,7 +169,7 @@ function newSystemDisk(node: string, { world }: Scene): readonly Command[] {
 }
 
 function dependenciesOf(world: World, resource: string): readonly string[] {
-  const row = resourceNamed(world, resource);
+  const row = findResourceByName(world, resource);
   return (row?.dependsOn ?? []).map((id) => world.entities.resource[id]?.name ?? '');
 }
 
@@ -169,21 +177,22 @@ function dependenciesOf(world: World, resource: string): readonly string[] {
  * Converts a `create` step to commands. Creating an EVS takes simulated time, so the runner handles that
  * case.
  */
-function creationOf(
-  { resource, group, evs, virtualServer }: NonNullable<Step['create']>,
-  scene: Scene,
+function createCommands(
+  { resource, group, evs, virtualServer }: NonNullable<ScenarioStep['create']>,
+  context: StepContext,
 ): readonly Command[] {
-  const { world, plan } = scene;
+  const { world, plan } = context;
   if (evs !== undefined) return [];
-  const server = named<GivenVirtualServer>(virtualServer);
-  if (server !== undefined) return virtualServerCommands(server, scene);
-  const whole = named<GivenGroup>(group);
-  const part = named<GivenResource>(resource);
-  if (part !== undefined) return newResourceCommands(world, plan, whole?.name ?? '', part);
-  if (whole === undefined) return [];
-  const groups = expandGroup(whole);
+  const server = expandNameShorthand<GivenVirtualServer>(virtualServer);
+  if (server !== undefined) return virtualServerCommands(server, context);
+  const groupSpec = expandNameShorthand<GivenGroup>(group);
+  const resourceSpec = expandNameShorthand<GivenResource>(resource);
+  if (resourceSpec !== undefined)
+    return newResourceCommands(world, plan, groupSpec?.name ?? '', resourceSpec);
+  if (groupSpec === undefined) return [];
+  const groups = expandGroupTemplate(groupSpec);
   const parts = groups.flatMap(({ name, resources = [] }) =>
-    inOrder(resources).map((each) => ({ name, each })),
+    sortByDependencies(resources).map((each) => ({ name, each })),
   );
   return [
     ...groups.flatMap(newGroupCommands),
@@ -198,9 +207,9 @@ function creationOf(
  * Creates and configures a group. The cluster chooses the initial owner, so the group is moved while still
  * empty.
  */
-function newGroupCommands(whole: GivenGroup): readonly Command[] {
-  const { name, owner, preferredOwners = [] } = whole;
-  const rest = groupCommand(name, whole);
+function newGroupCommands(groupSpec: GivenGroup): readonly Command[] {
+  const { name, owner, preferredOwners = [] } = groupSpec;
+  const rest = groupPropertiesCommand(name, groupSpec);
   return [
     { type: 'createGroup', group: name, description: '', preferredOwners },
     ...(rest === null ? [] : [rest]),
@@ -208,13 +217,13 @@ function newGroupCommands(whole: GivenGroup): readonly Command[] {
   ];
 }
 
-function propertiesOf(
-  { resource, group, network, role, priority, ...words }: NewProperties,
-  { world }: Scene,
+function setCommands(
+  { resource, group, network, role, priority, ...settings }: PropertyChanges,
+  { world }: StepContext,
 ): readonly Command[] {
-  if (resource !== undefined) return resourceCommands(resource, words);
+  if (resource !== undefined) return configureResourceCommands(resource, settings);
   if (group !== undefined) {
-    const command = groupCommand(group, words);
+    const command = groupPropertiesCommand(group, settings);
     return command === null ? [] : [command];
   }
   const name = network ?? '';

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { type Command, givenRoles, mailProtocols, parseCommand } from '#domain';
+import { assignableRoles, type Command, mailProtocols, parseCommand } from '#domain';
 
 const name = z.string().min(1);
 
-const deeds = [
+const actions = [
   'createStorageGroup',
   'createMailboxStore',
   'mountStore',
@@ -22,7 +22,7 @@ const deeds = [
 ] as const;
 
 const fields = z.strictObject({
-  do: z.enum(deeds),
+  do: z.enum(actions),
   on: name.optional(),
   server: name,
   storageGroup: name.optional(),
@@ -42,22 +42,26 @@ const fields = z.strictObject({
   logDirectory: name.nullable().optional(),
   requireSsl: z.boolean().optional(),
   watchMta: z.boolean().optional(),
-  role: z.enum(givenRoles).optional(),
+  role: z.enum(assignableRoles).optional(),
   publicServer: name.optional(),
 });
 
 /** An Exchange System Manager action as written in a scenario. */
-export type SystemManagerDeed = z.output<typeof fields>;
+export type SystemManagerStep = z.output<typeof fields>;
 
 /** Requires each action to have all of its required fields and no others. */
 export const systemManagerSchema = fields.refine(
-  (deed) => parseCommand(commandValue(deed, 'A')).ok,
+  (step) => parseCommand(commandValue(step, 'A')).ok,
   'Include all required fields and remove any that do not apply to this action.',
 );
 
 const firstGroup = 'First Storage Group';
-const groupDeeds: readonly string[] = ['createStorageGroup', 'setStorageGroupPaths', 'deleteStorageGroup'];
-const storeDeeds: readonly string[] = [
+const storageGroupActions: readonly string[] = [
+  'createStorageGroup',
+  'setStorageGroupPaths',
+  'deleteStorageGroup',
+];
+const storeActions: readonly string[] = [
   'createMailboxStore',
   'mountStore',
   'dismountStore',
@@ -69,7 +73,7 @@ const storeDeeds: readonly string[] = [
 ];
 
 /** Omitted names default to a new server's first storage group and mailbox store. */
-function commandValue({ do: type, on, ...rest }: SystemManagerDeed, node: string): unknown {
+function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string): unknown {
   const { server, toServer = server } = rest;
   const group = { storageGroup: firstGroup };
   const store = { ...group, store: `Mailbox Store (${server})` };
@@ -82,16 +86,16 @@ function commandValue({ do: type, on, ...rest }: SystemManagerDeed, node: string
   return {
     type,
     node: on ?? node,
-    ...(groupDeeds.includes(type) ? group : {}),
-    ...(storeDeeds.includes(type) ? store : {}),
+    ...(storageGroupActions.includes(type) ? group : {}),
+    ...(storeActions.includes(type) ? store : {}),
     ...(type === 'moveMailboxes' ? target : {}),
     ...rest,
   };
 }
 
 /** Converts a step to a command that runs on `node`, unless the step specifies `on`. */
-export function systemManagerCommand(deed: SystemManagerDeed, node: string): Command {
-  const command = parseCommand(commandValue(deed, node));
+export function systemManagerCommand(step: SystemManagerStep, node: string): Command {
+  const command = parseCommand(commandValue(step, node));
   if (!command.ok) throw new Error(command.error.message);
   return command.value;
 }

@@ -1,12 +1,15 @@
-import type { Command, CommandOf, VirtualServerPartFields, World } from '#domain';
-import { named } from './given-words.ts';
+import type { Command, CommandOf, VirtualServerResourceFields, World } from '#domain';
 import { newResourceCommands } from './lab-builder.ts';
 import type { LabPlan } from './lab-setup.ts';
-import { groupCommand, said } from './properties.ts';
+import { groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type { GivenResource, GivenVirtualServer } from './scenario-schema.ts';
+import { expandNameShorthand } from './shorthand.ts';
 
 /** Returns the names of the resources that the wizard creates for a virtual server. */
-export const serverResources = (name: string): readonly string[] => [`IP (${name})`, `Name (${name})`];
+export const virtualServerResourceNames = (name: string): readonly string[] => [
+  `IP (${name})`,
+  `Name (${name})`,
+];
 
 /**
  * Returns the Cluster Application Wizard command (U-25), followed by commands that configure the application.
@@ -16,15 +19,16 @@ export function virtualServerCommands(
   { world, plan }: { readonly world: World; readonly plan: LabPlan },
 ): readonly Command[] {
   const { name, existing, application } = server;
-  const resource = named<GivenResource>(application);
-  const [made, ...rest] =
+  const resource = expandNameShorthand<GivenResource>(application);
+  const [createCommand, ...rest] =
     resource === undefined ? [] : newResourceCommands(world, plan, name, resource, existing === true ? 0 : 1);
   return [
     {
       type: 'configureApplication',
       group: name,
       virtualServer: existing === true ? null : newServer(server, world, plan),
-      application: made === undefined ? null : withoutGroup(made as CommandOf<'createResource'>),
+      application:
+        createCommand === undefined ? null : withoutGroup(createCommand as CommandOf<'createResource'>),
     },
     ...rest,
   ];
@@ -40,29 +44,29 @@ function newServer(
   plan: LabPlan,
 ): NonNullable<CommandOf<'configureApplication'>['virtualServer']> {
   const { name, inGroup = '' } = server;
-  const [ip = '', networkName = ''] = serverResources(name);
+  const [ip = '', networkName = ''] = virtualServerResourceNames(name);
   const { preferredOwners, failoverThreshold, failoverPeriodHours, failback } =
-    groupCommand(name, server) ?? {};
+    groupPropertiesCommand(name, server) ?? {};
   return {
     existingGroup: inGroup,
     description: '',
-    policy: said({ preferredOwners, failoverThreshold, failoverPeriodHours, failback }),
-    ipAddress: part(server, ip, 'IP Address', world, plan),
+    policy: omitUndefined({ preferredOwners, failoverThreshold, failoverPeriodHours, failback }),
+    ipAddress: resourceFields(server, ip, 'IP Address', world, plan),
     networkName: {
-      ...part(server, networkName, 'Network Name', world, plan),
+      ...resourceFields(server, networkName, 'Network Name', world, plan),
       parameters: { networkName: name },
     },
   };
 }
 
-function part(
+function resourceFields(
   { name, possibleOwners = [] }: GivenVirtualServer,
   resource: string,
   type: string,
   world: World,
   plan: LabPlan,
-): VirtualServerPartFields {
-  const [made] = newResourceCommands(world, plan, name, { name: resource, type });
-  const { parameters } = made as CommandOf<'createResource'>;
+): VirtualServerResourceFields {
+  const [createCommand] = newResourceCommands(world, plan, name, { name: resource, type });
+  const { parameters } = createCommand as CommandOf<'createResource'>;
   return { resource, description: '', possibleOwners, parameters };
 }

@@ -1,32 +1,32 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { passwordChangeSchema, passwordSchema } from '#classroom';
-import { Guard } from './guard.ts';
+import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import type { InstructorAccount } from './instructor-account.ts';
-import { Refusal, read, tokenOf } from './requests.ts';
+import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 
 /** A hook that admits only a signed-in instructor. Tokens cannot be guessed, so an expired one is not rate limited. */
 export const requireInstructor = (account: InstructorAccount) => async (request: FastifyRequest) => {
-  if (!(await account.hasSession(tokenOf(request)))) throw new Refusal(403, 'notTrainer');
+  if (!(await account.hasSession(getBearerToken(request)))) throw new HttpError(403, 'notTrainer');
 };
 
 /** Sign-in, sign-out and password changes. */
 export function addAccountRoutes(app: FastifyInstance, account: InstructorAccount): void {
-  const guard = new Guard();
+  const limiter = new GuessRateLimiter();
   const checkPassword = (request: FastifyRequest, password: string) =>
-    guard.check(request, 'wrongPassword', () => account.hasPassword(password));
+    limiter.check(request, 'wrongPassword', () => account.verifyPassword(password));
 
   app.post('/class/trainer', async (request) => {
-    await checkPassword(request, read(passwordSchema, request.body).password);
+    await checkPassword(request, parseRequest(passwordSchema, request.body).password);
     return { token: await account.startSession() };
   });
 
   app.delete('/class/trainer/session', async (request) => {
-    await account.endSession(tokenOf(request));
+    await account.endSession(getBearerToken(request));
     return {};
   });
 
   app.post('/class/trainer/password', { onRequest: requireInstructor(account) }, async (request) => {
-    const { password, newPassword } = read(passwordChangeSchema, request.body);
+    const { password, newPassword } = parseRequest(passwordChangeSchema, request.body);
     await checkPassword(request, password);
     await account.setPassword(newPassword);
     request.log.warn({ ip: request.ip }, 'The instructor password was changed');

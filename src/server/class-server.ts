@@ -2,39 +2,39 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
-import { LONGEST_MESSAGE } from '#classroom';
+import { MAX_MESSAGE_LENGTH } from '#classroom';
 import { addAccountRoutes, requireInstructor } from './account-routes.ts';
-import { Attempts } from './attempts.ts';
-import { Desks } from './desks.ts';
+import { AttemptVerifier } from './attempt-verifier.ts';
+import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
-import { addExamDeskRoutes } from './exam/exam-desk-routes.ts';
+import type { ExamSource } from './exam/exam-content.ts';
+import { ExamGrader } from './exam/exam-grader.ts';
+import { addExamSessionRoutes } from './exam/exam-session-routes.ts';
 import { ExamStore } from './exam/exam-store.ts';
-import type { ExamSource } from './exam/full-paper.ts';
-import { HeldExams } from './exam/held-exams.ts';
-import { Marks } from './exam/marks.ts';
-import { signingKey } from './exam/signing.ts';
+import { HostedExamService } from './exam/hosted-exam-service.ts';
+import { loadSigningKey } from './exam/signing.ts';
 import { addHealthRoute } from './health.ts';
 import { createHttpApp, type HttpOptions } from './http-app.ts';
 import { InstructorAccount } from './instructor-account.ts';
-import type { JudgeProcess } from './judge/judge-process.ts';
-import { addLtiRoutes, type LtiParts } from './lti/lti-routes.ts';
-import { Overview } from './overview.ts';
+import { addClassRoutes, addSeatManagementRoutes, type LevelProvider } from './instructor-routes.ts';
+import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
+import { ClassOverviewService } from './overview.ts';
 import { addSeatRoutes } from './seat-routes.ts';
 import type { ClassStore } from './store/class-store.ts';
-import { addClassRoutes, addDeskRoutes, type Levels } from './trainer-routes.ts';
+import type { VerifierProcess } from './verifier/verifier-process.ts';
 
-export interface ClassServerParts extends HttpOptions {
+export interface ClassServerOptions extends HttpOptions {
   readonly store: ClassStore;
-  readonly judge: JudgeProcess;
+  readonly judge: VerifierProcess;
   /** Serves the built game. */
   readonly serveFile: (request: IncomingMessage, response: ServerResponse) => void;
-  readonly levels: Levels;
+  readonly levels: LevelProvider;
   readonly exams: ExamSource;
   /** Returns the wall-clock time in ms. Used for exam timing. */
   readonly now?: () => number;
   /** Enables LTI launches from the configured platforms. */
-  readonly lti?: LtiParts | null;
+  readonly lti?: LtiOptions | null;
 }
 
 export interface ClassServer {
@@ -47,15 +47,15 @@ export interface ClassServer {
 const CLEANUP_INTERVAL_MS = 10 * 60_000;
 
 /** Creates the class server, which serves the game, the HTTP API and the desks' WebSockets on one port. */
-export async function makeClassServer(parts: ClassServerParts): Promise<ClassServer> {
-  const { store, judge, serveFile, levels, lti, now = Date.now } = parts;
-  const app = createHttpApp(parts);
+export async function createClassServer(options: ClassServerOptions): Promise<ClassServer> {
+  const { store, judge: verifier, serveFile, levels, lti, now = Date.now } = options;
+  const app = createHttpApp(options);
   const account = new InstructorAccount(store.database);
-  const attempts = new Attempts(store, judge, app.log);
-  const overview = new Overview(store, judge, attempts);
-  const exams = new HeldExams(new ExamStore(store.database), now);
-  const key = await signingKey(store);
-  const marks = new Marks(exams, judge, key, app.log);
+  const attempts = new AttemptVerifier(store, verifier, app.log);
+  const overview = new ClassOverviewService(store, verifier, attempts);
+  const exams = new HostedExamService(new ExamStore(store.database), now);
+  const key = await loadSigningKey(store);
+  const grader = new ExamGrader(exams, verifier, key, app.log);
   app.setNotFoundHandler((request, reply) => {
     reply.hijack();
     serveFile(request.raw, reply.raw);
@@ -64,32 +64,32 @@ export async function makeClassServer(parts: ClassServerParts): Promise<ClassSer
   addHealthRoute(app, store.database);
   addAccountRoutes(app, account);
   addSeatRoutes(app, store, exams);
-  addCandidateRoutes(app, store, exams, marks);
-  addCertificateRoutes(app, store, { exams, marks, key });
+  addCandidateRoutes(app, store, exams, grader);
+  addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(
-    async (trainer) => {
-      trainer.addHook('onRequest', requireInstructor(account));
-      addClassRoutes(trainer, store, overview, levels);
-      addDeskRoutes(trainer, store);
-      addExamDeskRoutes(trainer, store, exams, marks, parts.exams);
+    async (instructor) => {
+      instructor.addHook('onRequest', requireInstructor(account));
+      addClassRoutes(instructor, store, overview, levels);
+      addSeatManagementRoutes(instructor, store);
+      addExamSessionRoutes(instructor, store, exams, grader, options.exams);
     },
     { prefix: '/class/trainer' },
   );
 
   const password = (await account.initialize()) ?? '';
-  const endLti = lti && (await addLtiRoutes(app, store, overview, lti));
+  const stopLti = lti && (await addLtiRoutes(app, store, overview, lti));
 
-  const desks = new Desks(store, app.log, (seat, state) => {
+  const desks = new DeskSocketServer(store, app.log, (seat, state) => {
     attempts
-      .through(seat, state)
+      .verifyThrough(seat, state)
       .catch((error: unknown) =>
         app.log.warn({ err: error }, 'A result could not be verified and will be retried'),
       );
   });
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: 4 * LONGEST_MESSAGE });
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: 4 * MAX_MESSAGE_LENGTH });
   app.server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
     if (request.url === '/class/line')
-      sockets.handleUpgrade(request, socket, head, (line) => desks.add(line));
+      sockets.handleUpgrade(request, socket, head, (webSocket) => desks.add(webSocket));
     else socket.destroy();
   });
 
@@ -110,9 +110,9 @@ export async function makeClassServer(parts: ClassServerParts): Promise<ClassSer
       sockets.close();
       for (const socket of sockets.clients) socket.terminate();
       await desks.close();
-      await endLti?.();
+      await stopLti?.();
       await app.close();
-      await judge.close();
+      await verifier.close();
       await store.database.close();
     },
   };

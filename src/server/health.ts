@@ -3,7 +3,7 @@ import type { Database } from './store/sql.ts';
 
 /** Reports the state of the database connection, to load balancers and in the log. */
 export function addHealthRoute(app: FastifyInstance, database: Database): void {
-  database.onNews((message) => {
+  database.subscribe((message) => {
     if (message === 'disconnected') app.log.error('The database connection was lost; reconnecting');
     if (message === 'reconnected') app.log.warn('The database connection was restored');
   });

@@ -1,6 +1,6 @@
 import fastify, { type FastifyInstance, type FastifyRequest, type LogLevel } from 'fastify';
-import { LONGEST_MESSAGE } from '#classroom';
-import { answerProblem } from './requests.ts';
+import { MAX_MESSAGE_LENGTH } from '#classroom';
+import { createErrorHandler } from './requests.ts';
 import { StorageError } from './store/storage-error.ts';
 
 export interface HttpOptions {
@@ -30,7 +30,7 @@ export function createHttpApp({
   report,
 }: HttpOptions): FastifyInstance {
   const app = fastify({
-    bodyLimit: LONGEST_MESSAGE,
+    bodyLimit: MAX_MESSAGE_LENGTH,
     forceCloseConnections: true,
     trustProxy:
       typeof trustProxy === 'number' ? (_address: string, hop: number) => hop < trustProxy : [...trustProxy],
@@ -42,6 +42,6 @@ export function createHttpApp({
       timestamp: () => `,"time":"${new Date().toISOString()}"`,
     },
   });
-  app.setErrorHandler(answerProblem(report));
+  app.setErrorHandler(createErrorHandler(report));
   return app;
 }

@@ -1,8 +1,8 @@
 import { randomBytes, scrypt } from 'node:crypto';
-import { hashOfToken, isSame, newId, newPassword } from './secrets.ts';
+import { constantTimeEquals, hashToken, newId, newPassword } from './secrets.ts';
 import type { Database } from './store/sql.ts';
 
-export const SESSION_MS = 12 * 3_600_000;
+export const SESSION_LIFETIME_MS = 12 * 3_600_000;
 const SCRYPT_COST = { N: 2 ** 14, r: 8, p: 5 };
 
 interface PasswordHash {
@@ -43,22 +43,22 @@ export class InstructorAccount {
     if ((await this.setting('passwordHash')) !== null) return null;
     const password = (await this.setting('password')) ?? newPassword();
     const hash = await hashPassword(password, true);
-    await this.database.together([
+    await this.database.transaction([
       { text: "insert into facts values ('passwordHash', $1) on conflict do nothing", values: [hash] },
       { text: "delete from facts where name = 'password'", values: [] },
     ]);
     return (await this.setting('passwordHash')) === hash ? password : null;
   }
 
-  async hasPassword(password: string): Promise<boolean> {
+  async verifyPassword(password: string): Promise<boolean> {
     const stored = JSON.parse((await this.setting('passwordHash')) ?? 'null') as PasswordHash | null;
-    return stored !== null && isSame(await derive(password, stored), stored.hash);
+    return stored !== null && constantTimeEquals(await derive(password, stored), stored.hash);
   }
 
   /** Sets the given password, or a generated one, and ends all sessions. */
   async setPassword(chosen?: string): Promise<string> {
     const password = chosen ?? newPassword();
-    await this.database.together([
+    await this.database.transaction([
       { text: "delete from facts where name in ('password', 'passwordHash')", values: [] },
       {
         text: "insert into facts values ('passwordHash', $1)",
@@ -71,11 +71,11 @@ export class InstructorAccount {
 
   async startSession(): Promise<string> {
     const token = newId();
-    await this.database.together([
+    await this.database.transaction([
       { text: 'delete from instructor_sessions where expires <= $1', values: [Date.now()] },
       {
         text: 'insert into instructor_sessions values ($1, $2)',
-        values: [hashOfToken(token), Date.now() + SESSION_MS],
+        values: [hashToken(token), Date.now() + SESSION_LIFETIME_MS],
       },
     ]);
     return token;
@@ -84,14 +84,14 @@ export class InstructorAccount {
   async hasSession(token: string): Promise<boolean> {
     const rows = await this.database.all(
       'select token from instructor_sessions where token = $1 and expires > $2',
-      hashOfToken(token),
+      hashToken(token),
       Date.now(),
     );
     return rows.length === 1;
   }
 
   async endSession(token: string): Promise<void> {
-    await this.database.all('delete from instructor_sessions where token = $1', hashOfToken(token));
+    await this.database.all('delete from instructor_sessions where token = $1', hashToken(token));
   }
 
   private async setting(name: string): Promise<string | null> {

@@ -5,33 +5,33 @@ import type { CompiledLevel } from '#levels';
 import { newPin } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-export const titlesOf = (
+export const getTitlesByLanguage = (
   texts: Readonly<Record<string, { readonly title: string }>>,
 ): Record<string, string> =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
 /** Creates a class for a level, or returns the existing class with this ID. */
-export async function makeClass(
+export async function getOrCreateClass(
   store: ClassStore,
   id: string,
   level: CompiledLevel,
-  wanted: Pick<ClassSettings, 'title' | 'levelId' | 'seeds' | 'clock'>,
+  options: Pick<ClassSettings, 'title' | 'levelId' | 'seeds' | 'clock'>,
 ): Promise<ClassRecord> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = JSON.stringify({ ...level, blunders: undefined });
   const levelDigest = createHash('sha256').update(body).digest('hex');
-  await store.keepLevel(levelDigest, body);
+  await store.saveLevel(levelDigest, body);
   const settings = {
-    ...wanted,
+    ...options,
     levelHash: level.hash,
     levelDigest,
     simVersion,
-    levelTitles: titlesOf(level.texts),
+    levelTitles: getTitlesByLanguage(level.texts),
   };
   for (;;) {
-    const made = { id, pin: newPin(), created: Date.now(), settings };
-    if (await store.addClass(made)) return made;
-    const before = await store.classBy('id', id);
-    if (before !== null) return before;
+    const record = { id, pin: newPin(), created: Date.now(), settings };
+    if (await store.addClass(record)) return record;
+    const existing = await store.classBy('id', id);
+    if (existing !== null) return existing;
   }
 }

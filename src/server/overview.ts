@@ -1,19 +1,19 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AttemptResult, DeskOverview, PossibleFault, Seat } from '#classroom';
-import type { Attempts } from './attempts.ts';
-import type { JudgeProcess } from './judge/judge-process.ts';
-import type { Grade } from './judge/run-verifier.ts';
+import type { AttemptResult, DeskOverview, InjectableFault, Seat } from '#classroom';
+import type { AttemptVerifier } from './attempt-verifier.ts';
 import type { ClassStore, DeskState } from './store/class-store.ts';
+import type { Grade } from './verifier/run-verifier.ts';
+import type { VerifierProcess } from './verifier/verifier-process.ts';
 
 /** The instructor's view of a class. Every result comes from verification, never from a browser. */
-export class Overview {
+export class ClassOverviewService {
   private readonly store: ClassStore;
-  private readonly judge: JudgeProcess;
-  private readonly attempts: Attempts;
+  private readonly verifier: VerifierProcess;
+  private readonly attempts: AttemptVerifier;
 
-  constructor(store: ClassStore, judge: JudgeProcess, attempts: Attempts) {
+  constructor(store: ClassStore, verifier: VerifierProcess, attempts: AttemptVerifier) {
     this.store = store;
-    this.judge = judge;
+    this.verifier = verifier;
     this.attempts = attempts;
   }
 
@@ -22,13 +22,15 @@ export class Overview {
     const [seats, states, requested] = await Promise.all([
       this.store.seatsOf(classId),
       this.store.states(classId),
-      this.store.askedFor(classId),
+      this.store.requestedSeats(classId),
     ]);
     const deadline = maxWaitMs === undefined ? [] : [sleep(maxWaitMs, null)];
     const desks = seats.map(async (seat) => {
       const state = states.get(seat.id);
       const verified =
-        state === undefined ? [] : await Promise.race([this.attempts.through(seat, state), ...deadline]);
+        state === undefined
+          ? []
+          : await Promise.race([this.attempts.verifyThrough(seat, state), ...deadline]);
       const desk = {
         ...deskOf(seat, state, verified ?? this.attempts.lastKnown(seat)),
         isAskedFor: requested.has(seat.id),
@@ -39,15 +41,15 @@ export class Overview {
   }
 
   /** The faults that could be injected on these seats, or on all seats if none are given. */
-  async faults(classId: string, seats: readonly string[]): Promise<readonly PossibleFault[]> {
+  async faults(classId: string, seats: readonly string[]): Promise<readonly InjectableFault[]> {
     const desks = await this.desks(classId);
-    const wanted = seats.length === 0 ? desks.map(({ id }) => id) : seats;
-    return this.judge.ask({ t: 'faults', seats: wanted });
+    const selected = seats.length === 0 ? desks.map(({ id }) => id) : seats;
+    return this.verifier.request({ t: 'faults', seats: selected });
   }
 
   /** The attempt's grade so far, or null if it cannot be verified. */
   async grade(seat: Seat, state: DeskState): Promise<Grade | null> {
-    const result = (await this.attempts.through(seat, state)).at(-1);
+    const result = (await this.attempts.verifyThrough(seat, state)).at(-1);
     return result?.score ? { points: result.score.points, isOver: result.row?.outcome !== 'running' } : null;
   }
 }

@@ -4,7 +4,7 @@ import type { z } from 'zod/mini';
 /**
  * Rejects a request with an HTTP status and an error code. The client has a localized message for each code.
  */
-export class Refusal extends Error {
+export class HttpError extends Error {
   readonly status: number;
   readonly detail: string | number;
 
@@ -16,23 +16,23 @@ export class Refusal extends Error {
 }
 
 /** Validates request data. Throws a 400 error that names the first invalid field. */
-export function read<T>(schema: z.ZodMiniType<T>, value: unknown): T {
+export function parseRequest<T>(schema: z.ZodMiniType<T>, value: unknown): T {
   const parsed = schema.safeParse(value);
   if (parsed.success) return parsed.data;
   const [issue] = parsed.error.issues;
-  throw new Refusal(400, 'malformed', `${issue?.path.map(String).join('.')}: ${issue?.message}`);
+  throw new HttpError(400, 'malformed', `${issue?.path.map(String).join('.')}: ${issue?.message}`);
 }
 
-export const tokenOf = ({ headers }: FastifyRequest): string =>
+export const getBearerToken = ({ headers }: FastifyRequest): string =>
   (headers.authorization ?? '').replace(/^Bearer /, '');
 
 /**
  * Creates the handler that turns errors into responses. Internal errors are also logged and passed to
  * `report`.
  */
-export function answerProblem(report?: (error: Error) => void) {
+export function createErrorHandler(report?: (error: Error) => void) {
   return (error: Error & { readonly statusCode?: number }, request: FastifyRequest, reply: FastifyReply) => {
-    if (error instanceof Refusal)
+    if (error instanceof HttpError)
       return reply.code(error.status).send({ code: error.message, detail: error.detail });
     const status = error.statusCode ?? 500;
     if (status >= 500) {

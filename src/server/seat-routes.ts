@@ -1,33 +1,35 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { isNumberedName, joinSchema, levelKeyOf, nameSchema } from '#classroom';
+import { getLevelStorageKey, isPlaceholderName, joinSchema, seatNameSchema } from '#classroom';
 import { simVersion } from '#domain';
-import type { HeldExams } from './exam/held-exams.ts';
-import { Guard } from './guard.ts';
-import { Refusal, read, tokenOf } from './requests.ts';
-import { hashOfToken, isSame, newId, SEEDS } from './secrets.ts';
+import type { HostedExamService } from './exam/hosted-exam-service.ts';
+import { GuessRateLimiter } from './guess-rate-limiter.ts';
+import { getBearerToken, HttpError, parseRequest } from './requests.ts';
+import { constantTimeEquals, hashToken, newId, SEED_RANGE } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
 /** Joining with a name that is taken only requests that seat. The instructor grants or denies the request. */
-function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HeldExams): void {
-  const pins = new Guard();
-  const examPasswords = new Guard();
+function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
+  const pins = new GuessRateLimiter();
+  const examPasswords = new GuessRateLimiter();
 
   const checkExamPassword = async (request: FastifyRequest, classId: string, password = '') => {
     const expected = (await exams.settings(classId)).password;
     if (expected === '') return;
     // The form asks for the password only after this response, so it is not a failed attempt.
-    if (password === '') throw new Refusal(401, 'needsPassword');
-    await examPasswords.check(request, 'wrongPassword', async () => isSame(password.trim(), expected));
+    if (password === '') throw new HttpError(401, 'needsPassword');
+    await examPasswords.check(request, 'wrongPassword', async () =>
+      constantTimeEquals(password.trim(), expected),
+    );
   };
 
   app.post('/class/join', async (request) => {
-    const { pin, name, password } = read(joinSchema, request.body);
-    const current = await store.seatBy('token', hashOfToken(tokenOf(request)));
+    const { pin, name, password } = parseRequest(joinSchema, request.body);
+    const current = await store.seatBy('token', hashToken(getBearerToken(request)));
     const isReturning =
       current?.name.toLowerCase() === name.toLowerCase() &&
       (await store.classBy('id', current.classId))?.pin === pin;
-    if (isReturning) return { token: tokenOf(request), isTaken: false };
+    if (isReturning) return { token: getBearerToken(request), isTaken: false };
     const {
       id: classId,
       settings,
@@ -39,39 +41,39 @@ function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HeldExams)
       id: newId(),
       classId,
       name,
-      seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEEDS),
+      seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEED_RANGE),
     };
     const related = settings.exam === undefined ? [] : [exams.enrollment(seat, settings.seeds)];
-    if (!isLocked && (await store.addSeat(seat, hashOfToken(token), Date.now(), related)))
+    if (!isLocked && (await store.addSeat(seat, hashToken(token), Date.now(), related)))
       return { token, isTaken: false };
-    if (await store.askForSeat(classId, name, hashOfToken(token))) return { token, isTaken: true };
-    throw new Refusal(403, 'admissionLocked');
+    if (await store.requestSeat(classId, name, hashToken(token))) return { token, isTaken: true };
+    throw new HttpError(403, 'admissionLocked');
   });
 }
 
 /** The routes that a trainee's browser uses to join a class and open its seat. */
-export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: HeldExams): void {
+export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
   addJoinRoute(app, store, exams);
 
   app.delete('/class/seat/request', async (request) => {
-    await store.clearSeatRequest('asks', hashOfToken(tokenOf(request)));
+    await store.clearSeatRequest('asks', hashToken(getBearerToken(request)));
     return {};
   });
 
   app.post('/class/seat/name', async (request) => {
-    const { name } = read(nameSchema, request.body);
-    const seat = await store.seatBy('token', hashOfToken(tokenOf(request)));
-    if (seat === null) throw new Refusal(404, 'noSeat');
-    if (!isNumberedName(seat.name) || !(await store.renameSeat(seat, name)))
-      throw new Refusal(409, 'nameTaken');
+    const { name } = parseRequest(seatNameSchema, request.body);
+    const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
+    if (seat === null) throw new HttpError(404, 'noSeat');
+    if (!isPlaceholderName(seat.name) || !(await store.renameSeat(seat, name)))
+      throw new HttpError(409, 'nameTaken');
     return {};
   });
 
   app.get('/class/seat', async (request) => {
-    const hash = hashOfToken(tokenOf(request));
+    const hash = hashToken(getBearerToken(request));
     const seat = await store.seatBy('token', hash);
     if (seat === null) {
-      if ((await store.seatBy('asks', hash)) === null) throw new Refusal(404, 'noSeat');
+      if ((await store.seatBy('asks', hash)) === null) throw new HttpError(404, 'noSeat');
       return { waits: true };
     }
     // Exam seats are loaded through separate routes.
@@ -79,7 +81,7 @@ export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: He
     const state = await store.state(seat.id);
     const run =
       state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
-    const level = JSON.parse((await store.level(levelKeyOf(seat.settings))) ?? 'null') as unknown;
+    const level = JSON.parse((await store.level(getLevelStorageKey(seat.settings))) ?? 'null') as unknown;
     return { seat, level, kept: { attempt: state?.attempt ?? 1, seq: run.entries.length }, ...run };
   });
 }

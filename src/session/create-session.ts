@@ -1,33 +1,33 @@
 import {
   type Command,
   type CommandError,
+  CopyOnWriteTables,
+  canIssueCommand,
   executeCommand,
-  mayGive,
   nextEventAt,
-  OwnTables,
   parseCommand,
   queryCommand,
-  refused,
+  rejectedVerdict,
   type ScoreReport,
   scoreReport,
   type Verdict,
   type World,
 } from '#domain';
-import { type Actor, type Envelope, IncrementalHasher, ms, type SimTime } from '#kernel';
+import { type Actor, type CommandLogEntry, IncrementalHasher, ms, type SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { dealLevel } from './deal-level.ts';
-import { floorOf } from './floor.ts';
+import { getInitialWorld, getWorldAtLogStart } from './initial-world.ts';
+import { instantiateLevel } from './instantiate-level.ts';
 import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
-import type { Base, Frame, Session } from './session-types.ts';
-import { beginningOf, startWorld } from './start-world.ts';
-import { advance, type Checkpoint, relive, Timeline } from './timeline.ts';
+import type { Frame, MigrationBase, Session } from './session-types.ts';
+import { advanceWorld, type Checkpoint, replayFromCheckpoint, Timeline } from './timeline.ts';
+import { unavoidableLoss } from './unavoidable-loss.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
   const { seed } = options;
-  const level = dealLevel(options.level, seed);
-  return beginAt(level, seed, startWorld(level, seed), null, null);
+  const level = instantiateLevel(options.level, seed);
+  return createFromWorld(level, seed, getInitialWorld(level, seed), null, null);
 }
 
 /**
@@ -37,17 +37,17 @@ export function createSession(options: { readonly level: CompiledLevel; readonly
 export function continueSession(
   level: CompiledLevel,
   seed: number,
-  base: Base,
-  { report, takenBack }: Pick<Past, 'report' | 'takenBack'>,
+  base: MigrationBase,
+  { report, takenBack }: Pick<SessionState, 'report' | 'takenBack'>,
 ): Session {
-  return beginAt(level, seed, base.world, base, report, takenBack);
+  return createFromWorld(level, seed, base.world, base, report, takenBack);
 }
 
-function beginAt(
+function createFromWorld(
   level: CompiledLevel,
   seed: number,
   world: World,
-  base: Base | null,
+  base: MigrationBase | null,
   report: ScoreReport | null,
   takenBack = 0,
 ): Session {
@@ -60,27 +60,31 @@ function beginAt(
  * Throws if the log is incompatible with the level.
  */
 export function restoreSession(
-  of: CompiledLevel,
+  template: CompiledLevel,
   seed: number,
-  log: readonly Envelope<Command>[],
+  log: readonly CommandLogEntry<Command>[],
   at: SimTime,
-  { base = null, takenBack = 0, report = null }: Partial<Pick<Past, 'base' | 'takenBack' | 'report'>> = {},
+  {
+    base = null,
+    takenBack = 0,
+    report = null,
+  }: Partial<Pick<SessionState, 'base' | 'takenBack' | 'report'>> = {},
 ): Session {
-  const level = dealLevel(of, seed);
-  const first: Checkpoint = { world: base?.world ?? startWorld(level, seed), logLength: 0 };
+  const level = instantiateLevel(template, seed);
+  const first: Checkpoint = { world: base?.world ?? getInitialWorld(level, seed), logLength: 0 };
   const timeline = Timeline.from(first);
-  const world = relive(first, log, at, (seen, logLength) => timeline.note(seen, logLength));
+  const world = replayFromCheckpoint(first, log, at, (seen, logLength) => timeline.note(seen, logLength));
   return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack });
 }
 
 const describeProblem = ({ path, message }: CommandError): string =>
   path === '' ? message : `${path}: ${message}`;
 
-interface Past {
+interface SessionState {
   readonly world: World;
-  readonly log: readonly Envelope<Command>[];
+  readonly log: readonly CommandLogEntry<Command>[];
   readonly timeline: Timeline;
-  readonly base: Base | null;
+  readonly base: MigrationBase | null;
   readonly report: ScoreReport | null;
   readonly takenBack: number;
 }
@@ -89,8 +93,8 @@ interface Past {
  * Returns the accepted trainee commands. Skips events that predate the log, because their sequence numbers
  * overlap with the log's.
  */
-function doneByTrainees(session: Session): readonly Envelope<Command>[] {
-  const events = session.frame().world.events.slice(beginningOf(session).events.length);
+function listAcceptedTraineeCommands(session: Session): readonly CommandLogEntry<Command>[] {
+  const events = session.frame().world.events.slice(getWorldAtLogStart(session).events.length);
   const refused = new Set(events.flatMap(({ type, data }) => (type === 'command.refused' ? [data.seq] : [])));
   return session.log().filter(({ actor, seq }) => actor.startsWith('trainee') && !refused.has(seq));
 }
@@ -98,38 +102,38 @@ function doneByTrainees(session: Session): readonly Envelope<Command>[] {
 class LiveSession implements Session {
   readonly level: CompiledLevel;
   readonly seed: number;
-  readonly base: Base | null;
+  readonly base: MigrationBase | null;
   private world: World;
-  private entries: Envelope<Command>[];
+  private entries: CommandLogEntry<Command>[];
   /** The cached result of `deeds()`, cleared whenever the log changes. */
-  private done: readonly Envelope<Command>[] | null = null;
+  private traineeCommands: readonly CommandLogEntry<Command>[] | null = null;
   private timeline: Timeline;
-  private timesTakenBack: number;
-  private newest: Frame;
+  private undoCount: number;
+  private latestFrame: Frame;
   /** The number of events published so far. Tracked separately because the event list grows in place. */
   private eventCount: number;
   private readonly listeners = new Set<(frame: Frame) => void>();
   /** Tables that have not been exposed to callers and can therefore be modified in place. */
-  private own = new OwnTables();
-  private reported: { readonly world: World; readonly report: ScoreReport } | null;
+  private writableTables = new CopyOnWriteTables();
+  private cachedReport: { readonly world: World; readonly report: ScoreReport } | null;
   private readonly hasher = new IncrementalHasher();
 
-  constructor(level: CompiledLevel, seed: number, past: Past) {
+  constructor(level: CompiledLevel, seed: number, state: SessionState) {
     this.level = level;
     this.seed = seed;
-    this.base = past.base;
-    this.world = past.world;
-    this.reported = past.report === null ? null : { world: past.world, report: past.report };
-    this.entries = [...past.log];
-    this.timeline = past.timeline;
-    this.timesTakenBack = past.takenBack;
-    this.eventCount = past.world.events.length;
-    this.newest = { world: past.world, events: past.world.events, jump: true };
+    this.base = state.base;
+    this.world = state.world;
+    this.cachedReport = state.report === null ? null : { world: state.world, report: state.report };
+    this.entries = [...state.log];
+    this.timeline = state.timeline;
+    this.undoCount = state.takenBack;
+    this.eventCount = state.world.events.length;
+    this.latestFrame = { world: state.world, events: state.world.events, jump: true };
   }
 
   frame(): Frame {
-    this.own = new OwnTables();
-    return this.newest;
+    this.writableTables = new CopyOnWriteTables();
+    return this.latestFrame;
   }
 
   subscribe(listener: (frame: Frame) => void): () => void {
@@ -141,20 +145,20 @@ class LiveSession implements Session {
     return queryCommand(this.world, command);
   }
 
-  submit(given: Command, actor: Actor = 'trainee:1'): Verdict {
+  submit(input: Command, actor: Actor = 'trainee:1'): Verdict {
     // A finished run is read-only. Use `fork` to continue from an earlier time.
-    if (this.world.goal.outcome !== 'running') return refused('run.ended');
+    if (this.world.goal.outcome !== 'running') return rejectedVerdict('run.ended');
     // Malformed and unauthorized commands are not logged, because they would make the save impossible to
     // open.
-    const parsed = parseCommand(given);
-    if (!parsed.ok) return refused('command.malformed', { problem: describeProblem(parsed.error) });
+    const parsed = parseCommand(input);
+    if (!parsed.ok) return rejectedVerdict('command.malformed', { problem: describeProblem(parsed.error) });
     const command = parsed.value;
-    if (!isActor(actor) || !mayGive(actor, command.type))
-      return refused('command.notAllowed', { actor: String(actor), command: command.type });
+    if (!isActor(actor) || !canIssueCommand(actor, command.type))
+      return rejectedVerdict('command.notAllowed', { actor: String(actor), command: command.type });
     const envelope = { seq: this.entries.length + 1, at: this.world.now, actor, command };
-    const { world, verdict } = executeCommand(this.world, envelope, this.own);
+    const { world, verdict } = executeCommand(this.world, envelope, this.writableTables);
     this.entries.push(envelope);
-    this.done = null;
+    this.traineeCommands = null;
     this.publish(world);
     return verdict;
   }
@@ -162,65 +166,69 @@ class LiveSession implements Session {
   advanceTo(at: SimTime): void {
     if (at <= this.world.now) return;
     const note = (world: World) => this.timeline.note(world, this.entries.length);
-    this.publish(advance(this.world, ms(at), note, this.own));
+    this.publish(advanceWorld(this.world, ms(at), note, this.writableTables));
   }
 
   nextEventAt(): SimTime | null {
     return nextEventAt(this.world);
   }
 
-  log(): readonly Envelope<Command>[] {
+  log(): readonly CommandLogEntry<Command>[] {
     return [...this.entries];
   }
 
-  deeds(): readonly Envelope<Command>[] {
-    this.done ??= doneByTrainees(this);
-    return this.done;
+  deeds(): readonly CommandLogEntry<Command>[] {
+    this.traineeCommands ??= listAcceptedTraineeCommands(this);
+    return this.traineeCommands;
   }
 
   takeBack(seq: number): void {
     const envelope = this.entries[seq - 1];
     if (envelope === undefined || this.world.goal.outcome !== 'running') return;
-    const kept = this.entries.slice(0, seq - 1);
-    const from = this.timeline.before(envelope.at, kept.length, this.world.events);
-    this.world = relive(from, kept, envelope.at);
-    this.entries = kept;
-    this.done = null;
-    this.timeline = this.timeline.upTo(envelope.at, kept.length);
-    this.timesTakenBack += 1;
-    this.own = new OwnTables();
+    const retained = this.entries.slice(0, seq - 1);
+    const from = this.timeline.before(envelope.at, retained.length, this.world.events);
+    this.world = replayFromCheckpoint(from, retained, envelope.at);
+    this.entries = retained;
+    this.traineeCommands = null;
+    this.timeline = this.timeline.upTo(envelope.at, retained.length);
+    this.undoCount += 1;
+    this.writableTables = new CopyOnWriteTables();
     this.eventCount = this.world.events.length;
-    this.newest = { world: this.world, events: this.world.events, jump: true };
-    this.tell();
+    this.latestFrame = { world: this.world, events: this.world.events, jump: true };
+    this.notifyListeners();
   }
 
   takenBack(): number {
-    return this.timesTakenBack;
+    return this.undoCount;
   }
 
   hash(): string {
     // The hasher compares tables by identity, so they must be copied before the next write.
-    this.own.letGo();
+    this.writableTables.letGo();
     return this.hasher.hash(this.world, this.world.events);
   }
 
   worldAt(at: SimTime): World {
     const until = ms(Math.max(this.base?.world.now ?? 0, Math.min(at, this.world.now)));
     if (until === this.world.now) return this.frame().world;
-    const known = this.entriesUpTo(until);
-    return relive(this.timeline.before(until, known.length, this.world.events), known, until);
+    const earlierEntries = this.entriesUpTo(until);
+    return replayFromCheckpoint(
+      this.timeline.before(until, earlierEntries.length, this.world.events),
+      earlierEntries,
+      until,
+    );
   }
 
   report(): ScoreReport {
     const { world, level } = this;
-    if (this.reported?.world !== world) {
+    if (this.cachedReport?.world !== world) {
       // Computing par requires extra simulation runs, so defer it until the run has ended.
-      const floorUserMs = world.goal.outcome === 'running' ? null : floorOf(this);
+      const floorUserMs = world.goal.outcome === 'running' ? null : unavoidableLoss(this);
       const margins = this.base?.criteria?.margins;
       const report = scoreReport(world, { horizonMs: level.horizonMs, floorUserMs, margins });
-      this.reported = { world, report: { ...report, ...this.inRecord() } };
+      this.cachedReport = { world, report: { ...report, ...this.undoCountField() } };
     }
-    return this.reported.report;
+    return this.cachedReport.report;
   }
 
   save() {
@@ -232,7 +240,7 @@ class LiveSession implements Session {
       hash: this.hash(),
       base: this.base,
       report: this.world.goal.outcome === 'running' ? null : this.report(),
-      ...this.inRecord(),
+      ...this.undoCountField(),
     });
   }
 
@@ -245,16 +253,16 @@ class LiveSession implements Session {
       timeline: this.timeline.upTo(world.now, log.length),
       base: this.base,
       report: null,
-      takenBack: this.timesTakenBack,
+      takenBack: this.undoCount,
     });
   }
 
   /** Returns the undo count for saves and reports. The field is omitted when the count is zero. */
-  private inRecord(): { readonly takenBack?: number } {
-    return this.timesTakenBack === 0 ? {} : { takenBack: this.timesTakenBack };
+  private undoCountField(): { readonly takenBack?: number } {
+    return this.undoCount === 0 ? {} : { takenBack: this.undoCount };
   }
 
-  private entriesUpTo(at: SimTime): readonly Envelope<Command>[] {
+  private entriesUpTo(at: SimTime): readonly CommandLogEntry<Command>[] {
     return this.entries.filter((envelope) => envelope.at <= at);
   }
 
@@ -263,11 +271,11 @@ class LiveSession implements Session {
     const events = world.events.slice(this.eventCount);
     this.world = world;
     this.eventCount = world.events.length;
-    this.newest = { world, events, jump: false };
-    this.tell();
+    this.latestFrame = { world, events, jump: false };
+    this.notifyListeners();
   }
 
-  private tell(): void {
+  private notifyListeners(): void {
     for (const listener of [...this.listeners]) listener(this.frame());
   }
 }

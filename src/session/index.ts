@@ -1,25 +1,30 @@
-export { type AnswerCost, type Answers, answersTo } from './answers.ts';
+export { type ApproachComparison, type ApproachOutcome, compareApproaches } from './compare-approaches.ts';
+export {
+  type CounterfactualProgress,
+  computeCounterfactuals,
+  computeCounterfactualsStepwise,
+} from './counterfactual/compute-counterfactuals.ts';
+export type * from './counterfactual/counterfactual-types.ts';
+export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export { continueSession, createSession, restoreSession } from './create-session.ts';
-export { dealLevel, stepsFor, twistsMet } from './deal-level.ts';
-export { createDirector, type Director, type ObjectiveView } from './director.ts';
+export * from './deprecated.ts';
+export { advanceSetup, getInitialWorld, runSetupSteps } from './initial-world.ts';
+export { filterByVariants, instantiateLevel, listEncounteredVariants } from './instantiate-level.ts';
+export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
 export { openSave } from './open-save.ts';
 export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
-export { bareStage, runScript, stageOf } from './play-script.ts';
+export { createSessionTarget, createWorldTarget, runScript } from './play-script.ts';
 export {
   FIRST_RECORDED_RULES,
   fullLog,
   isReplayable,
+  listRunSegments,
   recordRun,
   recordSession,
-  segmentsOf,
   truncateRun,
 } from './recorded-run.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
-export { type Lived, laterSave } from './save-file.ts';
-export { namesNobody, withNames } from './script-names.ts';
-export { passUntil, type RefusedStep, type ScriptRun, type Stage } from './script-runner.ts';
+export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
+export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
+export { type RejectedStep, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
 export type * from './session-types.ts';
-export { findSpared, type SparedProgress, sparedIn } from './spared/find-spared.ts';
-export type * from './spared/spared-types.ts';
-export { tryMended } from './spared/try-mended.ts';
-export { advanceSetup, pastOf, startWorld } from './start-world.ts';

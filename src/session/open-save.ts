@@ -1,26 +1,26 @@
 import {
+  canIssueCommand,
   checkInvariants,
   currentRules,
-  mayGive,
   migrateWorld,
   type OldWorld,
   parseCommand,
-  type Rules,
+  type RulesVersion,
   type World,
 } from '#domain';
-import { canonical, err, hashOf, ms, ok, type Result } from '#kernel';
+import { err, hashOf, ms, ok, type Result, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { continueSession, restoreSession } from './create-session.ts';
-import { dealLevel } from './deal-level.ts';
+import { instantiateLevel } from './instantiate-level.ts';
 import { isReplayable, recordRun } from './recorded-run.ts';
-import { sealOf } from './save-file.ts';
-import { shapeErrorOf } from './save-shape.ts';
-import type { FirstSaveFile, SaveError, SaveFile, Session } from './session-types.ts';
+import { computeSaveChecksum } from './save-file.ts';
+import { findSaveShapeError } from './save-shape.ts';
+import type { SaveError, SaveFile, SaveFileV1, Session } from './session-types.ts';
 
-type Opened = Result<Session, SaveError>;
+type OpenResult = Result<Session, SaveError>;
 
 /** Saved state that cannot be reconstructed from the log. */
-type Kept = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
+type SavedState = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 
 /**
  * Opens a save from JSON text or a parsed value. If the rules version is unchanged, replays the log and
@@ -30,56 +30,59 @@ type Kept = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 export function openSave(
   json: unknown,
   findLevel: (id: string) => CompiledLevel | null,
-  rules: Rules = currentRules,
-): Opened {
+  rules: RulesVersion = currentRules,
+): OpenResult {
   const parsed = parseJson(json);
   if (!parsed.ok) return parsed;
-  const wrong = shapeErrorOf(parsed.value);
-  if (wrong !== null) return err(wrong);
-  const save = parsed.value as FirstSaveFile | SaveFile;
+  const shapeError = findSaveShapeError(parsed.value);
+  if (shapeError !== null) return err(shapeError);
+  const save = parsed.value as SaveFileV1 | SaveFile;
   const { seal, ...content } = save;
-  if (sealOf(content) !== seal) return fail('seal', 'seal', sealOf(content));
-  const named = findLevel(save.levelId);
-  const known = named && dealLevel(named, save.seed);
-  if (save.version === 1) return openFirst(save, known, rules);
+  if (computeSaveChecksum(content) !== seal) return fail('seal', 'seal', computeSaveChecksum(content));
+  const template = findLevel(save.levelId);
+  const currentLevel = template && instantiateLevel(template, save.seed);
+  if (save.version === 1) return openVersion1Save(save, currentLevel, rules);
   if (save.level.id !== save.levelId) return fail('level', 'levelId', save.levelId);
   if (save.level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
   // If the level hash is unchanged, use the current level for its updated text. Otherwise, use the saved
   // copy.
   const level =
-    known?.hash === save.levelHash ? withSavedSolution(known, save.level) : { ...known, ...save.level };
-  if (save.simVersion !== rules.version) return movedOn(save, level, rules);
+    currentLevel?.hash === save.levelHash
+      ? withSavedSolution(currentLevel, save.level)
+      : { ...currentLevel, ...save.level };
+  if (save.simVersion !== rules.version) return migrateSave(save, level, rules);
   // A run that finished under earlier rules keeps the report that those rules produced.
   const finishedEarlier = save.base !== null && save.base.world.goal?.outcome !== 'running';
-  return relived(save, level, { ...save, report: finishedEarlier ? save.report : null });
+  return replayAndVerify(save, level, { ...save, report: finishedEarlier ? save.report : null });
 }
 
 /** The solution is not part of the level hash, but it sets the loss that medals are measured against. */
 function withSavedSolution(current: CompiledLevel, { reference }: CompiledLevel): CompiledLevel {
   // Runs from the editor and from hosted exams may have been saved without a solution.
-  const isDifferent = reference?.length > 0 && canonical(reference) !== canonical(current.reference);
+  const isDifferent =
+    reference?.length > 0 && serializeCanonical(reference) !== serializeCanonical(current.reference);
   return isDifferent ? { ...current, reference } : current;
 }
 
-function openFirst(save: FirstSaveFile, level: CompiledLevel | null, rules: Rules): Opened {
+function openVersion1Save(save: SaveFileV1, level: CompiledLevel | null, rules: RulesVersion): OpenResult {
   if (save.simVersion !== rules.version) return fail('simVersion', 'simVersion', String(save.simVersion));
   if (level === null) return fail('level', 'levelId', save.levelId);
   if (level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
-  return relived(save, level, {});
+  return replayAndVerify(save, level, {});
 }
 
-function relived(save: FirstSaveFile | SaveFile, level: CompiledLevel, past: Kept): Opened {
+function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, state: SavedState): OpenResult {
   for (const [index, entry] of save.log.entries()) {
     const command = parseCommand(entry.command);
     if (command.ok) {
-      if (mayGive(entry.actor, command.value.type)) continue;
+      if (canIssueCommand(entry.actor, command.value.type)) continue;
       return fail('actor', `log[${index}].actor`, `${entry.actor}, ${command.value.type}`);
     }
     const { path, message } = command.error;
     return fail('malformed', `log[${index}].command${path === '' ? '' : `.${path}`}`, message);
   }
   try {
-    const session = restoreSession(level, save.seed, save.log, ms(save.at), past);
+    const session = restoreSession(level, save.seed, save.log, ms(save.at), state);
     return session.hash() === save.hash ? ok(session) : fail('hash', 'hash', session.hash());
   } catch (error) {
     // A log that makes the engine throw cannot have been produced by the engine.
@@ -91,12 +94,12 @@ function relived(save: FirstSaveFile | SaveFile, level: CompiledLevel, past: Kep
  * Resumes from the saved world, because replaying the log under different rules could give a different
  * result.
  */
-function movedOn(save: SaveFile, level: CompiledLevel, rules: Rules): Opened {
-  const found = hashOf(save.world);
-  if (found !== save.hash) return fail('hash', 'world', found);
+function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesVersion): OpenResult {
+  const actualHash = hashOf(save.world);
+  if (actualHash !== save.hash) return fail('hash', 'world', actualHash);
   const world = migrateWorld(save.world as unknown as OldWorld, save.simVersion, rules);
   if (world === null) return fail('simVersion', 'simVersion', String(save.simVersion));
-  const problem = problemOf(world);
+  const problem = findInvariantViolation(world);
   if (problem !== null) return fail('malformed', 'world', problem);
   const criteria = save.base?.criteria;
   const base = {
@@ -108,7 +111,7 @@ function movedOn(save: SaveFile, level: CompiledLevel, rules: Rules): Opened {
   return ok(continueSession(level, save.seed, base, { ...save, takenBack: save.takenBack ?? 0 }));
 }
 
-function problemOf(world: World): string | null {
+function findInvariantViolation(world: World): string | null {
   try {
     return checkInvariants(world)[0] ?? null;
   } catch (error) {

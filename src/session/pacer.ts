@@ -1,8 +1,8 @@
 import type { DomainEvent, World } from '#domain';
 import { computerState, rows, runningMaintenance, usersWithoutMail } from '#domain/selectors';
 import { ms } from '#kernel';
-import { watchFailures } from './failures.ts';
-import type { Frame, Pace, Timed } from './session-types.ts';
+import { createFailureDetector } from './failures.ts';
+import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
 
 /** The clock and frame scheduler that the pacer uses. */
 export interface PacerHost {
@@ -30,7 +30,7 @@ export interface Pacer {
 /** The real-time budget for simulation in each frame. */
 const BUDGET_MS = 8;
 /** Caps the elapsed real time per frame, so the simulation does not jump ahead after a stall. */
-const LONGEST_STEP_MS = 250;
+const MAX_STEP_MS = 250;
 /** The real-time interval between clock updates while no events are due. */
 const IDLE_STEP_MS = 100;
 /** The maximum simulated time that `nextEvent` can skip. */
@@ -42,16 +42,16 @@ const LOOK_AHEAD_MS = 24 * 3_600_000;
 const SHORT_LOOK_AHEAD_MS = 5 * 60_000;
 
 /** Creates a pacer that is initially paused. */
-export function createPacer(session: Timed, host: PacerHost): Pacer {
+export function createPacer(session: AdvanceableSession, host: PacerHost): Pacer {
   return new SessionPacer(session, host);
 }
 
 class SessionPacer implements Pacer {
-  private readonly session: Timed;
+  private readonly session: AdvanceableSession;
   private readonly host: PacerHost;
   private readonly listeners = new Set<(pace: Pace) => void>();
   private readonly slowedListeners = new Set<(failure: DomainEvent) => void>();
-  private failures = watchFailures();
+  private failures = createFailureDetector();
   private readonly stopWatching: () => void;
   private slowsDown = true;
   private current: Pace = 'paused';
@@ -63,12 +63,12 @@ class SessionPacer implements Pacer {
   private lastMs = 0;
   private cancel: (() => void) | null = null;
 
-  constructor(session: Timed, host: PacerHost) {
+  constructor(session: AdvanceableSession, host: PacerHost) {
     this.session = session;
     this.host = host;
     // Reset after an undo, so that a failure is reported again if it recurs.
     this.stopWatching = session.subscribe(({ jump }) => {
-      if (jump) this.failures = watchFailures();
+      if (jump) this.failures = createFailureDetector();
     });
   }
 
@@ -81,19 +81,19 @@ class SessionPacer implements Pacer {
     if (pace === 'nextEvent') {
       this.beforeJump = this.current;
       const { world } = this.session.frame();
-      const isShort = waitsForHelp(world) || this.onlyEndIsLeft();
+      const isShort = needsIntervention(world) || this.isIdleUntilDeadline();
       this.jumpTo = world.now + (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS);
     }
     this.current = pace;
     this.lastMs = this.host.now();
     for (const listener of [...this.listeners]) listener(pace);
-    this.arrange();
+    this.reschedule();
   }
 
   setHidden(hidden: boolean): void {
     this.hidden = hidden;
     this.lastMs = this.host.now();
-    this.arrange();
+    this.reschedule();
   }
 
   subscribe(listener: (pace: Pace) => void): () => void {
@@ -120,7 +120,7 @@ class SessionPacer implements Pacer {
   }
 
   /** Keeps exactly one callback scheduled while the simulation is running. */
-  private arrange(): void {
+  private reschedule(): void {
     this.cancel?.();
     this.cancel = null;
     if (this.current === 'paused' || this.hidden) return;
@@ -133,13 +133,13 @@ class SessionPacer implements Pacer {
   private tick(): void {
     if (this.session.frame().world.goal.outcome !== 'running') this.setPace('paused');
     else if (this.current === 'nextEvent') this.jump();
-    else if (this.current !== 'paused') this.pass(this.current);
-    if (this.cancel === null) this.arrange();
+    else if (this.current !== 'paused') this.advanceAtSpeed(this.current);
+    if (this.cancel === null) this.reschedule();
   }
 
-  private pass(factor: number): void {
+  private advanceAtSpeed(factor: number): void {
     const now = this.host.now();
-    const elapsed = Math.min(now - this.lastMs, LONGEST_STEP_MS);
+    const elapsed = Math.min(now - this.lastMs, MAX_STEP_MS);
     const { world } = this.session.frame();
     const target = world.now + Math.floor(elapsed * factor);
     const next = this.session.nextEventAt();
@@ -147,8 +147,8 @@ class SessionPacer implements Pacer {
     this.lastMs = now;
     let failure: DomainEvent | null = null;
     this.advance(target, (frame) => {
-      const news = this.newsIn(frame);
-      failure = factor > 1 ? news : null;
+      const newFailure = this.findNewFailure(frame);
+      failure = factor > 1 ? newFailure : null;
       return failure !== null;
     });
     if (failure !== null) this.slowDown(failure);
@@ -157,8 +157,8 @@ class SessionPacer implements Pacer {
   private jump(): void {
     let failure: DomainEvent | null = null;
     const found = this.advance(this.jumpTo, (frame) => {
-      failure = this.newsIn(frame);
-      return failure !== null || isWorthStopping(frame) || this.onlyEndIsLeft();
+      failure = this.findNewFailure(frame);
+      return failure !== null || hasVisibleEvent(frame) || this.isIdleUntilDeadline();
     });
     if (!found && this.session.nextEventAt() !== null) return;
     const { beforeJump } = this;
@@ -167,13 +167,13 @@ class SessionPacer implements Pacer {
   }
 
   /** Whether no events are scheduled before the level's deadline. */
-  private onlyEndIsLeft(): boolean {
+  private isIdleUntilDeadline(): boolean {
     const next = this.session.nextEventAt();
     return next === null || next >= this.session.frame().world.goal.deadlineMs;
   }
 
   /** Returns a new failure that should trigger a slowdown, or null. */
-  private newsIn(frame: Frame): DomainEvent | null {
+  private findNewFailure(frame: Frame): DomainEvent | null {
     return this.slowsDown ? this.failures.findNewFailure(frame.events) : null;
   }
 
@@ -200,18 +200,18 @@ class SessionPacer implements Pacer {
 }
 
 /** Whether the frame contains an event that is visible to the user. */
-function isWorthStopping(frame: Frame): boolean {
+function hasVisibleEvent(frame: Frame): boolean {
   return frame.events.some((event) => event.severity !== 'debug');
 }
 
 /** Whether there is an outage and no job, startup or shutdown is in progress. */
-function waitsForHelp(world: World): boolean {
-  const works =
+function needsIntervention(world: World): boolean {
+  const hasRunningJob =
     rows(world, 'job').some((job) => job.state === 'running') ||
     rows(world, 'node').some((node) => runningMaintenance(node) !== undefined);
-  const moves = rows(world, 'node').some((node) => {
+  const isStartingOrStopping = rows(world, 'node').some((node) => {
     const state = computerState(world, node.id);
     return state === 'starting' || state === 'shuttingDown';
   });
-  return !works && !moves && usersWithoutMail(world) > 0;
+  return !hasRunningJob && !isStartingOrStopping && usersWithoutMail(world) > 0;
 }

@@ -1,19 +1,26 @@
 import { type Command, executeCommand, nextEventAt, queryCommand, type World } from '#domain';
-import { type Actor, type Envelope, ms } from '#kernel';
+import { type Actor, type CommandLogEntry, ms } from '#kernel';
 import type { ScriptedCommand } from '#levels';
-import { runOn, type ScriptRun, type Stage } from './script-runner.ts';
+import { runScriptOnTarget, type ScriptResult, type ScriptTarget } from './script-runner.ts';
 import type { Session } from './session-types.ts';
-import { advance } from './timeline.ts';
+import { advanceWorld } from './timeline.ts';
 
 /**
  * Runs a script in a session as the `script` actor, then advances until the run ends or `untilMs` is reached.
  */
-export function runScript(session: Session, script: readonly ScriptedCommand[], untilMs: number): ScriptRun {
-  return runOn(stageOf(session), script, untilMs);
+export function runScript(
+  session: Session,
+  script: readonly ScriptedCommand[],
+  untilMs: number,
+): ScriptResult {
+  return runScriptOnTarget(createSessionTarget(session), script, untilMs);
 }
 
 /** Adapts a session for running scripts. `actorOf` determines the actor that is logged for each command. */
-export function stageOf(session: Session, actorOf: (command: Command) => Actor = () => 'script'): Stage {
+export function createSessionTarget(
+  session: Session,
+  actorOf: (command: Command) => Actor = () => 'script',
+): ScriptTarget {
   return {
     world: () => session.frame().world,
     query: (command) => session.query(command),
@@ -24,18 +31,18 @@ export function stageOf(session: Session, actorOf: (command: Command) => Actor =
 }
 
 /** Runs a script directly on a world, without the overhead of a log or checkpoints. */
-export function playScript(
+export function runScriptOnWorld(
   start: World,
   script: readonly ScriptedCommand[],
   untilMs: number,
-): ScriptRun & { readonly world: World } {
-  const stage = bareStage(start);
-  const run = runOn(stage, script, untilMs);
-  return { ...run, world: stage.world() };
+): ScriptResult & { readonly world: World } {
+  const target = createWorldTarget(start);
+  const run = runScriptOnTarget(target, script, untilMs);
+  return { ...run, world: target.world() };
 }
 
 /** Adapts a world for running scripts as the `script` actor. No log or checkpoints are recorded. */
-export function bareStage(start: World): Stage {
+export function createWorldTarget(start: World): ScriptTarget {
   let world = start;
   let seq = 0;
   return {
@@ -43,13 +50,13 @@ export function bareStage(start: World): Stage {
     query: (command) => queryCommand(world, command),
     submit: (command) => {
       seq += 1;
-      const envelope: Envelope<Command> = { seq, at: world.now, actor: 'script', command };
+      const envelope: CommandLogEntry<Command> = { seq, at: world.now, actor: 'script', command };
       const executed = executeCommand(world, envelope);
       world = executed.world;
       return executed.verdict;
     },
     advanceTo: (at) => {
-      world = advance(world, ms(at));
+      world = advanceWorld(world, ms(at));
     },
     nextEventAt: () => nextEventAt(world),
   };

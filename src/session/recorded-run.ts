@@ -16,7 +16,7 @@ function joinLogs({ base, log }: Pick<RunSource, 'base' | 'log'>): RecordedRun['
 export const fullLog = (session: Session): RecordedRun['entries'] =>
   joinLogs({ base: session.base, log: session.log() });
 
-export function segmentsOf({
+export function listRunSegments({
   earlier = [],
   entries,
   simVersion,
@@ -35,7 +35,7 @@ export function recordRun(save: RunSource): RecordedRun {
     entries: joinLogs(save),
     now: save.at,
     hash: save.hash,
-    ...(history === undefined ? {} : { earlier: segmentsOf(history) }),
+    ...(history === undefined ? {} : { earlier: listRunSegments(history) }),
   };
 }
 

@@ -1,6 +1,6 @@
 import { simVersion } from '#domain';
 import { hashOf } from '#kernel';
-import type { FirstSaveFile, SaveFile } from './session-types.ts';
+import type { SaveFile, SaveFileV1 } from './session-types.ts';
 
 type Content = Omit<SaveFile, 'seal'>;
 
@@ -23,34 +23,34 @@ export function toSaveFile({ level, world, ...run }: SaveSource): SaveFile {
     level,
     world,
   };
-  return { ...content, seal: sealOf(content) };
+  return { ...content, seal: computeSaveChecksum(content) };
 }
 
 /** The state needed to resume a run under later rules. */
-export type Lived = Pick<SaveFile, 'level' | 'world' | 'report'>;
+export type RunSnapshot = Pick<SaveFile, 'level' | 'world' | 'report'>;
 
 /** Upgrades a version 1 save to version 2, using the snapshot produced by its original engine. */
-export function laterSave({ seal: _, ...save }: FirstSaveFile, lived: Lived): SaveFile {
-  const content: Content = { ...save, version: 2, base: null, ...lived };
-  return { ...content, seal: sealOf(content) };
+export function upgradeVersion1Save({ seal: _, ...save }: SaveFileV1, snapshot: RunSnapshot): SaveFile {
+  const content: Content = { ...save, version: 2, base: null, ...snapshot };
+  return { ...content, seal: computeSaveChecksum(content) };
 }
 
 /** Caches the hashes of objects that do not change during a run. */
-const sealed = new WeakMap<object, string>();
+const hashCache = new WeakMap<object, string>();
 
-function sealOnce(value: object | null): string {
+function cachedHash(value: object | null): string {
   if (value === null) return '';
-  const known = sealed.get(value) ?? hashOf(value);
-  sealed.set(value, known);
-  return known;
+  const hash = hashCache.get(value) ?? hashOf(value);
+  hashCache.set(value, hash);
+  return hash;
 }
 
 /**
  * Computes a save's `seal` field. The world is covered indirectly by its hash, which is verified when the
  * world is used. The checksum detects corruption but is not a signature.
  */
-export function sealOf(content: Omit<FirstSaveFile, 'seal'> | Content): string {
+export function computeSaveChecksum(content: Omit<SaveFileV1, 'seal'> | Content): string {
   if (content.version === 1) return hashOf(content, content.log);
   const { world: _, level, base, ...rest } = content;
-  return hashOf({ ...rest, level: sealOnce(level), base: sealOnce(base) }, content.log);
+  return hashOf({ ...rest, level: cachedHash(level), base: cachedHash(base) }, content.log);
 }

@@ -1,11 +1,11 @@
 import type { Command, Verdict, World } from '#domain';
-import { troubleBegunBy } from '#domain/selectors';
+import { faultIdStartedBy } from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
 import type { ScriptedCommand } from '#levels';
-import { namesNobody, withNames } from './script-names.ts';
+import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 
 /** The simulation that a script runs against, backed by either a session or a plain world. */
-export interface Stage {
+export interface ScriptTarget {
   world(): World;
   query(command: Command): Verdict;
   submit(command: Command): Verdict;
@@ -14,25 +14,29 @@ export interface Stage {
 }
 
 /** A step whose command was still rejected after its timeout. */
-export interface RefusedStep {
+export interface RejectedStep {
   /** The one-based step number. */
   readonly step: number;
   readonly command: Command;
   readonly verdict: Extract<Verdict, { ok: false }>;
 }
 
-export interface ScriptRun {
-  readonly refused: readonly RefusedStep[];
+export interface ScriptResult {
+  readonly refused: readonly RejectedStep[];
   /** The number of steps submitted before the run ended or the time limit was reached. */
   readonly given: number;
 }
 
 /** Runs a script, then advances until the run ends or `untilMs` is reached. */
-export function runOn(stage: Stage, script: readonly ScriptedCommand[], untilMs: number): ScriptRun {
-  return complete(runStepwise(stage, script, untilMs));
+export function runScriptOnTarget(
+  target: ScriptTarget,
+  script: readonly ScriptedCommand[],
+  untilMs: number,
+): ScriptResult {
+  return runToCompletion(runStepwise(target, script, untilMs));
 }
 
-function complete<T>(work: Generator<void, T>): T {
+function runToCompletion<T>(work: Generator<void, T>): T {
   for (;;) {
     const step = work.next();
     if (step.done) return step.value;
@@ -41,63 +45,63 @@ function complete<T>(work: Generator<void, T>): T {
 
 /** Like `runScriptOnTarget`, but yields after each event so that the caller can interleave other work. */
 export function* runStepwise(
-  stage: Stage,
+  target: ScriptTarget,
   script: readonly ScriptedCommand[],
   untilMs: number,
-): Generator<void, ScriptRun> {
-  const refused: RefusedStep[] = [];
+): Generator<void, ScriptResult> {
+  const refused: RejectedStep[] = [];
   let given = 0;
   for (const [index, step] of script.entries()) {
-    if (!(yield* waitFor(stage, step, untilMs))) break;
-    const command = withNames(stage.world(), step.command);
-    const verdict = stage.submit(command);
+    if (!(yield* waitFor(target, step, untilMs))) break;
+    const command = resolvePlaceholders(target.world(), step.command);
+    const verdict = target.submit(command);
     given = index + 1;
     if (!verdict.ok) refused.push({ step: index + 1, command, verdict });
   }
-  yield* advanceUntil(stage, untilMs, () => false);
+  yield* advanceUntil(target, untilMs, () => false);
   return { refused, given };
 }
 
 /** Waits for a step's preconditions. Returns false if the run ends or the time limit is reached first. */
-function* waitFor(stage: Stage, step: ScriptedCommand, untilMs: number): Generator<void, boolean> {
+function* waitFor(target: ScriptTarget, step: ScriptedCommand, untilMs: number): Generator<void, boolean> {
   if (step.untilFault !== undefined)
-    yield* advanceUntil(stage, untilMs, () => hasStruck(stage.world(), `fault:${step.untilFault}`));
+    yield* advanceUntil(target, untilMs, () => hasStruck(target.world(), `fault:${step.untilFault}`));
   if (step.waitMs > 0)
-    yield* advanceUntil(stage, Math.min(untilMs, stage.world().now + step.waitMs), () => false);
+    yield* advanceUntil(target, Math.min(untilMs, target.world().now + step.waitMs), () => false);
   const { untilObjective } = step;
   if (untilObjective !== null)
-    yield* advanceUntil(stage, untilMs, () => isMet(stage.world(), untilObjective));
-  const giveUp = Math.min(untilMs, stage.world().now + step.patienceMs);
-  if (!isAllowed(stage, step.command))
-    yield* advanceUntil(stage, giveUp, () => isAllowed(stage, step.command));
-  const world = stage.world();
-  return world.goal.outcome === 'running' && (world.now < untilMs || isAllowed(stage, step.command));
+    yield* advanceUntil(target, untilMs, () => isMet(target.world(), untilObjective));
+  const timeoutAt = Math.min(untilMs, target.world().now + step.patienceMs);
+  if (!isAllowed(target, step.command))
+    yield* advanceUntil(target, timeoutAt, () => isAllowed(target, step.command));
+  const world = target.world();
+  return world.goal.outcome === 'running' && (world.now < untilMs || isAllowed(target, step.command));
 }
 
 const hasStruck = (world: World, id: string): boolean =>
-  world.events.some((event) => troubleBegunBy(event) === id);
+  world.events.some((event) => faultIdStartedBy(event) === id);
 
 function isMet(world: World, objective: string): boolean {
   return world.goal.objectives.some(({ id, metAt }) => id === objective && metAt !== null);
 }
 
-function isAllowed(stage: Stage, template: Command): boolean {
-  const command = withNames(stage.world(), template);
-  return !namesNobody(command) && stage.query(command).ok;
+function isAllowed(target: ScriptTarget, template: Command): boolean {
+  const command = resolvePlaceholders(target.world(), template);
+  return !hasUnresolvedPlaceholders(command) && target.query(command).ok;
 }
 
 /**
  * Advances one event at a time until `done` is true, the run ends or `untilMs` is reached. Returns the final
  * value of `done`.
  */
-export function passUntil(stage: Stage, untilMs: number, done: () => boolean): boolean {
-  return complete(advanceUntil(stage, untilMs, done));
+export function simulateUntil(target: ScriptTarget, untilMs: number, done: () => boolean): boolean {
+  return runToCompletion(advanceUntil(target, untilMs, done));
 }
 
-function* advanceUntil(stage: Stage, untilMs: number, done: () => boolean): Generator<void, boolean> {
-  while (stage.world().goal.outcome === 'running' && stage.world().now < untilMs && !done()) {
-    const next = stage.nextEventAt();
-    stage.advanceTo(ms(next === null ? untilMs : Math.min(next, untilMs)));
+function* advanceUntil(target: ScriptTarget, untilMs: number, done: () => boolean): Generator<void, boolean> {
+  while (target.world().goal.outcome === 'running' && target.world().now < untilMs && !done()) {
+    const next = target.nextEventAt();
+    target.advanceTo(ms(next === null ? untilMs : Math.min(next, untilMs)));
     yield;
   }
   return done();

@@ -1,5 +1,5 @@
 import type { Command, DomainEvent, MedalMargins, ScoreReport, Verdict, World } from '#domain';
-import type { Actor, Envelope, SimTime } from '#kernel';
+import type { Actor, CommandLogEntry, SimTime } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
 /** The update that views receive after each change: the current world and its new events. */
@@ -16,7 +16,7 @@ export interface Session {
   readonly level: CompiledLevel;
   readonly seed: number;
   /** The point at which the run was migrated to newer rules, or null if it has not been migrated. */
-  readonly base: Base | null;
+  readonly base: MigrationBase | null;
   /** Returns the latest frame. */
   frame(): Frame;
   /** Calls `listener` after each change. Returns an unsubscribe function. */
@@ -32,9 +32,9 @@ export interface Session {
   advanceTo(at: SimTime): void;
   /** Returns the time of the next queued event, or null if the queue is empty. */
   nextEventAt(): SimTime | null;
-  log(): readonly Envelope<Command>[];
+  log(): readonly CommandLogEntry<Command>[];
   /** Returns the accepted trainee commands, oldest first. */
-  deeds(): readonly Envelope<Command>[];
+  deeds(): readonly CommandLogEntry<Command>[];
   /** Undoes log entry `seq` and all later entries, including those with the same timestamp. */
   takeBack(seq: number): void;
   /** Returns the number of undo operations. */
@@ -49,10 +49,10 @@ export interface Session {
 }
 
 /** The part of a session that a pacer needs. */
-export type Timed = Pick<Session, 'frame' | 'subscribe' | 'advanceTo' | 'nextEventAt'>;
+export type AdvanceableSession = Pick<Session, 'frame' | 'subscribe' | 'advanceTo' | 'nextEventAt'>;
 
 /** The state of a run when it was migrated to newer rules. Its current log and timeline start here. */
-export interface Base {
+export interface MigrationBase {
   readonly world: World;
   /** The rules version before the migration. */
   readonly rules: number;
@@ -81,13 +81,13 @@ export interface RunSegment {
 /** Everything besides the level and seed that is needed to replay a run, even across upgrades. */
 export interface RecordedRun extends Omit<RunSegment, 'seq'> {
   /** The entries of all segments, numbered consecutively. */
-  readonly entries: readonly Envelope<Command>[];
+  readonly entries: readonly CommandLogEntry<Command>[];
   /** The segments before the last one, oldest first. */
   readonly earlier?: readonly RunSegment[] | undefined;
 }
 
 /** The first release's save format. It contains no world, so only that release's engine can restore it. */
-export interface FirstSaveFile {
+export interface SaveFileV1 {
   readonly format: 'cluster-room-save';
   readonly version: 1;
   readonly simVersion: number;
@@ -96,7 +96,7 @@ export interface FirstSaveFile {
   readonly seed: number;
   /** The simulated time when the run was saved, in milliseconds. */
   readonly at: number;
-  readonly log: readonly Envelope<Command>[];
+  readonly log: readonly CommandLogEntry<Command>[];
   /** The world hash at `at`. */
   readonly hash: string;
   /** A checksum of all other fields, which detects corruption and manual edits. */
@@ -107,10 +107,10 @@ export interface FirstSaveFile {
  * A saved run. Under the same rules, the level, seed and log reproduce the run exactly, and the hashes verify
  * it. The world, level and report are also stored so that later releases can open the save.
  */
-export interface SaveFile extends Omit<FirstSaveFile, 'version'> {
+export interface SaveFile extends Omit<SaveFileV1, 'version'> {
   readonly version: 2;
   /** Null if the log begins at the start of the level. */
-  readonly base: Base | null;
+  readonly base: MigrationBase | null;
   readonly world: World;
   readonly level: CompiledLevel;
   /** The final score, or null if the run is still in progress. */

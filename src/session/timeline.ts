@@ -1,13 +1,13 @@
 import {
   type Command,
+  CopyOnWriteTables,
   type DomainEvent,
   drainUntil,
   executeCommand,
   nextEventAt,
-  OwnTables,
   type World,
 } from '#domain';
-import { type Envelope, ms, type SimTime } from '#kernel';
+import { type CommandLogEntry, ms, type SimTime } from '#kernel';
 
 /** A world snapshot and the number of log entries that have been applied to it. */
 export interface Checkpoint {
@@ -16,15 +16,15 @@ export interface Checkpoint {
 }
 
 /** A checkpoint stored without its events, which are restored from the run's shared event list. */
-interface Kept extends Checkpoint {
+interface StoredCheckpoint extends Checkpoint {
   readonly eventCount: number;
 }
 
 /** The maximum number of checkpoints per session. With structural sharing, each takes a few kilobytes. */
 const CHECKPOINT_LIMIT = 720;
-const CHECKPOINT_EVERY_MS = 60_000;
+const CHECKPOINT_INTERVAL_MS = 60_000;
 
-const kept = ({ world, logLength }: Checkpoint): Kept => ({
+const toStoredCheckpoint = ({ world, logLength }: Checkpoint): StoredCheckpoint => ({
   world: { ...world, events: [] },
   logLength,
   eventCount: world.events.length,
@@ -32,15 +32,15 @@ const kept = ({ world, logLength }: Checkpoint): Kept => ({
 
 /** A run's checkpoints in chronological order, beginning with its initial state. */
 export class Timeline {
-  private checkpoints: readonly Kept[];
+  private checkpoints: readonly StoredCheckpoint[];
 
-  private constructor(checkpoints: readonly Kept[]) {
+  private constructor(checkpoints: readonly StoredCheckpoint[]) {
     this.checkpoints = checkpoints;
   }
 
   /** Creates a timeline with one initial checkpoint. */
   static from(first: Checkpoint): Timeline {
-    return new Timeline([kept(first)]);
+    return new Timeline([toStoredCheckpoint(first)]);
   }
 
   /**
@@ -49,9 +49,9 @@ export class Timeline {
    */
   note(world: World, logLength: number): boolean {
     const last = this.checkpoints.at(-1);
-    if (last === undefined || world.now - last.world.now < CHECKPOINT_EVERY_MS) return false;
+    if (last === undefined || world.now - last.world.now < CHECKPOINT_INTERVAL_MS) return false;
     if (world.seq === last.world.seq && world.events.length === last.eventCount) return false;
-    const all = [...this.checkpoints, kept({ world, logLength })];
+    const all = [...this.checkpoints, toStoredCheckpoint({ world, logLength })];
     // When the list is full, drop every other checkpoint. Seeking far back becomes slower but remains exact.
     this.checkpoints = all.length > CHECKPOINT_LIMIT ? all.filter((_, index) => index % 2 === 0) : all;
     return true;
@@ -65,50 +65,52 @@ export class Timeline {
     const found = this.checkpoints.findLast(
       (checkpoint) => checkpoint.world.now <= at && checkpoint.logLength <= logLength,
     );
-    const { world, eventCount, ...checkpoint } = found ?? (this.checkpoints[0] as Kept);
+    const { world, eventCount, ...checkpoint } = found ?? (this.checkpoints[0] as StoredCheckpoint);
     return { ...checkpoint, world: { ...world, events: events.slice(0, eventCount) } };
   }
 
   /** Returns a copy of the timeline, truncated at the given time and log length. */
   upTo(at: SimTime, logLength: number): Timeline {
     return new Timeline(
-      this.checkpoints.filter(({ world, logLength: lived }) => world.now <= at && lived <= logLength),
+      this.checkpoints.filter(
+        ({ world, logLength: appliedCount }) => world.now <= at && appliedCount <= logLength,
+      ),
     );
   }
 }
 
 /** Called before each time step. Must return true if it retains a reference to the world. */
-type Visit = (world: World, logLength: number) => boolean;
+type WorldVisitor = (world: World, logLength: number) => boolean;
 
 /** Processes all queued events up to `at` and returns the resulting world. */
-export function advance(
+export function advanceWorld(
   world: World,
   at: SimTime,
   visit: (world: World) => boolean = () => false,
-  own = new OwnTables(),
+  writableTables = new CopyOnWriteTables(),
 ): World {
   let current = world;
   for (let next = nextEventAt(current); next !== null && next <= at; next = nextEventAt(current)) {
-    if (visit(current)) own.letGo();
-    current = drainUntil(current, next, own);
+    if (visit(current)) writableTables.letGo();
+    current = drainUntil(current, next, writableTables);
   }
-  return current.now < at ? drainUntil(current, at, own) : current;
+  return current.now < at ? drainUntil(current, at, writableTables) : current;
 }
 
 /** Replays the log from a checkpoint up to `at`. */
-export function relive(
+export function replayFromCheckpoint(
   from: Checkpoint,
-  log: readonly Envelope<Command>[],
+  log: readonly CommandLogEntry<Command>[],
   at: SimTime,
-  visit: Visit = () => false,
+  visit: WorldVisitor = () => false,
 ): World {
-  const own = new OwnTables();
+  const writableTables = new CopyOnWriteTables();
   let { world, logLength } = from;
   for (const envelope of log.slice(from.logLength)) {
     if (envelope.at > at) break;
-    world = advance(world, envelope.at, (seen) => visit(seen, logLength), own);
-    world = executeCommand(world, envelope, own).world;
+    world = advanceWorld(world, envelope.at, (seen) => visit(seen, logLength), writableTables);
+    world = executeCommand(world, envelope, writableTables).world;
     logLength += 1;
   }
-  return advance(world, ms(at), (seen) => visit(seen, logLength), own);
+  return advanceWorld(world, ms(at), (seen) => visit(seen, logLength), writableTables);
 }

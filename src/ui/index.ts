@@ -1,6 +1,7 @@
 // The title screen uses only the lightweight components in shell/, which do not depend on React Aria.
 
-export { keyOf } from './collection/key-of.ts';
+export { AriaLocaleProvider } from './aria-locale-provider.tsx';
+export { findRowKey } from './collection/find-row-key.ts';
 export { LineList, type LineListProps, type TextLine } from './collection/line-list.tsx';
 export { type ListColumn, type ListSort, type RowIcon, sortRows } from './collection/list-model.ts';
 export { ListView, type ListViewProps } from './collection/list-view.tsx';
@@ -11,7 +12,7 @@ export {
   type TaskStatus,
   worstStatus,
 } from './collection/task-list.tsx';
-export { branchIds, findNode, type TreeNode } from './collection/tree-model.ts';
+export { findTreeNode, listBranchIds, type TreeNode } from './collection/tree-model.ts';
 export { TreeView, type TreeViewProps } from './collection/tree-view.tsx';
 // The consoles use the classic Windows components.
 export { CrashBoundary, type CrashBoundaryProps } from './crash/crash-boundary.tsx';
@@ -25,8 +26,8 @@ export {
 } from './dialog/message-box.tsx';
 export { PropertySheet, type PropertySheetProps } from './dialog/property-sheet.tsx';
 export { Wizard, type WizardProps } from './dialog/wizard.tsx';
-export { neighbourPage, type WizardPage } from './dialog/wizard-model.ts';
-export { WizardNote } from './dialog/wizard-note.tsx';
+export { WizardError } from './dialog/wizard-error.tsx';
+export { findAdjacentPage, type WizardPage } from './dialog/wizard-model.ts';
 export { Button, type ButtonProps } from './fields/button.tsx';
 export { CheckBox, type CheckBoxProps } from './fields/check-box.tsx';
 export { ComboBox, type ComboBoxProps } from './fields/combo-box.tsx';
@@ -42,7 +43,6 @@ export { RadioGroup, type RadioGroupProps } from './fields/radio-group.tsx';
 export { Select, type SelectProps } from './fields/select.tsx';
 export { PasswordField, TextField, type TextFieldProps } from './fields/text-field.tsx';
 export { Icon, type IconName, type IconProps, type IconState } from './icon/icon.tsx';
-export { KitLanguage } from './kit-language.tsx';
 export { ConsoleFrame, type ConsoleFrameProps } from './layout/console-frame.tsx';
 export { GroupBox, type GroupBoxProps } from './layout/group-box.tsx';
 export { SplitPane, type SplitPaneProps } from './layout/split-pane.tsx';
@@ -57,7 +57,7 @@ export { type ContextMenuHandle, useContextMenu } from './menu/use-context-menu.
 export { type Caption, Captions } from './shell/captions.tsx';
 export { Card, type CardProps } from './shell/card.tsx';
 export { type Segment, SegmentedControl, type SegmentedControlProps } from './shell/segmented-control.tsx';
-export { type Tone, ToneSign } from './shell/tone.tsx';
+export { type Tone, ToneIcon } from './shell/tone.tsx';
 export { VisuallyHidden } from './shell/visually-hidden.tsx';
 export {
   type Appearance,
@@ -75,13 +75,18 @@ export {
   type WindowDefinition,
 } from './window/desktop.tsx';
 export { Taskbar, type TaskbarProps, type TaskbarWindow } from './window/taskbar.tsx';
-export { redrawLists, useRefresh } from './window/use-refresh.ts';
-export { useWindowKeys, type WindowKeys } from './window/use-window-keys.ts';
+export { flashLists, useRefresh } from './window/use-refresh.ts';
 export {
+  findOpenWindow,
   useWindowManager,
   type WindowActions,
   type WindowManager,
-  windowOf,
 } from './window/use-window-manager.ts';
+export { useWindowShortcuts, type WindowShortcuts } from './window/use-window-shortcuts.ts';
 export { useCloseWindow, useWindowTitle } from './window/window-context.ts';
-export { noWindows, type OpenOptions, reduceWindows, type WindowsState } from './window/window-reducer.ts';
+export {
+  INITIAL_WINDOW_STATE,
+  type OpenWindowOptions,
+  type WindowManagerState,
+  windowReducer,
+} from './window/window-reducer.ts';

@@ -3,15 +3,15 @@ import { dirname, join, resolve } from 'node:path';
 import { cruise, type ICruiseResult } from 'dependency-cruiser';
 import { beforeAll, describe, expect, it } from 'vitest';
 import configuration from '../../.dependency-cruiser.mjs';
-import { BOUNDARY_PLANTS, PLANT_PROPS, SOUND_TREE } from './boundary-plants.ts';
+import { BOUNDARY_VIOLATIONS, VALID_PROJECT_FILES, VIOLATION_SUPPORT_FILES } from './boundary-fixtures.ts';
 import upwardImports from './upward-imports.json' with { type: 'json' };
 
 /** Fixtures are written inside the project so that their imports resolve to the installed packages. */
-const PLANTED_ROOT = resolve('test-results/planted-boundaries');
-const LEAST_MODULES = 60;
+const FIXTURE_ROOT = resolve('test-results/planted-boundaries');
+const MIN_MODULES = 60;
 const RULES = configuration.forbidden.map((rule) => rule.name);
 
-async function cruiseTree(baseDir: string): Promise<ICruiseResult> {
+async function analyzeDependencies(baseDir: string): Promise<ICruiseResult> {
   const { enhancedResolveOptions, ...options } = configuration.options;
   const result = await cruise(
     ['src'],
@@ -31,8 +31,8 @@ function violations(result: ICruiseResult): readonly string[] {
 /**
  * Writes a fixture project. Each test needs its own folder because dependency-cruiser caches what it reads.
  */
-function plantTree(name: string, files: Readonly<Record<string, string>>): string {
-  const root = join(PLANTED_ROOT, name);
+function writeFixtureProject(name: string, files: Readonly<Record<string, string>>): string {
+  const root = join(FIXTURE_ROOT, name);
   rmSync(root, { recursive: true, force: true });
   const { imports } = JSON.parse(readFileSync('package.json', 'utf8')) as { imports: Record<string, string> };
   const manifest = JSON.stringify({ name: 'planted', type: 'module', imports });
@@ -44,11 +44,11 @@ function plantTree(name: string, files: Readonly<Record<string, string>>): strin
 }
 
 /** The maximum number of imports from a lower `src/domain` layer to a higher one. Never raise this limit. */
-const MOST_UPWARD_IMPORTS = 20;
+const MAX_UPWARD_IMPORTS = 20;
 
 describe('module boundary rules', () => {
   it('are satisfied by the source code', async () => {
-    const result = await cruiseTree(process.cwd());
+    const result = await analyzeDependencies(process.cwd());
     const all = violations(result);
     const upwards = all.filter((line) => line.startsWith('subjects-above-'));
     expect(all.filter((line) => !upwards.includes(line))).toEqual([]);
@@ -56,29 +56,33 @@ describe('module boundary rules', () => {
       upwards.map((line) => line.replace(/^.*: /, '').replaceAll('src/domain/', '')).toSorted(),
       'Remove new imports from higher domain layers, and delete obsolete entries from upward-imports.json',
     ).toEqual(upwardImports);
-    expect(upwardImports.length).toBeLessThanOrEqual(MOST_UPWARD_IMPORTS);
+    expect(upwardImports.length).toBeLessThanOrEqual(MAX_UPWARD_IMPORTS);
     // Make sure that the test cannot pass just because no files were scanned.
-    expect(result.summary.totalCruised).toBeGreaterThan(LEAST_MODULES);
-    expect(result.summary.totalDependenciesCruised).toBeGreaterThan(2 * LEAST_MODULES);
+    expect(result.summary.totalCruised).toBeGreaterThan(MIN_MODULES);
+    expect(result.summary.totalDependenciesCruised).toBeGreaterThan(2 * MIN_MODULES);
   });
 
   it('accept permitted imports', async () => {
-    expect(violations(await cruiseTree(plantTree('valid', SOUND_TREE)))).toEqual([]);
+    expect(violations(await analyzeDependencies(writeFixtureProject('valid', VALID_PROJECT_FILES)))).toEqual(
+      [],
+    );
   });
 
   describe('detect a deliberate violation of', () => {
     let caught: readonly string[] = [];
 
     beforeAll(async () => {
-      const plants = Object.fromEntries(BOUNDARY_PLANTS.map(({ path, source }) => [path, source]));
-      const result = await cruiseTree(plantTree('broken', { ...SOUND_TREE, ...PLANT_PROPS, ...plants }));
+      const fixtures = Object.fromEntries(BOUNDARY_VIOLATIONS.map(({ path, source }) => [path, source]));
+      const result = await analyzeDependencies(
+        writeFixtureProject('broken', { ...VALID_PROJECT_FILES, ...VIOLATION_SUPPORT_FILES, ...fixtures }),
+      );
       caught = result.summary.violations.map(({ rule, from }) => `${rule.name} in ${from}`);
     });
 
     it.each(RULES)('%s', (name) => {
-      const plants = BOUNDARY_PLANTS.filter(({ rule }) => rule === name);
-      expect(plants, `${name} has no violation fixture`).not.toEqual([]);
-      const expected = plants.map(({ path }) => `${name} in ${path}`);
+      const fixtures = BOUNDARY_VIOLATIONS.filter(({ rule }) => rule === name);
+      expect(fixtures, `${name} has no violation fixture`).not.toEqual([]);
+      const expected = fixtures.map(({ path }) => `${name} in ${path}`);
       expect(caught.filter((entry) => expected.includes(entry))).not.toEqual([]);
       // A cycle is reported for only one of its files.
       if (name !== 'no-circular') expect(expected.filter((entry) => !caught.includes(entry))).toEqual([]);

@@ -4,14 +4,14 @@ import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import type { z } from 'zod';
 import { type FaultKind, faultSpecs } from '#domain';
-import { examSchema, itemsSchema, objectivesSchema } from '#exam';
+import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
-import { blundersSchema, scriptSchema } from '../../src/levels/script-schema.ts';
-import { fieldsOfFault } from '../../src/scenarios/fault-words.ts';
+import { faultyRunsSchema, scriptSchema } from '../../src/levels/script-schema.ts';
+import { requiredFaultFields } from '../../src/scenarios/fault-schema.ts';
 import { scenarioSchema } from '../../src/scenarios/scenario-schema.ts';
 
-const LINE = 110;
+const MAX_LINE_LENGTH = 110;
 
 const pages = readdirSync('docs', { recursive: true, encoding: 'utf8' })
   .filter((name) => name.endsWith('.md'))
@@ -26,7 +26,7 @@ const anchorOf = (heading: string): string =>
     .replaceAll(/[^\p{L}\p{N}\- _]/gu, '')
     .replaceAll(' ', '-');
 
-function hasPlace(from: string, link: string): boolean {
+function linkTargetExists(from: string, link: string): boolean {
   const [file = '', anchor] = link.split('#');
   const path = file === '' ? from : join(dirname(from), file);
   if (!existsSync(path)) return false;
@@ -39,15 +39,15 @@ function hasPlace(from: string, link: string): boolean {
 const schemas: Readonly<Record<string, z.ZodType>> = {
   cases: scenarioSchema,
   steps: scriptSchema,
-  blunders: blundersSchema,
-  items: itemsSchema,
+  blunders: faultyRunsSchema,
+  items: questionFileSchema,
 };
 
 function schemaForExample(page: string, example: object): z.ZodType {
   if ('saveAndReturn' in example) return examSchema;
   const [key = ''] = Object.keys(example);
   // Exam objectives and level objectives use the same key.
-  if (key === 'objectives' && page === join('docs', 'questions.md')) return objectivesSchema;
+  if (key === 'objectives' && page === join('docs', 'questions.md')) return syllabusSchema;
   return schemas[key] ?? levelSchema.partial();
 }
 
@@ -73,7 +73,7 @@ function fieldsIn({
 }
 
 /** Lists the schema fields that do not appear as code in any matching page. */
-function unexplained(schema: string, name: RegExp): readonly string[] {
+function findUndocumentedFields(schema: string, name: RegExp): readonly string[] {
   const text = pages.filter(({ path }) => name.test(path)).map((page) => page.text);
   const code = text.flatMap((page) => page.match(/```[\s\S]*?```|`[^`\n]+`/g) ?? []).join('\n');
   const words = new Set(code.match(/\w+/g));
@@ -95,7 +95,7 @@ describe('README and docs', () => {
   it('have no broken links', () => {
     const broken = pages.flatMap(({ path, text }) =>
       [...text.matchAll(/\]\((?!https?:)([^)\s]+)\)/g)]
-        .filter(([, link = '']) => !hasPlace(path, link))
+        .filter(([, link = '']) => !linkTargetExists(path, link))
         .map(([, link]) => `${path}: ${link}`),
     );
     expect(broken).toEqual([]);
@@ -120,9 +120,11 @@ describe('README and docs', () => {
     expect(pages.map(({ path }) => path).filter((path) => !reached.has(path))).toEqual([]);
   });
 
-  it(`have lines of at most ${LINE} characters`, () => {
+  it(`have lines of at most ${MAX_LINE_LENGTH} characters`, () => {
     const long = pages.flatMap(({ path, text }) =>
-      text.split('\n').flatMap((line, index) => (line.length > LINE ? [`${path}:${index + 1}`] : [])),
+      text
+        .split('\n')
+        .flatMap((line, index) => (line.length > MAX_LINE_LENGTH ? [`${path}:${index + 1}`] : [])),
     );
     expect(long).toEqual([]);
   });
@@ -151,8 +153,8 @@ describe('README and docs', () => {
   it('credit every package with its license, and no others', () => {
     const page = readFileSync('docs/credits.md', 'utf8');
     const credited = [...page.matchAll(/^\| (.*`.*) \| (.+?) \|$/gm)].flatMap(
-      ([, names = '', licence = '']) =>
-        [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => [name, licence.replace(/^.*\| /, '')]),
+      ([, names = '', license = '']) =>
+        [...names.matchAll(/`([^`]+)`/g)].map(([, name = '']) => [name, license.replace(/^.*\| /, '')]),
     );
     const { dependencies, optionalDependencies, devDependencies } = JSON.parse(
       readFileSync('package.json', 'utf8'),
@@ -182,7 +184,7 @@ describe('README and docs', () => {
       const [target] = faultSpecs[kind].hits;
       expect(fieldsFor(target), kind).toHaveLength(1);
       expect([...fieldsFor(target), ...fieldsFor(kind)].flat(), kind).toEqual(
-        expect.arrayContaining([...fieldsOfFault(kind)]),
+        expect.arrayContaining([...requiredFaultFields(kind)]),
       );
     }
   });
@@ -194,7 +196,7 @@ describe('README and docs', () => {
   });
 
   it('explain every level and test scenario key', () => {
-    expect(unexplained('public/level.schema.json', /level/)).toEqual([]);
-    expect(unexplained('public/scenario.schema.json', /scenario/)).toEqual([]);
+    expect(findUndocumentedFields('public/level.schema.json', /level/)).toEqual([]);
+    expect(findUndocumentedFields('public/scenario.schema.json', /scenario/)).toEqual([]);
   });
 });

@@ -53,14 +53,14 @@ const text = z.string().min(1);
 const tests = z.array(text).min(1);
 const step = z.strictObject({ do: text, where: text, commands: z.array(text).default([]), tests });
 const procedures = z.array(z.strictObject({ procedure: text, steps: z.array(step) }));
-const refusals = z.array(z.strictObject({ window: text, page: text, refused: text, tests }));
+const rejectionsSchema = z.array(z.strictObject({ window: text, page: text, refused: text, tests }));
 
 const read = (name: string): unknown => parse(readFileSync(`${FOLDER}/${name}.yaml`, 'utf8'));
 
 const files = z.record(z.string(), text).parse(read('tests'));
 const byFile = Object.keys(PROCEDURES).map((name) => ({ name, list: procedures.parse(read(name)) }));
 const all = byFile.flatMap(({ list }) => list);
-const refused = refusals.parse(read('refusals'));
+const rejections = rejectionsSchema.parse(read('refusals'));
 
 /** The commands in the last column of each section of the manual. */
 const manual = new Map(
@@ -88,8 +88,8 @@ describe(FOLDER, () => {
   });
 
   it('references existing tests for each step and rejection', () => {
-    expect(refused.length).toBeGreaterThan(60);
-    const named = [...all.flatMap(({ steps }) => steps), ...refused].flatMap((row) => row.tests);
+    expect(rejections.length).toBeGreaterThan(60);
+    const named = [...all.flatMap(({ steps }) => steps), ...rejections].flatMap((row) => row.tests);
     expect(Object.keys(files).toSorted()).toEqual([...new Set(named)].toSorted());
     expect(Object.values(files).filter((path) => !existsSync(path))).toEqual([]);
   });

@@ -17,19 +17,19 @@ function projectFiles(): readonly string[] {
     encoding: 'utf8',
   });
   if (git.status === 0) return git.stdout.split('\0').filter((path) => path !== '');
-  return filesBelow('.');
+  return listFilesRecursively('.');
 }
 
-function filesBelow(folder: string): readonly string[] {
+function listFilesRecursively(folder: string): readonly string[] {
   return readdirSync(folder, { withFileTypes: true }).flatMap((entry) => {
     const path = join(folder, entry.name);
     if (IGNORED.has(entry.name)) return [];
-    if (entry.isDirectory()) return filesBelow(path);
+    if (entry.isDirectory()) return listFilesRecursively(path);
     return [relative('.', path).split(sep).join('/')];
   });
 }
 
-function linesWith(pattern: RegExp): readonly string[] {
+function findMatchingLines(pattern: RegExp): readonly string[] {
   return projectFiles()
     .filter((path) => !BINARY.test(path) && path !== SELF)
     .flatMap((path) =>
@@ -68,10 +68,11 @@ function lockedPackages(): readonly (readonly [string, LockedPackage])[] {
 }
 
 /** Whether an optional package targets a platform other than the test platform (Linux x64 with glibc). */
-function isForOtherSystem({ optional, os, cpu, libc }: LockedPackage): boolean {
+function isForOtherPlatform({ optional, os, cpu, libc }: LockedPackage): boolean {
   if (optional !== true || os === undefined) return false;
-  const isOurs = os.includes('linux') && cpu?.includes('x64') === true && libc?.includes('musl') !== true;
-  return !isOurs;
+  const isTestPlatform =
+    os.includes('linux') && cpu?.includes('x64') === true && libc?.includes('musl') !== true;
+  return !isTestPlatform;
 }
 
 describe('repository', () => {
@@ -80,12 +81,12 @@ describe('repository', () => {
   });
 
   it('contains no machine-specific paths', () => {
-    expect(linesWith(/(?:^|["'`\s(=])\/(?:home|Users|root|work|tmp|opt|mnt)\/[\w.-]/)).toEqual([]);
+    expect(findMatchingLines(/(?:^|["'`\s(=])\/(?:home|Users|root|work|tmp|opt|mnt)\/[\w.-]/)).toEqual([]);
   });
 
   it('contains no package registry URLs', () => {
     expect(
-      linesWith(
+      findMatchingLines(
         /registry\.npmjs\.org|registry\.yarnpkg\.com|https?:\/\/[^\s"']*(?:artifactory|nexus|verdaccio)/,
       ),
     ).toEqual([]);
@@ -96,22 +97,22 @@ describe('repository', () => {
     expect(packages.length).toBeGreaterThan(100);
     expect(packages.filter(([, entry]) => entry.resolved !== undefined).map(([path]) => path)).toEqual([]);
     // Binaries for other platforms may have no checksum, because some registries do not serve them.
-    const unproven = packages.filter(
-      ([, entry]) => entry.integrity === undefined && !isForOtherSystem(entry),
+    const withoutChecksum = packages.filter(
+      ([, entry]) => entry.integrity === undefined && !isForOtherPlatform(entry),
     );
-    expect(unproven.map(([path]) => path)).toEqual([]);
+    expect(withoutChecksum.map(([path]) => path)).toEqual([]);
   });
 
   it('locks the optional packages for all platforms, as npm ci requires', () => {
     const packages = lockedPackages();
     const paths = new Set(packages.map(([path]) => path));
-    const wanted = packages.flatMap(([path, entry]) =>
+    const required = packages.flatMap(([path, entry]) =>
       Object.keys(entry.optionalDependencies ?? {}).map((name) => [path, name] as const),
     );
-    const missing = wanted.filter(
+    const missing = required.filter(
       ([path, name]) => !paths.has(`node_modules/${name}`) && !paths.has(`${path}/node_modules/${name}`),
     );
-    expect(wanted.length).toBeGreaterThan(20);
+    expect(required.length).toBeGreaterThan(20);
     expect(missing).toEqual([]);
   });
 
@@ -120,11 +121,11 @@ describe('repository', () => {
       string,
       Record<string, string>
     >;
-    const loose = Object.entries({
+    const unpinned = Object.entries({
       ...manifest['dependencies'],
       ...manifest['optionalDependencies'],
       ...manifest['devDependencies'],
     }).filter(([, version]) => !/^(npm:[a-z-]+@)?\d+\.\d+\.\d+$/.test(version));
-    expect(loose).toEqual([]);
+    expect(unpinned).toEqual([]);
   });
 });

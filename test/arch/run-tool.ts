@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 
 /** Runs a Node.js script. Returns its combined output and whether it failed. */
-export function run(
+export function runTool(
   script: string,
   ...args: string[]
 ): Promise<{ readonly failed: boolean; readonly text: string }> {
@@ -14,7 +14,7 @@ export function run(
 }
 
 /** Runs a Node.js script. Returns its output if it fails, or an empty string if it succeeds. */
-export async function complaints(script: string, ...args: string[]): Promise<string> {
-  const { failed, text } = await run(script, ...args);
+export async function getToolErrors(script: string, ...args: string[]): Promise<string> {
+  const { failed, text } = await runTool(script, ...args);
   return failed ? `failed: ${text}` : '';
 }

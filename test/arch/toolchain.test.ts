@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { complaints, run } from './run-tool.ts';
+import { getToolErrors, runTool } from './run-tool.ts';
 
 const COMPILER = 'node_modules/typescript-native/bin/tsc';
 /**
@@ -10,7 +10,7 @@ const ONE_CHECKER = ['--checkers', '1'];
 /** These checks run as tests so that a single run reports all failures in one summary. */
 describe('toolchain', () => {
   it.each(['engine', 'web', 'node'])('the compiler accepts tsconfig.%s.json', async (name) => {
-    const { failed, text } = await run(
+    const { failed, text } = await runTool(
       COMPILER,
       '-p',
       `tsconfig.${name}.json`,
@@ -25,14 +25,14 @@ describe('toolchain', () => {
   });
 
   it('the compiler rejects a deliberate type error', async () => {
-    expect(await complaints(COMPILER, '-p', 'test/arch/planted/types/tsconfig.json')).toContain(
+    expect(await getToolErrors(COMPILER, '-p', 'test/arch/planted/types/tsconfig.json')).toContain(
       "error TS2322: Type 'string' is not assignable to type 'number'",
     );
   });
 
   it('the linter and the formatter report no problems', async () => {
     expect(
-      await complaints('node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'),
+      await getToolErrors('node_modules/@biomejs/biome/bin/biome', 'check', '--error-on-warnings', '.'),
     ).toBe('');
   });
 });

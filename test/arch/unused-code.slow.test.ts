@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
-import { complaints } from './run-tool.ts';
+import { getToolErrors } from './run-tool.ts';
 
 it('there are no unused files, exports or packages', async () => {
-  expect(await complaints('node_modules/knip/bin/knip.js', '--no-progress')).toBe('');
+  expect(await getToolErrors('node_modules/knip/bin/knip.js', '--no-progress')).toBe('');
 });

@@ -4,20 +4,20 @@ import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { Desk } from '../support/screens/desk.ts';
-import { recoveryBefore } from '../support/screens/saves.ts';
-import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 /**
  * Returns a run in which NODE1 has a failed system disk and two ASR sets: one on tape and one on that disk.
  */
-function twoSets(): Session {
-  const session = recoveryBefore('writeRecoveryFloppy');
+function runWithTwoAsrSets(): Session {
+  const session = recoverySessionBeforeCommand('writeRecoveryFloppy');
   const floppy: Command = { type: 'writeRecoveryFloppy', node: 'NODE1' };
-  const again: Command = { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'C:\\Backup.bkf' };
+  const backUpToFile: Command = { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'C:\\Backup.bkf' };
   for (const [command, wait] of [
     [floppy, 1],
-    [again, 30],
+    [backUpToFile, 30],
     [floppy, 30],
     [{ type: 'holdPowerButton', device: 'NODE1' }, 5],
   ] as const) {
@@ -36,26 +36,26 @@ describe('Automated System Recovery', () => {
     browser = await workerBrowser();
   });
 
-  async function atNode1(session: Session) {
-    const page = await visit(browser, inject('baseUrl'));
+  async function openNode1Screen(session: Session) {
+    const page = await openGamePage(browser, inject('baseUrl'));
     await importRun(page, session);
-    const desk = new Desk(page);
-    await desk.screenOf('NODE1');
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('NODE1');
     return { page, desk };
   }
 
   it('runs the preparation wizard, cancels and repeats a backup, and writes the floppy (A-1, A-5)', async () => {
-    const begun = recoveryBefore('backUpNode');
-    const { page, desk } = await atNode1(begun);
+    const initial = recoverySessionBeforeCommand('backUpNode');
+    const { page, desk } = await openNode1Screen(initial);
     await desk.press('Start');
     await desk.pick('All Programs', 'Accessories', 'System Tools', 'Backup');
     await desk.press('Advanced Mode');
     await desk.press(ASR);
     await desk.next('Backup Destination');
     await page.getByText('File', { exact: true }).click();
-    await desk.write('Backup media or file name:', 'Backup');
+    await desk.fill('Backup media or file name:', 'Backup');
     await expect.poll(() => page.getByText('The backup destination is not valid').count()).toBeGreaterThan(0);
-    await desk.write('Backup media or file name:', 'X:\\Backup.bkf');
+    await desk.fill('Backup media or file name:', 'X:\\Backup.bkf');
     await expect
       .poll(() => page.getByText('the drive is not available on this computer').count())
       .toBeGreaterThan(0);
@@ -64,7 +64,7 @@ describe('Automated System Recovery', () => {
     expect(await page.getByLabel('Backup media or file name:').last().inputValue()).toBe('X:\\Backup.bkf');
     await desk.press('Cancel');
     await page.getByRole('dialog', { name: /Preparation Wizard/ }).waitFor({ state: 'detached' });
-    expect((await exportRun(page)).log).toHaveLength(begun.log().length);
+    expect((await exportRun(page)).log).toHaveLength(initial.log().length);
     for (const end of ['Cancel', null]) {
       await desk.press(ASR);
       await desk.next('Backup Destination');
@@ -81,7 +81,7 @@ describe('Automated System Recovery', () => {
     await desk.press('OK');
     await page.getByText('Remove the floppy disk and label it').waitFor();
     const { log } = await exportRun(page);
-    expect(log.slice(begun.log().length).map(({ command }) => command)).toEqual([
+    expect(log.slice(initial.log().length).map(({ command }) => command)).toEqual([
       { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'Tape' },
       { type: 'cancelBackup', node: 'NODE1' },
       { type: 'backUpNode', node: 'NODE1', kind: 'asr', media: 'Tape' },
@@ -92,7 +92,7 @@ describe('Automated System Recovery', () => {
   });
 
   it('replaces a failed disk in the wiring list and restores the node by keyboard (A-7)', async () => {
-    const { page } = await atNode1(twoSets());
+    const { page } = await openNode1Screen(runWithTwoAsrSets());
     await page.getByRole('button', { name: 'Open wiring list' }).click();
     await page.getByRole('button', { name: 'Replace system disk in NODE1' }).click();
     await page.getByRole('button', { name: 'Press the power button on NODE1' }).click();

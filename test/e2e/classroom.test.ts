@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { DeskOverview, LogEntry } from '#classroom';
-import { launch, newPage, pageProblems } from '../support/browser.ts';
+import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { until } from '../support/class/trial.ts';
-import { lookAt } from '../support/screens/looker.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 /**
  * The number of browser desks, headless desks and server kills. There must be at least one kill per fault.
@@ -37,8 +37,11 @@ const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
 beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
-  server = new ServerProcess(await freePort(), ['--data', folder]);
-  [browser] = await Promise.all([launch(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`), server.start()]);
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  [browser] = await Promise.all([
+    launchBrowser(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`),
+    server.start(),
+  ]);
 });
 
 afterAll(async () => {
@@ -49,7 +52,7 @@ afterAll(async () => {
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
 
-async function openTrainer(address: string): Promise<Page> {
+async function createClassAsInstructor(address: string): Promise<Page> {
   const page = await newPage(browser);
   await page.goto(`${address}#/trainer`);
   await page.getByLabel('Password').fill('wrong');
@@ -58,114 +61,121 @@ async function openTrainer(address: string): Promise<Page> {
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
-  expect(await lookAt(page, 'classes')).toEqual([]);
+  expect(await findScreenProblems(page, 'classes')).toEqual([]);
   await button(page, 'Create class').click();
   await page.getByText('No one has joined yet').waitFor();
   return page;
 }
 
-async function sitDown(place: string, name: string): Promise<Page> {
+async function joinInBrowser(joinUrl: string, name: string): Promise<Page> {
   const page = await newPage(browser);
-  await page.goto(place);
+  await page.goto(joinUrl);
   const field = page.getByLabel('Your name');
   // Wait for the page to load, or it will miss the language change.
   await field.waitFor();
-  if (name === '=Anna') expect(await lookAt(page, 'join')).toEqual([]);
+  if (name === '=Anna') expect(await findScreenProblems(page, 'join')).toEqual([]);
   await field.fill(name);
   await page.keyboard.press('Enter');
   return page;
 }
 
 /** Selects the desks, injects the fault and clears the selection. */
-async function letFail(trainer: Page, { label, on }: (typeof FAULTS)[number]): Promise<void> {
+async function injectFault(instructor: Page, { label, on }: (typeof FAULTS)[number]): Promise<void> {
   const chosen = (on ?? []).map((name) =>
-    trainer.getByRole('checkbox', { name: `Select ${name}`, exact: true }),
+    instructor.getByRole('checkbox', { name: `Select ${name}`, exact: true }),
   );
   for (const box of chosen) await box.check();
-  await button(trainer, 'Inject fault').click();
-  await trainer.getByLabel('Fault type').selectOption({ label });
+  await button(instructor, 'Inject fault').click();
+  await instructor.getByLabel('Fault type').selectOption({ label });
   const all = on?.length ?? BROWSERS + CLIENTS;
-  await trainer.getByText(new RegExp(`^Applies to [1-9]\\d* of ${all} trainees`)).waitFor();
-  if (on === null) expect(await lookAt(trainer, 'inject fault')).toEqual([]);
-  await button(trainer, /^Inject$/).click();
-  await trainer.getByRole('dialog').waitFor({ state: 'detached' });
+  await instructor.getByText(new RegExp(`^Applies to [1-9]\\d* of ${all} trainees`)).waitFor();
+  if (on === null) expect(await findScreenProblems(instructor, 'inject fault')).toEqual([]);
+  await button(instructor, /^Inject$/).click();
+  await instructor.getByRole('dialog').waitFor({ state: 'detached' });
   for (const box of chosen) await box.uncheck();
 }
 
 /** Returns the faults injected at each desk, according to the logs on the server. */
-async function struckAt(trainer: Trainer, desks: readonly DeskOverview[]) {
-  const struck = desks.map(async ({ id, name }) => {
-    const { entries } = await trainer.ask<{ entries: readonly LogEntry[] }>('GET', `trainer/seats/${id}/log`);
+async function listInjectedFaults(instructor: InstructorClient, desks: readonly DeskOverview[]) {
+  const injected = desks.map(async ({ id, name }) => {
+    const { entries } = await instructor.request<{ entries: readonly LogEntry[] }>(
+      'GET',
+      `trainer/seats/${id}/log`,
+    );
     const given = entries.filter(({ actor }) => actor === 'instructor');
     return [
       name,
       given.map(({ command }) => (command.type === 'injectFault' ? command.fault : command.type)),
     ];
   });
-  return Promise.all(struck);
+  return Promise.all(injected);
 }
 
 /** Checks that a trainee gets their seat back after opening the debrief or leaving the class. */
-async function awayAndBack(desk: Page, place: string, name: string): Promise<void> {
+async function leaveAndRejoin(desk: Page, joinUrl: string, name: string): Promise<void> {
   await button(desk, /Menu/).click();
   await desk.getByRole('link', { name: 'Interim debrief' }).click();
   await desk.getByRole('link', { name: 'Continue' }).click();
   await desk.getByText('Progress synced').waitFor();
-  await desk.goto(place.replace(/\d+$/, ''));
-  await desk.getByLabel('PIN').fill(place.slice(-6));
+  await desk.goto(joinUrl.replace(/\d+$/, ''));
+  await desk.getByLabel('PIN').fill(joinUrl.slice(-6));
   await desk.getByLabel('Your name').fill(name);
   await desk.keyboard.press('Enter');
   await desk.getByText('Progress synced').waitFor();
 }
 
 /** Moves a seat and its run to another computer. */
-async function takeOver(page: Page, first: Page, place: string): Promise<Page> {
+async function transferSeat(page: Page, first: Page, joinUrl: string): Promise<Page> {
   await button(first, 'Raise hand').click();
   await page.getByText('hand raised').waitFor();
-  const lent = await sitDown(place, '=anna');
-  await lent.getByText('This name is already in use').waitFor();
+  const replacement = await joinInBrowser(joinUrl, '=anna');
+  await replacement.getByText('This name is already in use').waitFor();
   await button(page, /Admit/).click();
-  await lent.getByText('Joined as =Anna').waitFor();
-  await lent.getByText('NO POWER').or(lent.getByText('Reception: Email is down')).first().waitFor();
+  await replacement.getByText('Joined as =Anna').waitFor();
+  await replacement
+    .getByText('NO POWER')
+    .or(replacement.getByText('Reception: Email is down'))
+    .first()
+    .waitFor();
   await first.getByText('removed or transferred to another computer').waitFor();
-  return lent;
+  return replacement;
 }
 
 /** Checks that the CSV export and the class debrief include every desk. */
-async function lookBack(page: Page, all: number): Promise<void> {
+async function checkClassResults(page: Page, all: number): Promise<void> {
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export CSV').click()]);
   const table = readFileSync(await download.path(), 'utf8');
   expect(table).toContain(`"'=Anna";`);
   expect(table.trim().split('\r\n')).toHaveLength(all + 1);
   await page.getByRole('link', { name: 'Class debrief' }).click();
   await page.getByRole('img', { name: /Outages for =Anna: \d/ }).waitFor();
-  expect(await lookAt(page, 'class debrief')).toEqual([]);
+  expect(await findScreenProblems(page, 'class debrief')).toEqual([]);
   await page.getByRole('checkbox', { name: 'Compare =Anna with another trainee' }).check();
   await page.getByRole('checkbox', { name: 'Compare Desk 1 with another trainee' }).check();
   await page.getByRole('article', { name: 'Desk 1' }).waitFor();
   const anna = page.getByRole('article', { name: '=Anna' });
   await button(anna, /Fault: Power loss on NODE1/).click();
   await anna.getByText(/^[1-9]\d* users affected/).waitFor();
-  expect(await lookAt(page, 'two runs')).toEqual([]);
+  expect(await findScreenProblems(page, 'two runs')).toEqual([]);
 }
 
 it('a class loses no data when the server is killed or a seat moves to another computer', async () => {
   const address = `${server.url.replace('127.0.0.1', HOST)}/`;
-  const page = await openTrainer(address);
+  const page = await createClassAsInstructor(address);
   const pin = ((await page.locator('.class-pin').textContent()) ?? '').replace(/\s/g, '');
   const desks: Page[] = [];
   for (const name of NAMES) {
-    const desk = await sitDown(`${address}#/class/${pin}`, name);
+    const desk = await joinInBrowser(`${address}#/class/${pin}`, name);
     await desk.getByText('Progress synced').waitFor();
     desks.push(desk);
   }
   await desks[0]?.getByRole('radio', { name: '10×' }).click();
-  const trainer = new Trainer(server.url);
-  await trainer.logOn(server.password);
+  const instructor = new InstructorClient(server.url);
+  await instructor.signIn(server.password);
   const clients: DeskClient[] = [];
   for (let client = 1; client <= CLIENTS; client++)
-    clients.push(await DeskClient.sitDown(trainer, server.url, pin, `Desk ${client}`));
-  for (const client of clients) client.work(60_000);
+    clients.push(await DeskClient.join(instructor, server.url, pin, `Desk ${client}`));
+  for (const client of clients) client.simulateActivity(60_000);
   const all = BROWSERS + CLIENTS;
   await page.getByText(`${all} trainees`).waitFor();
 
@@ -173,55 +183,55 @@ it('a class loses no data when the server is killed or a seat moves to another c
   await page.getByLabel('Message', { exact: true }).fill('Look at <i>NODE1</i>');
   await page.keyboard.press('Enter');
   for (const desk of desks) await desk.getByText('Look at <i>NODE1</i>').first().waitFor();
-  expect(await lookAt(page, 'desks')).toEqual([]);
+  expect(await findScreenProblems(page, 'desks')).toEqual([]);
 
-  const [found] = (await trainer.ask<{ classes: readonly { id: string }[] }>('GET', 'trainer/classes'))
+  const [found] = (await instructor.request<{ classes: readonly { id: string }[] }>('GET', 'trainer/classes'))
     .classes;
   const classId = found?.id ?? '';
   for (let kill = 1; kill <= KILLS; kill++) {
     const fault = FAULTS[kill - 1];
-    if (fault !== undefined) await letFail(page, fault);
+    if (fault !== undefined) await injectFault(page, fault);
     const say = `After ${kill}`;
-    const given = trainer.order(classId, { id: `kill-${kill}`, to: 'all', at: null, say });
-    for (const client of clients) client.work(30_000);
+    const given = instructor.sendCommand(classId, { id: `kill-${kill}`, to: 'all', at: null, say });
+    for (const client of clients) client.simulateActivity(30_000);
     await server.kill();
     await desks[0]?.getByText('You are offline').waitFor();
     await server.start();
     await given;
   }
 
-  await awayAndBack(desks[1] as Page, `${address}#/class/${pin}`, NAMES[1] ?? '');
-  const lent = await takeOver(page, desks[0] as Page, `${address}#/class/${pin}`);
+  await leaveAndRejoin(desks[1] as Page, `${address}#/class/${pin}`, NAMES[1] ?? '');
+  const replacement = await transferSeat(page, desks[0] as Page, `${address}#/class/${pin}`);
 
-  const orders = (await trainer.orders(classId)).length;
+  const orders = (await instructor.listCommands(classId)).length;
   expect(orders).toBe(FAULTS.length + 1 + KILLS);
-  await until(
-    async () => (await trainer.desks(classId)).every(({ have }) => have === orders),
+  await pollUntil(
+    async () => (await instructor.desks(classId)).every(({ have }) => have === orders),
     'all instructor commands',
   );
-  await until(() => clients.every((client) => client.isAllKept()), 'all logs');
-  const rows = await trainer.desks(classId);
+  await pollUntil(() => clients.every((client) => client.isFullyAcknowledged()), 'all logs');
+  const rows = await instructor.desks(classId);
   expect(rows.map(({ doubt }) => doubt)).toEqual(rows.map(() => null));
   expect(clients.map(({ traffic }) => traffic.lost)).toEqual(clients.map(() => 0));
-  const wanted = rows.map(({ name }) => [
+  const expected = rows.map(({ name }) => [
     name,
     FAULTS.filter(({ on }) => on?.some((one) => one === name) ?? true).map(({ kind }) => kind),
   ]);
-  expect(await struckAt(trainer, rows)).toEqual(wanted);
+  expect(await listInjectedFaults(instructor, rows)).toEqual(expected);
   expect(rows.find(({ name }) => name === '=Anna')?.row?.withoutMail).toBeGreaterThan(0);
 
-  await lookBack(page, all);
-  expect(pageProblems(lent)).toEqual([]);
+  await checkClassResults(page, all);
+  expect(pageProblems(replacement)).toEqual([]);
   for (const client of clients) client.close();
 });
 
 it('an instructor watches a desk, requests control and withdraws a scheduled fault', async () => {
-  const trainer = new Trainer(server.url);
-  await trainer.logOn(server.password);
-  const { id, pin } = await trainer.makeClass();
-  const desk = await sitDown(`${server.url}/#/class/${pin}`, 'Cleo');
+  const instructor = new InstructorClient(server.url);
+  await instructor.signIn(server.password);
+  const { id, pin } = await instructor.createClass();
+  const desk = await joinInBrowser(`${server.url}/#/class/${pin}`, 'Cleo');
   await desk.getByText('Progress synced').waitFor();
-  const client = await DeskClient.sitDown(trainer, server.url, pin, 'Dora');
+  const client = await DeskClient.join(instructor, server.url, pin, 'Dora');
   const page = await newPage(browser);
   await page.goto(`${server.url}/#/trainer/${id}`);
   await page.getByLabel('Password').fill(server.password);
@@ -240,7 +250,7 @@ it('an instructor watches a desk, requests control and withdraws a scheduled fau
   const target = { kind: 'node', node: 'NODE1' } as const;
   for (const minute of [30, 40]) {
     const planned = { id: `planned-${minute}`, to: 'all', at: minute * 60_000 } as const;
-    await trainer.order(id, { ...planned, do: { type: 'injectFault', fault: 'power', target } });
+    await instructor.sendCommand(id, { ...planned, do: { type: 'injectFault', fault: 'power', target } });
   }
   await page.reload();
   await button(page, 'Lesson plan').click();
@@ -248,22 +258,22 @@ it('an instructor watches a desk, requests control and withdraws a scheduled fau
     .getByRole('row', { name: /at minute 30/ })
     .getByRole('button', { name: /^Withdraw/ })
     .click();
-  expect(await lookAt(page, 'withdraw command')).toEqual([]);
+  expect(await findScreenProblems(page, 'withdraw command')).toEqual([]);
   await button(page, 'Withdraw').last().click();
   await page.getByRole('row', { name: /at minute 30.*withdrawn/ }).waitFor();
-  expect(await lookAt(page, 'lesson plan')).toEqual([]);
+  expect(await findScreenProblems(page, 'lesson plan')).toEqual([]);
   await button(page, 'Close').click();
-  await until(() => client.desk.memory().have === 5, 'the instructor commands');
-  client.work(45 * 60_000);
+  await pollUntil(() => client.desk.getSavedState().have === 5, 'the instructor commands');
+  client.simulateActivity(45 * 60_000);
   const given = client.desk.session.log().filter(({ actor }) => actor === 'instructor');
   expect(given).toMatchObject([{ at: 40 * 60_000, command: { target } }]);
 
   await page.getByRole('link', { name: 'Watch Cleo' }).click();
   await button(page, 'Release control').waitFor();
-  const [cleo] = (await trainer.desks(id)).filter(({ name }) => name === 'Cleo');
-  await trainer.ask('DELETE', `trainer/seats/${cleo?.id}`);
+  const [cleo] = (await instructor.desks(id)).filter(({ name }) => name === 'Cleo');
+  await instructor.request('DELETE', `trainer/seats/${cleo?.id}`);
   await page.getByRole('heading', { name: 'This seat no longer exists.' }).waitFor();
-  expect(await lookAt(page, 'removed seat')).toEqual([]);
+  expect(await findScreenProblems(page, 'removed seat')).toEqual([]);
   await page.reload();
   await page.getByRole('heading', { name: 'This seat no longer exists.' }).waitFor();
   await page.getByRole('link', { name: 'All trainees' }).click();

@@ -1,18 +1,18 @@
 import { expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { before } from '../support/screens/saves.ts';
-import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 it('the coach distinguishes the resource name from the network name, although both are labeled Name', async () => {
-  const session = before(
+  const session = sessionBeforeCommand(
     (command) => command.type === 'createResource' && command.resourceType === 'Network Name',
   );
-  const page = await visit(await workerBrowser(), inject('baseUrl'));
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importRun(page, session);
   await page.getByRole('button', { name: 'Yes, show me' }).click();
-  const made = page.getByText('Cluster resource "EVS1 Network Name" was created successfully.');
+  const confirmation = page.getByText('Cluster resource "EVS1 Network Name" was created successfully.');
   const show = page.getByRole('region', { name: 'Coach' }).getByRole('button', { name: 'Show me' });
-  while (!(await made.isVisible())) {
+  while (!(await confirmation.isVisible())) {
     if (await show.isVisible()) await show.click();
     await page.waitForTimeout(300);
   }

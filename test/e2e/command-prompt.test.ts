@@ -2,16 +2,16 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import type { Command } from '#domain';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { Desk } from '../support/screens/desk.ts';
-import { lookAt } from '../support/screens/looker.ts';
-import { before } from '../support/screens/saves.ts';
-import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 /** The cluster exists, but Exchange is not installed yet. */
-const builtCluster = () => before(({ type }) => type === 'installExchange');
+const builtCluster = () => sessionBeforeCommand(({ type }) => type === 'installExchange');
 
 /** The commands that both the prompt and the menus must submit. */
-const meant: readonly Command[] = [
+const expectedCommands: readonly Command[] = [
   { type: 'pauseNode', node: 'NODE2' },
   { type: 'resumeNode', node: 'NODE2' },
   { type: 'moveGroup', group: 'Cluster Group', to: 'NODE2' },
@@ -23,35 +23,35 @@ describe('the command prompt', () => {
     browser = await workerBrowser();
   });
 
-  async function deskOf(node: string): Promise<Desk> {
-    const page = await visit(browser, inject('baseUrl'));
+  async function openNodeScreen(node: string): Promise<DesktopDriver> {
+    const page = await openGamePage(browser, inject('baseUrl'));
     await importRun(page, builtCluster());
-    const desk = new Desk(page);
-    await desk.screenOf(node);
+    const desk = new DesktopDriver(page);
+    await desk.openScreen(node);
     return desk;
   }
 
   it('submits the same pause, resume and move commands from cluster.exe as from the menus', async () => {
-    const prompt = await deskOf('NODE1');
+    const prompt = await openNodeScreen('NODE1');
     await openPrompt(prompt);
     await type(prompt.page, 'cluster node NODE2 /pause', /NODE2 +2 Paused/);
     await type(prompt.page, 'CLUSTER NODE node2 /RESUME', /NODE2 +2 Up/);
     await type(prompt.page, 'cluster group "cluster group" /moveto:node2', /Moving resource group/);
     await prompt.page.getByRole('radio', { name: '10×' }).click();
-    await printed(prompt.page, /Cluster Group +NODE2 +/);
-    const typed = await deeds(prompt.page);
-    expect(typed).toEqual(meant);
+    await waitForOutput(prompt.page, /Cluster Group +NODE2 +/);
+    const typed = await lastCommands(prompt.page);
+    expect(typed).toEqual(expectedCommands);
     expect(pageProblems(prompt.page)).toEqual([]);
     await prompt.page.context().close();
 
-    const menus = await deskOf('NODE1');
-    await byMenu(menus);
-    expect(await deeds(menus.page)).toEqual(typed);
+    const menus = await openNodeScreen('NODE1');
+    await repeatWithMenus(menus);
+    expect(await lastCommands(menus.page)).toEqual(typed);
     await menus.page.context().close();
   });
 
   it('supports history, Tab, Escape, Ctrl+C, cls and exit', async () => {
-    const desk = await deskOf('NODE1');
+    const desk = await openNodeScreen('NODE1');
     const { page } = desk;
     const line = await openPrompt(desk);
     await type(page, 'hostname', /node1\n/);
@@ -70,7 +70,7 @@ describe('the command prompt', () => {
     await keyboard.press('Tab');
     expect(await line.inputValue()).toBe('cluster group "Cluster Group" /moveto');
     await keyboard.press('Control+c');
-    await printed(page, /\^C/);
+    await waitForOutput(page, /\^C/);
     expect(await line.inputValue()).toBe('');
     await type(page, 'cluster group "Cluster Group" /moveto:NODE2 /wait', /Moving resource group/);
     await page.getByText('Press Ctrl+C to return to the prompt').waitFor();
@@ -91,17 +91,17 @@ describe('the command prompt', () => {
   });
 
   it('has no layout or accessibility problems at any size or in any language', async () => {
-    const desk = await deskOf('NODE1');
+    const desk = await openNodeScreen('NODE1');
     const { page } = desk;
     await openPrompt(desk);
     await type(page, 'cluster res', /Cluster IP Address/);
     await type(page, 'cluster group Nobody', /5013/);
-    expect(await lookAt(page, 'command prompt', '.kvm-panel')).toEqual([]);
+    expect(await findScreenProblems(page, 'command prompt', '.kvm-panel')).toEqual([]);
     await page.context().close();
   });
 });
 
-async function openPrompt({ page }: Desk) {
+async function openPrompt({ page }: DesktopDriver) {
   await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
   const line = page.getByLabel(/^Command line on NODE1/);
   await line.waitFor();
@@ -114,7 +114,7 @@ async function openPrompt({ page }: Desk) {
 const logText = async (page: Page): Promise<string> =>
   (await page.getByRole('log', { name: 'Command output' }).textContent()) ?? '';
 
-async function printed(page: Page, what: RegExp): Promise<void> {
+async function waitForOutput(page: Page, what: RegExp): Promise<void> {
   await expect.poll(() => logText(page), { timeout: 60_000 }).toMatch(what);
 }
 
@@ -122,30 +122,30 @@ async function printed(page: Page, what: RegExp): Promise<void> {
 async function type(page: Page, line: string, prints: RegExp | null): Promise<void> {
   await page.keyboard.type(line);
   await page.keyboard.press('Enter');
-  if (prints !== null) await printed(page, prints);
+  if (prints !== null) await waitForOutput(page, prints);
 }
 
 /** Performs the same actions in Cluster Administrator. */
-async function byMenu(desk: Desk): Promise<void> {
+async function repeatWithMenus(desk: DesktopDriver): Promise<void> {
   const { page } = desk;
   await desk.start('Administrative Tools', 'Cluster Administrator');
   await desk.press('OK');
   const tree = page.getByRole('treegrid').first();
   const node = tree.getByRole('row', { name: /^NODE2/ }).last();
   await node.waitFor();
-  await desk.menuOf(node);
+  await desk.openContextMenu(node);
   await desk.pick('Pause Node');
-  await desk.menuOf(node);
+  await desk.openContextMenu(node);
   await desk.pick('Resume Node');
   const groups = tree.getByRole('row', { name: 'Groups', exact: true }).first();
   await groups.click();
   await page.keyboard.press('ArrowRight');
-  await desk.menuOf(tree.getByRole('row', { name: 'Cluster Group' }).first());
+  await desk.openContextMenu(tree.getByRole('row', { name: 'Cluster Group' }).first());
   await desk.pick('Move Group', 'NODE2');
 }
 
 /** Returns the last three commands in the exported run. */
-async function deeds(page: Page): Promise<readonly Command[]> {
+async function lastCommands(page: Page): Promise<readonly Command[]> {
   const save = await exportRun(page);
-  return save.log.slice(-meant.length).map(({ command }) => command);
+  return save.log.slice(-expectedCommands.length).map(({ command }) => command);
 }

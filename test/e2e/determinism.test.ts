@@ -3,10 +3,10 @@ import type { Browser, Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { levelsPlugin } from '../../scripts/vite/levels-plugin.ts';
-import { levelOne } from '../levels/support.ts';
-import { launch, newPage, pageProblems } from '../support/browser.ts';
+import { getFirstLevel } from '../levels/support.ts';
+import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { recordSolution } from '../support/determinism/record.ts';
-import { wayNames } from '../support/determinism/ways.ts';
+import { replayStrategyNames } from '../support/determinism/replay-strategies.ts';
 
 /**
  * Bundles the engine, the level and the stepping strategies into a script that defines the global
@@ -41,7 +41,7 @@ describe('a log recorded in Node.js produces the same hash in Chromium', () => {
   let page: Page;
 
   beforeAll(async () => {
-    const [code, started] = await Promise.all([bundleForBrowser(), launch()]);
+    const [code, started] = await Promise.all([bundleForBrowser(), launchBrowser()]);
     browser = started;
     page = await newPage(browser);
     await page.addScriptTag({ content: code });
@@ -51,20 +51,22 @@ describe('a log recorded in Node.js produces the same hash in Chromium', () => {
   describe.each([11, 12, 13])('on seed %i', (seed) => {
     let run: ReturnType<typeof recordSolution>;
     beforeAll(() => {
-      run = recordSolution(levelOne(), seed);
+      run = recordSolution(getFirstLevel(), seed);
     });
 
-    it.each(wayNames)('%s', async (way) => {
-      const call = [levelOne().id, run, way].map((value) => JSON.stringify(value)).join(', ');
+    it.each(replayStrategyNames)('%s', async (strategy) => {
+      const call = [getFirstLevel().id, run, strategy].map((value) => JSON.stringify(value)).join(', ');
       expect(await page.evaluate(`determinism.reliveHere(${call})`)).toBe(run.hash);
       expect(pageProblems(page)).toEqual([]);
     });
   });
 
   it('but a different hash if the last command is delayed by one millisecond', async () => {
-    const run = recordSolution(levelOne(), 11);
+    const run = recordSolution(getFirstLevel(), 11);
     const late = run.log.with(-1, { ...run.log.at(-1), at: Number(run.log.at(-1)?.at) + 1 } as never);
-    const call = [levelOne().id, { ...run, log: late }, wayNames[0]].map((value) => JSON.stringify(value));
+    const call = [getFirstLevel().id, { ...run, log: late }, replayStrategyNames[0]].map((value) =>
+      JSON.stringify(value),
+    );
     expect(await page.evaluate(`determinism.reliveHere(${call.join(', ')})`)).not.toBe(run.hash);
   });
 });

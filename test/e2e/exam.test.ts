@@ -5,15 +5,15 @@ import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import type { Evidence } from '#exam';
 import { hashOf } from '#kernel';
-import { readStock } from '../../src/cli/items/read-stock.ts';
-import { runCli } from '../../src/cli/run.ts';
+import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { runSimCli } from '../../src/cli/run.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { lookAt } from '../support/screens/looker.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
-const { items } = readStock();
+const { items } = readQuestionBank();
 
 /** Selects the correct answer to the current question. */
-async function answerRight(page: Page): Promise<void> {
+async function answerCorrectly(page: Page): Promise<void> {
   const question = await page.getByRole('heading', { level: 1 }).textContent();
   const { kind, options, text } =
     items.find((item) => item.text['en']?.question === question) ?? expect.fail(`${question}`);
@@ -29,10 +29,10 @@ async function answerRight(page: Page): Promise<void> {
   }
 }
 
-async function end(page: Page): Promise<void> {
+async function endExam(page: Page): Promise<void> {
   await page.getByRole('button', { name: 'End exam' }).press('Enter');
-  const sure = page.getByRole('dialog', { name: 'End the exam?' });
-  await sure.getByRole('button', { name: 'End exam' }).press('Enter');
+  const confirmation = page.getByRole('dialog', { name: 'End the exam?' });
+  await confirmation.getByRole('button', { name: 'End exam' }).press('Enter');
 }
 
 it('passing an exam by keyboard earns a certificate', async () => {
@@ -43,10 +43,10 @@ it('passing an exam by keyboard earns a certificate', async () => {
   for (let task = 1; task <= 16; task++) {
     await page.getByText(`Task ${task} of 16`).waitFor();
     // Leave one question unanswered.
-    if (task !== 2) await answerRight(page);
+    if (task !== 2) await answerCorrectly(page);
     if (task === 3) {
       await page.getByRole('checkbox', { name: 'Mark for review' }).press('Space');
-      expect(await lookAt(page, 'exam')).toEqual([]);
+      expect(await findScreenProblems(page, 'exam')).toEqual([]);
     }
     if (task < 16) await page.getByRole('button', { name: 'Next' }).press('Enter');
   }
@@ -54,7 +54,7 @@ it('passing an exam by keyboard earns a certificate', async () => {
   await page.getByRole('button', { name: 'End exam' }).press('Enter');
   await page.getByText('Task 2 is incomplete. You cannot change').waitFor();
   await page.keyboard.press('Escape');
-  await end(page);
+  await endExam(page);
   await page.getByRole('heading', { name: 'Passed', exact: true }).waitFor();
   // 15 out of 16 is 0.9375, and the passing threshold is 0.65.
   await page.getByText('946 out of 1000 points').waitFor();
@@ -63,7 +63,7 @@ it('passing an exam by keyboard earns a certificate', async () => {
   expect(await page.getByText(/^Task \d+$/).allTextContents()).toEqual(['Task 2']);
   await page.getByRole('link', { name: 'Practice certificate' }).press('Enter');
   await page.getByLabel('Name on certificate').fill('Ada Lovelace');
-  expect(await lookAt(page, 'certificate')).toEqual([]);
+  expect(await findScreenProblems(page, 'certificate')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
@@ -73,7 +73,7 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await killed.goto(`${inject('baseUrl')}#/practice/availability`);
   await killed.getByRole('button', { name: 'Start exam' }).click();
   await killed.getByText('Task 1 of 27').waitFor();
-  await answerRight(killed);
+  await answerCorrectly(killed);
   await killed.getByRole('button', { name: 'Task 26, lab' }).click();
   await killed.getByRole('button', { name: 'Start lab' }).click();
   // The lab briefing opens automatically.
@@ -99,9 +99,9 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await page.getByRole('button', { name: 'Finish lab' }).click();
   await page.getByRole('dialog').getByRole('button', { name: 'Finish lab' }).click();
   await page.getByText('You have finished this lab.').waitFor();
-  await end(page);
+  await endExam(page);
   await page.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
-  expect(await lookAt(page, 'exam result')).toEqual([]);
+  expect(await findScreenProblems(page, 'exam result')).toEqual([]);
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Save evidence file' }).click();
   const text = readFileSync(await (await saving).path(), 'utf8');
@@ -112,12 +112,12 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
 });
 
 /** Runs the `evidence` command and returns its exit code followed by its output. */
-async function verdictOn(text: string): Promise<string> {
+async function runEvidenceCommand(text: string): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), 'evidence-'));
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
   writeFileSync(join(folder, 'exam.json'), text);
-  const code = await runCli(['evidence', join(folder, 'exam.json')], output);
+  const code = await runSimCli(['evidence', join(folder, 'exam.json')], output);
   rmSync(folder, { recursive: true });
   return `${code} ${lines.join('\n')}`;
 }
@@ -130,8 +130,8 @@ function forged(text: string, change: (evidence: Evidence) => void): string {
 }
 
 async function checkEvidence(text: string): Promise<void> {
-  expect(await verdictOn(text)).toMatch(/^0 [\s\S]*Verification succeeded/);
-  expect(await verdictOn(text.replace('"begunAt": 1', '"begunAt": 2'))).toMatch(/^2 .*damaged/);
+  expect(await runEvidenceCommand(text)).toMatch(/^0 [\s\S]*Verification succeeded/);
+  expect(await runEvidenceCommand(text.replace('"begunAt": 1', '"begunAt": 2'))).toMatch(/^2 .*damaged/);
   const forgeries: readonly (readonly [(evidence: Evidence) => void, string])[] = [
     [
       ({ result }) => Object.assign(result, { points: 900, isPassed: true }),
@@ -145,8 +145,8 @@ async function checkEvidence(text: string): Promise<void> {
     ],
     [({ rooms }) => Object.assign(Object.values(rooms)[0] ?? {}, { log: [], at: 0 }), 'cannot be replayed'],
   ];
-  for (const [change, named] of forgeries) {
-    const verdict = await verdictOn(forged(text, change));
-    expect([verdict.slice(0, 2), verdict.includes(named), verdict]).toEqual(['1 ', true, verdict]);
+  for (const [change, message] of forgeries) {
+    const verdict = await runEvidenceCommand(forged(text, change));
+    expect([verdict.slice(0, 2), verdict.includes(message), verdict]).toEqual(['1 ', true, verdict]);
   }
 }

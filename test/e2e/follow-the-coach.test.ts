@@ -3,12 +3,12 @@ import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 
 /** The coach polls the page every 200 ms. */
-const LOOK_MS = 250;
+const COACH_WAIT_MS = 250;
 /** The coach is considered stuck if this many steps repeat the same one or two instructions. */
-const PATIENCE = 40;
+const MAX_REPEATS = 40;
 
 /** Returns the coach's text, its highlight positions and whether it covers the affected user count. */
-const look = (page: Page) =>
+const readCoach = (page: Page) =>
   page.evaluate(() => {
     const boxOf = (selector: string) => document.querySelector(selector)?.getBoundingClientRect();
     const [bubble, users] = [boxOf('.coach-bubble'), boxOf('.top-values > :first-child')];
@@ -29,7 +29,10 @@ const look = (page: Page) =>
   });
 
 /** Clicks the highlighted controls and types any value that the instruction gives. */
-async function obey(page: Page, { what, marks }: Awaited<ReturnType<typeof look>>): Promise<void> {
+async function followInstruction(
+  page: Page,
+  { what, marks }: Awaited<ReturnType<typeof readCoach>>,
+): Promise<void> {
   for (const { x, y } of marks) await page.mouse.click(x, y);
   const [, value, inPlace] = /^Type (.+) into “.+”(, replacing)?/.exec(what) ?? [];
   if (value === undefined) return;
@@ -51,18 +54,20 @@ it('following the coach exactly with the mouse builds a two-node cluster', {
   await page.locator('.coach-bubble').waitFor();
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('H1');
 
-  const said: string[] = [];
+  const instructions: string[] = [];
   const reasons: string[] = [];
   // MSDTC is the first resource created after the second node joins.
-  while (!said.at(-1)?.startsWith('Type MSDTC')) {
-    const seen = await look(page);
-    if (seen.what !== said.at(-1)) reasons.push(seen.why);
-    said.push(seen.what);
+  while (!instructions.at(-1)?.startsWith('Type MSDTC')) {
+    const seen = await readCoach(page);
+    if (seen.what !== instructions.at(-1)) reasons.push(seen.why);
+    instructions.push(seen.what);
     expect(seen.coversUsers, seen.what).toBe(false);
-    const recent = said.slice(-PATIENCE);
-    expect(new Set(recent).size, recent.slice(-3).join('\n')).toBeGreaterThan(said.length < PATIENCE ? 0 : 2);
-    await obey(page, seen);
-    await page.waitForTimeout(LOOK_MS);
+    const recent = instructions.slice(-MAX_REPEATS);
+    expect(new Set(recent).size, recent.slice(-3).join('\n')).toBeGreaterThan(
+      instructions.length < MAX_REPEATS ? 0 : 2,
+    );
+    await followInstruction(page, seen);
+    await page.waitForTimeout(COACH_WAIT_MS);
   }
   // Setting one control can take two steps, such as opening a list and choosing from it.
   expect(reasons.filter((why, index) => why === reasons[index - 1] && why === reasons[index - 2])).toEqual(

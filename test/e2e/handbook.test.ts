@@ -1,29 +1,29 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { pages } from '../../src/app/handbook/pages.ts';
+import { handbookPages } from '../../src/app/handbook/pages.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { Desk } from '../support/screens/desk.ts';
-import { speak } from '../support/screens/looker.ts';
-import { around, won } from '../support/screens/saves.ts';
-import { importRun, leaveRoomUndrawn, visit } from '../support/screens/visitor.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { blockRackScene, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { sessionNearEvent, wonSession } from '../support/screens/session-fixtures.ts';
 
 async function open(hash: string): Promise<Page> {
-  const page = await visit(await workerBrowser(), inject('baseUrl'), hash);
-  await leaveRoomUndrawn(page);
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+  await blockRackScene(page);
   return page;
 }
 
 /** Waits until the topic with this title is open and has focus. */
-const reading = (page: Page, name: string) =>
+const waitForTopic = (page: Page, name: string) =>
   page.getByRole('article', { name, exact: true }).locator('h2:focus').waitFor();
 
 it('a search result opens a topic whose exercise links back to it', async () => {
-  const page = await visit(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
   await page.getByRole('link', { name: 'Handbook', exact: true }).click();
   await page.getByRole('searchbox', { name: 'Search' }).fill('1049');
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
-  await reading(page, 'IP address and network name');
+  await waitForTopic(page, 'IP address and network name');
   await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
   const figures = () => page.getByRole('banner').textContent();
   await page.getByRole('button', { name: 'Run: 1.' }).waitFor();
@@ -31,22 +31,22 @@ it('a search result opens a topic whose exercise links back to it', async () => 
   await page.getByRole('button', { name: 'Run: 1.' }).press('Enter');
   await expect.poll(figures).toMatch(/Affected users\D*0/i);
   await page.getByRole('link', { name: 'Back', exact: true }).click();
-  await reading(page, 'IP address and network name');
+  await waitForTopic(page, 'IP address and network name');
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
 
 it('help for a console or an event opens over the run and pauses it', async () => {
   const page = await open('#/course');
-  await importRun(page, around('fault.struck', 180_000));
+  await importRun(page, sessionNearEvent('fault.struck', 180_000));
   const address = page.url();
-  const desk = new Desk(page);
-  await desk.screenOf('NODE2');
+  const desk = new DesktopDriver(page);
+  await desk.openScreen('NODE2');
   await desk.start('Administrative Tools', 'Event Viewer');
   await page.getByRole('radio').nth(1).click();
   const paused = page.getByRole('radio', { name: 'Pause', includeHidden: true });
   await desk.press('Help on Event Viewer (F1)');
-  await reading(page, 'Event logs');
+  await waitForTopic(page, 'Event logs');
   expect(await paused.isChecked()).toBe(true);
   await desk.escape();
   await expect.poll(() => paused.isChecked()).toBe(false);
@@ -54,9 +54,9 @@ it('help for a console or an event opens over the run and pauses it', async () =
 
   await page.getByRole('row').filter({ hasText: '1135' }).first().dblclick();
   await desk.press('Help');
-  await reading(page, 'Regroup');
+  await waitForTopic(page, 'Regroup');
   await page.getByRole('article').getByRole('link', { name: 'Arbitration' }).press('Enter');
-  await reading(page, 'Arbitration');
+  await waitForTopic(page, 'Arbitration');
   expect(await page.getByRole('link', { name: 'Start in a new tab' }).getAttribute('target')).toBe('_blank');
   await desk.escape();
   await page.getByRole('dialog', { name: 'Event Properties' }).locator('button:focus').waitFor();
@@ -66,14 +66,14 @@ it('help for a console or an event opens over the run and pauses it', async () =
   await desk.press('OK');
   await page.getByRole('treegrid').getByText('NODE1', { exact: true }).last().click();
   await page.keyboard.press('F1');
-  await reading(page, 'Node states');
+  await waitForTopic(page, 'Node states');
   expect(page.url()).toBe(address);
   await page.context().close();
 });
 
 it('a debrief links to related handbook topics', async () => {
   const page = await open('#/course');
-  await importRun(page, won());
+  await importRun(page, wonSession());
   const list = page.getByRole('region', { name: 'Related handbook topics' });
   await list.getByRole('link', { name: 'Failover timeline' }).press('Enter');
   await page.getByRole('img', { name: 'Failover stages' }).waitFor();
@@ -89,8 +89,8 @@ it('diagram labels fit their boxes in both languages', async () => {
     .filter((text) => text.getBBox().width > text.parentNode.firstChild.getBBox().width - 2)
     .map((text) => text.textContent)`;
   for (const language of ['en', 'de'] as const) {
-    await speak(page, language);
-    for (const { id } of pages.filter(({ drawn }) => drawn !== undefined)) {
+    await switchPageLanguage(page, language);
+    for (const { id } of handbookPages.filter(({ drawn }) => drawn !== undefined)) {
       await page.evaluate(`location.hash = '#/handbook/${id}'`);
       await page.locator(`[data-page=${id}] .drawing text`).first().waitFor();
       expect(await page.evaluate(tooWide), id).toEqual([]);
@@ -100,7 +100,7 @@ it('diagram labels fit their boxes in both languages', async () => {
 });
 
 it('the skills page links to the level recommended for today', async () => {
-  const page = await visit(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
   await page.getByRole('link', { name: 'Your skills', exact: true }).click();
   await page.getByRole('meter', { name: 'cabling' }).waitFor();
   await page.getByRole('link', { name: 'Today: Your first failover' }).click();

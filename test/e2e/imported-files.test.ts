@@ -1,11 +1,11 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { before, fileOf } from '../support/screens/saves.ts';
-import { visit } from '../support/screens/visitor.ts';
+import { openGamePage } from '../support/screens/game-page.ts';
+import { saveFileFor, sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 /** Uploads raw bytes through the file import control. */
-async function give(page: Page, buffer: Buffer): Promise<void> {
+async function uploadBytes(page: Page, buffer: Buffer): Promise<void> {
   const file = { name: 'run.json', mimeType: 'application/json', buffer };
   await page.locator('input[type=file][accept*=json]').setInputFiles(file);
 }
@@ -17,21 +17,21 @@ describe('an imported file', () => {
     browser = await workerBrowser();
   });
   beforeEach(async () => {
-    page = await visit(browser, inject('baseUrl'));
+    page = await openGamePage(browser, inject('baseUrl'));
   });
   afterEach(() => page.context().close());
 
   it('opens if it was saved as UTF-16', async () => {
-    const save = JSON.stringify(fileOf(before(({ type }) => type === 'createCluster')));
-    await give(page, Buffer.from(`\ufeff${save}`, 'utf16le'));
+    const save = JSON.stringify(saveFileFor(sessionBeforeCommand(({ type }) => type === 'createCluster')));
+    await uploadBytes(page, Buffer.from(`\ufeff${save}`, 'utf16le'));
     await page.locator('.top-clock').waitFor();
     expect(pageProblems(page)).toEqual([]);
   });
 
   it('is rejected with an explanation if it is invalid', async () => {
-    await give(page, Buffer.from([0x7b, 0xcf, 0xf0]));
+    await uploadBytes(page, Buffer.from([0x7b, 0xcf, 0xf0]));
     await page.getByRole('alert').getByText('Save the file as UTF-8.').waitFor();
-    await give(page, Buffer.from('['.repeat(1_000_000)));
+    await uploadBytes(page, Buffer.from('['.repeat(1_000_000)));
     await page.getByRole('alert').getByText('nested more than 100 levels deep').waitFor();
     expect(pageProblems(page)).toEqual([]);
   });

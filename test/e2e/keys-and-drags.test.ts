@@ -1,10 +1,10 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { Desk } from '../support/screens/desk.ts';
-import { around, recoveryBefore } from '../support/screens/saves.ts';
-import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
-import { openCluster } from '../support/screens/walks/cluster.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { recoverySessionBeforeCommand, sessionNearEvent } from '../support/screens/session-fixtures.ts';
+import { openClusterAdministrator } from '../support/screens/tours/cluster.ts';
 
 /** Drags one row onto another with the mouse. */
 async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
@@ -25,12 +25,12 @@ describe('keyboard and mouse input works as in the real consoles', () => {
   });
 
   it('F5 refreshes only the list, groups and resources can be dragged, and a click does not deselect', async () => {
-    const page = await visit(browser, inject('baseUrl'));
-    const built = around('fault.struck', -300_000);
+    const page = await openGamePage(browser, inject('baseUrl'));
+    const built = sessionNearEvent('fault.struck', -300_000);
     await importRun(page, built);
-    const desk = new Desk(page);
-    await desk.screenOf('NODE1');
-    await openCluster(desk);
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('NODE1');
+    await openClusterAdministrator(desk);
     const tree = page.getByRole('treegrid', { name: 'Cluster tree' });
     const line = (name: string) => tree.getByRole('row', { name, exact: true }).first();
 
@@ -60,7 +60,7 @@ describe('keyboard and mouse input works as in the real consoles', () => {
 
     await desk.press('Close Cluster Administrator - [MAILCLUS]');
     await desk.start('Control Panel', 'Network Connections');
-    await desk.menuOf(desk.row('Public'));
+    await desk.openContextMenu(desk.row('Public'));
     await desk.pick('Properties');
     const sheet = page.getByRole('dialog', { name: 'Public Properties' });
     await sheet.getByRole('option', { name: 'Internet Protocol (TCP/IP)' }).click();
@@ -71,9 +71,9 @@ describe('keyboard and mouse input works as in the real consoles', () => {
   });
 
   it('text-mode Setup accepts keys without a prior click and reports an empty drive', async () => {
-    const page = await visit(browser, inject('baseUrl'));
-    await importRun(page, recoveryBefore('restoreNode'));
-    await new Desk(page).screenOf('NODE1');
+    const page = await openGamePage(browser, inject('baseUrl'));
+    await importRun(page, recoverySessionBeforeCommand('restoreNode'));
+    await new DesktopDriver(page).openScreen('NODE1');
     await page.getByText('Operating system not found').waitFor();
     await page.keyboard.press('Enter');
     await page.getByText('Welcome to Setup').waitFor();

@@ -2,12 +2,12 @@ import { expect, it, onTestFinished } from 'vitest';
 import texts from '../../src/i18n/locales/en/class.json' with { type: 'json' };
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { lookAt } from '../support/screens/looker.ts';
-import { freePort } from '../support/serve-built-app.ts';
-import { dataFolder } from '../unit/cli/data-folder.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+import { createTempDataFolder } from '../unit/cli/data-folder.ts';
 
 it('shows the errors in a lesson, and loads one with warnings only after confirmation', async () => {
-  const server = new ServerProcess(await freePort(), ['--data', dataFolder({}).folder]);
+  const server = new ServerProcess(await findFreePort(), ['--data', createTempDataFolder({}).folder]);
   onTestFinished(async () => void (await server.kill()));
   await server.start();
   const page = await newPage(await workerBrowser());
@@ -37,7 +37,7 @@ it('shows the errors in a lesson, and loads one with warnings only after confirm
 
   await choose('kind: ownerOfGroup, group: Sales');
   await confirm.waitFor();
-  expect(await lookAt(page, 'lesson-warnings')).toEqual([]);
+  expect(await findScreenProblems(page, 'lesson-warnings')).toEqual([]);
   expect(await rows()).toBe(0);
   await confirm.press('Enter');
   await expect.poll(rows, { timeout: 30_000 }).toBe(2);

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
 import { runProgram } from '../../src/cli/run.ts';
-import { dataFolder } from '../unit/cli/data-folder.ts';
+import { createTempDataFolder } from '../unit/cli/data-folder.ts';
 
 const NAME = 'third-party-licenses.txt';
 
@@ -22,7 +22,7 @@ it('ships the license text of every library and font in the game', () => {
 });
 
 it('includes the notices in a SCORM package', async () => {
-  const { folder, output } = dataFolder({});
+  const { folder, output } = createTempDataFolder({});
   const out = join(folder, 'package.zip');
   expect(await runProgram(['scorm', '01-first-cluster', '--version', '2004', '--out', out], output)).toBe(0);
   const files = unzipSync(readFileSync(out));

@@ -8,11 +8,11 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { LmsServer } from '../support/lms/lms-server.ts';
 
 /** Runs the `scorm` command and returns the package contents. */
-async function packed(...words: readonly string[]): Promise<Uint8Array> {
+async function buildScormZip(...args: readonly string[]): Promise<Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'lms-'));
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
-  const code = await runProgram(['scorm', ...words, '--out', join(folder, 'package.zip')], output);
+  const code = await runProgram(['scorm', ...args, '--out', join(folder, 'package.zip')], output);
   expect(code, lines.join('\n')).toBe(0);
   const bytes = readFileSync(join(folder, 'package.zip'));
   rmSync(folder, { recursive: true });
@@ -20,32 +20,32 @@ async function packed(...words: readonly string[]): Promise<Uint8Array> {
 }
 
 /** Opens the LMS in a new browser context, as if on a different computer. */
-async function sitDown(url: string): Promise<{ readonly page: Page; readonly game: FrameLocator }> {
+async function openLms(url: string): Promise<{ readonly page: Page; readonly game: FrameLocator }> {
   const page = await newPage(await workerBrowser(), { reducedMotion: true });
   await page.goto(url);
   return { page, game: page.frameLocator('iframe') };
 }
 
 const core = (lms: LmsServer) =>
-  lms.kept?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
+  lms.stored?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
 
 it('a level started in an LMS resumes on another computer and reports its grade after an outage', async () => {
-  const lms = new LmsServer(await packed('00-first-five-minutes'), '1.2');
+  const lms = new LmsServer(await buildScormZip('00-first-five-minutes'), '1.2');
   const url = await lms.open();
-  const first = await sitDown(url);
+  const first = await openLms(url);
   await first.game.getByRole('button', { name: 'Enter the rack room' }).click();
   await first.game.getByRole('button', { name: 'Open wiring list' }).click();
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
   await first.game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
   await first.page.keyboard.press('Enter');
   await first.game.getByText('16 cables are connected.').waitFor();
-  await expect.poll(() => String(lms.kept?.cmi['suspend_data']).length).toBeGreaterThan(50);
+  await expect.poll(() => String(lms.stored?.cmi['suspend_data']).length).toBeGreaterThan(50);
   expect(core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
   const crashed = first.page.waitForEvent('crash');
   first.page.goto('chrome://crash').catch(() => {});
   await crashed;
 
-  const { page, game } = await sitDown(url);
+  const { page, game } = await openLms(url);
   await game.getByRole('button', { name: 'Continue' }).click();
   await game.getByText('16 cables are connected.').waitFor();
   lms.isDown = true;
@@ -55,8 +55,8 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   lms.isDown = false;
   await game.getByText('The learning platform has received your latest result.').waitFor();
   // Each significant event resets the speed.
-  const hurry = () => game.getByRole('radio', { name: '60×' }).press('Space');
-  await expect.poll(() => hurry().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
+  const speedUp = () => game.getByRole('radio', { name: '60×' }).press('Space');
+  await expect.poll(() => speedUp().then(() => core(lms).lesson_status), { timeout: 60_000 }).toBe('passed');
   expect(core(lms).score.raw).toBe('100');
   expect(pageProblems(page).filter((problem) => !problem.includes('503'))).toEqual([]);
   await page.context().close();

@@ -1,15 +1,15 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import type { Hands } from '../support/play/hands.ts';
-import { keyboardHands } from '../support/play/keyboard-hands.ts';
-import { button, next, windowCalled } from '../support/play/moves.ts';
-import { pointerHands } from '../support/play/pointer-hands.ts';
-import { Desk } from '../support/screens/desk.ts';
-import { frontEnds } from '../support/screens/saves.ts';
-import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import type { UiDriver } from '../support/play/ui-driver.ts';
+import { button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { frontEndSession } from '../support/screens/session-fixtures.ts';
 
-const LOGGED = frontEnds().log().length;
+const INITIAL_LOG_LENGTH = frontEndSession().log().length;
 const field = (within: Locator, name: string) =>
   within.getByRole('textbox', { name: new RegExp(`^${name}:*$`) });
 
@@ -19,97 +19,97 @@ describe('the Network Load Balancing Manager wizards', () => {
     browser = await workerBrowser();
   });
 
-  async function begin(handsOn: (page: Page) => Hands) {
-    const page = await visit(browser, inject('baseUrl'));
-    await importRun(page, frontEnds());
-    const desk = new Desk(page);
-    await desk.screenOf('WEB1');
+  async function begin(createDriver: (page: Page) => UiDriver) {
+    const page = await openGamePage(browser, inject('baseUrl'));
+    await importRun(page, frontEndSession());
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('WEB1');
     await desk.start('Administrative Tools', 'Network Load Balancing Manager');
-    const hands = handsOn(page);
-    const window = windowCalled(hands, 'Network Load Balancing Manager');
+    const driver = createDriver(page);
+    const window = windowByTitle(driver, 'Network Load Balancing Manager');
     const wizard = window.getByRole('dialog', { name: /^(New Cluster|Add Host To Cluster)$/ });
     const open = async (...path: readonly string[]) => {
-      await hands.menu(window.getByRole('menuitem', { name: 'Cluster', exact: true }), path);
+      await driver.menu(window.getByRole('menuitem', { name: 'Cluster', exact: true }), path);
       await wizard.waitFor();
     };
-    return { page, hands, window, wizard, open };
+    return { page, hands: driver, window, wizard, open };
   }
 
   it('keep their input across Back and Next, create a cluster and add a host, by keyboard', async () => {
-    const { page, hands, window, wizard, open } = await begin(keyboardHands);
+    const { page, hands: driver, window, wizard, open } = await begin(createKeyboardDriver);
     await open('New...');
-    await parameters(hands, wizard);
-    await next(hands, wizard);
-    await next(hands, wizard);
-    await hands.press(button(wizard, 'Add...'));
+    await enterClusterParameters(driver, wizard);
+    await clickNext(driver, wizard);
+    await clickNext(driver, wizard);
+    await driver.press(button(wizard, 'Add...'));
     const rule = window.getByRole('dialog', { name: 'Add/Edit Port Rule' });
-    await hands.press(button(rule, 'OK'));
-    await refused(wizard, 'Two port rules overlap');
-    await hands.selectRow(wizard.getByRole('grid', { name: 'Port rules' }), '0');
-    await hands.press(button(wizard, 'Remove'));
-    await next(hands, wizard);
-    await connect(hands, wizard, 'WEB1');
-    await next(hands, wizard);
-    for (let back = 0; back < 4; back += 1) await hands.press(button(wizard, '< Back'));
+    await driver.press(button(rule, 'OK'));
+    await expectPageError(wizard, 'Two port rules overlap');
+    await driver.selectRow(wizard.getByRole('grid', { name: 'Port rules' }), '0');
+    await driver.press(button(wizard, 'Remove'));
+    await clickNext(driver, wizard);
+    await connect(driver, wizard, 'WEB1');
+    await clickNext(driver, wizard);
+    for (let back = 0; back < 4; back += 1) await driver.press(button(wizard, '< Back'));
     expect(await field(wizard, 'Full Internet name').inputValue()).toBe('mail.corp.example');
-    for (let forth = 0; forth < 4; forth += 1) await next(hands, wizard);
-    await hands.press(button(wizard, 'Finish'));
+    for (let forth = 0; forth < 4; forth += 1) await clickNext(driver, wizard);
+    await driver.press(button(wizard, 'Finish'));
     await window.getByRole('row', { name: 'WEB1' }).first().waitFor();
     await open('Add Host...');
-    await connect(hands, wizard, 'WEB1');
-    await refused(wizard, 'WEB1 is already a host in the NLB cluster.');
-    await connect(hands, wizard, '10.1.0.52');
-    await next(hands, wizard);
-    await refusePriority(hands, wizard);
-    await hands.press(button(wizard, 'Finish'));
+    await connect(driver, wizard, 'WEB1');
+    await expectPageError(wizard, 'WEB1 is already a host in the NLB cluster.');
+    await connect(driver, wizard, '10.1.0.52');
+    await clickNext(driver, wizard);
+    await checkDuplicatePriority(driver, wizard);
+    await driver.press(button(wizard, 'Finish'));
     await window.getByRole('row', { name: 'WEB2' }).first().waitFor();
     await window.getByRole('menuitem', { name: 'Cluster', exact: true }).click();
-    await hands.page
+    await driver.page
       .getByRole('menuitem', { name: 'New...' })
       .filter({ hasText: 'supports only one NLB cluster' })
       .waitFor({ timeout: 15_000 });
-    await hands.page.keyboard.press('Escape');
+    await driver.page.keyboard.press('Escape');
     const { log } = await exportRun(page);
-    expect(log.slice(LOGGED).map(({ command }) => command)).toEqual(meant);
+    expect(log.slice(INITIAL_LOG_LENGTH).map(({ command }) => command)).toEqual(expectedCommands);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });
 
   it('explain invalid input and change nothing when canceled', async () => {
-    const { page, hands, wizard, open } = await begin(pointerHands);
+    const { page, hands: driver, wizard, open } = await begin(createPointerDriver);
     await open('New...');
-    await refused(wizard, 'Specify the IP address.');
-    await parameters(hands, wizard);
-    await hands.write(field(wizard, 'Full Internet name'), 'mail');
-    await refused(wizard, /is not a fully qualified domain name/);
-    await hands.writeAddress(wizard, 'IP address', '10.1.0.51');
-    await refused(wizard, /already in use/);
-    await parameters(hands, wizard);
-    await hands.writeAddress(wizard, 'Subnet mask', '255.0.255.0');
-    await refused(wizard, 'The subnet mask is not valid.');
-    await hands.writeAddress(wizard, 'Subnet mask', '255.255.0.0');
-    await hands.writeAddress(wizard, 'IP address', '10.9.0.50');
-    for (let page_ = 0; page_ < 2; page_ += 1) await next(hands, wizard);
-    await refuseRules(hands, wizard);
-    await next(hands, wizard);
-    await hands.write(field(wizard, 'Host'), 'NOBODY');
-    await hands.press(button(wizard, 'Connect'));
+    await expectPageError(wizard, 'Specify the IP address.');
+    await enterClusterParameters(driver, wizard);
+    await driver.fill(field(wizard, 'Full Internet name'), 'mail');
+    await expectPageError(wizard, /is not a fully qualified domain name/);
+    await driver.fillAddress(wizard, 'IP address', '10.1.0.51');
+    await expectPageError(wizard, /already in use/);
+    await enterClusterParameters(driver, wizard);
+    await driver.fillAddress(wizard, 'Subnet mask', '255.0.255.0');
+    await expectPageError(wizard, 'The subnet mask is not valid.');
+    await driver.fillAddress(wizard, 'Subnet mask', '255.255.0.0');
+    await driver.fillAddress(wizard, 'IP address', '10.9.0.50');
+    for (let page_ = 0; page_ < 2; page_ += 1) await clickNext(driver, wizard);
+    await checkPortRuleErrors(driver, wizard);
+    await clickNext(driver, wizard);
+    await driver.fill(field(wizard, 'Host'), 'NOBODY');
+    await driver.press(button(wizard, 'Connect'));
     await wizard.getByText('The specified host cannot be reached.').waitFor();
-    await connect(hands, wizard, 'NODE1');
-    await refused(wizard, /is a server cluster node/);
-    await connect(hands, wizard, 'WEB1');
-    await refused(wizard, /is not on the same subnet as the cluster IP address 10\.9\.0\.50/);
-    await hands.selectRow(wizard.getByRole('grid', { name: /^Interfaces/ }), 'Local Area Connection 2');
-    await refused(wizard, /does not have a static IP address/);
-    await hands.press(button(wizard, 'Cancel'));
+    await connect(driver, wizard, 'NODE1');
+    await expectPageError(wizard, /is a server cluster node/);
+    await connect(driver, wizard, 'WEB1');
+    await expectPageError(wizard, /is not on the same subnet as the cluster IP address 10\.9\.0\.50/);
+    await driver.selectRow(wizard.getByRole('grid', { name: /^Interfaces/ }), 'Local Area Connection 2');
+    await expectPageError(wizard, /does not have a static IP address/);
+    await driver.press(button(wizard, 'Cancel'));
     await wizard.waitFor({ state: 'hidden' });
-    expect((await exportRun(page)).log).toHaveLength(LOGGED);
+    expect((await exportRun(page)).log).toHaveLength(INITIAL_LOG_LENGTH);
     await page.context().close();
   });
 });
 
 const web = { from: 80, to: 80, protocol: 'tcp', filtering: 'multiple', affinity: 'single' } as const;
-const meant = [
+const expectedCommands = [
   {
     type: 'createNlbCluster',
     name: 'mail.corp.example',
@@ -125,19 +125,19 @@ const meant = [
   { type: 'addNlbHost', node: 'WEB2', adapter: 'nic1', priority: 2, initialState: 'started' },
 ];
 
-async function parameters(hands: Hands, wizard: Locator): Promise<void> {
-  await hands.writeAddress(wizard, 'IP address', '10.1.0.50');
-  await hands.writeAddress(wizard, 'Subnet mask', '255.255.0.0');
-  await hands.write(field(wizard, 'Full Internet name'), 'mail.corp.example');
+async function enterClusterParameters(driver: UiDriver, wizard: Locator): Promise<void> {
+  await driver.fillAddress(wizard, 'IP address', '10.1.0.50');
+  await driver.fillAddress(wizard, 'Subnet mask', '255.255.0.0');
+  await driver.fill(field(wizard, 'Full Internet name'), 'mail.corp.example');
 }
 
-async function connect(hands: Hands, wizard: Locator, host: string): Promise<void> {
-  await hands.write(field(wizard, 'Host'), host);
-  await hands.press(button(wizard, 'Connect'));
+async function connect(driver: UiDriver, wizard: Locator, host: string): Promise<void> {
+  await driver.fill(field(wizard, 'Host'), host);
+  await driver.press(button(wizard, 'Connect'));
 }
 
 /** Asserts that the page shows the error and that Next or Finish is disabled. */
-async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
+async function expectPageError(wizard: Locator, why: string | RegExp): Promise<void> {
   await wizard.getByText(why).first().waitFor();
   for (const name of ['Next >', 'Finish']) {
     const forward = button(wizard, name);
@@ -146,39 +146,39 @@ async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
 }
 
 /** Checks the errors for a reversed port range and for UDP without affinity (B-14, B-16). */
-async function refuseRules(hands: Hands, wizard: Locator): Promise<void> {
+async function checkPortRuleErrors(driver: UiDriver, wizard: Locator): Promise<void> {
   const rules = wizard.getByRole('grid', { name: 'Port rules' });
-  const rule = hands.page.getByRole('dialog', { name: 'Add/Edit Port Rule' });
+  const rule = driver.page.getByRole('dialog', { name: 'Add/Edit Port Rule' });
   const port = (name: string) => rule.getByRole('textbox', { name, exact: true });
   const edit = async (change: () => Promise<void>) => {
     await rules.getByRole('row').nth(1).click();
-    await hands.press(button(wizard, 'Edit...'));
+    await driver.press(button(wizard, 'Edit...'));
     await change();
-    await hands.press(button(rule, 'OK'));
+    await driver.press(button(rule, 'OK'));
   };
   await edit(async () => {
-    await hands.write(port('From'), '90');
-    await hands.write(port('To'), '80');
+    await driver.fill(port('From'), '90');
+    await driver.fill(port('To'), '80');
   });
-  await refused(wizard, /The end port cannot be lower than the start port/);
+  await expectPageError(wizard, /The end port cannot be lower than the start port/);
   await edit(async () => {
-    await hands.write(port('To'), '90');
-    await hands.press(rule.getByRole('radio', { name: 'UDP' }));
-    await hands.choose(rule.getByRole('button', { name: /Affinity/ }), 'None');
+    await driver.fill(port('To'), '90');
+    await driver.press(rule.getByRole('radio', { name: 'UDP' }));
+    await driver.choose(rule.getByRole('button', { name: /Affinity/ }), 'None');
   });
-  await refused(wizard, /Without affinity, fragments of a UDP datagram/);
-  await edit(() => hands.choose(rule.getByRole('button', { name: /Affinity/ }), 'Single'));
+  await expectPageError(wizard, /Without affinity, fragments of a UDP datagram/);
+  await edit(() => driver.choose(rule.getByRole('button', { name: /Affinity/ }), 'Single'));
 }
 
 /** Each host must have a unique priority (B-11). */
-async function refusePriority(hands: Hands, wizard: Locator): Promise<void> {
+async function checkDuplicatePriority(driver: UiDriver, wizard: Locator): Promise<void> {
   const priority = wizard.getByRole('textbox', { name: /^Priority/ });
-  await hands.write(priority, '1');
-  await hands.page.keyboard.press('Tab');
-  await refused(
+  await driver.fill(priority, '1');
+  await driver.page.keyboard.press('Tab');
+  await expectPageError(
     wizard,
     'Priority 1 is already assigned to another host. Each host must have a unique priority.',
   );
-  await hands.write(priority, '2');
-  await hands.page.keyboard.press('Tab');
+  await driver.fill(priority, '2');
+  await driver.page.keyboard.press('Tab');
 }

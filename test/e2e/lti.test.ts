@@ -3,11 +3,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
-import { launch, newPage, pageProblems } from '../support/browser.ts';
+import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { lookAt } from '../support/screens/looker.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 /** The LMS is on a different site from the class server, so the embedded level receives no cookies. */
 const HOST = 'lms.test';
@@ -20,11 +20,11 @@ let browser: Browser;
 beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
-  server = new ServerProcess(await freePort(), ['--data', folder]);
-  platform = new LtiPlatform(await freePort(), `${server.url}/`);
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  platform = new LtiPlatform(await findFreePort(), `${server.url}/`);
   writeFileSync(join(folder, 'lti.json'), JSON.stringify(platform.settings()));
   [browser] = await Promise.all([
-    launch(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--test-third-party-cookie-phaseout'),
+    launchBrowser(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--test-third-party-cookie-phaseout'),
     server.start(),
     platform.open(),
   ]);
@@ -60,18 +60,18 @@ it('restarting a level starts a new attempt instead of restoring the old one fro
   await page.getByText('Progress synced').waitFor();
   const clock = page.getByRole('banner').getByRole('definition').first();
   const beginning = await clock.textContent();
-  const seatToldOf = async () => {
+  const fetchSeat = async () => {
     const [, token] = (launched.headers.get('location') ?? '').split('seat=');
     return (
       await fetch(`${server.url}/class/seat`, { headers: { authorization: `Bearer ${token}` } })
     ).json();
   };
   await page.getByRole('radio', { name: '60×' }).click();
-  await expect.poll(seatToldOf, { timeout: 30_000 }).not.toMatchObject({ now: 0 });
+  await expect.poll(fetchSeat, { timeout: 30_000 }).not.toMatchObject({ now: 0 });
   await page.getByRole('button', { name: 'Menu' }).click();
   await page.getByText('Restart level').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
-  await expect.poll(seatToldOf, { timeout: 30_000 }).toMatchObject({ kept: { attempt: 2 }, now: 0 });
+  await expect.poll(fetchSeat, { timeout: 30_000 }).toMatchObject({ kept: { attempt: 2 }, now: 0 });
   expect(await clock.textContent()).toBe(beginning);
   await page.context().close();
 });
@@ -83,7 +83,7 @@ it('a failed launch shows the reason', async () => {
   await page.getByText('Go back to your course and open the link again.').waitFor();
   await page.goto(`${server.url}/#/class?problem=wrongDeployment`);
   await page.getByText('a deployment that is not registered with the class server').waitFor();
-  expect(await lookAt(page, 'no launch')).toEqual([]);
+  expect(await findScreenProblems(page, 'no launch')).toEqual([]);
 });
 
 it('a launch works in a frame that has neither cookies nor session storage', async () => {
@@ -120,7 +120,7 @@ it('an instructor is warned of a missing grade column, can preview the level and
   const page = await newPage(browser);
   await page.goto(`${server.url}/lti/login?${new URLSearchParams({ iss: platform.url, login_hint: 't' })}`);
   await page.getByText('This link has no grade column').waitFor();
-  expect(await lookAt(page, 'instructor launch')).toEqual([]);
+  expect(await findScreenProblems(page, 'instructor launch')).toEqual([]);
   const signIn = page.context().waitForEvent('page');
   await page.getByRole('link', { name: 'Sign in as instructor' }).press('Enter');
   await (await signIn).getByLabel('Password').waitFor();

@@ -1,10 +1,10 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
-import { launch, pageProblems } from '../support/browser.ts';
-import { Desk } from '../support/screens/desk.ts';
-import { before as until } from '../support/screens/saves.ts';
-import { importRun, LEVEL, visit } from '../support/screens/visitor.ts';
-import { type SecondAddress, secondAddress } from '../support/second-address.ts';
+import { launchBrowser, pageProblems } from '../support/browser.ts';
+import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { DEFAULT_LEVEL_ID, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 
 /** An insecure LAN origin has no service worker, which would otherwise serve the old files from its cache. */
 const LAN = 'cluster.test';
@@ -13,14 +13,14 @@ const SETTLED_MS = 10_000;
 
 describe('an open page after a new build is deployed', () => {
   let browser: Browser;
-  let address: SecondAddress;
+  let address: DeploymentProxy;
   let page: Page;
   beforeAll(async () => {
-    browser = await launch(`--host-resolver-rules=MAP ${LAN} 127.0.0.1`);
+    browser = await launchBrowser(`--host-resolver-rules=MAP ${LAN} 127.0.0.1`);
   });
   beforeEach(async () => {
-    address = await secondAddress(inject('baseUrl'));
-    page = await visit(browser, `http://${LAN}:${address.port}/`);
+    address = await startDeploymentProxy(inject('baseUrl'));
+    page = await openGamePage(browser, `http://${LAN}:${address.port}/`);
   });
   afterEach(async () => {
     await page.context().close();
@@ -29,7 +29,7 @@ describe('an open page after a new build is deployed', () => {
 
   afterAll(() => browser.close());
 
-  const isNext = () =>
+  const waitForNewBuild = () =>
     page.waitForFunction(() =>
       document.querySelector<HTMLScriptElement>('script[type=module][src]')?.src.includes('.next.'),
     );
@@ -43,7 +43,7 @@ describe('an open page after a new build is deployed', () => {
     await page.clock.fastForward('02:00');
     await page.evaluate('document.dispatchEvent(new Event("visibilitychange"))');
     await page.getByRole('button', { name: 'Update now' }).click();
-    await isNext();
+    await waitForNewBuild();
   });
 
   it('opens a screen whose old files were removed', async () => {
@@ -51,7 +51,7 @@ describe('an open page after a new build is deployed', () => {
     address.deploy();
     await page.getByRole('link', { name: 'Settings' }).click();
     await page.getByRole('heading', { name: 'Settings' }).waitFor();
-    await isNext();
+    await waitForNewBuild();
   });
 
   it('continues the run when the old files for a console were removed', async () => {
@@ -65,13 +65,13 @@ describe('an open page after a new build is deployed', () => {
     await settle();
     address.deploy();
     await page.getByRole('complementary').getByRole('button', { name: 'NODE1 screen' }).click();
-    await isNext();
+    await waitForNewBuild();
     await page.getByText('15 cables are connected.').waitFor();
-    const desk = new Desk(page);
-    await desk.screenOf('NODE1');
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('NODE1');
     await desk.start('Administrative Tools', 'Disk Management');
     await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
-    expect(page.url()).toContain(LEVEL);
+    expect(page.url()).toContain(DEFAULT_LEVEL_ID);
     expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
   });
 });

@@ -19,23 +19,23 @@ afterAll(async () => {
 });
 
 /** Simulates a new build by changing the page title and removing the matching asset. */
-function deploy(title: string, gone: RegExp): void {
+function deploy(title: string, removedAsset: RegExp): void {
   const edit = (file: string, from: RegExp, to: string) => {
     const path = join(folder, file);
     writeFileSync(path, readFileSync(path, 'utf8').replace(from, to));
   };
   edit('index.html', /<title>.*?<\/title>/, `<title>${title}</title>`);
   edit('offline-worker.js', /\("[0-9a-f]+"/, `("${title}"`);
-  const lost = readdirSync(join(folder, 'assets')).filter((name) => gone.test(name));
-  expect(lost).toHaveLength(1);
-  for (const name of lost) {
+  const removed = readdirSync(join(folder, 'assets')).filter((name) => removedAsset.test(name));
+  expect(removed).toHaveLength(1);
+  for (const name of removed) {
     rmSync(join(folder, 'assets', name));
     edit('offline-worker.js', new RegExp(`"assets/${name}",`), '');
   }
 }
 
 /** Returns the number of cached builds, or 0 until the service worker is fully active. */
-const builds = (page: Page) =>
+const countCachedBuilds = (page: Page) =>
   page.evaluate(async () => {
     const { active, installing, waiting } = (await navigator.serviceWorker.getRegistration()) ?? {};
     return active?.state === 'activated' && !installing && !waiting ? (await caches.keys()).length : 0;
@@ -52,7 +52,7 @@ async function cachedArchives(page: Page): Promise<readonly string[]> {
 it('the game starts offline after one visit, and a new build does not break an open page', async () => {
   const page = await newPage(await workerBrowser(), { keepsGame: true, reducedMotion: true });
   await page.goto(`${site.url}#/`);
-  await expect.poll(() => builds(page), { timeout: 60_000 }).toBe(1);
+  await expect.poll(() => countCachedBuilds(page), { timeout: 60_000 }).toBe(1);
   expect(await cachedArchives(page)).toEqual([]);
   deploy('Next', /^settings-screen.*\.js$/);
   await page.getByRole('link', { name: 'Settings' }).click();
@@ -61,7 +61,7 @@ it('the game starts offline after one visit, and a new build does not break an o
   await page.goto('about:blank');
   const answer = await page.goto(`${site.url}#/course`);
   expect(await answer?.text()).toContain('<title>Next</title>');
-  await expect.poll(() => builds(page), { timeout: 60_000 }).toBe(2);
+  await expect.poll(() => countCachedBuilds(page), { timeout: 60_000 }).toBe(2);
   expect(await cachedArchives(page)).toHaveLength(4);
   await site.close();
   await page.goto('about:blank');

@@ -1,24 +1,24 @@
 import { expect, inject, it } from 'vitest';
 import { minutes } from '#kernel';
 import { createSession, runScript } from '#session';
-import { levelCalled } from '../levels/support.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { lookAt } from '../support/screens/looker.ts';
-import { importRun, visit } from '../support/screens/visitor.ts';
+import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 it('the on-call pager shows messages, mutes the manager and calls a technician', async () => {
-  const session = createSession({ level: levelCalled('38-an-hour'), seed: 2 });
+  const session = createSession({ level: getBuiltInLevel('38-an-hour'), seed: 2 });
   const { reference } = session.level;
   const call = reference.findIndex(({ command }) => command.type === 'callTechnician');
   runScript(session, reference.slice(0, call), minutes(29));
-  const page = await visit(await workerBrowser(), inject('baseUrl'));
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
   await importRun(page, session);
   const pager = page.getByRole('region', { name: 'Pager' });
   await pager.getByText('it can’t open my mailbox').waitFor();
   await pager.getByText('NODE1 could use a break').waitFor();
   await pager.getByText('Is anyone working on this?').waitFor();
   expect(await pager.getByText('A single failure could cause an outage').count()).toBe(0);
-  expect(await lookAt(page, 'on call', '.side-pager')).toEqual([]);
+  expect(await findScreenProblems(page, 'on call', '.side-pager')).toEqual([]);
 
   await pager.getByRole('checkbox', { name: 'Mute manager' }).press('Space');
   await expect.poll(() => pager.getByText('Your manager').count()).toBe(0);

@@ -5,19 +5,19 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { dealLevel } from '#session';
-import { levelCalled } from '../levels/support.ts';
+import { instantiateLevel } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
-import { joinClass, shownPin, signInAsInstructor } from '../support/class/pages.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { until } from '../support/class/trial.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
-import { setPace } from '../support/play/moves.ts';
-import { pointerHands } from '../support/play/pointer-hands.ts';
-import { atPrompt } from '../support/play/prompt.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { runAtPrompt } from '../support/play/prompt.ts';
+import { selectSpeed } from '../support/play/ui-steps.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 describe('the package, installed in an empty folder', () => {
   const installed = new InstalledPackage();
@@ -30,20 +30,20 @@ describe('the package, installed in an empty folder', () => {
     expect(packed.code, packed.text).toBe(0);
     const done = await installed.install('./cluster-room-0.1.0.tgz');
     expect(done.code, done.text).toBe(0);
-    port = String(await freePort());
+    port = String(await findFreePort());
   });
   afterAll(() => installed.remove());
 
-  const start = (...words: readonly string[]) => installed.run('npx', 'cluster-room', ...words);
+  const start = (...args: readonly string[]) => installed.run('npx', 'cluster-room', ...args);
 
   it('serves a playable game and opens the browser', async () => {
     const address = await installed.serve('--port', port);
     expect(address).toBe(`http://127.0.0.1:${port}/`);
-    await expect.poll(() => installed.opened()).toBe(address);
+    await expect.poll(() => installed.lastOpenedUrl()).toBe(address);
     const page = await newPage(await workerBrowser());
     await page.goto(`${address}#/play/01-first-cluster?seed=7`);
     await page.getByRole('radio', { name: 'Pause' }).click();
-    await pointerHands(page).connect('NODE1/nic1', 'LAN-SW1/2');
+    await createPointerDriver(page).connect('NODE1/nic1', 'LAN-SW1/2');
     await page.getByText('4 cables are connected.').waitFor();
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
@@ -58,10 +58,10 @@ describe('the package, installed in an empty folder', () => {
     const other = createServer((_request, response) => response.end('something else'));
     await new Promise<void>((done) => other.listen(0, '127.0.0.1', done));
     const busy = (other.address() as AddressInfo).port;
-    const refused = await start('--port', String(busy));
-    expect(refused.code).toBe(2);
-    expect(refused.text).toContain(`Port ${busy} is already in use by another program.`);
-    expect(refused.text).toContain('--port');
+    const result = await start('--port', String(busy));
+    expect(result.code).toBe(2);
+    expect(result.text).toContain(`Port ${busy} is already in use by another program.`);
+    expect(result.text).toContain('--port');
     other.close();
   });
 
@@ -77,37 +77,37 @@ describe('the package, installed in an empty folder', () => {
   });
 
   it('serves a class and verifies its runs', async () => {
-    const { server, trainer } = await serveClass(installed);
-    const { id, pin } = await trainer.makeClass();
-    const desk = await DeskClient.sitDown(trainer, server.url, pin, 'Anna');
-    desk.work(60_000);
-    await until(() => desk.isAllKept(), 'the log');
-    expect(await trainer.desks(id)).toMatchObject([{ doubt: null, row: { now: 60_000 } }]);
+    const { server, trainer: api } = await serveClass(installed);
+    const { id, pin } = await api.createClass();
+    const desk = await DeskClient.join(api, server.url, pin, 'Anna');
+    desk.simulateActivity(60_000);
+    await pollUntil(() => desk.isFullyAcknowledged(), 'the log');
+    expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 60_000 } }]);
     desk.close();
   });
 
   it('takes a class through a troubleshooting level to the class debrief', async () => {
-    const { server, trainer } = await serveClass(installed);
+    const { server, trainer: api } = await serveClass(installed);
     const browser = await workerBrowser();
     const instructor = await signInAsInstructor(browser, server);
     const pin = await createUnpluggedCase(instructor);
-    const bert = await DeskClient.sitDown(trainer, server.url, pin, 'Bert');
+    const bert = await DeskClient.join(api, server.url, pin, 'Bert');
     onTestFinished(() => bert.close());
     bert.playSolution();
     const anna = await joinClass(await newPage(browser, { reducedMotion: true }), server, pin, 'Anna');
-    const hands = pointerHands(anna);
-    await setPace(hands, 'Pause');
-    await hands.connect('NODE2/nic1', 'LAN-SW1/3');
-    await setPace(hands, '10×');
-    await hands.openScreen('NODE2');
-    await atPrompt(hands, 'NODE2', [['net start clussvc', /start/]]);
+    const driver = createPointerDriver(anna);
+    await selectSpeed(driver, 'Pause');
+    await driver.connect('NODE2/nic1', 'LAN-SW1/3');
+    await selectSpeed(driver, '10×');
+    await driver.openScreen('NODE2');
+    await runAtPrompt(driver, 'NODE2', [['net start clussvc', /start/]]);
     const skipAhead = async () => {
       // The button disappears when the run ends.
       await anna
         .getByRole('button', { name: /next event/i })
         .press('Enter', { timeout: 5000 })
         .catch(() => {});
-      return (await trainer.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
+      return (await api.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
     };
     await expect.poll(skipAhead, { timeout: 180_000, interval: 200 }).toEqual(['won', 'won']);
     await instructor.getByRole('link', { name: 'Class debrief' }).click();
@@ -120,25 +120,25 @@ describe('the package, installed in an empty folder', () => {
 async function serveClass({ folder }: InstalledPackage) {
   const program = join(folder, 'node_modules/cluster-room/program/cli/cluster-room.js');
   const server = new ServerProcess(
-    await freePort(),
+    await findFreePort(),
     ['--data', mkdtempSync(join(folder, 'classes-'))],
     [program],
   );
   onTestFinished(async () => void (await server.kill()));
   await server.start();
-  const trainer = new Trainer(server.url);
-  await trainer.logOn(server.password);
-  return { server, trainer };
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  return { server, trainer: api };
 }
 
 /** The PIN selects the variant of level 28. Creates classes until one has the unplugged cable, and returns its PIN. */
 async function createUnpluggedCase(page: Page): Promise<string> {
-  const level = levelCalled('28-the-red-light');
+  const level = getBuiltInLevel('28-the-red-light');
   for (;;) {
     await page.getByLabel('Level').selectOption(level.id);
     await page.getByRole('button', { name: 'Create class' }).click();
-    const pin = await shownPin(page);
-    if (dealLevel(level, Number(pin)).drawn?.includes('plug')) return pin;
+    const pin = await readDisplayedPin(page);
+    if (instantiateLevel(level, Number(pin)).drawn?.includes('plug')) return pin;
     await page.getByRole('link', { name: 'All classes' }).click();
   }
 }

@@ -1,7 +1,7 @@
 import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { exportRun, replay } from '../support/play/exported-run.ts';
-import { keyboardHands } from '../support/play/keyboard-hands.ts';
+import { exportRun, replayWithCli } from '../support/play/exported-run.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { playLevelOne } from '../support/play/level-one.ts';
 
 const SEED = 11;
@@ -13,10 +13,10 @@ it('level 01 can be completed by keyboard, and its save replays identically in N
   // Reduced motion keeps the software renderer from competing with the test for CPU time.
   const page = await newPage(await workerBrowser(), { reducedMotion: true });
   await page.goto(inject('baseUrl'));
-  const hands = keyboardHands(page);
-  await playLevelOne(hands, SEED);
-  const saved = await exportRun(hands);
-  const replayed = replay(saved.path);
+  const driver = createKeyboardDriver(page);
+  await playLevelOne(driver, SEED);
+  const saved = await exportRun(driver);
+  const replayed = replayWithCli(saved.path);
   expect(replayed).toMatchObject({ ok: true, seed: SEED, hash: saved.hash });
   expect(replayed.commands).toBeGreaterThan(40);
   expect(replayed.report).toMatchObject({ outcome: 'won', medal: 'gold' });

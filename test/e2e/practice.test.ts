@@ -1,13 +1,13 @@
 import { expect, inject, it } from 'vitest';
-import { readStock } from '../../src/cli/items/read-stock.ts';
+import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { lookAt } from '../support/screens/looker.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 it('practice questions are answered by keyboard, explained and scheduled for review', async () => {
   const page = await newPage(await workerBrowser());
   await page.goto(`${inject('baseUrl')}#/course`);
   await page.getByRole('link', { name: 'Exam practice' }).click();
-  expect(await lookAt(page, 'practice')).toEqual([]);
+  expect(await findScreenProblems(page, 'practice')).toEqual([]);
   const all = page.getByRole('listitem').filter({ hasText: 'All topics' });
   await all.getByText('0 due').waitFor();
   await all.getByRole('button').press('Enter');
@@ -21,7 +21,7 @@ it('practice questions are answered by keyboard, explained and scheduled for rev
     .getByRole('status')
     .getByText(/^Your answer is (correct|incorrect)/)
     .waitFor();
-  expect(await lookAt(page, 'an answer')).toEqual([]);
+  expect(await findScreenProblems(page, 'an answer')).toEqual([]);
   await page.keyboard.press('Enter');
   await page.getByRole('button', { name: 'Check answer', exact: true }).waitFor();
   await page.getByRole('button', { name: 'End practice' }).click();
@@ -47,7 +47,7 @@ it('a matching question works by keyboard and fits every screen size', async () 
     await page.getByLabel(command).focus();
     await page.keyboard.type(partner);
   }
-  expect(await lookAt(page, 'pairs')).toEqual([]);
+  expect(await findScreenProblems(page, 'pairs')).toEqual([]);
   await page.getByRole('button', { name: 'Check answer', exact: true }).press('Enter');
   await page.getByText('Your answer is correct.', { exact: true }).waitFor();
   expect(pageProblems(page)).toEqual([]);
@@ -58,7 +58,7 @@ it('hot-area and case study questions work by keyboard, and an answer can be tri
   const page = await newPage(await workerBrowser());
   const open = (id: string) => page.goto(`${inject('baseUrl')}#/practice/question/${id}`);
   const answer = page.getByRole('button', { name: 'Check answer', exact: true });
-  for (const { id, options } of readStock().items.filter(({ kind }) => kind === 'hotArea')) {
+  for (const { id, options } of readQuestionBank().items.filter(({ kind }) => kind === 'hotArea')) {
     await open(id);
     await expect.poll(() => page.locator('.hot-spot').count(), { timeout: 20_000 }).toBe(options.length);
   }
@@ -70,14 +70,14 @@ it('hot-area and case study questions work by keyboard, and an answer can be tri
   await page.getByRole('button', { name: 'Run: Prevent failback' }).press('Enter');
   await page.reload();
   await page.getByRole('button', { name: /^Undo: Change group properties: Orders/ }).waitFor();
-  expect(await lookAt(page, 'a question tried')).toEqual([]);
+  expect(await findScreenProblems(page, 'a question tried')).toEqual([]);
   await page.getByRole('link', { name: 'Back', exact: true }).press('Enter');
   await page.getByText('Your answer is correct.', { exact: true }).waitFor();
   await open('harbour-weak-points');
   await page.getByText('Case study: The harbour office').waitFor();
   for (const part of ['The array', 'The switch of the public network'])
     await page.getByRole('checkbox', { name: part }).press('Space');
-  expect(await lookAt(page, 'a case study')).toEqual([]);
+  expect(await findScreenProblems(page, 'a case study')).toEqual([]);
   await answer.press('Enter');
   await page.getByText('Your answer is correct.', { exact: true }).waitFor();
   expect(pageProblems(page)).toEqual([]);

@@ -2,19 +2,19 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { DrawingCheck } from '../perf/room/drawings-page.ts';
 import { type Site, servePages } from '../perf/sites.ts';
-import { launchAsPlayed, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
-import { LOSE_AND_RESTORE } from '../support/lose-context.ts';
+import { launchWithGpuCompositing, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
+import { LOSE_AND_RESTORE_WEBGL_SCRIPT } from '../support/lose-context.ts';
 
 const ROOM = 'window.__room';
 /** A busy machine can take a long time to render a frame. */
-const PATIENTLY = { timeout: 30_000 } as const;
+const SLOW_POLL = { timeout: 30_000 } as const;
 const shot = (page: Page): Promise<Buffer> => page.screenshot({ timeout: 120_000 });
-const still = (page: Page): Promise<unknown> => page.evaluate(`${ROOM}.scene.screenshotReady()`);
+const waitForRender = (page: Page): Promise<unknown> => page.evaluate(`${ROOM}.scene.screenshotReady()`);
 
 /** The limit on the mean pixel difference (0 to 255), which allows for antialiasing. */
-const MOST_DIFFERENCE = 1;
+const MAX_PIXEL_DIFFERENCE = 1;
 
-interface Place {
+interface ScreenPoint {
   readonly x: number;
   readonly y: number;
 }
@@ -31,12 +31,12 @@ async function openRoom(
   return page;
 }
 
-async function at(page: Page, port: string): Promise<Place> {
-  return (await page.evaluate(`${ROOM}.scene.portScreenPosition(${JSON.stringify(port)})`)) as Place;
+async function portPosition(page: Page, port: string): Promise<ScreenPoint> {
+  return (await page.evaluate(`${ROOM}.scene.portScreenPosition(${JSON.stringify(port)})`)) as ScreenPoint;
 }
 
 async function drag(page: Page, from: string, to: string): Promise<void> {
-  const [a, b] = [await at(page, from), await at(page, to)];
+  const [a, b] = [await portPosition(page, from), await portPosition(page, to)];
   await page.mouse.move(a.x, a.y);
   await page.mouse.down();
   await page.mouse.move((a.x + b.x) / 2, (a.y + b.y) / 2, { steps: 4 });
@@ -45,27 +45,27 @@ async function drag(page: Page, from: string, to: string): Promise<void> {
 }
 
 async function clickPort(page: Page, port: string): Promise<void> {
-  const place = await at(page, port);
+  const place = await portPosition(page, port);
   await page.mouse.click(place.x, place.y);
 }
 
 /** Returns the screen distance between two ports, as a measure of the zoom level. */
-async function spread(page: Page): Promise<number> {
-  const [a, b] = [await at(page, 'LAN-SW1/1'), await at(page, 'FE2/nic1')];
+async function portDistance(page: Page): Promise<number> {
+  const [a, b] = [await portPosition(page, 'LAN-SW1/1'), await portPosition(page, 'FE2/nic1')];
   return Math.hypot(a.x - b.x, a.y - b.y);
 }
 
 /** Dispatches a touch gesture. Each step lists the positions of all fingers. */
-async function touch(page: Page, moments: readonly (readonly Place[])[]): Promise<void> {
+async function touch(page: Page, steps: readonly (readonly ScreenPoint[])[]): Promise<void> {
   const cdp = await page.context().newCDPSession(page);
-  for (const [index, fingers] of moments.entries()) {
-    const isFirst = (moments[index - 1] ?? []).length === 0;
+  for (const [index, fingers] of steps.entries()) {
+    const isFirst = (steps[index - 1] ?? []).length === 0;
     const type = fingers.length === 0 ? 'touchEnd' : isFirst ? 'touchStart' : 'touchMove';
     const touchPoints = fingers.map(({ x, y }, id) => ({ x, y, id }));
     await cdp.send('Input.dispatchTouchEvent', { type, touchPoints });
   }
   await cdp.detach();
-  await still(page);
+  await waitForRender(page);
 }
 
 const takeIntents = (page: Page): Promise<unknown> => page.evaluate(`${ROOM}.intents.splice(0)`);
@@ -89,7 +89,7 @@ describe('the rack room canvas', () => {
   let browser: Browser;
   beforeAll(async () => {
     site = await servePages('room');
-    browser = await launchAsPlayed();
+    browser = await launchWithGpuCompositing();
   });
   afterAll(async () => {
     await browser?.close();
@@ -100,14 +100,14 @@ describe('the rack room canvas', () => {
     const page = await openRoom(browser, site, 'motion=none');
     const first = await shot(page);
     await page.evaluate(`${ROOM}.scene.update(${CHANGED})`);
-    await still(page);
+    await waitForRender(page);
     const updated = await shot(page);
     expect(updated.equals(first)).toBe(false);
     await page.evaluate(`${ROOM}.scene.rebuild(${CHANGED})`);
-    await still(page);
+    await waitForRender(page);
     expect((await shot(page)).equals(updated)).toBe(true);
     await page.evaluate(`${ROOM}.scene.update(${ROOM}.rooms.failure())`);
-    await still(page);
+    await waitForRender(page);
     expect((await shot(page)).equals(first)).toBe(true);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
@@ -119,7 +119,7 @@ describe('the rack room canvas', () => {
     for (const zoom of [0.8, 1.3, 3]) {
       const checks = (await page.evaluate(`checkDrawings(${zoom})`)) as readonly DrawingCheck[];
       expect(checks.length).toBeGreaterThan(30);
-      expect(checks.filter(({ difference }) => !(difference < MOST_DIFFERENCE))).toEqual([]);
+      expect(checks.filter(({ difference }) => !(difference < MAX_PIXEL_DIFFERENCE))).toEqual([]);
     }
     await page.context().close();
   });
@@ -127,8 +127,8 @@ describe('the rack room canvas', () => {
   it('looks the same and accepts cables after its WebGL context is restored', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const first = await shot(page);
-    await page.evaluate(LOSE_AND_RESTORE);
-    await still(page);
+    await page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
+    await waitForRender(page);
     expect((await shot(page)).equals(first)).toBe(true);
     await drag(page, 'FE2/nic1', 'LAN-SW2/5');
     expect(await takeIntents(page)).toEqual([
@@ -141,15 +141,15 @@ describe('the rack room canvas', () => {
   it('shows changes made while its WebGL context was lost', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     await page.evaluate(`${ROOM}.scene.update(${CHANGED})`);
-    await still(page);
-    const wanted = await shot(page);
+    await waitForRender(page);
+    const expected = await shot(page);
     await page.evaluate(`${ROOM}.scene.update(${ROOM}.rooms.failure())`);
-    await still(page);
-    const losing = page.evaluate(LOSE_AND_RESTORE);
+    await waitForRender(page);
+    const losing = page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
     await page.evaluate(`${ROOM}.scene.update(${CHANGED})`);
     await losing;
-    await still(page);
-    expect((await shot(page)).equals(wanted)).toBe(true);
+    await waitForRender(page);
+    expect((await shot(page)).equals(expected)).toBe(true);
     await page.context().close();
   });
 
@@ -182,13 +182,13 @@ describe('the rack room canvas', () => {
     for (const viewport of Object.values(VIEWPORTS)) {
       const page = await openRoom(browser, site, 'motion=none', viewport);
       await page.evaluate(`${ROOM}.scene.zoomToPort('NODE2/hba2')`);
-      await still(page);
-      const place = await at(page, 'NODE2/hba2');
+      await waitForRender(page);
+      const place = await portPosition(page, 'NODE2/hba2');
       expect(place.x).toBeGreaterThan(0);
       expect(place.x).toBeLessThan(viewport.width);
       await clickPort(page, 'NODE2/hba2');
       await page.evaluate(`${ROOM}.scene.fit()`);
-      await still(page);
+      await waitForRender(page);
       await clickPort(page, 'FC-SW1/3');
       expect(await takeIntents(page)).toEqual([
         { type: 'connect', from: 'NODE2/hba2', to: 'FC-SW1/3', cableKind: 'auto' },
@@ -199,50 +199,53 @@ describe('the rack room canvas', () => {
 
   it('zooms around the pointer with the wheel and toggles device zoom on double-click', async () => {
     const page = await openRoom(browser, site, 'motion=none');
-    const whole = await spread(page);
-    const before = await at(page, 'NODE2/nic1');
+    const whole = await portDistance(page);
+    const before = await portPosition(page, 'NODE2/nic1');
     await page.mouse.move(before.x, before.y);
     for (let turn = 0; turn < 3; turn += 1) await page.mouse.wheel(0, -160);
-    await expect.poll(() => spread(page), PATIENTLY).toBeGreaterThan(whole * 2);
-    await still(page);
-    const after = await at(page, 'NODE2/nic1');
+    await expect.poll(() => portDistance(page), SLOW_POLL).toBeGreaterThan(whole * 2);
+    await waitForRender(page);
+    const after = await portPosition(page, 'NODE2/nic1');
     expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(3);
     await page.evaluate(`${ROOM}.scene.fit()`);
-    await still(page);
+    await waitForRender(page);
     const vent = { x: before.x - 20, y: before.y + 30 };
     await page.mouse.dblclick(vent.x, vent.y);
-    await still(page);
-    const close = await spread(page);
+    await waitForRender(page);
+    const close = await portDistance(page);
     expect(close).toBeGreaterThan(whole * 1.3);
     // The zoomed device fills the center. Double-clicking it again zooms out.
     await page.mouse.dblclick(720, 450);
-    await still(page);
-    expect(await spread(page)).toBeCloseTo(whole, 0);
+    await waitForRender(page);
+    expect(await portDistance(page)).toBeCloseTo(whole, 0);
     await page.context().close();
   });
 
   it('supports pinch, pan and double-tap gestures', async () => {
     const page = await openRoom(browser, site, 'motion=none', VIEWPORTS.phone);
-    const whole = await spread(page);
-    const apart = (gap: number): readonly Place[] => [
+    const whole = await portDistance(page);
+    const apart = (gap: number): readonly ScreenPoint[] => [
       { x: 195 - gap, y: 420 },
       { x: 195 + gap, y: 420 },
     ];
     await touch(page, [apart(30), apart(60), apart(100), []]);
-    const pinched = await spread(page);
+    const pinched = await portDistance(page);
     expect(pinched / whole).toBeGreaterThan(2.5);
     expect(pinched / whole).toBeLessThan(4.5);
     expect(await takeIntents(page)).toEqual([]);
-    const before = await at(page, 'NODE2/nic1');
+    const before = await portPosition(page, 'NODE2/nic1');
     // Start between the racks, where there is nothing to drag.
     const start = { x: 195, y: 800 };
     await touch(page, [[start], [{ x: start.x + 20, y: start.y }], [{ x: start.x + 60, y: start.y }], []]);
-    expect((await at(page, 'NODE2/nic1')).x - before.x).toBeGreaterThan(35);
+    expect((await portPosition(page, 'NODE2/nic1')).x - before.x).toBeGreaterThan(35);
     await page.evaluate(`${ROOM}.scene.fit()`);
-    await still(page);
-    const tap = { x: (await at(page, 'ARRAY1/a0')).x - 30, y: (await at(page, 'ARRAY1/a0')).y };
+    await waitForRender(page);
+    const tap = {
+      x: (await portPosition(page, 'ARRAY1/a0')).x - 30,
+      y: (await portPosition(page, 'ARRAY1/a0')).y,
+    };
     await touch(page, [[tap], [], [tap], []]);
-    expect(await spread(page)).toBeGreaterThan(whole * 1.3);
+    expect(await portDistance(page)).toBeGreaterThan(whole * 1.3);
     await page.context().close();
   });
 

@@ -1,13 +1,13 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
-import { HOLD_MS, type Point } from '../../src/rack/model/index.ts';
-import { launchAsPlayed, newPage, pageProblems } from '../support/browser.ts';
-import { LOSE_AND_RESTORE } from '../support/lose-context.ts';
-import { recoveryBefore } from '../support/screens/saves.ts';
-import { exportRun, importRun } from '../support/screens/visitor.ts';
+import { POWER_BUTTON_HOLD_MS, type Point } from '../../src/rack/model/index.ts';
+import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
+import { LOSE_AND_RESTORE_WEBGL_SCRIPT } from '../support/lose-context.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 /** A busy machine can take a long time to render a frame. */
-const PATIENTLY = { timeout: 30_000 } as const;
+const SLOW_POLL = { timeout: 30_000 } as const;
 
 const PLAYABLE = () => performance.getEntriesByName('room-playable').length > 0;
 const CABLES = (count: number): string => `${count} cables are connected.`;
@@ -23,16 +23,16 @@ const tool = (page: Page, name: string) => page.getByRole('button', { name, exac
 const DISK = '[data-disk="dev:NODE1"]';
 
 /** Returns the page position of a label. *Port names* must be turned on. */
-const spotOf = (page: Page, label: string): Promise<Point> =>
+const labelPosition = (page: Page, label: string): Promise<Point> =>
   page.locator(label).evaluate((element) => {
     const { x, y } = element.getBoundingClientRect();
     return { x, y };
   });
-const portAt = (page: Page, port: string): Promise<Point> => spotOf(page, `[data-port="${port}"]`);
+const portAt = (page: Page, port: string): Promise<Point> => labelPosition(page, `[data-port="${port}"]`);
 
 /** Labels are positioned on the next frame. */
-const namesArePlaced = async (page: Page): Promise<void> => {
-  await expect.poll(async () => (await portAt(page, 'LAN-SW1/16')).y, PATIENTLY).toBeGreaterThan(60);
+const waitForLabels = async (page: Page): Promise<void> => {
+  await expect.poll(async () => (await portAt(page, 'LAN-SW1/16')).y, SLOW_POLL).toBeGreaterThan(60);
 };
 
 async function plug(page: Page, from: string, to: string): Promise<void> {
@@ -48,7 +48,7 @@ async function plug(page: Page, from: string, to: string): Promise<void> {
 describe('the rack room in the game', () => {
   let browser: Browser;
   beforeAll(async () => {
-    browser = await launchAsPlayed();
+    browser = await launchWithGpuCompositing();
   });
   afterAll(() => browser?.close());
 
@@ -63,23 +63,23 @@ describe('the rack room in the game', () => {
       const [a, b] = [await portAt(page, 'LAN-SW1/1'), await portAt(page, 'LAN-SW1/16')];
       return b.x - a.x;
     };
-    const isAway = (): Promise<boolean> =>
+    const isPortHidden = (): Promise<boolean> =>
       page.locator('[data-port="NODE1/nic1"]').evaluate((label: HTMLElement) => label.hidden === true);
     await press('Port names');
-    await namesArePlaced(page);
+    await waitForLabels(page);
     const whole = await width();
     await press('Zoom in');
-    await expect.poll(width, PATIENTLY).toBeGreaterThan(whole * 1.2);
+    await expect.poll(width, SLOW_POLL).toBeGreaterThan(whole * 1.2);
     await press('Zoom out');
-    await expect.poll(width, PATIENTLY).toBeLessThan(whole * 1.05);
+    await expect.poll(width, SLOW_POLL).toBeLessThan(whole * 1.05);
     await page.getByRole('combobox', { name: 'Zoom to…' }).selectOption('NODE2');
-    await expect.poll(width, PATIENTLY).toBeGreaterThan(whole * 1.3);
+    await expect.poll(width, SLOW_POLL).toBeGreaterThan(whole * 1.3);
     await press('All racks');
-    await expect.poll(width, PATIENTLY).toBeLessThan(whole * 1.01);
+    await expect.poll(width, SLOW_POLL).toBeLessThan(whole * 1.01);
     await press('Front view');
-    await expect.poll(isAway, PATIENTLY).toBe(true);
+    await expect.poll(isPortHidden, SLOW_POLL).toBe(true);
     await press('Rear view');
-    await expect.poll(isAway, PATIENTLY).toBe(false);
+    await expect.poll(isPortHidden, SLOW_POLL).toBe(false);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });
@@ -87,9 +87,9 @@ describe('the rack room in the game', () => {
   it('keeps working after its WebGL context is restored', async () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
-    await page.evaluate(LOSE_AND_RESTORE);
+    await page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
     await tool(page, 'Port names').click();
-    await namesArePlaced(page);
+    await waitForLabels(page);
     await page.getByText(CABLES(3)).waitFor();
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
@@ -100,22 +100,22 @@ describe('the rack room in the game', () => {
   it('replaces a system disk from the front and turns off a server whose power button is held', async () => {
     const page = await newPage(browser, { reducedMotion: true });
     await page.goto(inject('baseUrl'));
-    await importRun(page, recoveryBefore('replaceSystemDisk'));
+    await importRun(page, recoverySessionBeforeCommand('replaceSystemDisk'));
     await page.waitForFunction(PLAYABLE);
     await tool(page, 'Port names').click();
     await tool(page, 'Front view').click();
     const isHidden = (label: string): Promise<boolean> =>
       page.locator(label).evaluate((element: HTMLElement) => element.hidden === true);
-    await expect.poll(() => isHidden(DISK), PATIENTLY).toBe(false);
-    const disk = await spotOf(page, DISK);
+    await expect.poll(() => isHidden(DISK), SLOW_POLL).toBe(false);
+    const disk = await labelPosition(page, DISK);
     await page.mouse.click(disk.x, disk.y);
     await page.getByText('A new, blank system disk was installed in NODE1.').first().waitFor();
     // Only a failed disk has a click target.
-    await expect.poll(() => isHidden(DISK), PATIENTLY).toBe(true);
-    const power = await spotOf(page, '[data-power="dev:NODE2"]');
+    await expect.poll(() => isHidden(DISK), SLOW_POLL).toBe(true);
+    const power = await labelPosition(page, '[data-power="dev:NODE2"]');
     await page.mouse.move(power.x, power.y);
     await page.mouse.down();
-    await page.waitForTimeout(HOLD_MS + 500);
+    await page.waitForTimeout(POWER_BUTTON_HOLD_MS + 500);
     await page.mouse.up();
     const { log } = await exportRun(page);
     expect(log.slice(-2).map(({ command }) => command)).toEqual([
@@ -136,18 +136,18 @@ describe('the rack room in the game', () => {
       window.taken = canvas.getContext('webgl').getExtension('WEBGL_lose_context');
       taken.loseContext();
     }`);
-    const away = page.getByText('The browser lost access to the graphics card');
-    await away.waitFor();
+    const notice = page.getByText('The browser lost access to the graphics card');
+    await notice.waitFor();
     await page.getByRole('treegrid').or(page.getByRole('grid')).first().waitFor();
     await tool(page, 'Connect NODE1 · NIC1').click();
     await page.getByRole('dialog').getByRole('listbox').selectOption('LAN-SW1/2');
     await tool(page, 'Plug in').click();
     await page.getByText(CABLES(4)).waitFor();
     await page.evaluate('taken.restoreContext()');
-    await away.waitFor({ state: 'detached' });
+    await notice.waitFor({ state: 'detached' });
     await page.keyboard.press('Escape');
     await tool(page, 'Port names').click();
-    await namesArePlaced(page);
+    await waitForLabels(page);
     await plug(page, 'NODE2/nic1', 'LAN-SW1/3');
     await page.getByText(CABLES(5)).waitFor();
     expect(pageProblems(page)).toEqual([]);
@@ -158,18 +158,18 @@ describe('the rack room in the game', () => {
     const page = await openGame(browser);
     await page.waitForFunction(PLAYABLE);
     /** Returns the number of canvas pixels per CSS pixel. */
-    const sharpness = () =>
+    const pixelRatio = () =>
       page.evaluate(`Math.min(...[...document.querySelectorAll('.room-canvas canvas')]
         .filter((canvas) => canvas.width > 1)
         .map((canvas) => canvas.width / Number.parseFloat(canvas.style.width)))`);
-    expect(await sharpness()).toBeCloseTo(1);
+    expect(await pixelRatio()).toBeCloseTo(1);
     const screen = await page.context().newCDPSession(page);
     const zoomed = { width: 1200, height: 750, deviceScaleFactor: 1.5, mobile: false };
     await screen.send('Emulation.setDeviceMetricsOverride', zoomed);
-    await expect.poll(sharpness, PATIENTLY).toBeCloseTo(1.5);
+    await expect.poll(pixelRatio, SLOW_POLL).toBeCloseTo(1.5);
     expect(await page.locator('.room-canvas > div').count()).toBe(1);
     await tool(page, 'Port names').click();
-    await namesArePlaced(page);
+    await waitForLabels(page);
     await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
     await page.getByText(CABLES(4)).waitFor();
     expect(pageProblems(page)).toEqual([]);
@@ -179,7 +179,7 @@ describe('the rack room in the game', () => {
 
 describe('a browser without WebGL', () => {
   it('falls back to the wiring list immediately', async () => {
-    const browser = await launchAsPlayed('--disable-gpu', '--disable-3d-apis');
+    const browser = await launchWithGpuCompositing('--disable-gpu', '--disable-3d-apis');
     const page = await openGame(browser);
     await page.getByText('WebGL is not available').waitFor();
     expect(await page.evaluate("document.createElement('canvas').getContext('webgl')")).toBeNull();

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { goAnew, importText, leaveBehind, visit } from '../support/screens/visitor.ts';
+import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
 
 /** Reads a fixture from the first release: its browser storage or an exported progress file. */
 const read = (name: string): string =>
@@ -16,15 +16,15 @@ describe('a profile from the first release', () => {
   });
 
   it('keeps its settings, medals, unfinished run and debriefs', async () => {
-    const page = await visit(browser, baseUrl);
+    const page = await openGamePage(browser, baseUrl);
     for (const [key, value] of Object.entries(JSON.parse(read('browser')) as Record<string, unknown>))
-      await leaveBehind(page, key, value);
-    await goAnew(page, baseUrl, '#/course');
+      await seedBrowserStore(page, key, value);
+    await reloadAtRoute(page, baseUrl, '#/course');
     await page.getByText('Gold').first().waitFor();
     expect(await page.evaluate('document.documentElement.dataset.theme')).toBe('light');
-    await goAnew(page, baseUrl, '#/play/04-first-virtual-server');
+    await reloadAtRoute(page, baseUrl, '#/play/04-first-virtual-server');
     await page.getByText('09:00:02', { exact: true }).waitFor();
-    await goAnew(page, baseUrl, '#/debrief/07-three-and-one');
+    await reloadAtRoute(page, baseUrl, '#/debrief/07-three-and-one');
     await page.getByRole('slider', { name: 'Timeline' }).waitFor();
     await page.getByText('1,200.5').first().waitFor();
     expect(pageProblems(page)).toEqual([]);
@@ -32,10 +32,10 @@ describe('a profile from the first release', () => {
   });
 
   it('can be imported from a progress file', async () => {
-    const page = await visit(browser, baseUrl);
+    const page = await openGamePage(browser, baseUrl);
     await importText(page, read('progress'));
     await page.getByText('Your progress and 2 runs were imported.').waitFor();
-    await goAnew(page, baseUrl, '#/course');
+    await reloadAtRoute(page, baseUrl, '#/course');
     await page.getByText('Gold').first().waitFor();
     await page.context().close();
   });

@@ -1,7 +1,7 @@
-import { lookAtScreens } from '../support/screens/look-at-screens.ts';
-import { accountWalks } from '../support/screens/walks/accounts.ts';
-import { applicationWalks } from '../support/screens/walks/application.ts';
-import { backupWalks } from '../support/screens/walks/backup.ts';
-import { balancingWalks } from '../support/screens/walks/balancing.ts';
+import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { accountTours } from '../support/screens/tours/accounts.ts';
+import { applicationTours } from '../support/screens/tours/application.ts';
+import { backupTours } from '../support/screens/tours/backup.ts';
+import { loadBalancingTours } from '../support/screens/tours/load-balancing.ts';
 
-lookAtScreens([...accountWalks, ...backupWalks, ...applicationWalks, ...balancingWalks]);
+defineScreenTests([...accountTours, ...backupTours, ...applicationTours, ...loadBalancingTours]);

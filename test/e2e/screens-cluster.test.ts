@@ -1,4 +1,4 @@
-import { lookAtScreens } from '../support/screens/look-at-screens.ts';
-import { clusterWalks } from '../support/screens/walks/cluster.ts';
+import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { clusterTours } from '../support/screens/tours/cluster.ts';
 
-lookAtScreens(clusterWalks);
+defineScreenTests(clusterTours);

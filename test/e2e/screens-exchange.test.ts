@@ -1,6 +1,6 @@
-import { lookAtScreens } from '../support/screens/look-at-screens.ts';
-import { exchangeWalks } from '../support/screens/walks/exchange.ts';
-import { goExchangeWalks } from '../support/screens/walks/goexchange.ts';
-import { systemManagerWalks } from '../support/screens/walks/system-manager.ts';
+import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { exchangeTours } from '../support/screens/tours/exchange.ts';
+import { goExchangeTours } from '../support/screens/tours/goexchange.ts';
+import { systemManagerTours } from '../support/screens/tours/system-manager.ts';
 
-lookAtScreens([...exchangeWalks, ...systemManagerWalks, ...goExchangeWalks]);
+defineScreenTests([...exchangeTours, ...systemManagerTours, ...goExchangeTours]);

@@ -1,4 +1,4 @@
-import { lookAtScreens } from '../support/screens/look-at-screens.ts';
-import { roomWalks } from '../support/screens/walks/room.ts';
+import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { rackRoomTours } from '../support/screens/tours/room.ts';
 
-lookAtScreens(roomWalks);
+defineScreenTests(rackRoomTours);

@@ -1,4 +1,4 @@
-import { lookAtScreens } from '../support/screens/look-at-screens.ts';
-import { shellWalks } from '../support/screens/walks/shell.ts';
+import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { shellTours } from '../support/screens/tours/shell.ts';
 
-lookAtScreens(shellWalks);
+defineScreenTests(shellTours);

@@ -1,4 +1,4 @@
-import { lookAtScreens } from '../support/screens/look-at-screens.ts';
-import { windowsWalks } from '../support/screens/walks/windows.ts';
+import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { windowsTours } from '../support/screens/tours/windows.ts';
 
-lookAtScreens(windowsWalks);
+defineScreenTests(windowsTours);

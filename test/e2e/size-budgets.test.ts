@@ -1,9 +1,9 @@
 import { expect, inject, it } from 'vitest';
-import { isKept, showTable } from '../perf/measure.ts';
+import { formatResultsTable, meetsLimit } from '../perf/measure.ts';
 import { measureBundleSize } from '../perf/sections/bundle-size.ts';
 import { workerBrowser } from '../support/browser.ts';
 
 it('the course map and the room stay within their size budgets', async () => {
   const sizes = await measureBundleSize(await workerBrowser(), { url: inject('baseUrl'), folder: 'dist' });
-  expect(sizes.map(isKept), showTable(sizes)).toEqual([true, true]);
+  expect(sizes.map(meetsLimit), formatResultsTable(sizes)).toEqual([true, true]);
 });

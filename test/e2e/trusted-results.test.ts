@@ -5,24 +5,24 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { newPage, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
-import { joinClass, shownPin, signInAsInstructor } from '../support/class/pages.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { questionBank } from '../support/class/test-server.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { lookAt } from '../support/screens/looker.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 let server: ServerProcess;
-let trainer: Trainer;
+let api: InstructorClient;
 let browser: Browser;
 let instructor: Page;
 
 beforeAll(async () => {
-  server = new ServerProcess(await freePort(), ['--data', folder]);
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
   await server.start();
-  trainer = new Trainer(server.url);
-  await trainer.logOn(server.password);
+  api = new InstructorClient(server.url);
+  await api.signIn(server.password);
 });
 
 beforeEach(async () => {
@@ -42,7 +42,7 @@ const joinAs = async (pin: string, name: string) =>
   joinClass(await newPage(browser, { reducedMotion: true }), server, pin, name);
 
 async function openClass() {
-  const created = await trainer.makeClass();
+  const created = await api.createClass();
   await instructor.goto(`${server.url}/#/trainer/${created.id}`);
   const anna = await joinAs(created.pin, 'Anna');
   await anna.getByText('Progress synced').waitFor();
@@ -62,7 +62,7 @@ async function finishedCandidate(pin: string): Promise<Page> {
 
 it('the instructor sees an abandoned attempt and its fault', async () => {
   const { id, anna } = await openClass();
-  await trainer.order(id, {
+  await api.sendCommand(id, {
     id: 'fault',
     to: 'all',
     at: null,
@@ -76,7 +76,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await instructor.getByText(/Attempt 1: restarted or undone.*Injected faults:\s1/).waitFor();
   await instructor.getByText(/Attempt 2: in progress.*Injected faults:\s1/).waitFor();
   await anna.close();
-  expect(await lookAt(instructor, 'attempts')).toEqual([]);
+  expect(await findScreenProblems(instructor, 'attempts')).toEqual([]);
   await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');
   await instructor.getByRole('link', { name: 'Close attempt 1 by Anna' }).press('Enter');
   const [file] = await Promise.all([instructor.waitForEvent('download'), press(instructor, 'Export CSV')]);
@@ -87,11 +87,11 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
 
 it('both trainees keep their seats when a request for a name in use is denied', async () => {
   const { pin, anna } = await openClass();
-  await trainer.ask('POST', 'join', { pin, name: 'Bert' });
+  await api.request('POST', 'join', { pin, name: 'Bert' });
   await joinClass(anna, server, pin, 'bert');
   await instructor.getByRole('button', { name: 'Deny Bert' }).waitFor();
   await instructor.getByRole('row', { name: /Bert.*not started/ }).waitFor();
-  expect(await lookAt(instructor, 'seat request')).toEqual([]);
+  expect(await findScreenProblems(instructor, 'seat request')).toEqual([]);
   await press(instructor, 'Deny Bert');
   await anna.getByText('Your request was not approved').waitFor();
   await press(anna, 'Change name');
@@ -104,30 +104,30 @@ it('both trainees keep their seats when a request for a name in use is denied', 
 it('a new exam session withholds the review and waits for a decision on unverifiable labs', async () => {
   await instructor.getByLabel('Exam', { exact: true }).selectOption('availability');
   await press(instructor, 'Create session');
-  const carla = await finishedCandidate(await shownPin(instructor));
+  const carla = await finishedCandidate(await readDisplayedPin(instructor));
   await carla.getByText('One of your labs could not be verified.').waitFor();
-  expect(await lookAt(instructor, 'unverified labs')).toEqual([]);
+  expect(await findScreenProblems(instructor, 'unverified labs')).toEqual([]);
   for (const left of [1, 0]) {
     await press(instructor, 'Exclude lab Carla');
     await confirm(instructor, 'Exclude lab');
     await expect.poll(() => instructor.getByRole('alert').count(), { timeout: 30_000 }).toBe(left);
   }
   await carla.getByText('You passed with 1000 out of 1000 points.').waitFor();
-  expect(await lookAt(carla, 'withheld review')).toEqual([]);
+  expect(await findScreenProblems(carla, 'withheld review')).toEqual([]);
   await press(instructor, 'Release review');
   await confirm(instructor, 'Release review');
   await carla.getByText('the instructor excluded it from your score').first().waitFor();
 });
 
 it('the code printed on a certificate verifies it', async () => {
-  const { id, pin } = await trainer.makeSitting();
+  const { id, pin } = await api.createExamSession();
   await instructor.goto(`${server.url}/#/trainer/${id}/exam`);
   const carla = await finishedCandidate(pin);
   await carla.getByRole('link', { name: /certificate/i }).press('Enter');
   const labeled =
     (await carla.locator('.certificate footer').textContent())?.match(/(?<=: )\w{4}(?:-\w{4})+/g) ?? [];
   expect(labeled).toHaveLength(1);
-  expect(await lookAt(carla, 'hosted certificate')).toEqual([]);
+  expect(await findScreenProblems(carla, 'hosted certificate')).toEqual([]);
   await carla.goto(`${server.url}/#/certificate`);
   await carla.getByRole('textbox').fill(labeled[0] ?? '');
   await carla.keyboard.press('Enter');
@@ -135,7 +135,7 @@ it('the code printed on a certificate verifies it', async () => {
 });
 
 it('an exam that was finished offline survives a reload and is then submitted', async () => {
-  const anna = await joinAs((await trainer.makeSitting()).pin, 'Anna');
+  const anna = await joinAs((await api.createExamSession()).pin, 'Anna');
   await press(anna, 'Start exam');
   await anna.getByText('Task 1 of').waitFor();
   await anna.route(`${server.url}/class/**`, (route) => route.abort());
@@ -160,12 +160,12 @@ it('the instructor changes the password and stays signed in', async () => {
   await instructor.getByLabel('Confirm new password').fill('Quorum disc');
   await instructor.keyboard.press('Enter');
   await instructor.getByText('The new passwords do not match.').waitFor();
-  expect(await lookAt(instructor, 'change password')).toEqual([]);
+  expect(await findScreenProblems(instructor, 'change password')).toEqual([]);
   await instructor.getByLabel('Confirm new password').fill('Quorum disk');
   await instructor.keyboard.press('Enter');
   await instructor.getByText('Password changed.').waitFor();
   server.password = 'Quorum disk';
-  await trainer.logOn(server.password);
+  await api.signIn(server.password);
   await press(instructor, 'Create class');
-  expect(await shownPin(instructor)).toMatch(/^\d{6}$/);
+  expect(await readDisplayedPin(instructor)).toMatch(/^\d{6}$/);
 });

@@ -2,28 +2,28 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { simVersion } from '#domain';
-import { type Evidence, isRightAnswer, numberOf } from '#exam';
+import { type Evidence, formatCertificateNumber, isCorrectAnswer } from '#exam';
 import { questions } from '../../src/released/archive/questions-8a3d0fce.js';
-import { jsonFixture, readFixture } from '../released/fixtures.ts';
+import { readFixture, readJsonFixture } from '../released/fixtures.ts';
 import { NextRelease } from '../released/next-release.ts';
-import { center, startUpgradedServer } from '../released/upgraded-server.ts';
+import { serverFixture, startUpgradedServer } from '../released/upgraded-server.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
 import type { ServerProcess } from '../support/class/server-process.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { goAnew, importText, leaveBehind, visit } from '../support/screens/visitor.ts';
+import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
 
 let next: NextRelease;
 let server: ServerProcess;
 let page: Page;
-const go = (hash: string) => goAnew(page, `${server.url}/`, hash);
+const go = (hash: string) => reloadAtRoute(page, `${server.url}/`, hash);
 
 beforeAll(async () => {
   next = new NextRelease();
   await next.buildGame();
   server = await startUpgradedServer(next);
-  page = await visit(await workerBrowser(), `${server.url}/`);
-  for (const [key, value] of Object.entries(jsonFixture<object>('10/browser.json')))
-    await leaveBehind(page, key, value);
+  page = await openGamePage(await workerBrowser(), `${server.url}/`);
+  for (const [key, value] of Object.entries(readJsonFixture<object>('10/browser.json')))
+    await seedBrowserStore(page, key, value);
 }, 300_000);
 
 afterAll(async () => {
@@ -44,13 +44,13 @@ it('a released profile opens its finished and unfinished runs, and loads an arch
 });
 
 it('a finished exam is reviewed with its original answer keys', async () => {
-  const evidence = jsonFixture<Evidence>('10/evidence-unsigned.json');
+  const evidence = readJsonFixture<Evidence>('10/evidence-unsigned.json');
   const missed = evidence.sitting.tasks.filter(
     (task) =>
       task.kind === 'room' ||
-      !questions.items.some((item) => item.id === task.id && isRightAnswer(item, task.answer)),
+      !questions.items.some((item) => item.id === task.id && isCorrectAnswer(item, task.answer)),
   );
-  await go(`#/practice/exchange-clusters/${numberOf(evidence)}`);
+  await go(`#/practice/exchange-clusters/${formatCertificateNumber(evidence)}`);
   await page
     .getByRole('checkbox', { name: new RegExp(`\\b${missed.length}\\b`) })
     .first()
@@ -68,24 +68,24 @@ it('an unfinished exam gets the score that the release would have given', async 
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save evidence file' }).click(),
   ]);
-  const { result, items } = jsonFixture<Evidence>('10/evidence-continued.json');
+  const { result, items } = readJsonFixture<Evidence>('10/evidence-continued.json');
   expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ result, items });
 });
 
 it('a class seat continues, and the instructor can debrief runs from both releases', async () => {
-  const trainer = new Trainer(server.url);
-  await trainer.logOn(center.password);
-  await go(`#/class/${center.class.pin}`);
+  const api = new InstructorClient(server.url);
+  await api.signIn(serverFixture.password);
+  await go(`#/class/${serverFixture.class.pin}`);
   await page.getByRole('radio', { name: '10×' }).click();
   await expect
-    .poll(async () => (await trainer.desks(center.class.id)).at(-1)?.attempts, { timeout: 60_000 })
+    .poll(async () => (await api.desks(serverFixture.class.id)).at(-1)?.attempts, { timeout: 60_000 })
     .toMatchObject([{ doubt: null, simVersion: simVersion + 1 }]);
-  await go(`#/trainer/${center.class.id}/debrief`);
-  await page.getByLabel('Password').fill(center.password);
+  await go(`#/trainer/${serverFixture.class.id}/debrief`);
+  await page.getByLabel('Password').fill(serverFixture.password);
   await page.keyboard.press('Enter');
   await page
     .locator('.class-timeline li')
-    .nth(center.desks.length - 1)
+    .nth(serverFixture.desks.length - 1)
     .waitFor();
   await page
     .getByRole('link', { name: /Open debrief/ })
@@ -96,7 +96,7 @@ it('a class seat continues, and the instructor can debrief runs from both releas
 });
 
 it('a released progress file imports', async () => {
-  page = await visit(await workerBrowser(), `${server.url}/`);
+  page = await openGamePage(await workerBrowser(), `${server.url}/`);
   await importText(page, readFixture('10/progress.json').toString());
   await page.getByText('Your progress and 2 runs were imported.').waitFor();
   await go('#/debrief/28-the-red-light');

@@ -3,20 +3,27 @@ import { beforeAll, describe, expect, inject, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
-import { levelCalled } from '../levels/support.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { chooseAction, toComponents } from '../support/play/exchange-setup.ts';
-import type { Hands } from '../support/play/hands.ts';
-import { answer, button, letTimePass, openConsole } from '../support/play/moves.ts';
-import { pointerHands } from '../support/play/pointer-hands.ts';
-import { atPrompt } from '../support/play/prompt.ts';
-import { cancel, field, goBack, goOn, refused, refusedAll } from '../support/play/wizards.ts';
-import { fullServer, withStranger } from '../support/screens/saves.ts';
-import { exportRun, importRun, visit } from '../support/screens/visitor.ts';
+import { chooseAction, openComponentSelection } from '../support/play/exchange-setup.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { runAtPrompt } from '../support/play/prompt.ts';
+import type { UiDriver } from '../support/play/ui-driver.ts';
+import { answerMessageBox, button, fastForwardUntil, openConsole } from '../support/play/ui-steps.ts';
+import {
+  cancelWizard,
+  expectValuesRejected,
+  expectWizardBlocked,
+  field,
+  goBack,
+  goToNextPage,
+} from '../support/play/wizards.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { fullEvsSession, sessionBeforeDomainJoin } from '../support/screens/session-fixtures.ts';
 
 const PASSWORD = 'Heart-8eat';
 
-function doAll(session: Session, commands: readonly Command[]): Session {
+function submitInOrder(session: Session, commands: readonly Command[]): Session {
   for (const command of commands) {
     const verdict = session.submit(command);
     if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
@@ -49,10 +56,10 @@ const logOn = (node: string, name: string, first: readonly Command[] = []): read
  * NODE3 is evicted and has a standard user logged on. The user on NODE2 is only a local administrator.
  */
 function oneExchangeLeft(): Session {
-  const session = createSession({ level: levelCalled('11-the-last-one-out'), seed: 7 });
+  const session = createSession({ level: getBuiltInLevel('11-the-last-one-out'), seed: 7 });
   session.advanceTo(ms(minutes(1)));
   const groups = ['EVS1', 'EVS2', 'EVS3'];
-  return doAll(session, [
+  return submitInOrder(session, [
     ...groups.map((group) => ({ type: 'offlineGroup', group }) as const),
     ...groups.slice(1).map((group) => ({ type: 'moveGroup', group, to: 'NODE1' }) as const),
     { type: 'stopClusterService', node: 'NODE3' },
@@ -66,10 +73,11 @@ function oneExchangeLeft(): Session {
 }
 
 /** Level 12, with a user who has no Exchange role logged on to NODE2. */
-const plainUserAtNode2 = () => doAll(fullServer(), logOn('NODE2', 'eva'));
+const plainUserAtNode2 = () => submitInOrder(fullEvsSession(), logOn('NODE2', 'eva'));
 
 /** Level 08, with the clock on NODE2 one hour ahead. */
-const lostStranger = () => doAll(withStranger(), [{ type: 'setClock', node: 'NODE2', aheadSeconds: 3_600 }]);
+const runWithClockSkew = () =>
+  submitInOrder(sessionBeforeDomainJoin(), [{ type: 'setClock', node: 'NODE2', aheadSeconds: 3_600 }]);
 
 describe('the Exchange wizards', () => {
   let browser: Browser;
@@ -78,10 +86,10 @@ describe('the Exchange wizards', () => {
   });
 
   /** Opens the run in a browser, performs the steps and returns the commands that they submitted. */
-  async function play(session: Session, steps: (hands: Hands) => Promise<void>) {
-    const page: Page = await visit(browser, inject('baseUrl'));
+  async function play(session: Session, steps: (driver: UiDriver) => Promise<void>) {
+    const page: Page = await openGamePage(browser, inject('baseUrl'));
     await importRun(page, session);
-    await steps(pointerHands(page));
+    await steps(createPointerDriver(page));
     const { log } = await exportRun(page);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
@@ -89,19 +97,19 @@ describe('the Exchange wizards', () => {
   }
 
   it('Setup reports missing preparation and changes nothing when canceled', async () => {
-    const deeds = await play(lostStranger(), async (hands) => {
-      await hands.openScreen('NODE1');
-      await refusedAt(hands, 'NODE1', [
+    const submitted = await play(runWithClockSkew(), async (driver) => {
+      await driver.openScreen('NODE1');
+      await expectSetupErrors(driver, 'NODE1', [
         ['Typical', 'Prerequisites', /Run ForestPrep first/],
         ['DomainPrep', 'Prerequisites', /Run ForestPrep first/],
       ]);
-      await forestPrep(hands);
-      await hands.openScreen('NODE2');
-      await refusedAt(hands, 'NODE2', [['Typical', 'Prerequisites', /not a member of the domain/]]);
-      await joinDomain(hands);
+      await forestPrep(driver);
+      await driver.openScreen('NODE2');
+      await expectSetupErrors(driver, 'NODE2', [['Typical', 'Prerequisites', /not a member of the domain/]]);
+      await joinDomain(driver);
     });
     // The log includes rejected commands.
-    expect(deeds).toMatchObject([
+    expect(submitted).toMatchObject([
       { type: 'joinDomain', node: 'NODE2' },
       { type: 'disconnectCable', port: 'NODE2/nic1' },
       { type: 'joinDomain', node: 'NODE2' },
@@ -109,22 +117,22 @@ describe('the Exchange wizards', () => {
   });
 
   it('Setup checks permissions, the Cluster service, the virtual server limit and removal from the last node', async () => {
-    const deeds = await play(oneExchangeLeft(), refuseNodes);
-    expect(deeds).toMatchObject([
+    const submitted = await play(oneExchangeLeft(), checkSetupOnEachNode);
+    expect(submitted).toMatchObject([
       ...['EVS1', 'EVS2', 'EVS3'].map((group) => ({ type: 'moveGroup', group, to: 'NODE4' })),
       { type: 'stopClusterService', node: 'NODE1' },
     ]);
   });
 
   it('the delegation and mailbox move wizards validate input and support Back and Cancel', async () => {
-    const deeds = await play(plainUserAtNode2(), async (hands) => {
-      await hands.openScreen('NODE2');
-      await delegateWithoutRole(hands);
-      await hands.openScreen('NODE1');
-      await delegate(hands);
-      await moveMailboxes(hands);
+    const submitted = await play(plainUserAtNode2(), async (driver) => {
+      await driver.openScreen('NODE2');
+      await delegateWithoutRole(driver);
+      await driver.openScreen('NODE1');
+      await delegate(driver);
+      await moveMailboxes(driver);
     });
-    expect(deeds).toMatchObject([
+    expect(submitted).toMatchObject([
       { type: 'delegateExchange', account: 'Domain Admins', role: 'viewOnly' },
       { type: 'moveMailboxes', server: 'EVS1', toServer: 'EVS2', mailboxes: 100, beginsAt: '23:00' },
     ]);
@@ -134,208 +142,208 @@ describe('the Exchange wizards', () => {
 const NO_ROLE = /does not have the Exchange Full Administrator role for the organization/;
 
 /** Checks the Setup errors on each node when only one node still has Exchange. */
-async function refuseNodes(hands: Hands): Promise<void> {
-  await hands.openScreen('NODE3');
-  await refusedAt(hands, 'NODE3', [
+async function checkSetupOnEachNode(driver: UiDriver): Promise<void> {
+  await driver.openScreen('NODE3');
+  await expectSetupErrors(driver, 'NODE3', [
     ['Typical', 'Prerequisites', /eva is not an administrator on NODE3/],
     ['DomainPrep', 'Prerequisites', /eva is not an administrator on NODE3/],
   ]);
-  await hands.openScreen('NODE2');
-  await refusedAt(hands, 'NODE2', [['Typical', 'Prerequisites', NO_ROLE]]);
-  await hands.openScreen('NODE4');
-  await refusedAt(hands, 'NODE4', [
+  await driver.openScreen('NODE2');
+  await expectSetupErrors(driver, 'NODE2', [['Typical', 'Prerequisites', NO_ROLE]]);
+  await driver.openScreen('NODE4');
+  await expectSetupErrors(driver, 'NODE4', [
     ['Typical', 'Prerequisites', /already has the maximum number of Exchange Virtual Servers/],
   ]);
-  await hands.openScreen('NODE1');
-  await refusedAt(hands, 'NODE1', [
+  await driver.openScreen('NODE1');
+  await expectSetupErrors(driver, 'NODE1', [
     ['Typical', null, 'Exchange is already installed on this computer.'],
     ['Remove', 'Prerequisites', /NODE1 hosts the virtual server EVS1/],
   ]);
-  await lastOfAll(hands);
+  await checkLastNodeRemoval(driver);
 }
 
 /**
  * Exchange cannot be removed from its last node while any virtual server exists or the Cluster service is
  * stopped (E-71).
  */
-async function lastOfAll(hands: Hands): Promise<void> {
-  const setup = await toComponents(hands, 'NODE1');
-  await chooseAction(hands, setup, 'Remove');
-  await goOn(hands, setup, 'Prerequisites');
-  await atPrompt(
-    hands,
+async function checkLastNodeRemoval(driver: UiDriver): Promise<void> {
+  const setup = await openComponentSelection(driver, 'NODE1');
+  await chooseAction(driver, setup, 'Remove');
+  await goToNextPage(driver, setup, 'Prerequisites');
+  await runAtPrompt(
+    driver,
     'NODE1',
     ['EVS1', 'EVS2', 'EVS3'].map((group) => [`cluster group ${group} /moveto:NODE4`, /NODE4/] as const),
   );
-  await letTimePass(hands, setup.getByText(/NODE1 is the last node with Exchange/));
-  await refused(setup, /Remove the virtual server EVS1 first/);
-  await atPrompt(hands, 'NODE1', [['cluster node NODE1 /stop', /NODE1/]]);
-  await letTimePass(hands, setup.getByText(/the Cluster service is not running on this computer/));
-  await refused(setup, /the Cluster service is not running on this computer/);
-  await cancel(hands, setup);
+  await fastForwardUntil(driver, setup.getByText(/NODE1 is the last node with Exchange/));
+  await expectWizardBlocked(setup, /Remove the virtual server EVS1 first/);
+  await runAtPrompt(driver, 'NODE1', [['cluster node NODE1 /stop', /NODE1/]]);
+  await fastForwardUntil(driver, setup.getByText(/the Cluster service is not running on this computer/));
+  await expectWizardBlocked(setup, /the Cluster service is not running on this computer/);
+  await cancelWizard(driver, setup);
 }
 
 /**
  * Checks Computer Name Changes with an empty domain name, excessive clock skew (F-31) and no network
  * connection.
  */
-async function joinDomain(hands: Hands): Promise<void> {
-  const window = await openConsole(hands, 'NODE2', ['Control Panel', 'System'], 'System Properties');
-  await hands.press(window.getByRole('tab', { name: 'Computer Name' }));
-  await hands.press(button(window, 'Change...'));
+async function joinDomain(driver: UiDriver): Promise<void> {
+  const window = await openConsole(driver, 'NODE2', ['Control Panel', 'System'], 'System Properties');
+  await driver.press(window.getByRole('tab', { name: 'Computer Name' }));
+  await driver.press(button(window, 'Change...'));
   const changes = window.getByRole('dialog', { name: 'Computer Name Changes' });
-  await hands.press(changes.getByRole('radio', { name: 'Domain' }));
+  await driver.press(changes.getByRole('radio', { name: 'Domain' }));
   expect(await button(changes, 'OK').isDisabled()).toBe(true);
-  await hands.write(field(changes, 'Domain name:'), 'corp.example');
-  await hands.press(button(changes, 'OK'));
+  await driver.fill(field(changes, 'Domain name:'), 'corp.example');
+  await driver.press(button(changes, 'OK'));
   await window
     .getByRole('alertdialog')
     .getByText(/The clock on NODE2 differs from the domain time by 60 minutes/)
     .waitFor();
-  await answer(hands, window, 'OK');
-  await hands.press(button(hands.page.getByRole('complementary'), 'Open wiring list'));
-  await hands.press(button(hands.page, 'Unplug NODE2 · NIC1'));
-  await hands.openScreen('NODE2');
-  await hands.press(button(changes, 'OK'));
+  await answerMessageBox(driver, window, 'OK');
+  await driver.press(button(driver.page.getByRole('complementary'), 'Open wiring list'));
+  await driver.press(button(driver.page, 'Unplug NODE2 · NIC1'));
+  await driver.openScreen('NODE2');
+  await driver.press(button(changes, 'OK'));
   await window
     .getByRole('alertdialog')
     .getByText(/domain controller/)
     .waitFor();
-  await answer(hands, window, 'OK');
-  await cancel(hands, changes);
+  await answerMessageBox(driver, window, 'OK');
+  await cancelWizard(driver, changes);
 }
 
 /** Any user can open the wizard, but it blocks changes that they lack permission to make (E-35). */
-async function delegateWithoutRole(hands: Hands): Promise<void> {
+async function delegateWithoutRole(driver: UiDriver): Promise<void> {
   const path = ['Administrative Tools', 'Active Directory Users and Computers'];
-  const window = await openConsole(hands, 'NODE2', path);
+  const window = await openConsole(driver, 'NODE2', path);
   const wizard = window.getByRole('dialog', { name: 'Exchange Administration Delegation Wizard' });
-  await hands.menu(window.getByRole('menuitem', { name: 'Action' }), ['Delegate Exchange Control...']);
-  await goOn(hands, wizard, 'Users or Groups');
+  await driver.menu(window.getByRole('menuitem', { name: 'Action' }), ['Delegate Exchange Control...']);
+  await goToNextPage(driver, wizard, 'Users or Groups');
   await wizard.getByRole('listbox', { name: 'Users and groups:' }).getByRole('option').first().click();
-  await hands.press(button(wizard, 'Remove'));
-  await refused(wizard, NO_ROLE);
-  await cancel(hands, wizard);
+  await driver.press(button(wizard, 'Remove'));
+  await expectWizardBlocked(wizard, NO_ROLE);
+  await cancelWizard(driver, wizard);
 }
 
 /** Runs the delegation wizard. At least one Exchange Full Administrator must remain (E-35). */
-async function delegate(hands: Hands): Promise<void> {
+async function delegate(driver: UiDriver): Promise<void> {
   const path = ['Administrative Tools', 'Active Directory Users and Computers'];
-  const window = await openConsole(hands, 'NODE1', path);
+  const window = await openConsole(driver, 'NODE1', path);
   const wizard = window.getByRole('dialog', { name: 'Exchange Administration Delegation Wizard' });
   const control = window.getByRole('dialog', { name: 'Delegate Control' });
   const open = async () => {
-    await hands.menu(window.getByRole('menuitem', { name: 'Action' }), ['Delegate Exchange Control...']);
-    await goOn(hands, wizard, 'Users or Groups');
+    await driver.menu(window.getByRole('menuitem', { name: 'Action' }), ['Delegate Exchange Control...']);
+    await goToNextPage(driver, wizard, 'Users or Groups');
   };
   await open();
   expect(await button(wizard, 'Next >').isDisabled()).toBe(true);
   const list = wizard.getByRole('listbox', { name: 'Users and groups:' });
   await list.getByRole('option').first().click();
-  await hands.press(button(wizard, 'Remove'));
-  await refused(wizard, /is the only Exchange Full Administrator/);
-  await cancel(hands, wizard);
+  await driver.press(button(wizard, 'Remove'));
+  await expectWizardBlocked(wizard, /is the only Exchange Full Administrator/);
+  await cancelWizard(driver, wizard);
   await open();
-  await hands.press(button(wizard, 'Add...'));
-  await hands.press(button(control, 'OK'));
+  await driver.press(button(wizard, 'Add...'));
+  await driver.press(button(control, 'OK'));
   await window.getByRole('alertdialog').getByText('Enter the name of a user or a group.').waitFor();
-  await answer(hands, window, 'OK');
+  await answerMessageBox(driver, window, 'OK');
   const account = control.getByRole('combobox', { name: 'Group or user:' });
-  await hands.write(account, 'nobody');
-  await hands.press(button(control, 'OK'));
+  await driver.fill(account, 'nobody');
+  await driver.press(button(control, 'OK'));
   await window.getByRole('alertdialog').getByText('The account was not found in the domain.').waitFor();
-  await answer(hands, window, 'OK');
-  await hands.write(account, 'corp\\domain admins');
-  await hands.press(button(control, 'OK'));
+  await answerMessageBox(driver, window, 'OK');
+  await driver.fill(account, 'corp\\domain admins');
+  await driver.press(button(control, 'OK'));
   await control.waitFor({ state: 'hidden' });
-  await goOn(hands, wizard, /Completing/);
-  await goBack(hands, wizard, 1);
+  await goToNextPage(driver, wizard, /Completing/);
+  await goBack(driver, wizard, 1);
   await list.getByRole('option', { name: /Domain Admins: Exchange View Only/ }).waitFor();
-  await goOn(hands, wizard, /Completing/);
-  await hands.press(button(wizard, 'Finish'));
+  await goToNextPage(driver, wizard, /Completing/);
+  await driver.press(button(wizard, 'Finish'));
   await wizard.waitFor({ state: 'hidden' });
 }
 
 /** Runs the Exchange Task Wizard and checks the errors for a missing destination store and invalid times. */
-async function moveMailboxes(hands: Hands): Promise<void> {
-  const window = await openConsole(hands, 'NODE1', [
+async function moveMailboxes(driver: UiDriver): Promise<void> {
+  const window = await openConsole(driver, 'NODE1', [
     'All Programs',
     'Microsoft Exchange',
     'Exchange System Manager',
   ]);
   const wizard = window.getByRole('dialog', { name: 'Exchange Task Wizard' });
   const tree = window.getByRole('treegrid', { name: 'Organization' });
-  await hands.selectRow(tree, 'Mailbox Store (EVS1)');
-  await hands.page.keyboard.press('ArrowRight');
-  await hands.selectRow(tree, 'Mailboxes');
+  await driver.selectRow(tree, 'Mailbox Store (EVS1)');
+  await driver.page.keyboard.press('ArrowRight');
+  await driver.selectRow(tree, 'Mailboxes');
   const open = async () => {
-    await hands.press(button(window, 'Exchange Tasks...'));
-    await goOn(hands, wizard, 'Available Tasks');
+    await driver.press(button(window, 'Exchange Tasks...'));
+    await goToNextPage(driver, wizard, 'Available Tasks');
   };
   await open();
-  await cancel(hands, wizard);
+  await cancelWizard(driver, wizard);
   await open();
   const count = wizard.getByRole('textbox', { name: 'Number of mailboxes' });
-  await hands.write(count, '100');
-  await hands.page.keyboard.press('Tab');
-  await goOn(hands, wizard, 'Move Mailbox');
+  await driver.fill(count, '100');
+  await driver.page.keyboard.press('Tab');
+  await goToNextPage(driver, wizard, 'Move Mailbox');
   const server = wizard.getByRole('button', { name: /^Server|Server$/ });
-  await hands.choose(server, 'EVS1');
-  await refused(wizard, /The store .*was not found/);
-  await hands.choose(server, 'EVS2');
-  await goOn(hands, wizard, 'Corrupted Messages');
-  await goOn(hands, wizard, 'Task Schedule');
-  await hands.press(wizard.getByRole('checkbox', { name: /^Begin processing/ }));
-  await refusedAll(hands, wizard, field(wizard, 'Begin at'), [
+  await driver.choose(server, 'EVS1');
+  await expectWizardBlocked(wizard, /The store .*was not found/);
+  await driver.choose(server, 'EVS2');
+  await goToNextPage(driver, wizard, 'Corrupted Messages');
+  await goToNextPage(driver, wizard, 'Task Schedule');
+  await driver.press(wizard.getByRole('checkbox', { name: /^Begin processing/ }));
+  await expectValuesRejected(driver, wizard, field(wizard, 'Begin at'), [
     ['noon', '"noon" is not a valid time. Enter a time in 24-hour format, such as 22:00.'],
     ['24:00', '"24:00" is not a valid time. Enter a time in 24-hour format, such as 22:00.'],
   ]);
-  await hands.write(field(wizard, 'Begin at'), '23:00');
-  await hands.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
-  await refusedAll(hands, wizard, field(wizard, 'Cancel at'), [['', /is not a valid time/]]);
-  await hands.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
-  await goOn(hands, wizard, /Completing/);
-  await goBack(hands, wizard, 4);
+  await driver.fill(field(wizard, 'Begin at'), '23:00');
+  await driver.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
+  await expectValuesRejected(driver, wizard, field(wizard, 'Cancel at'), [['', /is not a valid time/]]);
+  await driver.press(wizard.getByRole('checkbox', { name: /^Cancel the task/ }));
+  await goToNextPage(driver, wizard, /Completing/);
+  await goBack(driver, wizard, 4);
   expect(await count.inputValue()).toBe('100');
   for (const page of ['Move Mailbox', 'Corrupted Messages', 'Task Schedule', /Completing/])
-    await goOn(hands, wizard, page);
-  await hands.press(button(wizard, 'Finish'));
+    await goToNextPage(driver, wizard, page);
+  await driver.press(button(wizard, 'Finish'));
   await wizard.waitFor({ state: 'hidden' });
 }
 
 /**
  * Selects each Setup action and expects an error on the given page. A `null` page means Component Selection.
  */
-async function refusedAt(
-  hands: Hands,
+async function expectSetupErrors(
+  driver: UiDriver,
   node: string,
   cases: readonly (readonly [action: string, page: string | null, why: string | RegExp])[],
 ): Promise<void> {
-  const setup = await toComponents(hands, node);
+  const setup = await openComponentSelection(driver, node);
   for (const [action, page, why] of cases) {
-    await chooseAction(hands, setup, action);
-    if (page !== null) await goOn(hands, setup, page);
-    await refused(setup, why);
-    if (page !== null) await goBack(hands, setup, 1);
+    await chooseAction(driver, setup, action);
+    if (page !== null) await goToNextPage(driver, setup, page);
+    await expectWizardBlocked(setup, why);
+    if (page !== null) await goBack(driver, setup, 1);
   }
-  await cancel(hands, setup);
+  await cancelWizard(driver, setup);
 }
 
 /** ForestPrep has an extra page that asks for the Exchange administrator account. */
-async function forestPrep(hands: Hands): Promise<void> {
-  const setup = await toComponents(hands, 'NODE1');
-  await chooseAction(hands, setup, 'ForestPrep');
-  await goOn(hands, setup, 'Administrator Account');
+async function forestPrep(driver: UiDriver): Promise<void> {
+  const setup = await openComponentSelection(driver, 'NODE1');
+  await chooseAction(driver, setup, 'ForestPrep');
+  await goToNextPage(driver, setup, 'Administrator Account');
   const account = setup.getByRole('combobox', { name: 'Account:' });
   const proposed = await account.inputValue();
-  await refusedAll(hands, setup, account, [
+  await expectValuesRejected(driver, setup, account, [
     ['', 'Enter a name.'],
     ['nobody', 'The account was not found in the domain.'],
   ]);
-  await hands.write(account, proposed);
-  await goOn(hands, setup, 'Prerequisites');
+  await driver.fill(account, proposed);
+  await goToNextPage(driver, setup, 'Prerequisites');
   await setup.getByText('All prerequisites are met.').waitFor();
-  await goBack(hands, setup, 1);
+  await goBack(driver, setup, 1);
   expect(await account.inputValue()).toBe(proposed);
-  await cancel(hands, setup);
+  await cancelWizard(driver, setup);
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { isMap, isScalar, isSeq, type Node, type Pair, parseDocument } from 'yaml';
 import { describeLevelError } from '#content';
-import { english } from '#i18n/english';
-import { numbersFrom } from '../support/numbers-from.ts';
-import { compileWith, type FileKey, fileText, levelFiles } from './support.ts';
+import { translateEnglish } from '#i18n/english';
+import { createSeededRandomInt } from '../support/seeded-random.ts';
+import { compileWithFile, type LevelFileKey, levelFileNames, readLevelFile } from './support.ts';
 
 const MUTATIONS = 200;
 
@@ -15,10 +15,10 @@ interface Mutation {
   readonly path: string | null;
 }
 
-type Pick = (below: number) => number;
+type RandomInt = (below: number) => number;
 
 /** Recursively collects all mapping keys under `node`, with their paths. */
-function keysOf(
+function collectKeys(
   node: unknown,
   path: string,
   found: { pair: Pair<Node, Node>; parent: string; path: string }[],
@@ -28,18 +28,18 @@ function keysOf(
       const key = String((pair.key as unknown as { value: unknown }).value);
       const below = path === '' ? key : `${path}.${key}`;
       found.push({ pair, parent: path, path: below });
-      keysOf(pair.value, below, found);
+      collectKeys(pair.value, below, found);
     }
   } else if (isSeq(node)) {
-    for (const [index, item] of node.items.entries()) keysOf(item, `${path}[${index}]`, found);
+    for (const [index, item] of node.items.entries()) collectKeys(item, `${path}[${index}]`, found);
   }
   return found;
 }
 
 /** Misspells a random key, for example by changing "node" to "nodez". */
-function misspellKey(source: string, pick: Pick): Mutation {
+function misspellKey(source: string, pick: RandomInt): Mutation {
   const document = parseDocument(source);
-  const keys = keysOf(document.contents, '', []);
+  const keys = collectKeys(document.contents, '', []);
   const chosen = keys[pick(keys.length)];
   if (chosen === undefined) throw new Error('no keys');
   const key = chosen.pair.key as unknown as { value: unknown };
@@ -48,9 +48,9 @@ function misspellKey(source: string, pick: Pick): Mutation {
 }
 
 /** Replaces a random scalar with an object that no field accepts. */
-function wrongType(source: string, pick: Pick): Mutation {
+function wrongType(source: string, pick: RandomInt): Mutation {
   const document = parseDocument(source);
-  const leaves = keysOf(document.contents, '', []).filter(({ pair }) => isScalar(pair.value));
+  const leaves = collectKeys(document.contents, '', []).filter(({ pair }) => isScalar(pair.value));
   const chosen = leaves[pick(leaves.length)];
   if (chosen === undefined) throw new Error('no leaves');
   chosen.pair.value = document.createNode({ unexpected: [1] }) as Node;
@@ -58,10 +58,10 @@ function wrongType(source: string, pick: Pick): Mutation {
 }
 
 /** Replaces a name, port or enum value with one that does not exist. */
-function wrongName(source: string, pick: Pick): Mutation {
+function wrongName(source: string, pick: RandomInt): Mutation {
   const document = parseDocument(source);
   const names = /^(from|to|kind|model|array|device|controller|fault|letter|type|after|outcome|adapter)$/;
-  const leaves = keysOf(document.contents, '', []).filter(
+  const leaves = collectKeys(document.contents, '', []).filter(
     ({ pair, path }) => isScalar(pair.value) && names.test(path.split('.').at(-1) ?? ''),
   );
   const chosen = leaves[pick(leaves.length)];
@@ -75,7 +75,7 @@ function wrongName(source: string, pick: Pick): Mutation {
 }
 
 /** Inserts a YAML syntax error: an unmatched bracket or quotation mark, a duplicate key, or a tab. */
-function brokenSyntax(source: string, pick: Pick): Mutation {
+function brokenSyntax(source: string, pick: RandomInt): Mutation {
   const lines = source.split('\n');
   const topLevel = lines.flatMap((line, index) => (/^[a-z]\w*:/i.test(line) ? [index] : []));
   const at = topLevel[pick(topLevel.length)] ?? 0;
@@ -85,33 +85,33 @@ function brokenSyntax(source: string, pick: Pick): Mutation {
 }
 
 /** Truncates the file at a random position. */
-function truncated(source: string, pick: Pick): Mutation {
+function truncated(source: string, pick: RandomInt): Mutation {
   return { text: source.slice(0, pick(Math.floor(source.length * 0.6))), path: null };
 }
 
 describe('the level compiler', () => {
   it(`rejects ${MUTATIONS} mutated files and reports the location of each error`, () => {
-    const keys = Object.keys(levelFiles) as FileKey[];
+    const keys = Object.keys(levelFileNames) as LevelFileKey[];
     for (let seed = 1; seed <= MUTATIONS; seed++) {
-      const pick = numbersFrom(seed * 7919);
+      const pick = createSeededRandomInt(seed * 7919);
       const key = keys[seed % keys.length] ?? 'level';
       const kinds = [misspellKey, wrongType, wrongName, brokenSyntax];
       // Only level.yaml is truncated, because a truncated script can still be valid.
       const mutate =
         key === 'level' && seed % 25 === 0 ? truncated : (kinds[pick(kinds.length)] ?? wrongType);
-      const { text, path } = mutate(fileText(key), pick);
+      const { text, path } = mutate(readLevelFile(key), pick);
       const where = `seed ${seed}, ${mutate.name} of ${key} at ${path}`;
-      const { level, errors } = compileWith(key, text);
+      const { level, errors } = compileWithFile(key, text);
       expect(level, where).toBeNull();
       expect(errors.length, where).toBeGreaterThan(0);
       for (const error of errors) {
-        const { message, remedy } = describeLevelError(error, english);
+        const { message, remedy } = describeLevelError(error, translateEnglish);
         expect(error.line, where).toBeGreaterThan(0);
         expect(error.column, where).toBeGreaterThan(0);
         expect(message + remedy, where).not.toMatch(/\{\{|levels-schema:/);
       }
       expect(
-        errors.some((error) => error.file === levelFiles[key]),
+        errors.some((error) => error.file === levelFileNames[key]),
         where,
       ).toBe(true);
       if (path !== null) {

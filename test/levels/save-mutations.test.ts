@@ -1,22 +1,22 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeSaveError } from '#content';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, openSave, runScript, type SaveFile } from '#session';
-import { sealOf } from '../../src/session/save-file.ts';
-import { numbersFrom } from '../support/numbers-from.ts';
-import { levelOne } from './support.ts';
+import { computeSaveChecksum } from '../../src/session/save-file.ts';
+import { createSeededRandomInt } from '../support/seeded-random.ts';
+import { getFirstLevel } from './support.ts';
 
 const MUTATIONS = 200;
-type Pick = (below: number) => number;
-type Loose = Record<string, unknown>;
+type RandomInt = (below: number) => number;
+type JsonObject = Record<string, unknown>;
 
 let level: CompiledLevel;
 let save: SaveFile;
 
 beforeAll(() => {
-  level = levelOne();
+  level = getFirstLevel();
   const session = createSession({ level, seed: 3 });
   runScript(session, level.reference.slice(0, 20), minutes(6));
   save = session.save();
@@ -28,21 +28,24 @@ const open = (json: unknown) => openSave(json, (id) => (id === level.id ? level 
  * Modifies a copy of the save and recalculates its checksum, so that only schema validation or replay can
  * detect the change.
  */
-function resealed(change: (content: Loose) => void): string {
+function mutateSave(change: (content: JsonObject) => void): string {
   const { seal: _seal, ...content } = JSON.parse(JSON.stringify(save)) as SaveFile;
-  change(content as Loose);
-  return JSON.stringify({ ...content, seal: sealOf(content) });
+  change(content as JsonObject);
+  return JSON.stringify({ ...content, seal: computeSaveChecksum(content) });
 }
 
-function withEntry(pick: Pick, change: (entry: Loose, log: Loose[], index: number) => void): string {
-  return resealed((content) => {
-    const log = content.log as Loose[];
+function mutateEntry(
+  pick: RandomInt,
+  change: (entry: JsonObject, log: JsonObject[], index: number) => void,
+): string {
+  return mutateSave((content) => {
+    const log = content.log as JsonObject[];
     const index = pick(log.length);
     change(log[index] ?? {}, log, index);
   });
 }
 
-const mutations: readonly ((pick: Pick) => string)[] = [
+const mutations: readonly ((pick: RandomInt) => string)[] = [
   function truncated(pick) {
     return JSON.stringify(save).slice(0, pick(JSON.stringify(save).length - 1));
   },
@@ -57,72 +60,72 @@ const mutations: readonly ((pick: Pick) => string)[] = [
     const names = ['NODE1', 'NODE2', 'connectCable', 'power', 'script', 'levelHash'];
     return JSON.stringify(save).replace(names[pick(names.length)] ?? 'NODE1', 'OTHER');
   },
-  function fieldGone(pick) {
+  function missingField(pick) {
     const keys = Object.keys(save).filter((key) => key !== 'seal');
     const key = keys[pick(keys.length)] ?? 'log';
-    return resealed((content) => delete content[key]);
+    return mutateSave((content) => delete content[key]);
   },
-  function fieldOfWrongKind(pick) {
+  function wrongFieldType(pick) {
     const keys = Object.keys(save).filter((key) => key !== 'seal');
     const key = keys[pick(keys.length)] ?? 'log';
     const values = [null, { a: 1 }, -1.5, [], true];
     const value = values[pick(values.length)];
-    return resealed((content) => {
+    return mutateSave((content) => {
       content[key] = key === 'log' && Array.isArray(value) ? 'log' : value;
     });
   },
-  function fieldTooMuch() {
-    return resealed((content) => {
+  function extraField() {
+    return mutateSave((content) => {
       content.cheat = true;
     });
   },
-  function entryGone(pick) {
-    return withEntry(pick, (_entry, log, index) => log.splice(index, 1));
+  function missingEntry(pick) {
+    return mutateEntry(pick, (_entry, log, index) => log.splice(index, 1));
   },
-  function entryTwice(pick) {
-    return withEntry(pick, (entry, log, index) => log.splice(index, 0, { ...entry }));
+  function duplicateEntry(pick) {
+    return mutateEntry(pick, (entry, log, index) => log.splice(index, 0, { ...entry }));
   },
-  function entryLater(pick) {
-    return withEntry(pick, (entry) => {
+  function delayedEntry(pick) {
+    return mutateEntry(pick, (entry) => {
       entry.at = Number(entry.at) + 10_000_000;
     });
   },
   function commandUnknown(pick) {
-    return withEntry(pick, (entry) => {
+    return mutateEntry(pick, (entry) => {
       entry.command = { type: 'winAtOnce' };
     });
   },
   function commandFieldUnknown(pick) {
-    return withEntry(pick, (entry) => {
-      entry.command = { ...(entry.command as Loose), cheat: 1 };
+    return mutateEntry(pick, (entry) => {
+      entry.command = { ...(entry.command as JsonObject), cheat: 1 };
     });
   },
   function otherCommand(pick) {
-    return withEntry(pick, (entry) => {
+    return mutateEntry(pick, (entry) => {
       entry.command = { type: 'holdPowerButton', device: 'ARRAY1' };
     });
   },
   function otherSeed(pick) {
-    return resealed((content) => {
+    return mutateSave((content) => {
       content.seed = save.seed + 1 + pick(1_000);
     });
   },
   function otherEnd(pick) {
-    return resealed((content) => {
+    return mutateSave((content) => {
       content.at = save.at + 1 + pick(100_000);
     });
   },
   function otherLevel() {
-    return resealed((content) => {
+    return mutateSave((content) => {
       content.levelId = '99-nowhere';
     });
   },
   function otherHash() {
-    return resealed((content) => {
+    return mutateSave((content) => {
       content.hash = '0123456789abcdef';
     });
   },
-  function foreign(pick) {
+  function wrongFormat(pick) {
     return ['{}', '[]', 'null', '"save"', '{"format":"solitaire","version":1}', ''][pick(6)] ?? '';
   },
 ];
@@ -137,12 +140,12 @@ describe('save validation', () => {
   it(`rejects ${MUTATIONS} mutated saves and reports the location of each error`, () => {
     for (let seed = 1; seed <= MUTATIONS; seed++) {
       const mutate = mutations[seed % mutations.length] ?? mutations[0];
-      const text = mutate?.(numbersFrom(seed * 104_729)) ?? '';
+      const text = mutate?.(createSeededRandomInt(seed * 104_729)) ?? '';
       const where = `seed ${seed}, ${mutate?.name}`;
       const opened = open(text);
       expect(opened.ok, where).toBe(false);
       if (opened.ok) continue;
-      expect(describeSaveError(opened.error, english), where).not.toMatch(/\{\{|levels-schema:/);
+      expect(describeSaveError(opened.error, translateEnglish), where).not.toMatch(/\{\{|levels-schema:/);
       if (!['notJson', 'foreign'].includes(opened.error.code)) expect(opened.error.path, where).not.toBe('');
     }
   }, 600_000);
@@ -156,14 +159,14 @@ describe('save validation', () => {
     expect(codeOf('{"a":1}')).toBe('foreign format');
     expect(codeOf({ ...save, version: 3 })).toBe('version version');
     expect(codeOf({ ...save, seed: 4 })).toBe('seal seal');
-    expect(codeOf(resealed((content) => (content.simVersion = 0)))).toBe('simVersion simVersion');
-    expect(codeOf(resealed((content) => (content.levelId = 'x')))).toBe('level levelId');
-    expect(codeOf(resealed((content) => (content.levelHash = '0'.repeat(16))))).toBe(
+    expect(codeOf(mutateSave((content) => (content.simVersion = 0)))).toBe('simVersion simVersion');
+    expect(codeOf(mutateSave((content) => (content.levelId = 'x')))).toBe('level levelId');
+    expect(codeOf(mutateSave((content) => (content.levelHash = '0'.repeat(16))))).toBe(
       'levelChanged levelHash',
     );
-    expect(codeOf(resealed((content) => ((content.log as Loose[])[2] = { seq: 3 })))).toBe(
+    expect(codeOf(mutateSave((content) => ((content.log as JsonObject[])[2] = { seq: 3 })))).toBe(
       'malformed log[2].at',
     );
-    expect(codeOf(resealed((content) => (content.seed = 4)))).toBe('hash hash');
+    expect(codeOf(mutateSave((content) => (content.seed = 4)))).toBe('hash hash');
   });
 });

@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest';
 import { checkInvariants } from '#domain';
-import { createSession, dealLevel, runScript } from '#session';
-import { builtInLevels } from '../../src/cli/load-level.ts';
-import { levelCalled } from './support.ts';
+import { createSession, instantiateLevel, runScript } from '#session';
+import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { getBuiltInLevel } from './support.ts';
 
 /** The slow tests already validate each level on seeds 1 to 8. */
 const seed = 9;
 
-it.each(builtInLevels())('the reference solution for level %s earns gold', (id) => {
-  const level = levelCalled(id);
+it.each(listBuiltInLevelIds())('the reference solution for level %s earns gold', (id) => {
+  const level = getBuiltInLevel(id);
   const session = createSession({ level, seed });
-  const { refused } = runScript(session, dealLevel(level, seed).reference, level.setup.deadlineMs + 1);
+  const { refused } = runScript(session, instantiateLevel(level, seed).reference, level.setup.deadlineMs + 1);
   expect(refused).toEqual([]);
   expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   expect(checkInvariants(session.frame().world)).toEqual([]);

@@ -10,58 +10,62 @@ import type { EventDomain } from './explore-machine.ts';
 /** Maps each fact to the values to test. Omitting a fact is a compile error. */
 type FactTable<F> = { readonly [K in keyof F]: readonly F[K][] };
 
-const either = [true, false] as const;
+const booleans = [true, false] as const;
 const nodes = ['node:A', 'node:B'] as const;
 
 const clusterService: FactTable<ClusterServiceFacts> = {
-  computerRunning: either,
-  hasConfiguration: either,
-  automatic: either,
-  sponsorFound: either,
-  pausedBefore: either,
-  staleConfiguration: either,
-  logsOn: either,
-  joinBarred: either,
-  leavesQuorum: either,
-  secondCluster: either,
-  quorumUnusable: either,
-  coreUnusable: either,
-  groupsGone: either,
+  computerRunning: booleans,
+  hasConfiguration: booleans,
+  automatic: booleans,
+  sponsorFound: booleans,
+  pausedBefore: booleans,
+  staleConfiguration: booleans,
+  logsOn: booleans,
+  joinBarred: booleans,
+  leavesQuorum: booleans,
+  secondCluster: booleans,
+  quorumUnusable: booleans,
+  coreUnusable: booleans,
+  groupsGone: booleans,
 };
 
 const resource: FactTable<ResourceFacts> = {
   now: [60_000 as ResourceFacts['now']],
-  ownerAble: either,
-  mayStart: either,
+  ownerAble: booleans,
+  mayStart: booleans,
   dependencies: ['online', 'pending', 'failed'],
-  dependentsOffline: either,
+  dependentsOffline: booleans,
   onlineProblem: [null, 'duplicateAddress'],
   healthProblem: [null, 'diskLost'],
   afterFailure: ['restart', 'moveGroup', 'stayFailed'],
 };
 
-const settling: FactTable<{ readonly live: boolean }> = { live: either };
+const settling: FactTable<{ readonly live: boolean }> = { live: booleans };
 
 /** The possible inputs for each registered machine. The test fails if a machine has no entry. */
 export const eventDomains: Readonly<Record<string, EventDomain>> = {
-  clusterService: { facts: clusterService, fields: { COMPUTER_STOPPED: { orderly: either } } },
+  clusterService: { facts: clusterService, fields: { COMPUTER_STOPPED: { orderly: booleans } } },
   computer: {
-    facts: { deviceOn: either, bootable: either, bare: either } satisfies FactTable<ComputerFacts>,
+    facts: { deviceOn: booleans, bootable: booleans, bare: booleans } satisfies FactTable<ComputerFacts>,
     inputs: [undefined, { running: true }, { running: true, bare: true }],
   },
   group: {
-    facts: { settled: either, allStopped: either, withinThreshold: either } satisfies FactTable<GroupFacts>,
+    facts: {
+      settled: booleans,
+      allStopped: booleans,
+      withinThreshold: booleans,
+    } satisfies FactTable<GroupFacts>,
     fields: { MOVE: { target: nodes, reason: ['planned', 'failover', 'failback'] } },
   },
   interface: {
     facts: {
       verdict: ['unavailable', 'up', 'failed', 'unreachable'],
-      mediaLost: either,
+      mediaLost: booleans,
     } satisfies FactTable<InterfaceFacts>,
   },
   link: { facts: settling, inputs: [undefined, { live: true }] },
   membership: {
-    facts: { split: either, quorumContested: either } satisfies FactTable<MembershipFacts>,
+    facts: { split: booleans, quorumContested: booleans } satisfies FactTable<MembershipFacts>,
     fields: {
       SET_MEMBERS: { members: [[], ['node:A'], ['node:A', 'node:B']] },
       ADD_MEMBER: { node: nodes },
@@ -71,7 +75,7 @@ export const eventDomains: Readonly<Record<string, EventDomain>> = {
   },
   power: { facts: settling, inputs: [undefined, { live: true }] },
   quorum: {
-    facts: { defended: either, challengerAble: either } satisfies FactTable<QuorumFacts>,
+    facts: { defended: booleans, challengerAble: booleans } satisfies FactTable<QuorumFacts>,
     fields: { CHALLENGE: { challenger: nodes }, HANDOVER: { owner: nodes } },
     inputs: [undefined, { owner: 'node:A' }],
   },

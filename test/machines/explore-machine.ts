@@ -9,8 +9,8 @@ import {
 } from 'xstate';
 import { getAdjacencyMap } from 'xstate/graph';
 import { type ChartState, type ChartStep, startChart, stepChart } from '#kernel';
-import { MARK, type MarkedMachine, markTransitions } from './mark-transitions.ts';
-import { startByXState, stepByXState } from './xstate-host.ts';
+import { MARKER_ACTION, type MarkedMachine, markTransitions } from './mark-transitions.ts';
+import { startWithXState, stepWithXState } from './xstate-host.ts';
 
 /** The possible values of every fact and event field that a machine receives. All combinations are tested. */
 export interface EventDomain {
@@ -25,7 +25,7 @@ export interface EventDomain {
  * The result of exploring a machine. A correct machine has no unreached states or transitions and no
  * `faults`.
  */
-export interface Exploration {
+export interface ExplorationResult {
   readonly states: number;
   readonly steps: number;
   readonly unreachedLeaves: readonly string[];
@@ -39,7 +39,7 @@ export interface Exploration {
   readonly actions: readonly string[];
 }
 
-interface Sight {
+interface Coverage {
   readonly leaves: Set<string>;
   readonly transitions: Set<string>;
   readonly actions: Set<string>;
@@ -52,9 +52,9 @@ const STEP_LIMIT = 200_000;
 type Event = { readonly type: string };
 
 /** Visits every state that the events in `domain` can reach. Errors thrown by the machine propagate. */
-export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): Exploration {
+export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): ExplorationResult {
   const marked = markTransitions(machine);
-  const sight: Sight = {
+  const coverage: Coverage = {
     leaves: new Set(),
     transitions: new Set(),
     actions: new Set(),
@@ -63,31 +63,31 @@ export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): E
   let states = 0;
   let steps = 0;
   for (const input of domain.inputs ?? [undefined]) {
-    for (const step of getInitialMicrosteps(marked.machine, input as never)) see(step, sight);
-    compare('initial step', startChart(machine, input), startByXState(machine, input), sight);
+    for (const step of getInitialMicrosteps(marked.machine, input as never)) recordMicrostep(step, coverage);
+    compare('initial step', startChart(machine, input), startWithXState(machine, input), coverage);
     const map = getAdjacencyMap(marked.machine, {
       input,
-      events: (state: AnyMachineSnapshot) => possibleIn(marked.machine, state, domain),
+      events: (state: AnyMachineSnapshot) => listPossibleEvents(marked.machine, state, domain),
       serializeState: ({ value, context }: AnyMachineSnapshot) => JSON.stringify([value, context]),
       serializeEvent: (event: Event) => JSON.stringify(event),
       limit: STEP_LIMIT,
     } as never);
     for (const { state, transitions } of Object.values(map)) {
       states++;
-      checkContext(state, sight);
+      checkContext(state, coverage);
       for (const { event } of Object.values<{ event: Event }>(transitions)) {
         steps++;
-        takeStep(marked, machine, state, event, sight);
+        checkStep(marked, machine, state, event, coverage);
       }
     }
   }
   return {
     states,
     steps,
-    unreachedLeaves: marked.leaves.filter((leaf) => !sight.leaves.has(leaf)),
-    unreachedTransitions: marked.transitions.filter((name) => !sight.transitions.has(name)),
-    faults: [...sight.faults].sort(),
-    actions: [...sight.actions].sort(),
+    unreachedLeaves: marked.leaves.filter((leaf) => !coverage.leaves.has(leaf)),
+    unreachedTransitions: marked.transitions.filter((name) => !coverage.transitions.has(name)),
+    faults: [...coverage.faults].sort(),
+    actions: [...coverage.actions].sort(),
   };
 }
 
@@ -95,19 +95,19 @@ export function exploreMachine(machine: AnyStateMachine, domain: EventDomain): E
  * Lists the events to test in this state. Unhandled events get empty facts, because the facts are never read.
  * Timer events are included only while their timer is running.
  */
-function possibleIn(
+function listPossibleEvents(
   machine: AnyStateMachine,
   state: AnyMachineSnapshot,
   { facts, fields = {} }: EventDomain,
 ): readonly Event[] {
-  const taken = new Set(getNextTransitions(state).map(({ eventType }) => String(eventType)));
+  const handled = new Set(getNextTransitions(state).map(({ eventType }) => String(eventType)));
   const types = machine.events
     .map(String)
-    .filter((type) => taken.has(type) || !type.startsWith('xstate.after.'));
+    .filter((type) => handled.has(type) || !type.startsWith('xstate.after.'));
   return types.flatMap((type) =>
     combinations(fields[type] ?? {}).flatMap((own) => {
       const event = { type, ...own };
-      return taken.has(type) ? differingEvents(machine, state, event, facts) : [{ ...event, facts: {} }];
+      return handled.has(type) ? expandEventFacts(machine, state, event, facts) : [{ ...event, facts: {} }];
     }),
   );
 }
@@ -116,7 +116,7 @@ function possibleIn(
  * Returns one copy of the event for each execution path from this state. Which facts the machine reads
  * depends on the values that it has already read, so branching on each fact as it is read covers every path.
  */
-function differingEvents(
+function expandEventFacts(
   machine: AnyStateMachine,
   state: AnyMachineSnapshot,
   event: Event,
@@ -138,57 +138,62 @@ function differingEvents(
   const [next] = unseen.filter((name) => domain[name] !== undefined);
   if (next === undefined) return [{ ...event, facts: seen } as Event];
   return (domain[next] ?? []).flatMap((value) =>
-    differingEvents(machine, state, event, domain, { ...seen, [next]: value }),
+    expandEventFacts(machine, state, event, domain, { ...seen, [next]: value }),
   );
 }
 
-function takeStep(
+function checkStep(
   marked: MarkedMachine,
   machine: AnyStateMachine,
   state: AnyMachineSnapshot,
   event: Event,
-  sight: Sight,
+  coverage: Coverage,
 ): void {
-  for (const step of getMicrosteps(marked.machine, state, event)) see(step, sight);
+  for (const step of getMicrosteps(marked.machine, state, event)) recordMicrostep(step, coverage);
   const chart: ChartState = { machine: machine.id, value: state.value, context: state.context };
   const place = `${event.type} in ${JSON.stringify(state.value)}`;
-  compare(place, stepChart(machine, chart, event), stepByXState(machine, chart, event), sight);
+  compare(place, stepChart(machine, chart, event), stepWithXState(machine, chart, event), coverage);
 }
 
 /**
  * Records a mismatch unless both steps have the same state, context, actions, parameters and timers, in the
  * same order.
  */
-function compare(place: string, own: ChartStep, there: ChartStep, sight: Sight): void {
-  if (isDeepStrictEqual(own, there)) return;
-  sight.faults.add(`${place}: the engine returned ${JSON.stringify(own)}, XState ${JSON.stringify(there)}`);
+function compare(place: string, own: ChartStep, expected: ChartStep, coverage: Coverage): void {
+  if (isDeepStrictEqual(own, expected)) return;
+  coverage.faults.add(
+    `${place}: the engine returned ${JSON.stringify(own)}, XState ${JSON.stringify(expected)}`,
+  );
 }
 
-type Micro = readonly [AnyMachineSnapshot, readonly { readonly type: string; readonly params?: unknown }[]];
+type Microstep = readonly [
+  AnyMachineSnapshot,
+  readonly { readonly type: string; readonly params?: unknown }[],
+];
 
-function see([state, actions]: Micro, sight: Sight): void {
-  for (const leaf of leavesOf(state.value)) sight.leaves.add(leaf);
+function recordMicrostep([state, actions]: Microstep, coverage: Coverage): void {
+  for (const leaf of leavesOf(state.value)) coverage.leaves.add(leaf);
   for (const { type, params } of actions) {
-    if (type === MARK) sight.transitions.add((params as { transition: string }).transition);
-    else if (!type.startsWith('xstate.')) sight.actions.add(type);
+    if (type === MARKER_ACTION) coverage.transitions.add((params as { transition: string }).transition);
+    else if (!type.startsWith('xstate.')) coverage.actions.add(type);
   }
 }
 
-function checkContext({ value, context }: AnyMachineSnapshot, sight: Sight): void {
-  if (!isPlain(context))
-    sight.faults.add(`context in ${JSON.stringify(value)} is not plain JSON: ${Object.keys(context)}`);
+function checkContext({ value, context }: AnyMachineSnapshot, coverage: Coverage): void {
+  if (!isPlainJson(context))
+    coverage.faults.add(`context in ${JSON.stringify(value)} is not plain JSON: ${Object.keys(context)}`);
 }
 
 /**
  * Whether the value is plain JSON. Non-finite numbers, undefined fields, functions and class instances are
  * not.
  */
-function isPlain(value: unknown): boolean {
+function isPlainJson(value: unknown): boolean {
   if (value === null || typeof value === 'string' || typeof value === 'boolean') return true;
   if (typeof value === 'number') return Number.isFinite(value);
   if (typeof value !== 'object') return false;
-  if (Array.isArray(value)) return value.every(isPlain);
-  return Object.getPrototypeOf(value) === Object.prototype && Object.values(value).every(isPlain);
+  if (Array.isArray(value)) return value.every(isPlainJson);
+  return Object.getPrototypeOf(value) === Object.prototype && Object.values(value).every(isPlainJson);
 }
 
 function leavesOf(value: StateValue | undefined, path = ''): readonly string[] {

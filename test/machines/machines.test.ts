@@ -15,8 +15,8 @@ describe('engine state machines', () => {
     (name, spec) => {
       const domain = eventDomains[name];
       if (domain === undefined) throw new Error(`event-domains.ts has no entry for ${name}`);
-      const { states, steps, actions, ...wrong } = exploreMachine(spec.machine, domain);
-      expect(wrong).toEqual({ unreachedLeaves: [], unreachedTransitions: [], faults: [] });
+      const { states, steps, actions, ...problems } = exploreMachine(spec.machine, domain);
+      expect(problems).toEqual({ unreachedLeaves: [], unreachedTransitions: [], faults: [] });
       expect(actions).toEqual(Object.keys(spec.effects).sort());
       expect(steps).toBeGreaterThanOrEqual(states);
     },
@@ -24,7 +24,7 @@ describe('engine state machines', () => {
 });
 
 describe('compiled transition table', () => {
-  const made = setup({
+  const machineSetup = setup({
     types: {
       context: {} as { readonly steps: number; readonly last: string },
       events: {} as { type: 'GO' | 'BACK' | 'STAY' | 'AGAIN' | 'INTO' | 'RESET'; facts: { live: boolean } },
@@ -41,7 +41,7 @@ describe('compiled transition table', () => {
   });
   const steps = ({ context }: { context: { steps: number } }) => ({ steps: context.steps });
   const tell = { type: 'tell', params: steps } as const;
-  const nested = made.createMachine({
+  const nested = machineSetup.createMachine({
     id: 'nested',
     context: ({ input }) => ({ steps: input ?? 0, last: '' }),
     entry: 'entered',
@@ -86,25 +86,25 @@ describe('compiled transition table', () => {
   });
 
   it.each<[string, AnyStateMachine, string]>([
-    ['parallel states', bare({ type: 'parallel', states: { a: {}, b: {} } }), 'of a kind'],
-    ['a final state', bare({ initial: 'a', states: { a: { type: 'final' } } }), 'of a kind'],
-    ['an actor', bare({ invoke: { src: 'other' } }), 'of a kind'],
-    ['a wildcard event', bare({ on: { '*': { actions: 'a' } } }), 'by the pattern *'],
-    ['a raised event', bare({ entry: raise({ type: 'GO' }) }), 'uses xstate.raise'],
-    ['an undeclared delay', bare({ after: { soonMs: {} } }), 'does not declare soonMs'],
-    ['an unimplemented guard', bare({ on: { GO: { guard: 'none' } } }), 'no plain guard none'],
+    ['parallel states', untypedMachine({ type: 'parallel', states: { a: {}, b: {} } }), 'of a kind'],
+    ['a final state', untypedMachine({ initial: 'a', states: { a: { type: 'final' } } }), 'of a kind'],
+    ['an actor', untypedMachine({ invoke: { src: 'other' } }), 'of a kind'],
+    ['a wildcard event', untypedMachine({ on: { '*': { actions: 'a' } } }), 'by the pattern *'],
+    ['a raised event', untypedMachine({ entry: raise({ type: 'GO' }) }), 'uses xstate.raise'],
+    ['an undeclared delay', untypedMachine({ after: { soonMs: {} } }), 'does not declare soonMs'],
+    ['an unimplemented guard', untypedMachine({ on: { GO: { guard: 'none' } } }), 'no plain guard none'],
   ])('rejects a machine with %s', (_what, machine, message) => {
     expect(() => startChart(machine)).toThrow(message);
   });
 });
 
-function bare(config: Parameters<typeof createMachine>[0]): AnyStateMachine {
+function untypedMachine(config: Parameters<typeof createMachine>[0]): AnyStateMachine {
   return createMachine(config);
 }
 
 describe('exploreMachine', () => {
   const domain = { facts: { live: [true, false] } };
-  const made = setup({
+  const machineSetup = setup({
     types: {
       context: {} as Record<string, unknown>,
       events: {} as { type: string; facts: { live: boolean } },
@@ -119,11 +119,11 @@ describe('exploreMachine', () => {
       },
     },
   });
-  const explored = (config: Parameters<typeof made.createMachine>[0]) =>
-    exploreMachine(made.createMachine(config) as AnyStateMachine, domain);
+  const explore = (config: Parameters<typeof machineSetup.createMachine>[0]) =>
+    exploreMachine(machineSetup.createMachine(config) as AnyStateMachine, domain);
 
   it('reports unreachable states', () => {
-    const found = explored({
+    const found = explore({
       initial: 'off',
       states: {
         off: { on: { SETTLE: { guard: 'live', target: 'on' } } },
@@ -138,7 +138,7 @@ describe('exploreMachine', () => {
   });
 
   it('reports transitions that are shadowed or whose guard never passes', () => {
-    const found = explored({
+    const found = explore({
       initial: 'new',
       on: { STOP: '.off' },
       states: {
@@ -159,11 +159,11 @@ describe('exploreMachine', () => {
 
   it('reports a context that is not plain JSON', () => {
     const context = (value: unknown) =>
-      explored({ context: { value }, initial: 'off', states: { off: { on: { SETTLE: 'off' } } } }).faults;
+      explore({ context: { value }, initial: 'off', states: { off: { on: { SETTLE: 'off' } } } }).faults;
     for (const value of [1, null, 'x', [{ a: [true] }]]) expect(context(value)).toEqual([]);
     for (const value of [undefined, Number.NaN, () => 1, new Date(0), [new Map()]])
       expect(context(value)).toHaveLength(1);
-    const grown = explored({
+    const grown = explore({
       context: {},
       initial: 'off',
       states: { off: { on: { SETTLE: { actions: assign({ at: () => new Set([1]) }) } } } },
@@ -173,7 +173,7 @@ describe('exploreMachine', () => {
 
   it('propagates errors thrown by the machine', () => {
     expect(() =>
-      explored({ initial: 'off', states: { off: { on: { SETTLE: { guard: 'fussy', target: 'off' } } } } }),
+      explore({ initial: 'off', states: { off: { on: { SETTLE: { guard: 'fussy', target: 'off' } } } } }),
     ).toThrow('fussy');
   });
 });

@@ -7,7 +7,7 @@ type Config = Record<string, unknown>;
  * The action that is prepended to every transition of a marked machine. Its `transition` parameter identifies
  * the transition.
  */
-export const MARK = 'markTransition';
+export const MARKER_ACTION = 'markTransition';
 
 /**
  * An instrumented copy of a machine that reports each transition taken, plus lists of its transitions and
@@ -31,12 +31,12 @@ export function markTransitions(machine: AnyStateMachine): MarkedMachine {
   return { machine: marked as AnyStateMachine, transitions, leaves };
 }
 
-interface Found {
+interface Declarations {
   readonly transitions: string[];
   readonly leaves: string[];
 }
 
-function markState(state: Config, path: readonly string[], found: Found): Config {
+function markState(state: Config, path: readonly string[], found: Declarations): Config {
   const where = path.join('.');
   const marked: Config = { ...state };
   for (const kind of ['on', 'after'] as const) {
@@ -61,12 +61,12 @@ function markState(state: Config, path: readonly string[], found: Found): Config
 }
 
 /** A transition may be written as a target, as an object, or as a list of either. */
-function markAll(value: unknown, name: string, found: Found): readonly Config[] {
+function markAll(value: unknown, name: string, found: Declarations): readonly Config[] {
   return [value].flat().map((one, index) => {
     const transition = `${name} #${index + 1}`;
     found.transitions.push(transition);
     const config: Config = typeof one === 'string' ? { target: one } : { ...(one as Config | undefined) };
-    const mark = { type: MARK, params: { transition } };
+    const mark = { type: MARKER_ACTION, params: { transition } };
     return { ...config, actions: [mark, ...[config['actions'] ?? []].flat()] };
   });
 }

@@ -1,13 +1,13 @@
 import { type AnyStateMachine, initialTransition, type StateValue, transition } from 'xstate';
-import type { ChartEffect, ChartState, ChartStep } from '#kernel';
+import type { ChartState, ChartStep, StatechartEffect } from '#kernel';
 
-interface Ordered {
+interface XStateAction {
   readonly type: string;
   readonly params?: unknown;
 }
 
 /** Runs one step in XState, the reference implementation for the engine's transition table. */
-export function stepByXState(
+export function stepWithXState(
   machine: AnyStateMachine,
   state: ChartState,
   event: { type: string },
@@ -18,7 +18,7 @@ export function stepByXState(
 }
 
 /** Starts a statechart in XState. */
-export function startByXState(machine: AnyStateMachine, input?: unknown): ChartStep {
+export function startWithXState(machine: AnyStateMachine, input?: unknown): ChartStep {
   const [next, actions] = initialTransition(machine, input);
   if (next.status === 'error') throw next.error;
   return stepOf(machine.id, next, actions, true);
@@ -27,13 +27,13 @@ export function startByXState(machine: AnyStateMachine, input?: unknown): ChartS
 function stepOf(
   machine: string,
   { value, context }: { readonly value: StateValue; readonly context: ChartState['context'] },
-  actions: readonly Ordered[],
+  actions: readonly XStateAction[],
   changed: boolean,
 ): ChartStep {
   return { state: { machine, value, context }, effects: actions.map(effectOf), changed };
 }
 
-function effectOf({ type, params = {} }: Ordered): ChartEffect {
+function effectOf({ type, params = {} }: XStateAction): StatechartEffect {
   const { id, event, sendId } = params as {
     readonly id?: string;
     readonly event?: { readonly type: string };

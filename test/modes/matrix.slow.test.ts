@@ -7,12 +7,13 @@ import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
 import { type Database, openDataFolder } from '#server';
 import { createSession, type Session } from '#session';
-import { parseProgress, withRun } from '../../src/app/progress/progress.ts';
+import { addRunToProgress, parseProgress } from '../../src/app/progress/progress.ts';
 import { openServices } from '../../src/app/services/services.ts';
-import { type Keeper, memoryKeeper } from '../../src/app/store/keeper.ts';
+import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import { readRun, writeRun } from '../../src/app/store/runs.ts';
-import { levelCalled } from '../levels/support.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { labRunOf, play, solutionOf, splitSolution } from '../support/class/solution.ts';
@@ -22,10 +23,9 @@ import {
   startTestServer,
   type TestServer,
 } from '../support/class/test-server.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { Computer } from '../support/lms/computer.ts';
+import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 const SEED = 7;
 const POLL = { timeout: 60_000 };
@@ -33,16 +33,16 @@ const levelIds = levelIndex.map(({ id }) => id);
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 let server: ServerProcess;
 let platform: LtiPlatform;
-let trainer: Trainer;
+let instructor: InstructorClient;
 let database: Database;
 
 beforeAll(async () => {
-  server = new ServerProcess(await freePort(), ['--data', folder]);
-  platform = new LtiPlatform(await freePort(), `${server.url}/`);
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  platform = new LtiPlatform(await findFreePort(), `${server.url}/`);
   writeFileSync(join(folder, 'lti.json'), JSON.stringify(platform.settings()));
   await Promise.all([server.start(), platform.open()]);
-  trainer = new Trainer(server.url);
-  await trainer.logOn(server.password);
+  instructor = new InstructorClient(server.url);
+  await instructor.signIn(server.password);
   database = await openDataFolder(folder, 'shared');
   await initI18n('en');
 });
@@ -57,10 +57,10 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-function store(keeper: Keeper, session: Session): Promise<unknown> {
+function saveRun(storage: KeyValueStore, session: Session): Promise<unknown> {
   const { outcome } = session.frame().world.goal;
   const save = structuredClone(session.save());
-  return writeRun(keeper, {
+  return writeRun(storage, {
     version: 1,
     levelId: session.level.id,
     save,
@@ -71,16 +71,16 @@ function store(keeper: Keeper, session: Session): Promise<unknown> {
   });
 }
 
-async function resume(keeper: Keeper, id: string): Promise<Session> {
+async function resume(storage: KeyValueStore, id: string): Promise<Session> {
   const level = await loadLevel(id);
-  const opened = await openAnySave((await readRun(keeper, id))?.save, () => level);
+  const opened = await openAnySave((await readRun(storage, id))?.save, () => level);
   return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
 }
 
 /**
  * Plays the reference solution as a trainee and returns the medal after the server has verified the result.
  */
-async function solveAt(token: string) {
+async function solveAsTrainee(token: string) {
   // The server picks seeds at random. A fixed one keeps the test reproducible.
   await database.all('update seats set seed = $1', SEED);
   const client = await DeskClient.open(server.url, token);
@@ -88,7 +88,7 @@ async function solveAt(token: string) {
   client.play(solutionOf(session.level, session.seed));
   const { medal, lostUserMs } = session.report();
   await expect
-    .poll(async () => (await trainer.desks(client.seat.classId))[0]?.attempts, POLL)
+    .poll(async () => (await instructor.desks(client.seat.classId))[0]?.attempts, POLL)
     .toMatchObject([{ doubt: null, score: { medal }, row: { outcome: 'won', lostUserMs } }]);
   client.close();
   return medal;
@@ -111,27 +111,27 @@ describe.each(levelIds)('%s', (id) => {
   });
 
   it('save and resume', async () => {
-    const keeper = memoryKeeper();
-    await store(keeper, halfway);
-    expect(finish(await resume(keeper, id)).hash()).toBe(finished.hash());
+    const storage = createInMemoryStore();
+    await saveRun(storage, halfway);
+    expect(finish(await resume(storage, id)).hash()).toBe(finished.hash());
   });
 
   it('export and import', async () => {
-    const keeper = memoryKeeper();
-    vi.stubGlobal('window', { clusterRoomKeeper: keeper });
+    const storage = createInMemoryStore();
+    vi.stubGlobal('window', { clusterRoomKeeper: storage });
     vi.stubGlobal('location', { hash: '' });
     const { importFile } = await import('../../src/app/game/import-file.ts');
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
-    expect((await resume(keeper, id)).report()).toEqual(finished.report());
+    expect((await resume(storage, id)).report()).toEqual(finished.report());
   });
 
   it('class', async () => {
-    const uploaded = await trainer.makeClass({ levelId: id, level: { ...(await loadLevel(id)) } });
-    const { pin, settings } = await trainer.makeClass({ levelId: id, level: undefined });
+    const uploaded = await instructor.createClass({ levelId: id, level: { ...(await loadLevel(id)) } });
+    const { pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
-    const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
-    expect(await solveAt(token)).toBe('gold');
+    const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+    expect(await solveAsTrainee(token)).toBe('gold');
   });
 
   it('LTI', async () => {
@@ -142,20 +142,22 @@ describe.each(levelIds)('%s', (id) => {
       },
     };
     const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
-    expect(await solveAt(token)).toBe('gold');
+    expect(await solveAsTrainee(token)).toBe('gold');
   });
 
   it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {
     const activity = new MoodleActivity(version);
     const content = { levels: [id], exam: null };
-    const [first, second] = [new Computer(), new Computer()];
-    await store(await first.open(activity, content), halfway);
+    const [first, second] = [new MockBrowser(), new MockBrowser()];
+    await saveRun(await first.open(activity, content), halfway);
     await first.dispatch('pagehide');
-    const keeper = await second.open(activity, content);
-    const session = finish(await resume(keeper, id));
+    const storage = await second.open(activity, content);
+    const session = finish(await resume(storage, id));
     expect(session.hash()).toBe(finished.hash());
-    await store(keeper, session);
-    await keeper.update('progress', (stored) => withRun(parseProgress(stored), id, session.report()));
+    await saveRun(storage, session);
+    await storage.update('progress', (stored) =>
+      addRunToProgress(parseProgress(stored), id, session.report()),
+    );
     await second.dispatch('pagehide');
     expect(activity.result).toEqual({ score: '100', status: 'passed' });
   });
@@ -171,29 +173,34 @@ describe('exam lab', () => {
   const bank = questionBank();
   let examServer: TestServer;
   /** Builds a question bank with a single one-lab exam, which has the same ID as the lab's level. */
-  const stockOf = (id: string) => {
-    const rooms = bank.rooms.filter(({ level }) => level === id);
-    const tasks = [{ objective: rooms[0]?.objectives[0] ?? '', items: 0, rooms: 1 }];
+  const createBank = (id: string) => {
+    const labs = bank.rooms.filter(({ level }) => level === id);
+    const tasks = [{ objective: labs[0]?.objectives[0] ?? '', items: 0, rooms: 1 }];
     return {
       ...bank,
       items: [],
-      rooms,
+      rooms: labs,
       exams: bank.exams.slice(0, 1).map((exam) => ({ ...exam, id, tasks })),
     };
   };
   beforeAll(async () => {
     examServer = await startTestServer({
-      exams: { exams: () => [], stockOf, level: levelCalled, prove: async () => null },
+      exams: {
+        exams: () => [],
+        getQuestionBank: createBank,
+        level: getBuiltInLevel,
+        validateQuestion: async () => null,
+      },
     });
   });
   afterAll(() => examServer.close());
 
   it.each(bank.rooms.map(({ level }) => level))('%s', async (id) => {
-    const { pin } = await examServer.trainer.makeSitting({ examId: id });
+    const { pin } = await examServer.trainer.createExamSession({ examId: id });
     const candidate = await startSeededExam(examServer, pin, 'Anna');
     const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
     await candidate.submitLabs((_, seed) =>
-      labRunOf(play(createSession({ level, seed }), solutionOf(levelCalled(id), seed))),
+      labRunOf(play(createSession({ level, seed }), solutionOf(getBuiltInLevel(id), seed))),
     );
     await candidate.act(0, { act: 'finish' });
     expect((await candidate.result()).evidence.result).toMatchObject({ points: 1000, rooms: { [id]: 100 } });

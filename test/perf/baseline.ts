@@ -1,4 +1,4 @@
-import { cpuMsOf, type Measurement, median } from './measure.ts';
+import { type Measurement, measureCpuMs, median } from './measure.ts';
 
 const ROUNDS = 5;
 const ROWS = 100;
@@ -28,8 +28,8 @@ function baseline(): void {
 export function measureCost(prepare: () => () => void): Cost {
   const rounds = Array.from({ length: 1 + ROUNDS }, () => {
     const workload = prepare();
-    const baselineMs = cpuMsOf(baseline);
-    const cpuMs = cpuMsOf(workload);
+    const baselineMs = measureCpuMs(baseline);
+    const cpuMs = measureCpuMs(workload);
     return { cpuMs, ratio: cpuMs / baselineMs };
   }).slice(1);
   return { cpuMs: median(rounds.map(({ cpuMs }) => cpuMs)), ratio: median(rounds.map(({ ratio }) => ratio)) };

@@ -27,14 +27,14 @@ export interface PageProbe {
 
 /** The global that the rack room page exposes. `satisfies` keeps this string in sync with its declaration. */
 const ROOM = 'window.__room' satisfies `window.${keyof Pick<Window, '__room'>}`;
-type RoomScene = keyof Pick<RoomPage['scene'], 'framesDrawn' | 'redraw'>;
-const ask = (method: RoomScene): string => `${ROOM}.scene.${method}()`;
+type SceneMethod = keyof Pick<RoomPage['scene'], 'framesDrawn' | 'redraw'>;
+const callScene = (method: SceneMethod): string => `${ROOM}.scene.${method}()`;
 
 export const roomProbe: PageProbe = {
   isReady: `${ROOM} !== undefined`,
-  drawnFrames: ask('framesDrawn'),
+  drawnFrames: callScene('framesDrawn'),
   drive: `(() => {
-    const step = () => { ${ask('redraw')}; requestAnimationFrame(step); };
+    const step = () => { ${callScene('redraw')}; requestAnimationFrame(step); };
     step();
   })()`,
 };

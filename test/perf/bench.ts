@@ -1,27 +1,27 @@
-import { type BenchSection, isKept, showTable } from './measure.ts';
-import { bundleSize } from './sections/bundle-size.ts';
-import { classroom } from './sections/classroom.ts';
-import { crowd } from './sections/crowd.ts';
-import { engineIdle } from './sections/engine-idle.ts';
-import { engineGrowth, engineLoad } from './sections/engine-load.ts';
-import { engineLong } from './sections/engine-long.ts';
-import { roomFrames } from './sections/room-frames.ts';
-import { roomStart } from './sections/room-start.ts';
-import { spared } from './sections/spared.ts';
-import { verification } from './sections/verification.ts';
+import { type BenchSection, formatResultsTable, meetsLimit } from './measure.ts';
+import { bundleSizeBenchmark } from './sections/bundle-size.ts';
+import { classroomBenchmark } from './sections/classroom.ts';
+import { largeClassBenchmark } from './sections/crowd.ts';
+import { idleEngineBenchmark } from './sections/engine-idle.ts';
+import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-load.ts';
+import { longRunBenchmark } from './sections/engine-long.ts';
+import { roomRenderingBenchmark } from './sections/room-frames.ts';
+import { roomStartupBenchmark } from './sections/room-start.ts';
+import { debriefAnalysisBenchmark } from './sections/spared.ts';
+import { verificationBenchmark } from './sections/verification.ts';
 
 const SECTIONS: readonly BenchSection[] = [
-  bundleSize,
-  engineIdle,
-  engineLoad,
-  engineGrowth,
-  engineLong,
-  spared,
-  classroom,
-  crowd,
-  verification,
-  roomStart,
-  roomFrames,
+  bundleSizeBenchmark,
+  idleEngineBenchmark,
+  engineLoadBenchmark,
+  engineScalingBenchmark,
+  longRunBenchmark,
+  debriefAnalysisBenchmark,
+  classroomBenchmark,
+  largeClassBenchmark,
+  verificationBenchmark,
+  roomStartupBenchmark,
+  roomRenderingBenchmark,
 ];
 
 /** Runs the named sections, or all of them if none are named. Returns exit code 1 if a limit is not met. */
@@ -42,8 +42,8 @@ async function runSection(section: BenchSection): Promise<boolean> {
   console.log(`\n[${section.name}]`);
   try {
     const rows = await section.run();
-    if (rows.length > 0) console.log(showTable(rows));
-    return rows.every(isKept);
+    if (rows.length > 0) console.log(formatResultsTable(rows));
+    return rows.every(meetsLimit);
   } catch (error) {
     console.error(`${section.name}: ${error instanceof Error ? error.message : String(error)}`);
     return false;

@@ -16,15 +16,15 @@ export interface BenchSection {
 }
 
 /** Whether the value meets its limit. A non-finite value means that the measurement failed. */
-export function isKept({ value, limit, sense }: Measurement): boolean {
+export function meetsLimit({ value, limit, sense }: Measurement): boolean {
   if (!Number.isFinite(value)) return false;
   return sense === 'at most' ? value <= limit : value >= limit;
 }
 
 /** Returns the value at the given quantile, from 0 to 1. */
-export function quantile(values: readonly number[], part: number): number {
+export function quantile(values: readonly number[], fraction: number): number {
   const sorted = values.toSorted((left, right) => left - right);
-  return sorted[Math.min(sorted.length - 1, Math.floor(part * sorted.length))] ?? Number.NaN;
+  return sorted[Math.min(sorted.length - 1, Math.floor(fraction * sorted.length))] ?? Number.NaN;
 }
 
 /** Returns the median, which is not skewed by a single outlier. */
@@ -33,7 +33,7 @@ export function median(values: readonly number[]): number {
 }
 
 /** Returns the CPU time that `work` uses, excluding other processes on the machine. */
-export function cpuMsOf(work: () => void): number {
+export function measureCpuMs(work: () => void): number {
   const before = process.cpuUsage();
   work();
   const { user, system } = process.cpuUsage(before);
@@ -41,12 +41,12 @@ export function cpuMsOf(work: () => void): number {
 }
 
 /** Formats measurements as a table for the terminal. */
-export function showTable(rows: readonly Measurement[]): string {
+export function formatResultsTable(rows: readonly Measurement[]): string {
   const cells = rows.map((row) => [
-    isKept(row) ? 'ok' : 'FAIL',
+    meetsLimit(row) ? 'ok' : 'FAIL',
     row.name,
-    `${shown(row.value)} ${row.unit}`,
-    `${row.sense} ${shown(row.limit)}`,
+    `${formatValue(row.value)} ${row.unit}`,
+    `${row.sense} ${formatValue(row.limit)}`,
     row.detail,
   ]);
   const widths = [0, 1, 2, 3].map((column) => Math.max(0, ...cells.map((cell) => cell[column]?.length ?? 0)));
@@ -60,7 +60,7 @@ export function showTable(rows: readonly Measurement[]): string {
     .join('\n');
 }
 
-function shown(value: number): string {
+function formatValue(value: number): string {
   if (!Number.isFinite(value)) return 'none';
   return Math.abs(value) >= 1000 ? Math.round(value).toLocaleString('en') : value.toFixed(2);
 }

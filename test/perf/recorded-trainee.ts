@@ -29,7 +29,7 @@ export function recordMessages(level: CompiledLevel, seed: number, limit: number
     now = Math.min(target, now + SYNC_MS * (target - now > THINK_MS ? 60 : 1));
     session.advanceTo(ms(now));
     if (next?.at === now) session.submit(next.command);
-    messages.push(desk.news({ attempt: 1, seq }));
+    messages.push(desk.nextUpdate({ attempt: 1, seq }));
   }
   return messages;
 }

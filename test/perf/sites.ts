@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join, resolve } from 'node:path';
 import { build, type PreviewServer, preview } from 'vite';
-import { phaserSlim } from '../../scripts/vite/phaser-slim.ts';
+import { phaserSlimPlugin } from '../../scripts/vite/phaser-slim.ts';
 
 /** A build that is being served on the loopback interface. */
 export interface Site {
@@ -40,7 +40,7 @@ export async function servePages(name: 'room' | 'pages', phaser: 'slim' | 'whole
     base: './',
     publicDir: resolve('public'),
     logLevel: 'warn',
-    plugins: phaser === 'slim' ? [phaserSlim()] : [],
+    plugins: phaser === 'slim' ? [phaserSlimPlugin()] : [],
     build: {
       outDir: folder,
       emptyOutDir: true,

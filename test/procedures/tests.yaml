@@ -4,7 +4,7 @@ cluster-wizards: test/e2e/wizards-cluster.test.ts
 resource-wizards: test/e2e/wizards-resources.test.ts
 windows-wizards: test/e2e/wizards-windows.test.ts
 exchange-wizards: test/e2e/wizards-exchange.test.ts
-refused: test/e2e/wizards-refused.test.ts
+refused: test/e2e/wizards-errors.test.ts
 cluster-cases: test/scenarios/cluster-operations.yaml
 wizards: test/unit/consoles/cluster-administrator/wizards.test.ts
 analysis: test/unit/domain/windows/analysis.test.ts
@@ -15,14 +15,14 @@ rights: test/unit/domain/windows/rights.test.ts
 exchange-setup: test/unit/consoles/exchange/exchange-setup.test.ts
 application-wizard: test/unit/procedures/cluster-application-wizard.test.ts
 application-wizard-browser: test/e2e/cluster-application.test.ts
-by-hand: test/unit/procedures/virtual-server-by-hand.test.ts
+by-hand: test/unit/procedures/manual-virtual-server.test.ts
 policies: test/unit/procedures/policy-and-nodes.test.ts
 prompt: test/e2e/command-prompt.test.ts
-orderly-shutdown: test/unit/domain/windows/orderly-shutdown.test.ts
+orderly-shutdown: test/unit/domain/windows/clean-shutdown.test.ts
 properties: test/unit/consoles/cluster-administrator/properties.test.ts
 parts-shelf: test/unit/domain/hardware/parts-shelf.test.ts
 parts-shelf-browser: test/e2e/screens-room.test.ts
-life-of-a-virtual-server: test/unit/domain/windows/virtual-server-life.test.ts
+life-of-a-virtual-server: test/unit/domain/windows/virtual-server-lifecycle.test.ts
 level-11: levels/11-the-last-one-out/solution.yaml
 level-12: levels/12-room-for-everyone/solution.yaml
 level-19: levels/19-four-ways-in/solution.yaml
@@ -31,7 +31,7 @@ stores: test/scenarios/system-manager.yaml
 system-manager-browser: test/e2e/screens-exchange.test.ts
 level-23: levels/23-the-smallest-disk/solution.yaml
 level-24: levels/24-one-node-at-a-time/solution.yaml
-removal-browser: test/e2e/last-one-out.test.ts
+removal-browser: test/e2e/remove-and-upgrade-evs.test.ts
 exchange-2000: test/scenarios/exchange-upgrade.yaml
 answer-files: test/scenarios/exchange-setup.yaml
 recovery-browser: test/e2e/backup-and-recovery.test.ts

@@ -1,58 +1,58 @@
 import {
   type Command,
   type CommandType,
+  listPlugTargets,
   members,
   type PortId,
-  plugTargets,
   resourceTypesOf,
   rows,
   type World,
 } from '#domain';
-import { faultsFor } from '../../src/domain/run/faults/possible-faults.ts';
-import { createServiceAccount } from '../support/building.ts';
-import { accountMakers } from './account-candidates.ts';
-import { backupMakers } from './backup-candidates.ts';
-import { connectionMakers } from './connection-candidates.ts';
-import { diskMakers } from './disk-candidates.ts';
-import { exchangeMakers } from './exchange-candidates.ts';
-import { families } from './families.ts';
-import { goExchangeMakers } from './goexchange-candidates.ts';
-import { iscsiMakers } from './iscsi-candidates.ts';
-import { nlbMakers } from './nlb-candidates.ts';
-import { one } from './one-of.ts';
-import { organizationMakers } from './organization-candidates.ts';
-import { partMakers } from './part-candidates.ts';
-import { newResources, program } from './resource-candidates.ts';
+import { listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { createServiceAccount } from '../support/build-cluster.ts';
+import { accountCommandGenerators } from './account-candidates.ts';
+import { backupCommandGenerators } from './backup-candidates.ts';
+import { connectionCommandGenerators } from './connection-candidates.ts';
+import { diskCommandGenerators } from './disk-candidates.ts';
+import { exchangeCommandGenerators } from './exchange-candidates.ts';
+import { commandTypesByFamily } from './families.ts';
+import { goExchangeCommandGenerators } from './goexchange-candidates.ts';
+import { iscsiCommandGenerators } from './iscsi-candidates.ts';
+import { nlbCommandGenerators } from './nlb-candidates.ts';
+import { organizationCommandGenerators } from './organization-candidates.ts';
+import { partCommandGenerators } from './part-candidates.ts';
+import { pickFrom } from './pick-from.ts';
+import { generateResourceCommands, localProgramParameters } from './resource-candidates.ts';
 
 type Names = readonly string[];
-const named = (table: readonly { readonly name: string }[]): Names => table.map(({ name }) => name);
-const nodeNames = (world: World): Names => named(rows(world, 'node'));
-const groupNames = (world: World): Names => [...named(rows(world, 'group')), 'No such group'];
-const resourceNames = (world: World): Names => [...named(rows(world, 'resource')), 'No such resource'];
+const namesOf = (table: readonly { readonly name: string }[]): Names => table.map(({ name }) => name);
+const nodeNames = (world: World): Names => namesOf(rows(world, 'node'));
+const groupNames = (world: World): Names => [...namesOf(rows(world, 'group')), 'No such group'];
+const resourceNames = (world: World): Names => [...namesOf(rows(world, 'resource')), 'No such resource'];
 /** Exchange resources are not scripted, because a store can stay pending indefinitely (E-47). */
-const plainNames = (world: World): Names =>
-  named(rows(world, 'resource').filter(({ resourceType }) => !resourceType.startsWith('Microsoft ')));
+const nonExchangeResourceNames = (world: World): Names =>
+  namesOf(rows(world, 'resource').filter(({ resourceType }) => !resourceType.startsWith('Microsoft ')));
 const vendorKey = (pick: number): string => `Software\\Vendor ${pick % 3}`;
 const each = (names: Names, make: (name: string) => Command): readonly Command[] => names.map(make);
 
-type Make = (world: World, pick: number) => readonly Command[];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
-function pluggable(world: World, pick: number): readonly Command[] {
+function cableCommands(world: World, pick: number): readonly Command[] {
   const used = new Set(rows(world, 'cable').flatMap(({ from, to }) => [from, to]));
   const free = rows(world, 'port').filter(({ id, portKind }) => !used.has(id) && portKind !== 'outlet');
   if (free.length === 0) return [];
-  const from = one(free, pick).id;
-  const right = plugTargets(world, from, 'auto').flatMap(({ port: to, cableKind, verdict }) =>
+  const from = pickFrom(free, pick).id;
+  const valid = listPlugTargets(world, from, 'auto').flatMap(({ port: to, cableKind, verdict }) =>
     verdict.ok ? [{ type: 'connectCable' as const, cableKind, from, to }] : [],
   );
   // Also include common mistakes: a straight-through cable between two adapters, or an adapter connected to
   // itself.
-  return [...right, { type: 'connectCable', cableKind: 'lan', from, to: one(free, pick + 1).id }];
+  return [...valid, { type: 'connectCable', cableKind: 'lan', from, to: pickFrom(free, pick + 1).id }];
 }
 
 function ownersFor(world: World, pick: number): string[] {
   const known = [...nodeNames(world)];
-  return one([[], known, known.toReversed(), known.slice(0, 1), known.slice(1)], pick);
+  return pickFrom([[], known, known.toReversed(), known.slice(0, 1), known.slice(1)], pick);
 }
 
 /**
@@ -61,7 +61,7 @@ function ownersFor(world: World, pick: number): string[] {
  */
 function newApplications(world: World, pick: number): readonly Command[] {
   const type = 'configureApplication' as const;
-  const group = one(groupNames(world), pick);
+  const group = pickFrom(groupNames(world), pick);
   const server = `Server ${pick % 3}`;
   const application = {
     resource: `Application ${pick % 5}`,
@@ -69,13 +69,13 @@ function newApplications(world: World, pick: number): readonly Command[] {
     resourceType: 'Generic Application' as const,
     separateMonitor: pick % 2 === 0,
     possibleOwners: ownersFor(world, pick),
-    dependsOn: one([[], [`${server} Name`], ['Cluster Name']], pick),
-    parameters: program,
+    dependsOn: pickFrom([[], [`${server} Name`], ['Cluster Name']], pick),
+    parameters: localProgramParameters,
   };
   const part = (resource: string) => ({ resource, description: '', possibleOwners: [] });
   const virtualServer = {
     description: '',
-    policy: one([{}, { preferredOwners: ownersFor(world, pick), failoverThreshold: pick % 4 }], pick),
+    policy: pickFrom([{}, { preferredOwners: ownersFor(world, pick), failoverThreshold: pick % 4 }], pick),
     ipAddress: {
       ...part(`${server} Address`),
       parameters: { address: `10.1.0.${50 + (pick % 5)}`, mask: '255.255.0.0', network: 'Public' },
@@ -93,14 +93,14 @@ function newApplications(world: World, pick: number): readonly Command[] {
 function newProperties(world: World, pick: number): readonly Command[] {
   const type = 'setResourceProperties' as const;
   return each(resourceNames(world), (resource) =>
-    one<Command>(
+    pickFrom<Command>(
       [
         { type, resource, restartThreshold: pick % 4 },
-        { type, resource, restartAction: one(['doNotRestart', 'restart', 'restartAffectGroup'], pick) },
+        { type, resource, restartAction: pickFrom(['doNotRestart', 'restart', 'restartAffectGroup'], pick) },
         { type, resource, possibleOwners: ownersFor(world, pick) },
         { type, resource, looksAliveMs: 1_000, isAliveMs: 10_000, pendingTimeoutMs: 5_000 + (pick % 60_000) },
         { type, resource, restartPeriodMs: 60_000 },
-        { type, resource, dependsOn: [one(resourceNames(world), pick + 1)] },
+        { type, resource, dependsOn: [pickFrom(resourceNames(world), pick + 1)] },
         { type, resource, maintenance: pick % 2 === 0 },
       ],
       Math.trunc(pick / 7),
@@ -109,7 +109,7 @@ function newProperties(world: World, pick: number): readonly Command[] {
 }
 
 function groupPolicy(world: World, pick: number): readonly Command[] {
-  const failback = one(
+  const failback = pickFrom(
     [
       { kind: 'immediate' as const },
       { kind: 'prevent' as const },
@@ -125,7 +125,7 @@ function groupPolicy(world: World, pick: number): readonly Command[] {
     failback: group === 'Cluster Group' ? { kind: 'prevent' } : failback,
     preferredOwners: ownersFor(world, pick),
     failoverThreshold: pick % 4,
-    persistentState: one([true, null, false, null], pick),
+    persistentState: pickFrom([true, null, false, null], pick),
   }));
 }
 
@@ -136,38 +136,38 @@ function credentials(world: World): { readonly account: string; readonly passwor
 }
 
 /** Generates candidate commands of every type for a world. Some candidates are deliberately invalid. */
-const makers: { readonly [T in CommandType]: Make } = {
-  ...accountMakers,
-  ...diskMakers,
-  ...exchangeMakers,
-  ...nlbMakers,
-  ...organizationMakers,
-  ...goExchangeMakers,
+const generators: { readonly [T in CommandType]: CommandGenerator } = {
+  ...accountCommandGenerators,
+  ...diskCommandGenerators,
+  ...exchangeCommandGenerators,
+  ...nlbCommandGenerators,
+  ...organizationCommandGenerators,
+  ...goExchangeCommandGenerators,
   disconnectCable: (world) =>
     rows(world, 'cable').map(({ from }) => ({ type: 'disconnectCable', port: from as PortId })),
-  connectCable: pluggable,
-  ...partMakers,
-  ...iscsiMakers,
+  connectCable: cableCommands,
+  ...partCommandGenerators,
+  ...iscsiCommandGenerators,
   pressPowerButton: (world) =>
-    each(named(rows(world, 'device')), (device) => ({ type: 'pressPowerButton', device })),
+    each(namesOf(rows(world, 'device')), (device) => ({ type: 'pressPowerButton', device })),
   holdPowerButton: (world) =>
-    each(named(rows(world, 'device')), (device) => ({ type: 'holdPowerButton', device })),
+    each(namesOf(rows(world, 'device')), (device) => ({ type: 'holdPowerButton', device })),
   restartComputer: (world) => each(nodeNames(world), (node) => ({ type: 'restartComputer', node })),
   shutDownComputer: (world) => each(nodeNames(world), (node) => ({ type: 'shutDownComputer', node })),
-  ...backupMakers,
+  ...backupCommandGenerators,
   pauseNode: (world) => each(nodeNames(world), (node) => ({ type: 'pauseNode', node })),
   resumeNode: (world) => each(nodeNames(world), (node) => ({ type: 'resumeNode', node })),
   startClusterService: (world, pick) =>
     each(nodeNames(world), (node) => ({
       type: 'startClusterService',
       node,
-      switches: one(['', '', '', '/fixquorum', '/resetquorumlog', '/noquorumlogging'], pick),
+      switches: pickFrom(['', '', '', '/fixquorum', '/resetquorumlog', '/noquorumlogging'], pick),
     })),
   cleanUpNode: (world) => each(nodeNames(world), (node) => ({ type: 'cleanUpNode', node })),
   renameCluster: (_world, pick) => [{ type: 'renameCluster', name: `CLUS${pick % 3}` }],
   setQuorum: (world) => each(resourceNames(world), (resource) => ({ type: 'setQuorum', resource })),
   setNetworkPriority: (world, pick) => {
-    const networks = named(rows(world, 'network'));
+    const networks = namesOf(rows(world, 'network'));
     return [{ type: 'setNetworkPriority', networks: pick % 2 === 0 ? [...networks] : networks.toReversed() }];
   },
   changeServicePassword: (world, pick) => [
@@ -178,10 +178,10 @@ const makers: { readonly [T in CommandType]: Make } = {
     },
   ],
   scriptResource: (world, pick) =>
-    each(plainNames(world), (resource) => ({
+    each(nonExchangeResourceNames(world), (resource) => ({
       type: 'scriptResource',
       resource,
-      behaviour: one(
+      behaviour: pickFrom(
         [
           null,
           { online: 'fails' as const },
@@ -198,7 +198,7 @@ const makers: { readonly [T in CommandType]: Make } = {
     each(nodeNames(world), (node) => ({ type: 'addNode', node, password: credentials(world).password })),
   moveGroup: (world) =>
     groupNames(world).flatMap((group) =>
-      ['', ...named(members(world))].map((to) => ({ type: 'moveGroup' as const, group, to })),
+      ['', ...namesOf(members(world))].map((to) => ({ type: 'moveGroup' as const, group, to })),
     ),
   onlineGroup: (world) => each(groupNames(world), (group) => ({ type: 'onlineGroup', group })),
   offlineGroup: (world) => each(groupNames(world), (group) => ({ type: 'offlineGroup', group })),
@@ -217,9 +217,9 @@ const makers: { readonly [T in CommandType]: Make } = {
   onlineResource: (world) => each(resourceNames(world), (resource) => ({ type: 'onlineResource', resource })),
   offlineResource: (world) =>
     each(resourceNames(world), (resource) => ({ type: 'offlineResource', resource })),
-  injectFault: (world) => faultsFor(world).map((each) => ({ type: 'injectFault', ...each })),
-  healFault: (world) => faultsFor(world).map((each) => ({ type: 'healFault', ...each })),
-  callTechnician: (world) => faultsFor(world).map((each) => ({ type: 'callTechnician', ...each })),
+  injectFault: (world) => listFaultCandidates(world).map((each) => ({ type: 'injectFault', ...each })),
+  healFault: (world) => listFaultCandidates(world).map((each) => ({ type: 'healFault', ...each })),
+  callTechnician: (world) => listFaultCandidates(world).map((each) => ({ type: 'callTechnician', ...each })),
   failResource: (world) => each(resourceNames(world), (resource) => ({ type: 'failResource', resource })),
   setRegistryValue: (world, pick) =>
     each(nodeNames(world), (node) => ({
@@ -234,13 +234,13 @@ const makers: { readonly [T in CommandType]: Make } = {
     each(resourceNames(world), (resource) => ({
       type: 'addRegistryCheckpoint',
       resource,
-      key: one(['Software', vendorKey(pick)], pick),
+      key: pickFrom(['Software', vendorKey(pick)], pick),
     })),
   removeRegistryCheckpoint: (world, pick) =>
     each(resourceNames(world), (resource) => ({
       type: 'removeRegistryCheckpoint',
       resource,
-      key: one(['SOFTWARE', vendorKey(pick)], pick),
+      key: pickFrom(['SOFTWARE', vendorKey(pick)], pick),
     })),
   deleteResource: (world) => each(resourceNames(world), (resource) => ({ type: 'deleteResource', resource })),
   renameResource: (world, pick) =>
@@ -253,7 +253,7 @@ const makers: { readonly [T in CommandType]: Make } = {
     resourceNames(world).flatMap((resource) =>
       groupNames(world).map((group) => ({ type: 'changeResourceGroup' as const, resource, group })),
     ),
-  createResource: newResources,
+  createResource: generateResourceCommands,
   configureApplication: newApplications,
   setResourceProperties: newProperties,
   createResourceType: (_, pick) => [
@@ -269,14 +269,14 @@ const makers: { readonly [T in CommandType]: Make } = {
       isAliveMs: 10_000,
     })),
   setNetworkProperties: (world) =>
-    named(rows(world, 'network')).flatMap((network) =>
+    namesOf(rows(world, 'network')).flatMap((network) =>
       (['client', 'all', 'internal', 'disabled'] as const).map((role) => ({
         type: 'setNetworkProperties' as const,
         network,
         role,
       })),
     ),
-  ...connectionMakers,
+  ...connectionCommandGenerators,
   setBindingOrder: (world, pick) =>
     each(nodeNames(world), (node) => ({
       type: 'setBindingOrder',
@@ -287,7 +287,7 @@ const makers: { readonly [T in CommandType]: Make } = {
     each(nodeNames(world), (node) => ({
       type: 'teamAdapters',
       node,
-      adapters: one([['nic1', 'nic2'], ['nic2', 'nic3'], ['nic2', 'nic1', 'nic3'], ['nic1']], pick),
+      adapters: pickFrom([['nic1', 'nic2'], ['nic2', 'nic3'], ['nic2', 'nic1', 'nic3'], ['nic1']], pick),
       name: `Team ${pick % 3}`,
     })),
   dissolveTeam: (world, pick) =>
@@ -300,15 +300,15 @@ const makers: { readonly [T in CommandType]: Make } = {
       domain: world.directory.domain,
       address: '10.1.0.20',
       ...credentials(world),
-      quorumDisk: one(['', '', 'Q', 'Majority Node Set'], pick),
+      quorumDisk: pickFrom(['', '', 'Q', 'Majority Node Set'], pick),
       minimum: pick % 5 === 0,
     })),
   installWindows: (world, pick) =>
     each(nodeNames(world), (node) => ({
       type: 'installWindows',
       node,
-      edition: one(['enterprise', 'enterprise', 'standard'], pick),
-      name: one([node, `NEW${pick % 4}`], pick),
+      edition: pickFrom(['enterprise', 'enterprise', 'standard'], pick),
+      name: pickFrom([node, `NEW${pick % 4}`], pick),
       workgroup: 'WORKGROUP',
       password: 'Adm1n-pass',
     })),
@@ -339,7 +339,7 @@ const makers: { readonly [T in CommandType]: Make } = {
     {
       type: 'resetPassword',
       name: credentials(world).account,
-      password: one(['Str0ng!pass', 'An0ther!pass', 'short'], pick),
+      password: pickFrom(['Str0ng!pass', 'An0ther!pass', 'short'], pick),
       mustChangePassword: pick % 5 === 0,
     },
   ],
@@ -349,11 +349,15 @@ const makers: { readonly [T in CommandType]: Make } = {
 };
 
 /** Yields all candidate commands in a family. `pick` selects the command type and target to start with. */
-export function* candidates(world: World, family: keyof typeof families, pick: number): Generator<Command> {
-  const types: readonly CommandType[] = families[family];
+export function* generateCandidateCommands(
+  world: World,
+  family: keyof typeof commandTypesByFamily,
+  pick: number,
+): Generator<Command> {
+  const types: readonly CommandType[] = commandTypesByFamily[family];
   const detail = Math.trunc(pick / types.length);
   for (const [step] of types.entries()) {
-    const found = makers[one(types, pick + step)](world, detail);
-    for (const [place] of found.entries()) yield one(found, detail + place);
+    const found = generators[pickFrom(types, pick + step)](world, detail);
+    for (const [place] of found.entries()) yield pickFrom(found, detail + place);
   }
 }

@@ -1,8 +1,8 @@
 import { type Command, type CommandType, rows, type World } from '#domain';
 
-type Make = (world: World, pick: number) => readonly Command[];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
-const configureConnection: Make = (world, pick) => {
+const configureConnection: CommandGenerator = (world, pick) => {
   const host = 11 + (pick % 4);
   return rows(world, 'node').flatMap(({ name: node }) =>
     ['nic1', 'nic2'].map((adapter) => ({
@@ -23,7 +23,7 @@ const configureConnection: Make = (world, pick) => {
 };
 
 /** Generates commands that configure a server's network connections. */
-export const connectionMakers = {
+export const connectionCommandGenerators = {
   configureConnection,
   setConnectionEnabled: (world, pick) =>
     rows(world, 'nic').map(({ node, port, disabled }) => ({
@@ -32,4 +32,4 @@ export const connectionMakers = {
       adapter: port.slice(port.indexOf('/') + 1),
       enabled: disabled === true || pick % 5 === 0,
     })),
-} satisfies Partial<Record<CommandType, Make>>;
+} satisfies Partial<Record<CommandType, CommandGenerator>>;

@@ -6,7 +6,7 @@ import {
   type World,
   windowsComponents,
 } from '#domain';
-import { one } from './one-of.ts';
+import { pickFrom } from './pick-from.ts';
 
 const nodeNames = (world: World): readonly string[] => rows(world, 'node').map(({ name }) => name);
 const each = (names: readonly string[], make: (name: string) => Command): readonly Command[] =>
@@ -20,16 +20,16 @@ const attendants = (world: World): readonly string[] => [
   'Cluster Name',
 ];
 
-type Make = (world: World, pick: number) => readonly Command[];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
 /** Generates commands for Exchange Setup and its prerequisites on every computer. */
-export const exchangeMakers = {
+export const exchangeCommandGenerators = {
   setServiceStartType: (world, pick) =>
     each(nodeNames(world), (node) => ({
       type: 'setServiceStartType',
       node,
-      service: one(protocolServices, pick),
-      startType: one(serviceStartTypes, Math.trunc(pick / 2)),
+      service: pickFrom(protocolServices, pick),
+      startType: pickFrom(serviceStartTypes, Math.trunc(pick / 2)),
     })),
   prepareForest: (world) => each(nodeNames(world), (node) => ({ type: 'prepareForest', node })),
   prepareDomain: (world) => each(nodeNames(world), (node) => ({ type: 'prepareDomain', node })),
@@ -39,7 +39,7 @@ export const exchangeMakers = {
     each(nodeNames(world), (node) => ({
       type: 'installWindowsComponents',
       node,
-      components: [one(windowsComponents, pick)],
+      components: [pickFrom(windowsComponents, pick)],
     })),
   installExchange: (world, pick) =>
     each(nodeNames(world), (node) => ({
@@ -62,4 +62,4 @@ export const exchangeMakers = {
     each(attendants(world), (resource) => ({ type: 'removeVirtualServer', resource })),
   upgradeVirtualServer: (world) =>
     each(attendants(world), (resource) => ({ type: 'upgradeVirtualServer', resource })),
-} as const satisfies Readonly<Record<string, Make>>;
+} as const satisfies Readonly<Record<string, CommandGenerator>>;

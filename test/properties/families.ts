@@ -161,7 +161,7 @@ const goexchange = [
 
 const failures = ['failResource', 'injectFault', 'healFault', 'callTechnician'] as const;
 
-export const families = {
+export const commandTypesByFamily = {
   cables,
   power,
   nodes,
@@ -173,10 +173,12 @@ export const families = {
   organization,
   goexchange,
 };
-type Listed = (typeof families)[keyof typeof families][number];
+type Listed = (typeof commandTypesByFamily)[keyof typeof commandTypesByFamily][number];
 
 /** Fails to compile if a command type does not belong to a family. */
 const complete: [Exclude<CommandType, Listed>] extends [never] ? true : never = true;
 
 /** The command families from which a random step can choose. */
-export const commandFamilies = complete ? (Object.keys(families) as readonly (keyof typeof families)[]) : [];
+export const commandFamilies = complete
+  ? (Object.keys(commandTypesByFamily) as readonly (keyof typeof commandTypesByFamily)[])
+  : [];

@@ -1,66 +1,66 @@
 import { type Command, type Group, rows, type World } from '#domain';
-import { groupBusy, groupState, members } from '#domain/selectors';
+import { groupState, isGroupBusy, members } from '#domain/selectors';
 import { ms } from '#kernel';
-import type { ProvableLevel } from '#levels';
+import type { LevelWithFaultyRuns } from '#levels';
 import { createSession, runScript, type Session } from '#session';
 
 const MINUTE = 60_000;
 
 /** Chooses a command when the step is due. Returns null if no action is needed. */
-type Act = (session: Session) => Command | null | 'impossible';
+type DrillStep = (session: Session) => Command | null | 'impossible';
 
 /** The owner of each group at the start of the drill. */
-type Homes = ReadonlyMap<string, string>;
+type OriginalOwners = ReadonlyMap<string, string>;
 
 function ownerOf(world: World, group: string): string {
   const owner = rows(world, 'group').find(({ name }) => name === group)?.owner;
   return rows(world, 'node').find(({ id }) => id === owner)?.name ?? '';
 }
 
-const isCalm = (world: World): boolean =>
+const isSettled = (world: World): boolean =>
   rows(world, 'group').every(
-    (group) => !groupBusy(world, group.id) && groupState(world, group) !== 'Pending',
+    (group) => !isGroupBusy(world, group.id) && groupState(world, group) !== 'Pending',
   );
 
 /**
  * Tries the move in a forked session and returns whether the group is running on `node` a few minutes later.
  */
-function runsThere(session: Session, command: Command, group: string, node: string): boolean {
+function moveSucceeds(session: Session, command: Command, group: string, node: string): boolean {
   const { events, now } = session.frame().world;
   const copy = session.fork(now);
   copy.submit(command);
   copy.advanceTo(ms(now + 5 * MINUTE));
   const { world } = copy.frame();
-  const went = world.events.slice(events.length).every(({ type }) => type !== 'group.failingOver');
-  return went && isCalm(world) && ownerOf(world, group) === node;
+  const noFailover = world.events.slice(events.length).every(({ type }) => type !== 'group.failingOver');
+  return noFailover && isSettled(world) && ownerOf(world, group) === node;
 }
 
-const away =
-  (group: string): Act =>
+const moveAway =
+  (group: string): DrillStep =>
   (session) => {
     const { world } = session.frame();
     for (const { name: to } of members(world)) {
       const command = { type: 'moveGroup', group, to } as const;
-      if (session.query(command).ok && runsThere(session, command, group, to)) return command;
+      if (session.query(command).ok && moveSucceeds(session, command, group, to)) return command;
     }
     return 'impossible';
   };
 
-const home =
-  (group: string, homes: Homes): Act =>
+const moveBack =
+  (group: string, homes: OriginalOwners): DrillStep =>
   (session) => {
     const to = homes.get(group) ?? '';
     return ownerOf(session.frame().world, group) === to ? null : { type: 'moveGroup', group, to };
   };
 
-const give =
-  (command: Command): Act =>
+const commandStep =
+  (command: Command): DrillStep =>
   () =>
     command;
 
 /** The groups, node and store on which a drill operates. */
-interface Room {
-  readonly homes: Homes;
+interface DrillTargets {
+  readonly homes: OriginalOwners;
   readonly groups: readonly string[];
   /** The group of the first virtual server. `node` is its owner. */
   readonly mail: string;
@@ -68,46 +68,46 @@ interface Room {
   readonly store: string;
 }
 
-const stopAndStart = ({ node }: Room): readonly Act[] => [
-  give({ type: 'stopClusterService', node }),
-  give({ type: 'startClusterService', node }),
+const stopAndStart = ({ node }: DrillTargets): readonly DrillStep[] => [
+  commandStep({ type: 'stopClusterService', node }),
+  commandStep({ type: 'startClusterService', node }),
 ];
 
 /** Drills that a careful administrator might run once, before any failure. */
-export const practices = {
-  moves: ({ groups }) => groups.map(away),
-  movesHome: ({ groups, homes }) => groups.flatMap((group) => [away(group), home(group, homes)]),
-  pause: ({ node }) => [give({ type: 'pauseNode', node }), give({ type: 'resumeNode', node })],
-  failure: ({ store }) => [give({ type: 'failResource', resource: store })],
+export const routineDrills = {
+  moves: ({ groups }) => groups.map(moveAway),
+  movesHome: ({ groups, homes }) => groups.flatMap((group) => [moveAway(group), moveBack(group, homes)]),
+  pause: ({ node }) => [commandStep({ type: 'pauseNode', node }), commandStep({ type: 'resumeNode', node })],
+  failure: ({ store }) => [commandStep({ type: 'failResource', resource: store })],
   service: stopAndStart,
-  serviceHome: (room) => [
-    ...stopAndStart(room),
-    ...room.groups
-      .filter((group) => room.homes.get(group) === room.node)
-      .map((group) => home(group, room.homes)),
+  serviceHome: (targets) => [
+    ...stopAndStart(targets),
+    ...targets.groups
+      .filter((group) => targets.homes.get(group) === targets.node)
+      .map((group) => moveBack(group, targets.homes)),
   ],
-} satisfies Record<string, (room: Room) => readonly Act[]>;
+} satisfies Record<string, (targets: DrillTargets) => readonly DrillStep[]>;
 
 /** Drills that are too disruptive for working hours. */
-export const excesses = {
-  twice: ({ mail, homes }) => [away(mail), home(mail, homes), away(mail), home(mail, homes)],
+export const excessiveDrills = {
+  twice: ({ mail, homes }) => [moveAway(mail), moveBack(mail, homes), moveAway(mail), moveBack(mail, homes)],
   offline: ({ mail }) => [
-    give({ type: 'offlineGroup', group: mail }),
-    ...Array<Act>(8).fill(() => null),
-    give({ type: 'onlineGroup', group: mail }),
+    commandStep({ type: 'offlineGroup', group: mail }),
+    ...Array<DrillStep>(8).fill(() => null),
+    commandStep({ type: 'onlineGroup', group: mail }),
   ],
   helped: ({ store }) => [
-    give({ type: 'setResourceProperties', resource: store, restartAction: 'doNotRestart' }),
-    give({ type: 'failResource', resource: store }),
-    ...Array<Act>(8).fill(() => null),
-    give({ type: 'onlineResource', resource: store }),
+    commandStep({ type: 'setResourceProperties', resource: store, restartAction: 'doNotRestart' }),
+    commandStep({ type: 'failResource', resource: store }),
+    ...Array<DrillStep>(8).fill(() => null),
+    commandStep({ type: 'onlineResource', resource: store }),
   ],
-} satisfies Record<string, (room: Room) => readonly Act[]>;
+} satisfies Record<string, (targets: DrillTargets) => readonly DrillStep[]>;
 
 /** Builds the steps of a drill. */
-export type Plan = (room: Room) => readonly Act[];
+export type DrillPlan = (targets: DrillTargets) => readonly DrillStep[];
 
-function roomOf(world: World): Room {
+function findDrillTargets(world: World): DrillTargets {
   const groups = rows(world, 'group').map(({ name }) => name);
   const byId = new Map<string, Group>(rows(world, 'group').map((group) => [group.id, group]));
   const mail = byId.get(rows(world, 'evs')[0]?.group ?? '')?.name ?? '';
@@ -123,73 +123,73 @@ function roomOf(world: World): Room {
  * fault.
  */
 class Administrator {
-  readonly refused: string[] = [];
-  given = 0;
-  private acts: readonly Act[] | null = null;
-  private leftOut = 0;
+  readonly rejected: string[] = [];
+  submitted = 0;
+  private steps: readonly DrillStep[] | null = null;
+  private skipped = 0;
   private next = 0;
   private readonly session: Session;
-  private readonly plan: Plan;
+  private readonly plan: DrillPlan;
 
-  constructor(session: Session, plan: Plan) {
+  constructor(session: Session, plan: DrillPlan) {
     this.session = session;
     this.plan = plan;
   }
 
   /** Whether every step of the drill was performed. */
   get isDone(): boolean {
-    return this.acts?.length === 0 && this.leftOut === 0;
+    return this.steps?.length === 0 && this.skipped === 0;
   }
 
-  look(): void {
+  tick(): void {
     const { world } = this.session.frame();
-    if (world.now < this.next || !isCalm(world)) return;
+    if (world.now < this.next || !isSettled(world)) return;
     const isSafe = Object.keys(world.ledger.open).length === 0 && !world.ledger.riskReasons.includes('node');
     if (
-      this.acts === null &&
+      this.steps === null &&
       !(isSafe && rows(world, 'evs').some(({ inServiceSince }) => inServiceSince !== null))
     )
       return;
-    const [act, ...rest] = this.acts ?? this.plan(roomOf(world));
-    this.acts = rest;
+    const [act, ...rest] = this.steps ?? this.plan(findDrillTargets(world));
+    this.steps = rest;
     this.next = world.now + MINUTE;
     const command = act?.(this.session) ?? null;
-    if (command === 'impossible') this.leftOut += 1;
+    if (command === 'impossible') this.skipped += 1;
     if (command === null || command === 'impossible') return;
     const verdict = this.session.submit(command);
-    this.given += 1;
-    if (!verdict.ok) this.refused.push(`${command.type}: ${verdict.reason}`);
+    this.submitted += 1;
+    if (!verdict.ok) this.rejected.push(`${command.type}: ${verdict.reason}`);
   }
 }
 
-const hasStruck = ({ events }: World): boolean => events.some(({ type }) => type === 'fault.struck');
+const hasFaultOccurred = ({ events }: World): boolean => events.some(({ type }) => type === 'fault.struck');
 
-const counted = new Map<string, number>();
+const stepCountCache = new Map<string, number>();
 
 /** Counts the solution steps that precede the first fault. */
-function stepsBeforeFault(level: ProvableLevel, seed: number): number {
+function stepsBeforeFault(level: LevelWithFaultyRuns, seed: number): number {
   const key = `${level.id} ${seed}`;
-  const known = counted.get(key);
-  if (known !== undefined) return known;
+  const cached = stepCountCache.get(key);
+  if (cached !== undefined) return cached;
   const session = createSession({ level, seed });
   runScript(session, session.level.reference, level.setup.deadlineMs + 1);
   const strike = session.frame().world.events.find(({ type }) => type === 'fault.struck');
   const steps = session.log().filter(({ at }) => strike === undefined || at < strike.at).length;
-  counted.set(key, steps);
+  stepCountCache.set(key, steps);
   return steps;
 }
 
 /** Plays the reference solution and inserts a drill before the first fault. */
-export function playWith(level: ProvableLevel, seed: number, plan: Plan) {
+export function playWithDrill(level: LevelWithFaultyRuns, seed: number, plan: DrillPlan) {
   const session = createSession({ level, seed });
   const administrator = new Administrator(session, plan);
   const steps = stepsBeforeFault(level, seed);
   const advanceTo = session.advanceTo.bind(session);
   session.advanceTo = (at) => {
-    const given = session.log().length - administrator.given;
+    const given = session.log().length - administrator.submitted;
     for (let { world } = session.frame(); given >= steps && world.now < at; { world } = session.frame()) {
-      if (administrator.isDone || hasStruck(world) || world.goal.outcome !== 'running') break;
-      administrator.look();
+      if (administrator.isDone || hasFaultOccurred(world) || world.goal.outcome !== 'running') break;
+      administrator.tick();
       advanceTo(ms(Math.min(at, world.now + MINUTE)));
     }
     advanceTo(at);
@@ -198,11 +198,11 @@ export function playWith(level: ProvableLevel, seed: number, plan: Plan) {
   return {
     report: session.report(),
     refused: [
-      ...administrator.refused,
+      ...administrator.rejected,
       ...refused.map(({ command, verdict }) => `${command.type}: ${verdict.reason}`),
     ],
     /** Whether the whole drill was possible and finished in time. */
     isDone: administrator.isDone,
-    given: administrator.given,
+    given: administrator.submitted,
   };
 }

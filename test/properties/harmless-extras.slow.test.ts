@@ -1,32 +1,32 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { ProvableLevel } from '#levels';
-import { createSession, dealLevel, runScript, type Session } from '#session';
-import { builtInLevels } from '../../src/cli/load-level.ts';
-import { levelCalled } from '../levels/support.ts';
+import type { LevelWithFaultyRuns } from '#levels';
+import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
 import {
-  type Extra,
-  type ExtraKind,
-  extraCommand,
-  inOtherOrder,
-  type OtherWay,
-  otherWays,
-  withOtherNames,
+  type ExtraAction,
+  type ExtraActionKind,
+  findExtraCommand,
+  renameCreatedObjects,
+  type SolutionVariation,
+  solutionVariations,
+  swapAdjacentSteps,
 } from './harmless-extras.ts';
 
 /** The number of variations per level. Set `EXTRA_WAYS` to test more. */
-const WAYS = Number(process.env['EXTRA_WAYS'] ?? 16);
+const VARIATION_COUNT = Number(process.env['EXTRA_WAYS'] ?? 16);
 
 /** Patches the session to submit extra commands between its regular ones. */
-function addExtras(session: Session, extras: readonly Extra[], done: Set<ExtraKind>): void {
+function addExtras(session: Session, extras: readonly ExtraAction[], done: Set<ExtraActionKind>): void {
   const submit = session.submit.bind(session);
-  let given = 0;
+  let submitted = 0;
   let pending = extras;
   session.submit = (command, actor) => {
     const verdict = submit(command, actor);
-    given += 1;
+    submitted += 1;
     pending = pending.filter(({ kind, afterStep }) => {
-      const extra = afterStep <= given ? extraCommand(session.frame().world, kind) : null;
+      const extra = afterStep <= submitted ? findExtraCommand(session.frame().world, kind) : null;
       if (extra === null || !submit(extra).ok) return true;
       done.add(kind);
       return false;
@@ -38,12 +38,12 @@ function addExtras(session: Session, extras: readonly Extra[], done: Set<ExtraKi
 /**
  * Plays a variation of the reference solution. Returns null if the steps were reordered and one was rejected.
  */
-function play(level: ProvableLevel, way: OtherWay, done: Set<ExtraKind>) {
-  const { reference } = dealLevel(level, way.seed);
-  const named = way.otherNames ? withOtherNames(reference) : reference;
-  const script = inOtherOrder(named, way.swaps);
-  const session = createSession({ level, seed: way.seed });
-  addExtras(session, way.extras, done);
+function play(level: LevelWithFaultyRuns, variation: SolutionVariation, done: Set<ExtraActionKind>) {
+  const { reference } = instantiateLevel(level, variation.seed);
+  const named = variation.otherNames ? renameCreatedObjects(reference) : reference;
+  const script = swapAdjacentSteps(named, variation.swaps);
+  const session = createSession({ level, seed: variation.seed });
+  addExtras(session, variation.extras, done);
   const { refused } = runScript(session, script, level.setup.deadlineMs + 1);
   if (refused.length > 0 && script.some((step, index) => step !== named[index])) return null;
   const { outcome, medal, objectives } = session.report();
@@ -55,22 +55,22 @@ function play(level: ProvableLevel, way: OtherWay, done: Set<ExtraKind>) {
   };
 }
 
-describe.each(builtInLevels())('level %s', (id) => {
+describe.each(listBuiltInLevelIds())('level %s', (id) => {
   it('awards gold despite harmless extra commands, different names or reordered steps', () => {
-    const level = levelCalled(id);
-    const done = new Set<ExtraKind>();
+    const level = getBuiltInLevel(id);
+    const done = new Set<ExtraActionKind>();
     let played = 0;
     fc.assert(
-      fc.property(otherWays(level.reference.length), (way) => {
-        const end = play(level, way, done);
+      fc.property(solutionVariations(level.reference.length), (variation) => {
+        const end = play(level, variation, done);
         if (end === null) return;
         played += 1;
         expect(end).toEqual({ refused: [], outcome: 'won', medal: 'gold', open: [] });
       }),
-      { numRuns: WAYS, seed: 11 },
+      { numRuns: VARIATION_COUNT, seed: 11 },
     );
-    expect(played).toBeGreaterThan(WAYS / 3);
+    expect(played).toBeGreaterThan(VARIATION_COUNT / 3);
     // A variant's solution may have only one step, which leaves few opportunities for extra commands.
-    expect(done.size).toBeGreaterThanOrEqual(levelCalled(id).twists === undefined ? 3 : 2);
+    expect(done.size).toBeGreaterThanOrEqual(getBuiltInLevel(id).twists === undefined ? 3 : 2);
   });
 });

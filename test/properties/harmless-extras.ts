@@ -5,7 +5,7 @@ import type { ScriptedCommand } from '#levels';
 const spareGroup = 'Spare Parts';
 const spareResource = 'Spare Clock';
 const spareAddress = 'Spare Address';
-const plain = {
+const resourceDefaults = {
   description: '',
   group: spareGroup,
   separateMonitor: false,
@@ -31,7 +31,7 @@ const extras = {
       type: 'createResource',
       resource: spareResource,
       resourceType: 'Generic Application',
-      ...plain,
+      ...resourceDefaults,
       parameters: { commandLine: 'spare.exe', currentDirectory: 'C:\\Spare' },
     },
   ],
@@ -42,7 +42,7 @@ const extras = {
         type: 'createResource',
         resource: spareAddress,
         resourceType: 'IP Address',
-        ...plain,
+        ...resourceDefaults,
         parameters: { address: '10.1.0.199', mask: '255.255.0.0', network, enableNetbios: true },
       })),
   online: () => [{ type: 'onlineGroup', group: spareGroup }],
@@ -70,19 +70,19 @@ const extras = {
     })),
 } satisfies Record<string, (world: World) => readonly Command[]>;
 
-export type ExtraKind = keyof typeof extras;
-const kinds = Object.keys(extras) as readonly ExtraKind[];
+export type ExtraActionKind = keyof typeof extras;
+const kinds = Object.keys(extras) as readonly ExtraActionKind[];
 
 /**
  * An extra action that is attempted after step `afterStep` and after each later step until it is accepted.
  */
-export interface Extra {
-  readonly kind: ExtraKind;
+export interface ExtraAction {
+  readonly kind: ExtraActionKind;
   readonly afterStep: number;
 }
 
 /** Returns a valid command for the extra action, or null if none is currently allowed. */
-export function extraCommand(world: World, kind: ExtraKind): Command | null {
+export function findExtraCommand(world: World, kind: ExtraActionKind): Command | null {
   return extras[kind](world).find((command) => queryCommand(world, command).ok) ?? null;
 }
 
@@ -90,7 +90,7 @@ export function extraCommand(world: World, kind: ExtraKind): Command | null {
  * The objects to rename: `field` defines the name, `referencedBy` lists the fields that refer to it, and
  * `other` is the new name's prefix.
  */
-const namings: Partial<
+const renameRules: Partial<
   Record<
     CommandType,
     { readonly field: string; readonly referencedBy: readonly string[]; readonly other: string }
@@ -105,14 +105,14 @@ const namings: Partial<
 };
 
 /** Returns a copy of the script that uses different names for the objects it creates. */
-export function withOtherNames(script: readonly ScriptedCommand[]): readonly ScriptedCommand[] {
+export function renameCreatedObjects(script: readonly ScriptedCommand[]): readonly ScriptedCommand[] {
   const others = new Map<string, string>();
   for (const { command } of script) {
-    const naming = namings[command.type];
-    if (naming === undefined) continue;
-    const old = String(new Map(Object.entries(command)).get(naming.field));
-    const other = `${naming.other}${others.size + 1}`;
-    for (const field of naming.referencedBy)
+    const rule = renameRules[command.type];
+    if (rule === undefined) continue;
+    const old = String(new Map(Object.entries(command)).get(rule.field));
+    const other = `${rule.other}${others.size + 1}`;
+    for (const field of rule.referencedBy)
       if (!others.has(`${field}|${old}`)) others.set(`${field}|${old}`, other);
   }
   const change = (value: unknown, field: string): unknown => {
@@ -125,7 +125,7 @@ export function withOtherNames(script: readonly ScriptedCommand[]): readonly Scr
 }
 
 /** Setup commands. Two adjacent ones can often be swapped. */
-const building: ReadonlySet<CommandType> = new Set([
+const swappableCommands: ReadonlySet<CommandType> = new Set([
   'connectCable',
   'configureConnection',
   'initialiseDisk',
@@ -143,7 +143,7 @@ const building: ReadonlySet<CommandType> = new Set([
  * Swaps pairs of adjacent setup steps, unless the second step waits for a condition. The engine may reject
  * the new order.
  */
-export function inOtherOrder(
+export function swapAdjacentSteps(
   script: readonly ScriptedCommand[],
   swaps: readonly number[],
 ): readonly ScriptedCommand[] {
@@ -154,22 +154,22 @@ export function inOtherOrder(
     if (first === undefined || second === undefined || second.untilObjective !== null) continue;
     // A step that waits for a fault would delay the other step for too long.
     if (first.untilFault !== undefined || second.untilFault !== undefined) continue;
-    if (!building.has(first.command.type) || !building.has(second.command.type)) continue;
+    if (!swappableCommands.has(first.command.type) || !swappableCommands.has(second.command.type)) continue;
     changed.splice(index, 2, second, first);
   }
   return changed;
 }
 
 /** A set of harmless deviations from the reference solution. */
-export interface OtherWay {
+export interface SolutionVariation {
   readonly seed: number;
-  readonly extras: readonly Extra[];
+  readonly extras: readonly ExtraAction[];
   readonly otherNames: boolean;
   readonly swaps: readonly number[];
 }
 
 /** Generates variations of a solution that has the given number of steps. */
-export function otherWays(steps: number): fc.Arbitrary<OtherWay> {
+export function solutionVariations(steps: number): fc.Arbitrary<SolutionVariation> {
   return fc.record({
     seed: fc.integer({ min: 1, max: 25 }),
     extras: fc.array(fc.record({ kind: fc.constantFrom(...kinds), afterStep: fc.nat(steps) }), {

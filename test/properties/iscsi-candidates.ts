@@ -1,16 +1,16 @@
 import { allPortals, type Command, type CommandType, rows, type World } from '#domain';
 
-type Make = (world: World, pick: number) => readonly Command[];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
 const nodeNames = (world: World) => rows(world, 'node').map(({ name }) => name);
 const deviceNames = (world: World) => rows(world, 'device').map(({ name }) => name);
 /** Returns all portal addresses, plus an unreachable one. */
 const addressesIn = (world: World) => [...allPortals(world).map(({ address }) => address), '10.9.9.9'];
 /** Pairs each node with the value that `pick` selects. */
-const onNodes = (world: World, words: readonly string[], pick: number) =>
-  nodeNames(world).map((node) => ({ node, word: words[pick % Math.max(1, words.length)] ?? '' }));
+const onNodes = (world: World, values: readonly string[], pick: number) =>
+  nodeNames(world).map((node) => ({ node, word: values[pick % Math.max(1, values.length)] ?? '' }));
 
 /** Generates commands that configure iSCSI arrays and initiators (T-18). */
-export const iscsiMakers = {
+export const iscsiCommandGenerators = {
   setPortalAddress: (world, pick) =>
     allPortals(world).map(({ port }) => ({
       type: 'setPortalAddress',
@@ -49,4 +49,4 @@ export const iscsiMakers = {
       node,
       target,
     })),
-} as const satisfies { readonly [T in CommandType]?: Make };
+} as const satisfies { readonly [T in CommandType]?: CommandGenerator };

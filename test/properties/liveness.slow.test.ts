@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest';
 import { faultSpecs } from '../../src/domain/run/faults/fault-specs.ts';
-import { faultsFor } from '../../src/domain/run/faults/possible-faults.ts';
-import { runLiveness } from './liveness.ts';
-import { livenessLab } from './liveness-lab.ts';
+import { listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { runLivenessTrials } from './liveness.ts';
+import { getLivenessCluster } from './liveness-cluster.ts';
 
 const DEFAULT_SEEDS = 1_000;
 const SEEDS = Number(process.env['LIVENESS_SEEDS'] ?? DEFAULT_SEEDS);
 
 test('the test cluster has a target for every kind of fault', () => {
-  const kinds = faultsFor(livenessLab(3)).map(({ fault }) => fault);
+  const kinds = listFaultCandidates(getLivenessCluster(3)).map(({ fault }) => fault);
   expect([...new Set(kinds)].sort()).toEqual(Object.keys(faultSpecs).sort());
 });
 
 test('after repairs, every group is online or has a documented reason not to be', {
   timeout: Math.max(SEEDS, DEFAULT_SEEDS) * 1_200,
 }, () => {
-  const { runs, whole, reasons } = runLiveness(SEEDS, 1);
+  const { runs, whole, reasons } = runLivenessTrials(SEEDS, 1);
   expect(runs).toBe(SEEDS);
   if (SEEDS < DEFAULT_SEEDS) return;
   expect(whole).toBeGreaterThan(runs / 2);

@@ -11,29 +11,29 @@ import {
   type World,
 } from '#domain';
 import { ms } from '#kernel';
-import { type FaultOnTarget, faultsFor } from '../../src/domain/run/faults/possible-faults.ts';
-import { livenessLab, withSeed } from './liveness-lab.ts';
-import { FailureWatch, judgeRest, type Reason } from './why-not-online.ts';
+import { type FaultOnTarget, listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { checkRecovery, FailureTracker, type OfflineReason } from './check-recovery.ts';
+import { getLivenessCluster, withSeed } from './liveness-cluster.ts';
 
 /**
  * A disruption whose target is resolved later against the world. It uses indexes so that fast-check can
  * shrink it.
  */
-interface Mishap {
+interface Disruption {
   readonly what: 'fault' | 'offline' | 'fail' | 'move' | 'pause';
   readonly pick: number;
   readonly waitMs: number;
 }
 
 const BOOT_MS = 600_000;
-const REST_MS = 2 * 3_600_000;
-const HAND_MS = 10_000;
+const SETTLE_MS = 2 * 3_600_000;
+const MANUAL_STEP_MS = 10_000;
 
 /** One trial, which disrupts a cluster, repairs it and waits for it to settle. */
 class Trial {
   world: World;
-  readonly deeds: string[] = [];
-  readonly watch = new FailureWatch();
+  readonly commandLog: string[] = [];
+  readonly tracker = new FailureTracker();
   readonly #start: World;
   readonly #faults: FaultOnTarget[] = [];
 
@@ -42,12 +42,12 @@ class Trial {
     this.#start = start;
   }
 
-  suffer({ what, pick, waitMs }: Mishap): void {
+  disrupt({ what, pick, waitMs }: Disruption): void {
     if (what === 'fault') {
-      const fault = faultAt(this.world, pick);
+      const fault = pickFault(this.world, pick);
       if (fault !== undefined && this.#submit({ type: 'injectFault', ...fault })) this.#faults.push(fault);
     } else {
-      const commands = humanDeeds(this.world, what);
+      const commands = listAdminCommands(this.world, what);
       const command = commands[pick % commands.length];
       if (command !== undefined) this.#submit(command);
     }
@@ -58,15 +58,15 @@ class Trial {
    * Replaces failed parts, restores the cabling, turns on all nodes, starts their services and resumes paused
    * nodes.
    */
-  mend(): void {
+  repair(): void {
     for (const fault of this.#faults) this.#submit({ type: 'healFault', ...fault });
     for (const { cableKind, from, to } of rows(this.#start, 'cable'))
       if (!rows(this.world, 'cable').some((cable) => cable.from === from && cable.to === to))
         this.#submit({ type: 'connectCable', cableKind, from, to });
-    this.#advance(HAND_MS);
+    this.#advance(MANUAL_STEP_MS);
     for (const { id, name } of rows(this.world, 'node'))
       if (computerState(this.world, id) === 'hung') this.#submit({ type: 'holdPowerButton', device: name });
-    this.#advance(HAND_MS);
+    this.#advance(MANUAL_STEP_MS);
     this.#recover();
     for (const { id, name } of rows(this.world, 'node'))
       if (computerState(this.world, id) === 'off') this.#submit({ type: 'pressPowerButton', device: name });
@@ -75,7 +75,7 @@ class Trial {
       this.#submit({ type: 'startClusterService', node: name });
       this.#submit({ type: 'resumeNode', node: name });
     }
-    this.#advance(REST_MS);
+    this.#advance(SETTLE_MS);
   }
 
   /** Replaces each failed system disk and restores the backup that was taken before the trial (A-7). */
@@ -93,7 +93,7 @@ class Trial {
 
   #submit(command: Command): boolean {
     if (!queryCommand(this.world, command).ok) return false;
-    this.deeds.push(`${this.world.now} ${JSON.stringify(command)}`);
+    this.commandLog.push(`${this.world.now} ${JSON.stringify(command)}`);
     const envelope = { seq: 1, at: this.world.now, actor: 'trainee:random' as const, command };
     this.#observe(executeCommand(this.world, envelope).world);
     return true;
@@ -108,13 +108,13 @@ class Trial {
 
   #observe(next: World): void {
     this.world = next;
-    this.watch.look(next);
+    this.tracker.observe(next);
   }
 }
 
 /** Picks the fault kind before the target, so that kinds with many targets are not overrepresented. */
-function faultAt(world: World, pick: number): FaultOnTarget | undefined {
-  const faults = faultsFor(world);
+function pickFault(world: World, pick: number): FaultOnTarget | undefined {
+  const faults = listFaultCandidates(world);
   const kinds = [...new Set(faults.map(({ fault }) => fault))];
   const targets = faults.filter(({ fault }) => fault === kinds[pick % kinds.length]);
   return targets[Math.floor(pick / kinds.length) % targets.length];
@@ -123,7 +123,7 @@ function faultAt(world: World, pick: number): FaultOnTarget | undefined {
 /**
  * Lists administrator commands that either do not affect recovery or are a valid reason for staying offline.
  */
-function humanDeeds(world: World, what: Exclude<Mishap['what'], 'fault'>): readonly Command[] {
+function listAdminCommands(world: World, what: Exclude<Disruption['what'], 'fault'>): readonly Command[] {
   const groups = rows(world, 'group').map(({ name }) => name);
   if (what === 'offline') return groups.map((group) => ({ type: 'offlineGroup', group }));
   if (what === 'move') return groups.map((group) => ({ type: 'moveGroup', group, to: '' }));
@@ -131,7 +131,7 @@ function humanDeeds(world: World, what: Exclude<Mishap['what'], 'fault'>): reado
   return rows(world, 'resource').map(({ name }) => ({ type: 'failResource', resource: name }));
 }
 
-const mishap: fc.Arbitrary<Mishap> = fc.record({
+const disruption: fc.Arbitrary<Disruption> = fc.record({
   what: fc.oneof(
     { weight: 8, arbitrary: fc.constant('fault' as const) },
     { weight: 3, arbitrary: fc.constant('fail' as const) },
@@ -146,30 +146,30 @@ const mishap: fc.Arbitrary<Mishap> = fc.record({
 });
 
 /** Counts the trials, those that recovered fully (`whole`), and the occurrences of each reason. */
-export interface LivenessTally {
+export interface LivenessStats {
   readonly runs: number;
   readonly whole: number;
-  readonly reasons: Readonly<Partial<Record<Reason, number>>>;
+  readonly reasons: Readonly<Partial<Record<OfflineReason, number>>>;
 }
 
 /** Runs `count` trials. On failure, reports the unexplained states and the commands that caused them. */
-export function runLiveness(count: number, seed: number): LivenessTally {
-  const reasons: Partial<Record<Reason, number>> = {};
+export function runLivenessTrials(count: number, seed: number): LivenessStats {
+  const reasons: Partial<Record<OfflineReason, number>> = {};
   let runs = 0;
   let whole = 0;
   fc.assert(
     fc.property(
       fc.integer({ min: 2, max: 5 }),
       fc.nat(0xffff_ffff),
-      fc.array(mishap, { minLength: 1, maxLength: 6, size: 'max' }),
-      (nodes, luck, mishaps) => {
-        const trial = new Trial(withSeed(livenessLab(nodes), luck));
-        for (const one of mishaps) trial.suffer(one);
-        trial.mend();
-        const { unexplained, reasons: met } = judgeRest(trial.world, trial.watch);
-        const wrong = [...unexplained, ...checkInvariants(trial.world)];
-        if (wrong.length > 0)
-          throw new Error(`Unexplained state: ${wrong.join('; ')}\nafter\n${trial.deeds.join('\n')}`);
+      fc.array(disruption, { minLength: 1, maxLength: 6, size: 'max' }),
+      (nodes, worldSeed, disruptions) => {
+        const trial = new Trial(withSeed(getLivenessCluster(nodes), worldSeed));
+        for (const one of disruptions) trial.disrupt(one);
+        trial.repair();
+        const { unexplained, reasons: met } = checkRecovery(trial.world, trial.tracker);
+        const problems = [...unexplained, ...checkInvariants(trial.world)];
+        if (problems.length > 0)
+          throw new Error(`Unexplained state: ${problems.join('; ')}\nafter\n${trial.commandLog.join('\n')}`);
         runs += 1;
         if (met.length === 0) whole += 1;
         for (const reason of new Set(met)) reasons[reason] = (reasons[reason] ?? 0) + 1;

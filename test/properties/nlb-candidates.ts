@@ -8,7 +8,7 @@ import {
   type World,
 } from '#domain';
 
-type Make = (world: World, pick: number) => readonly Command[];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
 const web: NlbPortRule = { from: 80, to: 443, protocol: 'tcp', filtering: 'multiple', affinity: 'single' };
 const ruleSets: readonly NlbPortRule[][] = [
@@ -27,13 +27,13 @@ const host = (node: string, pick: number) => ({
   initialState: 'started' as const,
 });
 
-const each = (world: World, make: (node: string) => Command): readonly Command[] =>
+const perNode = (world: World, make: (node: string) => Command): readonly Command[] =>
   rows(world, 'node').map(({ name }) => make(name));
 
 /** Generates NLB commands for every computer. */
-export const nlbMakers = {
+export const nlbCommandGenerators = {
   createNlbCluster: (world, pick) =>
-    each(world, (node) => ({
+    perNode(world, (node) => ({
       type: 'createNlbCluster',
       name: 'mail.corp.example',
       address: `10.1.0.${70 + (pick % 2)}`,
@@ -42,8 +42,8 @@ export const nlbMakers = {
       rules: [defaultPortRule],
       ...host(node, pick),
     })),
-  addNlbHost: (world, pick) => each(world, (node) => ({ type: 'addNlbHost', ...host(node, pick) })),
-  deleteNlbHost: (world) => each(world, (node) => ({ type: 'deleteNlbHost', node })),
+  addNlbHost: (world, pick) => perNode(world, (node) => ({ type: 'addNlbHost', ...host(node, pick) })),
+  deleteNlbHost: (world) => perNode(world, (node) => ({ type: 'deleteNlbHost', node })),
   deleteNlbCluster: (_world, pick) => (pick % 4 === 0 ? [{ type: 'deleteNlbCluster' }] : []),
   setNlbAddresses: (_world, pick) => [
     {
@@ -52,27 +52,27 @@ export const nlbMakers = {
     },
   ],
   controlNlbHost: (world, pick) =>
-    each(world, (node) => ({
+    perNode(world, (node) => ({
       type: 'controlNlbHost',
       node,
       action: nlbActions[pick % nlbActions.length] ?? 'start',
     })),
   setNlbPortRules: (world, pick) => {
     const command = { type: 'setNlbPortRules' as const, rules: ruleSets[pick % ruleSets.length] ?? [] };
-    return [command, ...each(world, (node) => ({ ...command, node }))];
+    return [command, ...perNode(world, (node) => ({ ...command, node }))];
   },
   setNlbHostPort: (world, pick) =>
-    each(world, (node) => ({
+    perNode(world, (node) => ({
       type: 'setNlbHostPort',
       node,
       port: 443,
       ...(pick % 2 === 0 ? { load: (pick * 25) % 125 } : { handlingPriority: 1 + (pick % 3) }),
     })),
   controlNlbPort: (world, pick) =>
-    each(world, (node) => ({
+    perNode(world, (node) => ({
       type: 'controlNlbPort',
       node,
       action: nlbPortActions[pick % nlbPortActions.length] ?? 'drain',
       port: pick % 2 === 0 ? 443 : 'all',
     })),
-} satisfies Readonly<Record<string, Make>>;
+} satisfies Readonly<Record<string, CommandGenerator>>;

@@ -1,20 +1,20 @@
 import {
+  assignableRoles,
   type Command,
   exchangeServers,
-  givenRoles,
   mailProtocols,
   rows,
   storesOf,
   type World,
 } from '#domain';
-import { one } from './one-of.ts';
+import { pickFrom } from './pick-from.ts';
 
-const nodeOf = (world: World, pick: number): string => one(rows(world, 'node'), pick).name;
+const nodeOf = (world: World, pick: number): string => pickFrom(rows(world, 'node'), pick).name;
 
-type Make = (world: World, pick: number) => readonly Command[];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
 /** Lists every store on every server, plus a nonexistent store. */
-function placesOf(world: World, pick: number) {
+function listStoreTargets(world: World, pick: number) {
   const node = nodeOf(world, pick);
   const real = exchangeServers(world).flatMap((evs) =>
     storesOf(evs).map(({ group, store }) => ({
@@ -39,15 +39,15 @@ function groupsOf(world: World, pick: number) {
 function pairsOf(world: World, pick: number) {
   const names = [...exchangeServers(world).map(({ name }) => name), 'EVS9'];
   const node = nodeOf(world, pick);
-  return names.map((server, index) => ({ node, server, other: one(names, index + 1) }));
+  return names.map((server, index) => ({ node, server, other: pickFrom(names, index + 1) }));
 }
 
-const folder = (pick: number): string => one(['S', 'S', 'T', 'C'], pick) + `:\\Folder ${pick % 3}`;
+const folder = (pick: number): string => pickFrom(['S', 'S', 'T', 'C'], pick) + `:\\Folder ${pick % 3}`;
 
 /** Generates Exchange System Manager commands for all existing objects and some nonexistent ones. */
-export const organizationMakers = {
+export const organizationCommandGenerators = {
   createStorageGroup: (world, pick) => {
-    const group = one(groupsOf(world, pick), pick);
+    const group = pickFrom(groupsOf(world, pick), pick);
     const path = folder(pick);
     return [
       {
@@ -66,8 +66,10 @@ export const organizationMakers = {
       store: `Store ${pick % 7}`,
       database: `${folder(pick)}\\${group.storageGroup} ${pick % 7}.edb`,
     })),
-  mountStore: (world, pick) => placesOf(world, pick).map((place) => ({ type: 'mountStore', ...place })),
-  dismountStore: (world, pick) => placesOf(world, pick).map((place) => ({ type: 'dismountStore', ...place })),
+  mountStore: (world, pick) =>
+    listStoreTargets(world, pick).map((place) => ({ type: 'mountStore', ...place })),
+  dismountStore: (world, pick) =>
+    listStoreTargets(world, pick).map((place) => ({ type: 'dismountStore', ...place })),
   setStorageGroupPaths: (world, pick) =>
     groupsOf(world, pick).map((group) => ({
       type: 'setStorageGroupPaths',
@@ -76,15 +78,15 @@ export const organizationMakers = {
       systemPath: folder(pick + 1),
     })),
   setStorePath: (world, pick) =>
-    placesOf(world, pick).map((place) => ({
+    listStoreTargets(world, pick).map((place) => ({
       type: 'setStorePath',
       ...place,
       database: `${folder(pick)}\\${pick % 9}.edb`,
     })),
   moveMailboxes: (world, pick) => {
-    const places = placesOf(world, pick);
+    const places = listStoreTargets(world, pick);
     return places.map((place, index) => {
-      const { server, storageGroup, store } = one(places, index + 1 + pick);
+      const { server, storageGroup, store } = pickFrom(places, index + 1 + pick);
       return {
         type: 'moveMailboxes',
         ...place,
@@ -98,7 +100,8 @@ export const organizationMakers = {
       };
     });
   },
-  deleteStore: (world, pick) => placesOf(world, pick).map((place) => ({ type: 'deleteStore', ...place })),
+  deleteStore: (world, pick) =>
+    listStoreTargets(world, pick).map((place) => ({ type: 'deleteStore', ...place })),
   deleteStorageGroup: (world, pick) =>
     groupsOf(world, pick).map((group) => ({ type: 'deleteStorageGroup', ...group })),
   createPublicStore: (world, pick) =>
@@ -119,24 +122,24 @@ export const organizationMakers = {
     pairsOf(world, pick).map(({ server, node }) => ({
       type: 'setServerRole',
       node,
-      role: one(givenRoles, pick),
+      role: pickFrom(assignableRoles, pick),
       server,
     })),
   setDefaultPublicStore: (world, pick) =>
-    placesOf(world, pick).map((place) => ({
+    listStoreTargets(world, pick).map((place) => ({
       type: 'setDefaultPublicStore',
       ...place,
-      publicServer: one(pairsOf(world, pick), pick).server,
+      publicServer: pickFrom(pairsOf(world, pick), pick).server,
     })),
   setProtocolProperties: (world, pick) =>
     exchangeServers(world).map(({ name }) => ({
       type: 'setProtocolProperties',
       node: nodeOf(world, pick),
       server: name,
-      protocol: one(mailProtocols, pick),
+      protocol: pickFrom(mailProtocols, pick),
       unassigned: pick % 2 === 0,
       ...(pick % 4 === 0 ? { requireSsl: pick % 8 === 0 } : {}),
-      ...(pick % 3 === 0 ? { logDirectory: one([null, folder(pick)], pick) } : {}),
+      ...(pick % 3 === 0 ? { logDirectory: pickFrom([null, folder(pick)], pick) } : {}),
     })),
   installCertificate: (world, pick) => [{ type: 'installCertificate', node: nodeOf(world, pick) }],
   setMonitoring: (world, pick) =>
@@ -146,4 +149,4 @@ export const organizationMakers = {
       server: name,
       watchMta: pick % 2 === 0,
     })),
-} as const satisfies Readonly<Record<string, Make>>;
+} as const satisfies Readonly<Record<string, CommandGenerator>>;

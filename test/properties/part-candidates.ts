@@ -1,16 +1,24 @@
-import { type Command, type CommandType, freePlaces, type PortId, rows, type World } from '#domain';
+import {
+  type Command,
+  type CommandType,
+  listFreeRackPositions,
+  type PortId,
+  rows,
+  type World,
+} from '#domain';
 
-type Make = (world: World, pick: number) => readonly Command[];
-const one = <T>(list: readonly T[], pick: number): T | undefined => list[pick % Math.max(1, list.length)];
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
+const pickFrom = <T>(list: readonly T[], pick: number): T | undefined =>
+  list[pick % Math.max(1, list.length)];
 const deviceNames = (world: World) => rows(world, 'device').map(({ name }) => name);
 const scsiPorts = (world: World): readonly PortId[] =>
   rows(world, 'port').flatMap(({ id, portKind }) => (portKind === 'scsi' ? [id] : []));
 
 /** Generates commands that install and configure parts. Most are rejected if the world has no parts shelf. */
-export const partMakers = {
+export const partCommandGenerators = {
   placeDevice: (world, pick) =>
     (world.shelf?.devices ?? []).flatMap((part) => {
-      const free = one(freePlaces(world, part), pick);
+      const free = pickFrom(listFreeRackPositions(world, part), pick);
       const place = free ?? { rack: 'A', unit: 1 };
       return [{ type: 'placeDevice' as const, model: part.model, name: `PART${pick % 9}`, ...place }];
     }),
@@ -20,7 +28,7 @@ export const partMakers = {
       type: 'fitCard',
       device,
       slot: 1 + (pick % 4),
-      card: one(world.shelf?.cards ?? [], pick)?.card ?? 'network',
+      card: pickFrom(world.shelf?.cards ?? [], pick)?.card ?? 'network',
     })),
   removeCard: (world, pick) =>
     deviceNames(world).map((device) => ({ type: 'removeCard', device, slot: 1 + (pick % 4) })),
@@ -42,4 +50,4 @@ export const partMakers = {
       nodes: [null, null, nodes, nodes.slice(0, 1), []][pick % 5] ?? null,
     }));
   },
-} as const satisfies { readonly [T in CommandType]?: Make };
+} as const satisfies { readonly [T in CommandType]?: CommandGenerator };

@@ -3,15 +3,15 @@ import { ms } from '#kernel';
 import { Tx } from '../../src/domain/core/tx.ts';
 import { settle } from '../../src/domain/engine/engine.ts';
 import type { FaultOnTarget } from '../../src/domain/run/faults/possible-faults.ts';
-import { strike } from '../../src/domain/run/settle-goal.ts';
+import { triggerPlannedFault } from '../../src/domain/run/settle-goal.ts';
 
 /** Injects a fault immediately, using the same code path as a scheduled fault. */
-export function strikeNow(world: World, { fault: faultKind, target }: FaultOnTarget): World {
+export function injectFaultNow(world: World, { fault: faultKind, target }: FaultOnTarget): World {
   const id = `fault:random-${world.seq}` as const;
   const tx = new Tx(world, { kind: 'fault', fault: id });
   const plan = { id, faultKind, target, when: null, delayMs: [0, 0] as const, hit: null };
   tx.put('fault', id, { ...plan, state: 'scheduled', strikesAt: world.now });
-  strike(tx, id);
+  triggerPlannedFault(tx, id);
   settle(tx);
   return drainUntil(tx.world, ms(world.now));
 }

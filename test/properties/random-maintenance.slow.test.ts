@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { type MaintenanceResult, rows } from '#domain';
 import { minutes } from '#kernel';
-import { monthly, oneLicence, withJob } from '../support/one-licence.ts';
+import { createGoExchangeSession, jobSetupCommands, monthlyJob } from '../support/goexchange-session.ts';
 import { RandomRun, sequencesPerPart } from './random-runs.ts';
 import { randomSteps } from './random-steps.ts';
 
@@ -11,18 +11,22 @@ const families = fc.infiniteStream(
 );
 
 it('preserves invariants under random commands in any GOexchange phase, and ends each run after its last phase', () => {
-  const start = oneLicence(...withJob, { type: 'runMaintenanceJob', ...monthly }).frame().world;
+  const start = createGoExchangeSession(...jobSetupCommands, {
+    type: 'runMaintenanceJob',
+    ...monthlyJob,
+  }).frame().world;
   const seen = new Set<MaintenanceResult>();
   fc.assert(
     fc.property(
       fc.constantFrom(0, 1, 3, 20, 90, 160, 181, 190),
       randomSteps,
       families,
-      (minute, steps, instead) => {
+      (minute, steps, familyOverrides) => {
         const run = new RandomRun(start);
-        run.pass(minutes(minute));
-        for (const step of steps) run.take({ ...step, family: instead.next().value ?? step.family });
-        run.pass(minutes(5));
+        run.advance(minutes(minute));
+        for (const step of steps)
+          run.applyStep({ ...step, family: familyOverrides.next().value ?? step.family });
+        run.advance(minutes(5));
         const runs = rows(run.world, 'node').flatMap(({ goexchange }) => goexchange?.runs ?? []);
         expect(
           runs.filter(

@@ -3,26 +3,26 @@ import {
   checkInvariants,
   drainUntil,
   executeCommand,
+  listScoredEvss,
   lostUserMs,
   nextEventAt,
   scoreReport,
-  servingEvss,
-  usersCounted,
   type World,
+  weightedUsersAffected,
 } from '#domain';
 import { ms } from '#kernel';
-import { strikeNow } from './random-faults.ts';
-import { type Deed, deedOf, type RandomStep, randomSteps } from './random-steps.ts';
-import { restlessness } from './restlessness.ts';
-import { startingPoints } from './starting-points.ts';
+import { injectFaultNow } from './random-faults.ts';
+import { type RandomAction, type RandomStep, randomSteps, resolveRandomStep } from './random-steps.ts';
+import { createStartingWorlds } from './starting-points.ts';
+import { listUnsettledStates } from './unsettled-states.ts';
 
 /** Exceeds the duration of Exchange Setup, the longest job. */
-const REST_MS = 1_000_000;
+const SETTLE_MS = 1_000_000;
 /**
  * Allows for a resource that fails on every node: it is tried four times per failover, for ten failovers
  * (P-12).
  */
-const RESTS = 6;
+const MAX_SETTLE_ROUNDS = 6;
 
 /**
  * Applies random actions and checks the invariants after every event. It also totals downtime independently
@@ -30,7 +30,7 @@ const RESTS = 6;
  */
 export class RandomRun {
   world: World;
-  readonly actions: { readonly at: number; readonly action: Deed }[] = [];
+  readonly actions: { readonly at: number; readonly action: RandomAction }[] = [];
   private lostUserMs: number;
 
   constructor(start: World) {
@@ -39,36 +39,36 @@ export class RandomRun {
   }
 
   /** Resolves and applies the step, then waits for its delay. */
-  take(step: RandomStep): void {
-    const action = deedOf(this.world, step);
+  applyStep(step: RandomStep): void {
+    const action = resolveRandomStep(this.world, step);
     this.actions.push({ at: this.world.now, action });
-    if (action !== null) this.see(this.after(action));
-    this.pass(step.waitMs);
+    if (action !== null) this.observe(this.applyAction(action));
+    this.advance(step.waitMs);
   }
 
   /** Advances time one event at a time. */
-  pass(waitMs: number): void {
+  advance(waitMs: number): void {
     const until = ms(this.world.now + waitMs);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world))
-      this.see(drainUntil(this.world, at));
-    this.see(drainUntil(this.world, until));
+      this.observe(drainUntil(this.world, at));
+    this.observe(drainUntil(this.world, until));
   }
 
   /** Waits for the cluster to settle and throws if it does not. A scheduled fault may disrupt it once. */
-  rest(): void {
+  assertSettles(): void {
     const regrouped = this.actions.some(
       ({ action }) => action !== null && 'command' in action && action.command.type === 'changeResourceGroup',
     );
-    let restless: readonly string[] = [];
-    for (let rests = 0; rests === 0 || (rests < RESTS && restless.length > 0); rests += 1) {
-      this.pass(REST_MS);
-      restless = restlessness(this.world, regrouped);
+    let unsettled: readonly string[] = [];
+    for (let rounds = 0; rounds === 0 || (rounds < MAX_SETTLE_ROUNDS && unsettled.length > 0); rounds += 1) {
+      this.advance(SETTLE_MS);
+      unsettled = listUnsettledStates(this.world, regrouped);
     }
-    if (restless.length > 0) throw new Error(`Not settled at ${this.world.now} ms: ${restless.join('; ')}`);
+    if (unsettled.length > 0) throw new Error(`Not settled at ${this.world.now} ms: ${unsettled.join('; ')}`);
   }
 
-  private after(action: Exclude<Deed, null>): World {
-    if ('fault' in action) return strikeNow(this.world, action);
+  private applyAction(action: Exclude<RandomAction, null>): World {
+    if ('fault' in action) return injectFaultNow(this.world, action);
     const envelope = {
       seq: 1,
       at: this.world.now,
@@ -79,18 +79,21 @@ export class RandomRun {
   }
 
   /** State is constant between events, so users affected after one event remain affected until the next. */
-  private see(next: World): void {
-    const without = servingEvss(this.world).reduce((sum, { id }) => sum + usersCounted(this.world, id), 0);
-    this.lostUserMs += (next.now - this.world.now) * without;
+  private observe(next: World): void {
+    const affectedUsers = listScoredEvss(this.world).reduce(
+      (sum, { id }) => sum + weightedUsersAffected(this.world, id),
+      0,
+    );
+    this.lostUserMs += (next.now - this.world.now) * affectedUsers;
     this.world = next;
     const report = scoreReport(next, { horizonMs: 86_400_000, floorUserMs: null });
-    const told = report.causes.reduce((sum, { userMs }) => sum + userMs, 0);
-    const broken = [...checkInvariants(next)];
+    const attributedUserMs = report.causes.reduce((sum, { userMs }) => sum + userMs, 0);
+    const violations = [...checkInvariants(next)];
     if (report.lostUserMs !== this.lostUserMs)
-      broken.push(`the ledger reports ${report.lostUserMs} user-ms, expected ${this.lostUserMs}`);
-    if (told !== report.lostUserMs)
-      broken.push(`the causes add up to ${told} of ${report.lostUserMs} user-ms`);
-    if (broken.length > 0) throw new Error(`at ${next.now} ms: ${broken.join('; ')}`);
+      violations.push(`the ledger reports ${report.lostUserMs} user-ms, expected ${this.lostUserMs}`);
+    if (attributedUserMs !== report.lostUserMs)
+      violations.push(`the causes add up to ${attributedUserMs} of ${report.lostUserMs} user-ms`);
+    if (violations.length > 0) throw new Error(`at ${next.now} ms: ${violations.join('; ')}`);
   }
 }
 
@@ -103,18 +106,18 @@ export function sequencesPerPart(): number {
 
 /** Runs random sequences. On failure, reports the actions that violated an invariant and their times. */
 export function runRandomSequences(count: number, seed: number): number {
-  const { built, stages } = startingPoints(seed);
+  const { built, stages } = createStartingWorlds(seed);
   const start = fc.oneof(
     { weight: 3, arbitrary: fc.constantFrom(...built) },
     { weight: 1, arbitrary: fc.constantFrom(...stages) },
   );
   let done = 0;
   fc.assert(
-    fc.property(start.map(hidden), randomSteps, ({ world }, steps) => {
+    fc.property(start.map(withSummary), randomSteps, ({ world }, steps) => {
       const run = new RandomRun(world);
       try {
-        for (const step of steps) run.take(step);
-        run.rest();
+        for (const step of steps) run.applyStep(step);
+        run.assertSettles();
       } catch (error) {
         const actions = run.actions.map((action) => JSON.stringify(action)).join('\n');
         throw new Error(`${error instanceof Error ? error.message : String(error)}\nafter\n${actions}`);
@@ -127,6 +130,6 @@ export function runRandomSequences(count: number, seed: number): number {
 }
 
 /** Wraps a world so that failure messages show a summary instead of its entire state. */
-function hidden(world: World): { readonly world: World; readonly toString: () => string } {
+function withSummary(world: World): { readonly world: World; readonly toString: () => string } {
   return { world, toString: () => `${world.levelId} at ${world.now} ms` };
 }

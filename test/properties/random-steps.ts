@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { type Command, type FaultKind, type FaultTarget, queryCommand, type World } from '#domain';
-import { faultsFor } from '../../src/domain/run/faults/possible-faults.ts';
-import { candidates } from './candidates.ts';
+import { listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { generateCandidateCommands } from './candidates.ts';
 import type { commandFamilies } from './families.ts';
 
 /**
@@ -17,7 +17,7 @@ export interface RandomStep {
 }
 
 /** The command or fault to which a step resolves, or null if there is no candidate. */
-export type Deed =
+export type RandomAction =
   | { readonly command: Command }
   | { readonly fault: FaultKind; readonly target: FaultTarget }
   | null;
@@ -60,13 +60,13 @@ export const randomSteps: fc.Arbitrary<readonly RandomStep[]> = fc.array(
 );
 
 /** Resolves a step to the first valid candidate, starting at `step.pick`. */
-export function deedOf(world: World, step: RandomStep): Deed {
+export function resolveRandomStep(world: World, step: RandomStep): RandomAction {
   if (step.family === 'fault') {
-    const faults = faultsFor(world);
+    const faults = listFaultCandidates(world);
     return faults[step.pick % faults.length] ?? null;
   }
   let last: Command | null = null;
-  for (const command of candidates(world, step.family, step.pick)) {
+  for (const command of generateCandidateCommands(world, step.family, step.pick)) {
     if (step.blind || queryCommand(world, command).ok) return { command };
     last = command;
   }

@@ -1,5 +1,5 @@
 import { type Command, rows, type World } from '#domain';
-import { one } from './one-of.ts';
+import { pickFrom } from './pick-from.ts';
 
 type Names = readonly string[];
 const groupNames = (world: World): Names => [
@@ -8,18 +8,18 @@ const groupNames = (world: World): Names => [
 ];
 
 /** Generic Application parameters for a program on the local disk. */
-export const program = { commandLine: 'tool.exe', currentDirectory: 'C:\\Tools' };
+export const localProgramParameters = { commandLine: 'tool.exe', currentDirectory: 'C:\\Tools' };
 
 /** Returns File Share parameters for a path on a local, shared or nonexistent drive. */
 const share = (pick: number) => ({
   shareName: `Share ${pick % 3}`,
-  sharePath: one(['C:\\Share', 'S:\\Share', 'X:\\Share'], pick),
+  sharePath: pickFrom(['C:\\Share', 'S:\\Share', 'X:\\Share'], pick),
 });
 
 /** Generates commands that create resources of most types, with complete or incomplete parameters. */
-export function newResources(world: World, pick: number): readonly Command[] {
-  const group = one(groupNames(world), pick);
-  const plain = {
+export function generateResourceCommands(world: World, pick: number): readonly Command[] {
+  const group = pickFrom(groupNames(world), pick);
+  const defaults = {
     description: '',
     separateMonitor: pick % 2 === 0,
     possibleOwners: [],
@@ -36,14 +36,14 @@ export function newResources(world: World, pick: number): readonly Command[] {
     enableNetbios: true,
   };
   return [
-    { type, resource, resourceType: 'Generic Application', ...plain, parameters: program },
-    { type, resource, resourceType: 'File Share', ...plain, parameters: share(pick) },
-    { type, resource, resourceType: 'IP Address', ...plain, parameters: address },
+    { type, resource, resourceType: 'Generic Application', ...defaults, parameters: localProgramParameters },
+    { type, resource, resourceType: 'File Share', ...defaults, parameters: share(pick) },
+    { type, resource, resourceType: 'IP Address', ...defaults, parameters: address },
     {
       type,
       resource,
-      resourceType: one(['Network Name', 'IP Address', 'Print Spooler'], pick),
-      ...plain,
+      resourceType: pickFrom(['Network Name', 'IP Address', 'Print Spooler'], pick),
+      ...defaults,
       parameters: {},
       incomplete: true,
     },
@@ -51,7 +51,7 @@ export function newResources(world: World, pick: number): readonly Command[] {
       type,
       resource,
       resourceType: 'Physical Disk' as const,
-      ...plain,
+      ...defaults,
       parameters: { disk },
     })),
   ];

@@ -8,4 +8,4 @@ export function readFixture(path: string): Buffer {
   return existsSync(file) ? readFileSync(file) : gunzipSync(readFileSync(`${file}.gz`));
 }
 
-export const jsonFixture = <T>(path: string): T => JSON.parse(readFixture(path).toString()) as T;
+export const readJsonFixture = <T>(path: string): T => JSON.parse(readFixture(path).toString()) as T;

@@ -1,19 +1,19 @@
 import { loadLevel } from 'virtual:levels';
 import { afterEach, expect, it, vi } from 'vitest';
 import type { Command } from '#domain';
-import { mark } from '#exam';
+import { gradeExam } from '#exam';
 import { ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { openAnySave } from '#released';
 import { fullLog, runScript, type Session } from '#session';
-import { type ExamRecord, parseRecord } from '../../src/app/exam/exam-record.ts';
+import { type ExamRecord, parseExamRecord } from '../../src/app/exam/exam-record.ts';
 import { bankOfExam } from '../../src/app/exam/question-bank.ts';
-import { lmsNews } from '../../src/app/lms/lms-news.ts';
-import type { Keeper } from '../../src/app/store/keeper.ts';
+import { lmsStatus } from '../../src/app/lms/lms-status.ts';
+import type { KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import type { RunRecord } from '../../src/app/store/runs.ts';
-import { Computer, type Content } from '../support/lms/computer.ts';
+import { MockBrowser, type PackageContent } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
-import { jsonFixture } from './fixtures.ts';
+import { readJsonFixture } from './fixtures.ts';
 
 interface FixtureRun {
   readonly at: number;
@@ -27,7 +27,7 @@ interface FixtureRun {
 /** The data that release 8a3d0fce stored in the LMS and the browser, and the results that it calculated. */
 interface Fixture {
   readonly version: ScormVersion;
-  readonly content: Content;
+  readonly content: PackageContent;
   readonly stored: MoodleActivity['stored'];
   readonly result: MoodleActivity['result'];
   readonly runs: Readonly<Record<string, FixtureRun>>;
@@ -36,7 +36,7 @@ interface Fixture {
 }
 
 vi.mock('virtual:items', async () => ({
-  stock: (await import('../../src/cli/items/read-stock.ts')).readStock(),
+  stock: (await import('../../src/cli/questions/read-question-bank.ts')).readQuestionBank(),
 }));
 
 afterEach(() => {
@@ -45,11 +45,11 @@ afterEach(() => {
 });
 
 function load(name: string) {
-  const fixture = jsonFixture<Fixture>(`10/scorm/${name}.json`);
+  const fixture = readJsonFixture<Fixture>(`10/scorm/${name}.json`);
   const activity = Object.assign(new MoodleActivity(fixture.version), { stored: fixture.stored });
-  const open = (computer = new Computer()) => computer.open(activity, fixture.content, { mode: 'normal' });
+  const open = (computer = new MockBrowser()) => computer.open(activity, fixture.content, { mode: 'normal' });
   const openOnOriginalComputer = async () => {
-    const computer = new Computer();
+    const computer = new MockBrowser();
     for (const [key, value] of Object.entries(fixture.browser ?? {}))
       await computer.storage.write(key, value);
     return open(computer);
@@ -64,8 +64,8 @@ function play(session: Session, steps: FixtureRun['remaining']): void {
   }
 }
 
-async function resume(store: Keeper, key: string): Promise<Session> {
-  expect(lmsNews.get()).toMatchObject({ isForeign: false, isLong: false });
+async function resume(store: KeyValueStore, key: string): Promise<Session> {
+  expect(lmsStatus.get()).toMatchObject({ isForeign: false, isLong: false });
   const { save, levelId } = (await store.read(key)) as RunRecord;
   const level = await loadLevel(levelId);
   const opened = await openAnySave(save, () => level);
@@ -113,14 +113,14 @@ it.each(['level-running', 'course', 'exam-running'])(
 it('an unfinished exam is graded with its original answer keys', async () => {
   const { open, content, runs, exam } = load('exam-running');
   const store = await open();
-  const running = parseRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
+  const running = parseExamRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
   const [key, { remaining }] = Object.entries(runs)[0] ?? expect.fail('No lab');
   const lab = await resume(store, key);
   play(lab, remaining);
   runScript(lab, [], lab.level.setup.deadlineMs + 1);
   const bank = await bankOfExam(running);
   const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
-  expect(mark(rules, running.sitting, bank, new Map([[lab.level.id, lab.report()]])).points).toBe(
+  expect(gradeExam(rules, running.sitting, bank, new Map([[lab.level.id, lab.report()]])).points).toBe(
     exam?.points,
   );
 });

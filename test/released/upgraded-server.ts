@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { freePort } from '../support/serve-built-app.ts';
-import type { Center } from './center.ts';
-import { jsonFixture, readFixture } from './fixtures.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+import { readFixture, readJsonFixture } from './fixtures.ts';
 import type { NextRelease } from './next-release.ts';
+import type { ServerFixture } from './server-fixture.ts';
 
-export const center = jsonFixture<Center>('10/center.json');
+export const serverFixture = readJsonFixture<ServerFixture>('10/center.json');
 
 /**
  * Starts the next release with the released database. The clock is set back so that no records have expired.
@@ -15,8 +15,12 @@ export async function startUpgradedServer(next: NextRelease): Promise<ServerProc
   const data = join(next.folder, 'data');
   mkdirSync(data);
   writeFileSync(join(data, 'classes.db'), readFixture('10/classes.db'));
-  const clock = `data:text/javascript,const { now } = Date; Date.now = () => now() - (${Date.now() - center.recordedAt});`;
-  const server = new ServerProcess(await freePort(), ['--data', data], ['--import', clock, ...next.program]);
+  const clock = `data:text/javascript,const { now } = Date; Date.now = () => now() - (${Date.now() - serverFixture.recordedAt});`;
+  const server = new ServerProcess(
+    await findFreePort(),
+    ['--data', data],
+    ['--import', clock, ...next.program],
+  );
   await server.start();
   return server;
 }

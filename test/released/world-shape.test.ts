@@ -1,15 +1,15 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { currentRules, simVersion } from '#domain';
-import { worldShape } from '../../scripts/checks/world-shape.ts';
+import { describeWorldShape } from '../../scripts/checks/world-shape.ts';
 
 describe('the saved world format', () => {
   it('matches the snapshot for the current rules version', () => {
-    const kept = readFileSync(`${import.meta.dirname}/world-${simVersion}.txt`, 'utf8');
+    const snapshot = readFileSync(`${import.meta.dirname}/world-${simVersion}.txt`, 'utf8');
     expect(
-      worldShape().split('\n'),
+      describeWorldShape().split('\n'),
       'Increment simVersion, add a migration to migrations.ts, and run scripts/release/keep-world-shape.ts',
-    ).toEqual(kept.split('\n'));
+    ).toEqual(snapshot.split('\n'));
   });
 
   it('has a migration path from every release to the current rules version', () => {

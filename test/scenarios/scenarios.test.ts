@@ -1,26 +1,26 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseScenarios, runCase, scenarioJsonSchema } from '#scenarios';
+import { parseScenarios, runScenario, scenarioJsonSchema } from '#scenarios';
 import { parseYaml } from '../../src/authoring/parse-yaml.ts';
-import { runCli } from '../../src/cli/run.ts';
+import { runSimCli } from '../../src/cli/run.ts';
 
 const folder = new URL('.', import.meta.url);
 
-function casesOf(text: string, name = 'cases.yaml') {
+function parseFile(text: string, name = 'cases.yaml') {
   const file = parseYaml(text, name);
   expect(file.problems).toEqual([]);
   return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
 }
 
 describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s', (name) => {
-  const read = casesOf(readFileSync(new URL(name, folder), 'utf8'), name);
-  const cases = read.ok ? read.value : [];
+  const parsed = parseFile(readFileSync(new URL(name, folder), 'utf8'), name);
+  const cases = parsed.ok ? parsed.value : [];
   it('parses, and every scenario cites at least one fact', () => {
-    expect(read).toMatchObject({ ok: true });
+    expect(parsed).toMatchObject({ ok: true });
     for (const { id, cites = [] } of cases) expect(cites, id).not.toEqual([]);
   });
   it.each(cases.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
-    expect(runCase(scenario).failure).toBeNull();
+    expect(runScenario(scenario).failure).toBeNull();
   });
 });
 
@@ -28,15 +28,15 @@ const oneCase = (steps: string, given = 'nodes: [A, B]'): string =>
   `cases:\n  - id: X\n    given: { ${given} }\n    steps:\n${steps}`;
 
 /** Returns the line, path and code of each error in a scenario file. */
-function wrong(text: string): readonly string[] {
-  const read = casesOf(text);
-  return read.ok ? [] : read.error.map(({ line, path, code }) => `${line} ${path} ${code}`);
+function listErrors(text: string): readonly string[] {
+  const parsed = parseFile(text);
+  return parsed.ok ? [] : parsed.error.map(({ line, path, code }) => `${line} ${path} ${code}`);
 }
 
 describe('scenario file validation', () => {
   it('reports an unknown key with its line and a suggested correction', () => {
-    const read = casesOf(oneCase('      - puase: B\n'));
-    expect(read).toMatchObject({
+    const parsed = parseFile(oneCase('      - puase: B\n'));
+    expect(parsed).toMatchObject({
       ok: false,
       error: [{ line: 5, code: 'key.unknownMeant', params: { key: 'puase', meant: 'pause' } }],
     });
@@ -63,12 +63,12 @@ describe('scenario file validation', () => {
       ['5 cases[0].steps[0].fault key.missing'],
     ],
   ])('rejects %s', (_what, steps, found) => {
-    expect(wrong(oneCase(steps))).toEqual(found);
+    expect(listErrors(oneCase(steps))).toEqual(found);
   });
 
   it('rejects the entire file if two scenarios have the same ID', () => {
     const twice = `${oneCase('      - wait: 1s\n')}  - id: X\n    given: { nodes: [A] }\n    steps: [{ wait: 1s }]\n`;
-    expect(wrong(twice)).toEqual(['6 cases[1].id name.duplicate']);
+    expect(listErrors(twice)).toEqual(['6 cases[1].id name.duplicate']);
   });
 
   it('matches the published JSON Schema', () => {
@@ -79,11 +79,11 @@ describe('scenario file validation', () => {
 
 describe('scenario runner', () => {
   const failureOf = (steps: string, given?: string) => {
-    const read = casesOf(oneCase(steps, given));
-    if (!read.ok) throw new Error(JSON.stringify(read.error));
-    const [only] = read.value;
+    const parsed = parseFile(oneCase(steps, given));
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
+    const [only] = parsed.value;
     if (only === undefined) throw new Error('no case');
-    return runCase(only).failure;
+    return runScenario(only).failure;
   };
 
   it('stops at the first failing step and reports the actual state', () => {
@@ -113,13 +113,13 @@ describe('scenario runner', () => {
   it('rolls back the entire step if any part of it is rejected', () => {
     const given = 'nodes: [A, B], groups: [{ name: G, owner: A, resources: [{ name: R1 }, { name: R2 }] }]';
     // The threshold change is valid, but an online resource cannot gain a dependency (R-25, R-30a).
-    const half = '{ resource: R1, threshold: 0, dependsOn: [R2] }';
+    const partlyValid = '{ resource: R1, threshold: 0, dependsOn: [R2] }';
     const outcome = (step: string) =>
       failureOf(
         `${step}      - fail: R1\n      - wait: 20s\n      - expect: { group: G, owner: A }\n`,
         given,
       );
-    expect(outcome(`      - refused: { step: { set: ${half} } }\n`)).toBeNull();
+    expect(outcome(`      - refused: { step: { set: ${partlyValid} } }\n`)).toBeNull();
     expect(outcome('      - set: { resource: R1, threshold: 0 }\n')).toMatchObject({ step: 4 });
   });
 
@@ -159,9 +159,9 @@ describe('scenario runner', () => {
 
 describe('NLB scenarios', () => {
   const failureOf = (given: string, steps: string) => {
-    const read = casesOf(oneCase(steps, given));
-    if (!read.ok) throw new Error(JSON.stringify(read.error));
-    return read.value.map((each) => runCase(each).failure?.was ?? null)[0];
+    const parsed = parseFile(oneCase(steps, given));
+    if (!parsed.ok) throw new Error(JSON.stringify(parsed.error));
+    return parsed.value.map((each) => runScenario(each).failure?.was ?? null)[0];
   };
   const two = 'nodes: [A], nlb: { hosts: [H1, H2] }';
 
@@ -184,23 +184,25 @@ describe('NLB scenarios', () => {
   });
 
   it('must define an NLB cluster if they have no nodes, and can refer only to known hosts', () => {
-    expect(wrong(oneCase('      - wait: 1s\n', 'nodes: []'))).toEqual(['3 cases[0].given.nodes key.missing']);
-    expect(wrong(oneCase('      - expect: { nlbHost: H3, state: Stopped }\n', two))).toEqual([
+    expect(listErrors(oneCase('      - wait: 1s\n', 'nodes: []'))).toEqual([
+      '3 cases[0].given.nodes key.missing',
+    ]);
+    expect(listErrors(oneCase('      - expect: { nlbHost: H3, state: Stopped }\n', two))).toEqual([
       '5 cases[0].steps[0].expect.nlbHost name.unknownMeant',
     ]);
   });
 });
 
 describe('scenario command', () => {
-  const said = async (...words: readonly string[]) => {
+  const runCommand = async (...args: readonly string[]) => {
     const lines: string[] = [];
     const add = (text: string) => void lines.push(text);
-    const code = await runCli(['scenario', ...words], { line: add, error: add });
+    const code = await runSimCli(['scenario', ...args], { line: add, error: add });
     return { code, text: lines.join('\n') };
   };
 
   it('runs a single scenario from a folder and prints JSON', async () => {
-    const { code, text } = await said(
+    const { code, text } = await runCommand(
       'test/scenarios',
       '--only',
       'G-9-an-empty-group-reads-offline',
@@ -213,8 +215,8 @@ describe('scenario command', () => {
   });
 
   it('exits with code 2 if a file or scenario is missing', async () => {
-    expect(await said('nowhere.yaml')).toMatchObject({ code: 2 });
-    expect(await said('test/scenarios', '--only', 'N-0')).toMatchObject({ code: 2 });
-    expect(await said()).toMatchObject({ code: 2 });
+    expect(await runCommand('nowhere.yaml')).toMatchObject({ code: 2 });
+    expect(await runCommand('test/scenarios', '--only', 'N-0')).toMatchObject({ code: 2 });
+    expect(await runCommand()).toMatchObject({ code: 2 });
   });
 });

@@ -18,13 +18,13 @@ import { classCommand } from '../../src/cli/class-command.ts';
 import { runCommand } from '../../src/cli/run-command.ts';
 import { readFixture } from '../released/fixtures.ts';
 import { Candidate } from '../support/class/candidate.ts';
+import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
 import { outcomeOf } from '../support/class/test-server.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { until } from '../support/class/trial.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 afterAll(() => rmSync(root, { recursive: true, force: true }));
@@ -43,20 +43,20 @@ async function run(...args: readonly string[]): Promise<string> {
 }
 
 const tryToServe = async (...args: readonly string[]) =>
-  run('--host', '127.0.0.1', '--port', String(await freePort()), '--no-open', ...args);
+  run('--host', '127.0.0.1', '--port', String(await findFreePort()), '--no-open', ...args);
 
 async function serve(storage: readonly string[], port?: number) {
-  const server = new ServerProcess(port ?? (await freePort()), storage);
+  const server = new ServerProcess(port ?? (await findFreePort()), storage);
   onTestFinished(async () => void (await server.kill()));
   await server.start();
-  const trainer = new Trainer(server.url);
-  if (server.password !== '') await trainer.logOn(server.password);
-  return { server, trainer };
+  const instructor = new InstructorClient(server.url);
+  if (server.password !== '') await instructor.signIn(server.password);
+  return { server, trainer: instructor };
 }
 
 async function newStorage(kind: string): Promise<[string, string, ...string[]]> {
   if (kind === 'SQLite') return ['--data', newFolder()];
-  const postgres = new TemporaryPostgres(await freePort());
+  const postgres = new TemporaryPostgres(await findFreePort());
   onTestFinished(() => postgres.close());
   return ['--data', newFolder(), '--postgres', postgres.address];
 }
@@ -65,8 +65,8 @@ it.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
   'after %s, a copy of classes.db is complete',
   async (signal) => {
     const folder = newFolder({ 'classes.db': '' });
-    const { server, trainer } = await serve(['--data', folder]);
-    const { pin } = await trainer.makeClass();
+    const { server, trainer: instructor } = await serve(['--data', folder]);
+    const { pin } = await instructor.createClass();
     expect(new Set(readdirSync(folder).map((name) => statSync(join(folder, name)).mode & 0o777))).toEqual(
       new Set([0o600]),
     );
@@ -79,13 +79,13 @@ it.skipIf(process.platform === 'win32').each(['SIGTERM', 'SIGINT'] as const)(
 
 it('a running server locks its data folder against other servers but allows a password reset', async () => {
   const storage = await newStorage('SQLite');
-  const { server, trainer } = await serve(storage);
+  const { server, trainer: instructor } = await serve(storage);
   expect(await tryToServe(...storage)).toMatch(/^1 Another class server is using .*$/);
   const [, password = ''] =
     /^0 New instructor password: (\w+)/.exec(await run('reset-password', ...storage)) ?? [];
-  expect(await outcomeOf(trainer.ask('GET', 'trainer/classes'))).toBe('403 notTrainer');
-  expect(await outcomeOf(trainer.logOn(server.password))).toBe('403 wrongPassword');
-  expect(await outcomeOf(trainer.logOn(password))).toBe('ok');
+  expect(await outcomeOf(instructor.request('GET', 'trainer/classes'))).toBe('403 notTrainer');
+  expect(await outcomeOf(instructor.signIn(server.password))).toBe('403 wrongPassword');
+  expect(await outcomeOf(instructor.signIn(password))).toBe('ok');
 });
 
 it('reports storage problems in one line', async () => {
@@ -101,7 +101,7 @@ it('reports storage problems in one line', async () => {
     '--data',
     newFolder(),
     '--postgres',
-    `postgres://user:hunter2@127.0.0.1:${await freePort()}/db`,
+    `postgres://user:hunter2@127.0.0.1:${await findFreePort()}/db`,
   );
   expect(unreachable).toMatch(/^1 PostgreSQL is unavailable.*$/);
   expect(unreachable).not.toContain('hunter2');
@@ -115,23 +115,23 @@ describe.runIf(hasPostgres()).each([
   ['PostgreSQL', 'SQLite'],
 ])('a backup taken from %s during a class', (from, to) => {
   it(`restores completely into ${to}, and the class continues`, async () => {
-    const [source, target, port] = [await newStorage(from), await newStorage(to), await freePort()];
+    const [source, target, port] = [await newStorage(from), await newStorage(to), await findFreePort()];
     mkdirSync(join(source[1], 'levels/mine'), { recursive: true });
     writeFileSync(join(source[1], 'levels/mine/notes.txt'), 'Grüße');
-    const { server, trainer } = await serve(source, port);
-    const candidate = await Candidate.start(server.url, (await trainer.makeSitting()).pin, 'Carla');
+    const { server, trainer: instructor } = await serve(source, port);
+    const candidate = await Candidate.start(server.url, (await instructor.createExamSession()).pin, 'Carla');
     await candidate.act(0, { act: 'finish' });
-    const [result, key] = [await candidate.result(), await trainer.ask('GET', 'key')];
-    const { id, pin } = await trainer.makeClass();
+    const [result, key] = [await candidate.result(), await instructor.request('GET', 'key')];
+    const { id, pin } = await instructor.createClass();
     const clients = await Promise.all(
-      ['A', 'B', 'C'].map((name) => DeskClient.sitDown(trainer, server.url, pin, name)),
+      ['A', 'B', 'C'].map((name) => DeskClient.join(instructor, server.url, pin, name)),
     );
     onTestFinished(() => void clients.map((client) => client.close()));
     const logOf = async ({ seat }: DeskClient) =>
-      (await trainer.ask<{ entries: LogEntry[] }>('GET', `trainer/seats/${seat.id}/log`)).entries;
-    const working = setInterval(() => clients.map((client) => client.work(1000)), 30);
+      (await instructor.request<{ entries: LogEntry[] }>('GET', `trainer/seats/${seat.id}/log`)).entries;
+    const working = setInterval(() => clients.map((client) => client.simulateActivity(1000)), 30);
     onTestFinished(() => clearInterval(working));
-    await until(
+    await pollUntil(
       async () => (await Promise.all(clients.map(logOf))).every((log) => log.length > 5),
       'log entries from every trainee',
     );
@@ -140,22 +140,22 @@ describe.runIf(hasPostgres()).each([
     // The first trainee leaves, so only the backup has their work.
     const departed = clients.shift() ?? expect.fail();
     departed.close();
-    await trainer.order(id, { id: 'after-backup', to: 'all', at: null, say: 'Hello' });
-    await until(() => clients.every(({ desk }) => desk.memory().have === 1), 'the message');
+    await instructor.sendCommand(id, { id: 'after-backup', to: 'all', at: null, say: 'Hello' });
+    await pollUntil(() => clients.every(({ desk }) => desk.getSavedState().have === 1), 'the message');
     clearInterval(working);
     await server.kill();
 
     expect(await run('restore', file, ...target)).toMatch(/^0 .*classes and exam sessions: 2/);
     await serve(target, port);
-    await trainer.logOn(server.password);
-    expect([await candidate.result(), await trainer.ask('GET', 'key')]).toEqual([result, key]);
+    await instructor.signIn(server.password);
+    expect([await candidate.result(), await instructor.request('GET', 'key')]).toEqual([result, key]);
     expect(readFileSync(join(target[1], 'levels/mine/notes.txt'), 'utf8')).toBe('Grüße');
     expect((await logOf(departed)).slice(0, 6)).toEqual(departed.desk.session.log().slice(0, 6));
-    await trainer.order(id, { id: 'after-restore', to: 'all', at: null, pace: 'paused' });
-    await until(() => clients.every(({ desk }) => desk.classTime().pace === 'paused'), 'the pause');
+    await instructor.sendCommand(id, { id: 'after-restore', to: 'all', at: null, pace: 'paused' });
+    await pollUntil(() => clients.every(({ desk }) => desk.classTime().pace === 'paused'), 'the pause');
     for (const client of clients)
       await expect.poll(() => logOf(client), { timeout: 30_000 }).toEqual(client.desk.session.log());
-    expect((await trainer.desks(id)).map(({ doubt }) => doubt)).toEqual([null, null, null]);
+    expect((await instructor.desks(id)).map(({ doubt }) => doubt)).toEqual([null, null, null]);
   });
 });
 

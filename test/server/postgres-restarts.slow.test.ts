@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { ClassStore, InstructorAccount, openPostgres } from '#server';
+import { pollUntil, runCrashTest } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
-import { Trainer } from '../support/class/trainer.ts';
-import { runTrial, until } from '../support/class/trial.ts';
-import { freePort } from '../support/serve-built-app.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
 
 const RESTARTS = Number(process.env['POSTGRES_RESTARTS'] ?? 3);
 const TRAINEES = 25;
@@ -19,8 +19,8 @@ describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
   let server: ServerProcess;
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
-    postgres = new TemporaryPostgres(await freePort());
-    server = new ServerProcess(await freePort(), ['--postgres', postgres.address, '--data', folder]);
+    postgres = new TemporaryPostgres(await findFreePort());
+    server = new ServerProcess(await findFreePort(), ['--postgres', postgres.address, '--data', folder]);
     await server.start();
   });
   afterAll(async () => {
@@ -48,18 +48,18 @@ describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
   });
 
   it('delivers a pause that is sent while LISTEN is reconnecting', async () => {
-    const trainer = new Trainer(server.url);
-    await trainer.logOn(server.password);
-    const { id, pin } = await trainer.makeClass();
-    const client = await DeskClient.sitDown(trainer, server.url, pin, 'Anna');
+    const instructor = new InstructorClient(server.url);
+    await instructor.signIn(server.password);
+    const { id, pin } = await instructor.createClass();
+    const client = await DeskClient.join(instructor, server.url, pin, 'Anna');
     onTestFinished(() => client.close());
-    client.work(1000);
-    await until(() => client.isAllKept(), 'the connection');
+    client.simulateActivity(1000);
+    await pollUntil(() => client.isFullyAcknowledged(), 'the connection');
     await (await connect()).all(
       "select pg_terminate_backend(pid) from pg_stat_activity where query like 'listen %'",
     );
-    await until(() => server.log.includes('connection was lost'), 'the outage');
-    await trainer.order(id, { id: 'pause', to: 'all', at: null, pace: 'paused' });
+    await pollUntil(() => server.log.includes('connection was lost'), 'the outage');
+    await instructor.sendCommand(id, { id: 'pause', to: 'all', at: null, pace: 'paused' });
     await expect.poll(() => client.desk.classTime().pace, { timeout: 30_000 }).toBe('paused');
   });
 
@@ -67,7 +67,7 @@ describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
     const { pid } = server;
     let restarts = 0;
     const disrupt = () => postgres.restart(restarts++ % 2 === 0 ? 'fast' : 'immediate');
-    const result = await runTrial(server, {
+    const result = await runCrashTest(server, {
       desks: TRAINEES,
       kills: RESTARTS,
       orders: RESTARTS * 8,

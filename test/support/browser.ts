@@ -2,7 +2,7 @@ import { type Browser, chromium, type Page } from 'playwright-core';
 import { findChromium } from './find-chromium.ts';
 
 /** The browser settings to emulate for a page. */
-export interface PlayerSetup {
+export interface PageOptions {
   /** In CSS pixels. Defaults to the laptop size. */
   readonly viewport?: { readonly width: number; readonly height: number };
   /** The locale sent in `Accept-Language`. */
@@ -38,22 +38,22 @@ const CHROMIUM_FLAGS: readonly string[] = [
   '--font-render-hinting=none',
 ];
 
-const PATIENCE_MS = 120_000;
-const problemsOfPage = new WeakMap<Page, string[]>();
+const TIMEOUT_MS = 120_000;
+const problemsByPage = new WeakMap<Page, string[]>();
 
 /** Compositing on the CPU costs half as much as emulating a GPU. WebGL remains available. */
-const DRAWN_BY_PROCESSOR = '--disable-gpu-compositing';
+const SOFTWARE_COMPOSITING_FLAG = '--disable-gpu-compositing';
 
 /** Launches Chromium for tests that do not inspect individual canvas frames. The caller must close it. */
-export async function launch(...flags: readonly string[]): Promise<Browser> {
-  return launchAsPlayed(DRAWN_BY_PROCESSOR, ...flags);
+export async function launchBrowser(...flags: readonly string[]): Promise<Browser> {
+  return launchWithGpuCompositing(SOFTWARE_COMPOSITING_FLAG, ...flags);
 }
 
 /**
  * Launches Chromium with GPU compositing, as players have it. Use this for canvas screenshots and
  * measurements.
  */
-export async function launchAsPlayed(...flags: readonly string[]): Promise<Browser> {
+export async function launchWithGpuCompositing(...flags: readonly string[]): Promise<Browser> {
   return chromium.launch({
     executablePath: findChromium(),
     headless: true,
@@ -63,38 +63,38 @@ export async function launchAsPlayed(...flags: readonly string[]): Promise<Brows
   });
 }
 
-let kept: Promise<Browser> | undefined;
+let sharedBrowser: Promise<Browser> | undefined;
 
 /** Returns the browser that this worker's test files share. It exits with the worker. */
 export async function workerBrowser(): Promise<Browser> {
-  const there = await kept;
-  if (there?.isConnected() === true) {
+  const existing = await sharedBrowser;
+  if (existing?.isConnected() === true) {
     // Pages left open by a failed test would keep running.
-    await Promise.all(there.contexts().map((context) => context.close()));
-    return there;
+    await Promise.all(existing.contexts().map((context) => context.close()));
+    return existing;
   }
-  kept = launch();
-  return kept;
+  sharedBrowser = launchBrowser();
+  return sharedBrowser;
 }
 
 /** Opens a page in a new context with isolated storage. Close the context to close the page. */
-export async function newPage(browser: Browser, setup: PlayerSetup = {}): Promise<Page> {
+export async function newPage(browser: Browser, options: PageOptions = {}): Promise<Page> {
   const context = await browser.newContext({
-    viewport: setup.viewport ?? VIEWPORTS.laptop,
-    locale: setup.locale ?? 'en-GB',
-    reducedMotion: setup.reducedMotion === true ? 'reduce' : 'no-preference',
-    forcedColors: setup.forcedColors === true ? 'active' : 'none',
-    colorScheme: setup.colorScheme ?? 'dark',
+    viewport: options.viewport ?? VIEWPORTS.laptop,
+    locale: options.locale ?? 'en-GB',
+    reducedMotion: options.reducedMotion === true ? 'reduce' : 'no-preference',
+    forcedColors: options.forcedColors === true ? 'active' : 'none',
+    colorScheme: options.colorScheme ?? 'dark',
     timezoneId: 'UTC',
     acceptDownloads: true,
-    serviceWorkers: setup.keepsGame === true ? 'allow' : 'block',
+    serviceWorkers: options.keepsGame === true ? 'allow' : 'block',
   });
   // Software rendering can take a minute on a machine that is also compiling.
-  context.setDefaultTimeout(PATIENCE_MS);
-  context.setDefaultNavigationTimeout(PATIENCE_MS);
+  context.setDefaultTimeout(TIMEOUT_MS);
+  context.setDefaultNavigationTimeout(TIMEOUT_MS);
   const page = await context.newPage();
   const problems: string[] = [];
-  problemsOfPage.set(page, problems);
+  problemsByPage.set(page, problems);
   page.on('pageerror', (error) => problems.push(`uncaught: ${error.message}`));
   page.on('console', (message) => {
     if (message.type() === 'error') problems.push(`console: ${message.text()}`);
@@ -111,5 +111,5 @@ export async function newPage(browser: Browser, setup: PlayerSetup = {}): Promis
  * Returns the uncaught errors, console errors and failed requests of a page created by `newPage`, in order.
  */
 export function pageProblems(page: Page): readonly string[] {
-  return problemsOfPage.get(page) ?? [];
+  return problemsByPage.get(page) ?? [];
 }

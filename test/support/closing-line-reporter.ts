@@ -2,7 +2,7 @@ import { writeSync } from 'node:fs';
 import type { Reporter, SerializedError, TestModule } from 'vitest/node';
 
 /** Totals for a test run. A file that fails to load or an error outside a test counts as one failure. */
-export interface RunCounts {
+export interface TestCounts {
   readonly passed: number;
   readonly failed: number;
   readonly skipped: number;
@@ -13,12 +13,12 @@ export interface RunCounts {
  * other reporters may print after the tests finish, and because the line must also appear when setup fails.
  */
 export class ClosingLineReporter implements Reporter {
-  #counts: RunCounts | undefined;
+  #counts: TestCounts | undefined;
 
   onInit(vitest: { readonly config: { readonly watch: boolean } }): void {
     if (vitest.config.watch) return;
     process.once('exit', (code) => {
-      writeSync(1, `${closingLine(withExitCode(this.#counts, code))}\n`);
+      writeSync(1, `${formatClosingLine(withExitCode(this.#counts, code))}\n`);
     });
   }
 
@@ -28,19 +28,19 @@ export class ClosingLineReporter implements Reporter {
 }
 
 /** Formats the summary line. The skipped count is omitted if it is zero. */
-export function closingLine(counts: RunCounts): string {
+export function formatClosingLine(counts: TestCounts): string {
   const skipped = counts.skipped > 0 ? `, ${counts.skipped} skipped` : '';
   return `${counts.passed} passed, ${counts.failed} failed${skipped}`;
 }
 
 /** Counts one failure if the run ended abnormally without a failed test. */
-export function withExitCode(counts: RunCounts | undefined, exitCode: number): RunCounts {
+export function withExitCode(counts: TestCounts | undefined, exitCode: number): TestCounts {
   const known = counts ?? { passed: 0, failed: 0, skipped: 0 };
-  const unnoticed = known.failed === 0 && (exitCode !== 0 || counts === undefined);
-  return unnoticed ? { ...known, failed: 1 } : known;
+  const hasUncountedFailure = known.failed === 0 && (exitCode !== 0 || counts === undefined);
+  return hasUncountedFailure ? { ...known, failed: 1 } : known;
 }
 
-function countRun(modules: readonly TestModule[], unhandledErrors: number): RunCounts {
+function countRun(modules: readonly TestModule[], unhandledErrors: number): TestCounts {
   const counts = { passed: 0, failed: unhandledErrors, skipped: 0 };
   for (const module of modules) {
     counts.failed += module.errors().length;

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 
 /** A process's exit code and combined output. */
-export interface Ended {
+export interface ProcessResult {
   readonly code: number;
   readonly text: string;
 }
@@ -16,29 +16,29 @@ export class InstalledPackage {
   readonly #opened = join(this.folder, 'opened');
 
   /** Installs the package from a file or URL. */
-  async install(from: string): Promise<Ended> {
+  async install(from: string): Promise<ProcessResult> {
     writeFileSync(join(this.folder, 'package.json'), '{}');
     this.#installBrowserStub();
     return this.run('npm', 'install', '--no-audit', '--no-fund', from);
   }
 
   /** Runs a program and waits for it to exit. */
-  run(program: string, ...words: readonly string[]): Promise<Ended> {
+  run(program: string, ...args: readonly string[]): Promise<ProcessResult> {
     return new Promise((done) => {
-      execFile(program, words, this.#options(), (error, stdout, stderr) =>
+      execFile(program, args, this.#options(), (error, stdout, stderr) =>
         done({ code: error === null ? 0 : Number(error.code), text: `${stdout}${stderr}` }),
       );
     });
   }
 
   /** Starts the installed `cluster-room` command and returns the URL that it prints. */
-  serve(...words: readonly string[]): Promise<string> {
-    const program = spawn('node', [join('node_modules', '.bin', 'cluster-room'), ...words], this.#options());
+  serve(...args: readonly string[]): Promise<string> {
+    const program = spawn('node', [join('node_modules', '.bin', 'cluster-room'), ...args], this.#options());
     this.#started.push(program);
     return new Promise((done, failed) => {
       let text = '';
-      program.stdout.on('data', (piece) => {
-        text += piece;
+      program.stdout.on('data', (chunk) => {
+        text += chunk;
         const [address] = /http:\S+/.exec(text) ?? [];
         if (address !== undefined) done(address);
       });
@@ -47,7 +47,7 @@ export class InstalledPackage {
   }
 
   /** Returns the last URL passed to the browser stub. */
-  opened(): string {
+  lastOpenedUrl(): string {
     return readFileSync(this.#opened, 'utf8').trim();
   }
 

@@ -37,13 +37,13 @@ interface Box extends Rect {
   readonly hasEllipsis: boolean;
 }
 
-interface SeenControl {
+interface VisibleControl {
   readonly element: Element;
   /** The visible part of the control. */
   readonly rect: Rect;
 }
 
-interface SeenText {
+interface VisibleText {
   readonly element: Element;
   /** The bounds of one line of text. */
   readonly rect: Rect;
@@ -52,16 +52,16 @@ interface SeenText {
 /** Valid for one run of the probe, during which the page cannot change. */
 const boxes = new Map<Element, Box>();
 
-function plain({ left, top, right, bottom, width, height }: Rect): Rect {
+function copyRect({ left, top, right, bottom, width, height }: Rect): Rect {
   return { left, top, right, bottom, width, height };
 }
 
 function boxOf(element: Element): Box {
-  const known = boxes.get(element);
-  if (known !== undefined) return known;
+  const cached = boxes.get(element);
+  if (cached !== undefined) return cached;
   const { overflowX, overflowY, clipPath, position, textOverflow } = getComputedStyle(element);
   const hasEllipsis = textOverflow === 'ellipsis';
-  const rect = plain(element.getBoundingClientRect());
+  const rect = copyRect(element.getBoundingClientRect());
   const box = { ...rect, overflowX, overflowY, clipPath, position, hasEllipsis };
   boxes.set(element, box);
   return box;
@@ -74,7 +74,7 @@ function nameOf(element: Element): string {
 }
 
 /** Returns the last modal dialog if one is open, otherwise the document root. */
-function shownRoot(): Element {
+function activeRoot(): Element {
   return [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.documentElement;
 }
 
@@ -86,8 +86,8 @@ function visibleRect(element: Element, line?: Rect): Rect | undefined {
   if (!element.checkVisibility({ opacityProperty: true, visibilityProperty: true })) return undefined;
   let { left, top, right, bottom } = line ?? boxOf(element);
   const innermost = line === undefined ? element.parentElement : element;
-  for (let up = innermost; up !== null; up = up.parentElement) {
-    const clip = boxOf(up);
+  for (let ancestor = innermost; ancestor !== null; ancestor = ancestor.parentElement) {
+    const clip = boxOf(ancestor);
     if (clip.overflowX === 'visible' && clip.overflowY === 'visible' && clip.clipPath === 'none') continue;
     left = Math.max(left, clip.left);
     top = Math.max(top, clip.top);
@@ -100,7 +100,7 @@ function visibleRect(element: Element, line?: Rect): Rect | undefined {
     : undefined;
 }
 
-function sidewaysScroll(): readonly string[] {
+function horizontalScrollProblems(): readonly string[] {
   const { scrollWidth, clientWidth } = document.scrollingElement ?? document.documentElement;
   return scrollWidth > clientWidth + 1
     ? [`the page scrolls sideways: ${scrollWidth} px in ${clientWidth} px`]
@@ -111,18 +111,18 @@ function sidewaysScroll(): readonly string[] {
  * Returns how many pixels of an element are clipped and cannot be reached by scrolling. `allowEllipsis`
  * ignores text that is truncated with an ellipsis.
  */
-function hiddenBy(element: Element, own: Rect, mayShorten: boolean): number {
-  let { left, top, right, bottom } = own;
+function clippedPixels(element: Element, bounds: Rect, allowEllipsis: boolean): number {
+  let { left, top, right, bottom } = bounds;
   let hidden = 0;
   for (
-    let up: Element | null = mayShorten ? element : element.parentElement;
-    up !== null;
-    up = up.parentElement
+    let ancestor: Element | null = allowEllipsis ? element : element.parentElement;
+    ancestor !== null;
+    ancestor = ancestor.parentElement
   ) {
-    const box = boxOf(up);
+    const box = boxOf(ancestor);
     // The element is intended only for screen readers, or is deliberately clipped to a shape.
     if (box.clipPath !== 'none') return 0;
-    const hasEllipsis = mayShorten && box.hasEllipsis;
+    const hasEllipsis = allowEllipsis && box.hasEllipsis;
     if (hides(box.overflowX) && !hasEllipsis) hidden = Math.max(hidden, box.left - left, right - box.right);
     if (hides(box.overflowY)) hidden = Math.max(hidden, box.top - top, bottom - box.bottom);
     if (box.overflowX !== 'visible') [left, right] = [Math.max(left, box.left), Math.min(right, box.right)];
@@ -136,29 +136,29 @@ function hides(overflow: string): boolean {
   return overflow === 'hidden' || overflow === 'clip';
 }
 
-function seenControls(): readonly SeenControl[] {
-  return [...shownRoot().querySelectorAll(CONFIG.controls)].flatMap((element) => {
+function visibleControls(): readonly VisibleControl[] {
+  return [...activeRoot().querySelectorAll(CONFIG.controls)].flatMap((element) => {
     const rect = visibleRect(element);
     if (rect === undefined || element.closest('[aria-hidden=true], [inert]') !== null) return [];
     return [{ element, rect }];
   });
 }
 
-function controlProblems({ element, rect }: SeenControl): readonly string[] {
-  const own = boxOf(element);
+function controlProblems({ element, rect }: VisibleControl): readonly string[] {
+  const bounds = boxOf(element);
   const found: string[] = [];
-  const beyond = own.left < -CONFIG.roundingPx || own.right > innerWidth + CONFIG.roundingPx;
+  const beyond = bounds.left < -CONFIG.roundingPx || bounds.right > innerWidth + CONFIG.roundingPx;
   if (beyond && element.parentElement?.closest(CONFIG.scrollers) == null) {
     found.push(`outside the viewport: ${nameOf(element)}`);
   }
-  const hidden = hiddenBy(element, own, false);
+  const hidden = clippedPixels(element, bounds, false);
   if (hidden > 2 * CONFIG.roundingPx) found.push(`hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
   const inText = element.matches('a[href]') && getComputedStyle(element).display === 'inline';
   // For an input inside a label, the label is the click target.
   const throughLabel = element.matches('label input');
-  const isCut = rect.width < own.width - 1 || rect.height < own.height - 1;
+  const isClipped = rect.width < bounds.width - 1 || rect.height < bounds.height - 1;
   const hit = hitSize(element);
-  if (!inText && !throughLabel && !isCut && Math.min(hit.width, hit.height) < CONFIG.targetPx - 0.5) {
+  if (!inText && !throughLabel && !isClipped && Math.min(hit.width, hit.height) < CONFIG.targetPx - 0.5) {
     const size = `${hit.width.toFixed(1)} x ${hit.height.toFixed(1)}`;
     found.push(`smaller than ${CONFIG.targetPx} px: ${nameOf(element)} ${size}`);
   }
@@ -177,9 +177,9 @@ function hitSize(element: Element): { width: number; height: number } {
 }
 
 /** Returns every visible line of text. */
-function seenTexts(): readonly SeenText[] {
-  const walker = document.createTreeWalker(shownRoot(), NodeFilter.SHOW_TEXT);
-  const found: SeenText[] = [];
+function visibleTexts(): readonly VisibleText[] {
+  const walker = document.createTreeWalker(activeRoot(), NodeFilter.SHOW_TEXT);
+  const found: VisibleText[] = [];
   const range = document.createRange();
   for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
     const element = node.parentElement;
@@ -191,44 +191,48 @@ function seenTexts(): readonly SeenText[] {
       continue;
     range.selectNodeContents(node);
     for (const line of range.getClientRects()) {
-      const rect = plain(line);
+      const rect = copyRect(line);
       if (visibleRect(element, rect) !== undefined) found.push({ element, rect });
     }
   }
   return found;
 }
 
-function textProblems({ element, rect }: SeenText): readonly string[] {
+function textProblems({ element, rect }: VisibleText): readonly string[] {
   const found: string[] = [];
-  const hidden = hiddenBy(element, rect, true);
+  const hidden = clippedPixels(element, rect, true);
   // Tolerate a few clipped pixels of empty descender space.
   if (hidden > 3 * CONFIG.roundingPx)
     found.push(`text hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
-  const holder = holderOf(element);
-  if (holder === undefined) return found;
-  const box = boxOf(holder);
+  const container = findTextContainer(element);
+  if (container === undefined) return found;
+  const box = boxOf(container);
   const beyond = Math.max(box.left - rect.left, rect.right - box.right);
-  if (beyond > CONFIG.roundingPx && !mayScrollOrShorten(element, holder)) {
-    found.push(`cut off in width: ${nameOf(holder)} by ${beyond.toFixed(0)} px`);
+  if (beyond > CONFIG.roundingPx && !canScrollOrTruncate(element, container)) {
+    found.push(`cut off in width: ${nameOf(container)} by ${beyond.toFixed(0)} px`);
   }
   return found;
 }
 
 /** Returns the nearest non-inline element that must contain the text. */
-function holderOf(element: Element): Element | undefined {
+function findTextContainer(element: Element): Element | undefined {
   for (
-    let up: Element | null = element.closest(CONFIG.texts);
-    up !== null;
-    up = up.parentElement?.closest(CONFIG.texts) ?? null
+    let ancestor: Element | null = element.closest(CONFIG.texts);
+    ancestor !== null;
+    ancestor = ancestor.parentElement?.closest(CONFIG.texts) ?? null
   ) {
-    if (!['inline', 'contents'].includes(getComputedStyle(up).display)) return up;
+    if (!['inline', 'contents'].includes(getComputedStyle(ancestor).display)) return ancestor;
   }
   return undefined;
 }
 
-function mayScrollOrShorten(element: Element, holder: Element): boolean {
-  for (let up: Element | null = element; up !== null; up = up === holder ? null : up.parentElement) {
-    const style = getComputedStyle(up);
+function canScrollOrTruncate(element: Element, container: Element): boolean {
+  for (
+    let ancestor: Element | null = element;
+    ancestor !== null;
+    ancestor = ancestor === container ? null : ancestor.parentElement
+  ) {
+    const style = getComputedStyle(ancestor);
     if (style.textOverflow === 'ellipsis' || style.overflowX === 'auto' || style.overflowX === 'scroll')
       return true;
     if (style.position === 'absolute' && style.clipPath !== 'none') return true;
@@ -237,7 +241,7 @@ function mayScrollOrShorten(element: Element, holder: Element): boolean {
 }
 
 /** Reports overlapping text. Text on a separate opaque layer is allowed to cover other text. */
-function textOverlaps(texts: readonly SeenText[]): readonly string[] {
+function textOverlaps(texts: readonly VisibleText[]): readonly string[] {
   const found = new Set<string>();
   for (const [index, first] of texts.entries()) {
     for (const second of texts.slice(index + 1)) {
@@ -246,8 +250,8 @@ function textOverlaps(texts: readonly SeenText[]): readonly string[] {
         Math.min(first.rect.right, second.rect.right) - Math.max(first.rect.left, second.rect.left);
       const height =
         Math.min(first.rect.bottom, second.rect.bottom) - Math.max(first.rect.top, second.rect.top);
-      const enough = 0.4 * Math.min(first.rect.height, second.rect.height);
-      if (width <= 2 * CONFIG.roundingPx || height <= enough) continue;
+      const minOverlapHeight = 0.4 * Math.min(first.rect.height, second.rect.height);
+      if (width <= 2 * CONFIG.roundingPx || height <= minOverlapHeight) continue;
       if (visibleOverlap(first, second)) {
         found.add(`overlapping text: ${nameOf(first.element)} and ${nameOf(second.element)}`);
       }
@@ -256,7 +260,7 @@ function textOverlaps(texts: readonly SeenText[]): readonly string[] {
   return [...found];
 }
 
-function visibleOverlap(first: SeenText, second: SeenText): boolean {
+function visibleOverlap(first: VisibleText, second: VisibleText): boolean {
   const one = visibleRect(first.element, first.rect);
   const other = visibleRect(second.element, second.rect);
   if (one === undefined || other === undefined) return false;
@@ -267,16 +271,20 @@ function visibleOverlap(first: SeenText, second: SeenText): boolean {
 
 /** Whether `element` is on an opaque layer that does not contain `other`. */
 function isOnLayer(element: Element, other: Element): boolean {
-  for (let up: Element | null = element; up !== null && !up.contains(other); up = up.parentElement) {
-    const style = getComputedStyle(up);
-    const isLayer = style.position !== 'static' || up.matches(CONFIG.windows);
-    const isClear = style.backgroundColor === 'rgba(0, 0, 0, 0)' && style.backgroundImage === 'none';
-    if (isLayer && !isClear) return true;
+  for (
+    let ancestor: Element | null = element;
+    ancestor !== null && !ancestor.contains(other);
+    ancestor = ancestor.parentElement
+  ) {
+    const style = getComputedStyle(ancestor);
+    const isLayer = style.position !== 'static' || ancestor.matches(CONFIG.windows);
+    const isTransparent = style.backgroundColor === 'rgba(0, 0, 0, 0)' && style.backgroundImage === 'none';
+    if (isLayer && !isTransparent) return true;
   }
   return false;
 }
 
-function overlaps(controls: readonly SeenControl[]): readonly string[] {
+function overlaps(controls: readonly VisibleControl[]): readonly string[] {
   return controls.flatMap((first, index) =>
     controls
       .slice(index + 1)
@@ -285,22 +293,22 @@ function overlaps(controls: readonly SeenControl[]): readonly string[] {
   );
 }
 
-function overlap(first: SeenControl, second: SeenControl): boolean {
+function overlap(first: VisibleControl, second: VisibleControl): boolean {
   if (first.element.contains(second.element) || second.element.contains(first.element)) return false;
   if (first.element.closest(CONFIG.windows) !== second.element.closest(CONFIG.windows)) return false;
   // The selected tab overlaps the borders of adjacent tabs.
-  const rimPx =
+  const tolerancePx =
     first.element.matches('[role=tab]') && second.element.matches('[role=tab]') ? 6 : CONFIG.roundingPx;
   const width = Math.min(first.rect.right, second.rect.right) - Math.max(first.rect.left, second.rect.left);
   const height = Math.min(first.rect.bottom, second.rect.bottom) - Math.max(first.rect.top, second.rect.top);
-  return width > rimPx && height > CONFIG.roundingPx;
+  return width > tolerancePx && height > CONFIG.roundingPx;
 }
 
 function findLayoutProblems(): readonly string[] {
-  const controls = seenControls();
-  const texts = seenTexts();
+  const controls = visibleControls();
+  const texts = visibleTexts();
   return [
-    ...sidewaysScroll(),
+    ...horizontalScrollProblems(),
     ...controls.flatMap(controlProblems),
     ...overlaps(controls),
     ...texts.flatMap(textProblems),
@@ -309,21 +317,21 @@ function findLayoutProblems(): readonly string[] {
 }
 
 const FUNCTIONS = [
-  plain,
+  copyRect,
   boxOf,
   nameOf,
-  shownRoot,
+  activeRoot,
   visibleRect,
   hides,
-  hiddenBy,
-  sidewaysScroll,
-  seenControls,
-  seenTexts,
+  clippedPixels,
+  horizontalScrollProblems,
+  visibleControls,
+  visibleTexts,
   controlProblems,
   hitSize,
   textProblems,
-  holderOf,
-  mayScrollOrShorten,
+  findTextContainer,
+  canScrollOrTruncate,
   textOverlaps,
   visibleOverlap,
   isOnLayer,

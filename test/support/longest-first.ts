@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The slowest test files, in descending order of duration. */
-const LONGEST = [
-  'test/levels/prove-levels.slow.test.ts',
+const SLOWEST_FILES = [
+  'test/levels/validate-levels.slow.test.ts',
   'test/properties/harmless-extras.slow.test.ts',
   'test/modes/matrix.slow.test.ts',
   'test/released/upgrade.slow.test.ts',
@@ -20,7 +20,7 @@ const LONGEST = [
   'test/e2e/screens-administration.test.ts',
   'test/e2e/screens-exchange.test.ts',
   'test/e2e/play-level-one-by-keyboard.test.ts',
-  'test/e2e/held-exam.test.ts',
+  'test/e2e/hosted-exam.test.ts',
   'test/e2e/trusted-results.test.ts',
   'test/e2e/upgrade.test.ts',
   'test/e2e/coach-by-keyboard.test.ts',
@@ -29,7 +29,7 @@ const LONGEST = [
   'test/e2e/wizards-windows.test.ts',
   'test/e2e/classroom.test.ts',
   'test/e2e/two-tabs.test.ts',
-  'test/e2e/write-level.test.ts',
+  'test/e2e/level-editor.test.ts',
   'test/e2e/screens-room.test.ts',
   'test/e2e/screens-shell.test.ts',
   'test/unit/exam/items.slow.test.ts',
@@ -44,15 +44,15 @@ const LONGEST = [
  * Runs the slowest files first. A slow file that started last would keep one core busy while the others were
  * idle.
  */
-export class LongestFirst extends BaseSequencer {
+export class LongestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    const gone = LONGEST.filter((file) => !existsSync(file));
-    if (gone.length > 0)
-      throw new Error(`test/support/longest-first.ts lists missing files: ${gone.join(', ')}`);
+    const missing = SLOWEST_FILES.filter((file) => !existsSync(file));
+    if (missing.length > 0)
+      throw new Error(`test/support/longest-first.ts lists missing files: ${missing.join(', ')}`);
     const sorted = await super.sort(files);
     const rank = ({ moduleId }: TestSpecification) => {
-      const place = LONGEST.findIndex((file) => moduleId.includes(file));
-      return place === -1 ? LONGEST.length : place;
+      const index = SLOWEST_FILES.findIndex((file) => moduleId.includes(file));
+      return index === -1 ? SLOWEST_FILES.length : index;
     };
     return sorted.toSorted((a, b) => rank(a) - rank(b));
   }

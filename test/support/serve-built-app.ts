@@ -23,10 +23,10 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
     project.provide('baseUrl', running.endsWith('/') ? running : `${running}/`);
     return async () => {};
   }
-  built.clusterRoom ??= buildForPlayers();
+  built.clusterRoom ??= buildForProduction();
   await built.clusterRoom;
   const server = await servePreview();
-  project.provide('baseUrl', addressOf(server));
+  project.provide('baseUrl', getPreviewUrl(server));
   return () => server.close();
 }
 
@@ -34,7 +34,7 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
 const built = globalThis as { clusterRoom?: Promise<void> };
 
 /** Overrides the test runner's NODE_ENV, which would select React's development build. */
-async function buildForPlayers(): Promise<void> {
+async function buildForProduction(): Promise<void> {
   const before = process.env['NODE_ENV'];
   process.env['NODE_ENV'] = 'production';
   try {
@@ -46,19 +46,19 @@ async function buildForPlayers(): Promise<void> {
 
 /** Serves `dist` on a free loopback port. */
 export async function servePreview(): Promise<PreviewServer> {
-  const port = await freePort();
+  const port = await findFreePort();
   return preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port, strictPort: true } });
 }
 
 /** Returns a preview server's URL, with a trailing slash. */
-export function addressOf(server: PreviewServer): string {
+export function getPreviewUrl(server: PreviewServer): string {
   const url = server.resolvedUrls?.local[0];
   if (url === undefined) throw new Error('The preview server has no address');
   return url;
 }
 
 /** Finds an unused loopback port. */
-export function freePort(): Promise<number> {
+export function findFreePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const probe = createServer();
     probe.once('error', reject);

@@ -10,13 +10,13 @@ import {
 } from '#domain';
 import { hours } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
-import { exampleDirectory } from '../../src/scenarios/lab-setup.ts';
+import { exampleActiveDirectory } from '../../src/scenarios/lab-setup.ts';
 
 /** Creates the setup for a catalog device in rack A. */
 function device(name: string, model: DeviceModelName, unit: number, switchedOn: boolean): DeviceSetup {
   const { deviceKind, heightUnits, ports, uplink } = deviceModels[model];
-  const leadsOut = uplink || deviceKind === 'lanSwitch';
-  return { name, model, rack: 'A', unit, deviceKind, heightUnits, ports, switchedOn, uplink: leadsOut };
+  const hasUplink = uplink || deviceKind === 'lanSwitch';
+  return { name, model, rack: 'A', unit, deviceKind, heightUnits, ports, switchedOn, uplink: hasUplink };
 }
 
 /**
@@ -52,7 +52,7 @@ export function twoNodeRoom(): WorldSetup {
       edition: 'enterprise',
       windowsComponents,
     })),
-    directory: exampleDirectory('DC1'),
+    directory: exampleActiveDirectory('DC1'),
     accounts: [],
     mailUsers: 500,
     objectives: [],

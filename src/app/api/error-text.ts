@@ -1,5 +1,5 @@
 import type { TFunction } from 'i18next';
-import type { Refused } from './ask-server.ts';
+import type { ApiError } from './api-request.ts';
 
 const codes = [
   'wrongPin',
@@ -28,7 +28,7 @@ const codes = [
 ] as const;
 
 /** Returns the localized message for an API error. */
-export function errorText({ code, detail }: Refused, t: TFunction<'class'>): string {
+export function formatApiError({ code, detail }: ApiError, t: TFunction<'class'>): string {
   const known = codes.find((one) => one === code);
   return t(`error.${known ?? 'failed'}`, { detail });
 }

@@ -1,14 +1,14 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
-import { levelTextOf } from '../game/level-text.ts';
+import { getLocalizedLevelText } from '../game/level-text.ts';
 import { hrefOf, MAX_SEED } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
-import { useKeptRuns } from '../shell/use-kept-runs.ts';
 import { usePromise } from '../shell/use-promise.ts';
-import { BriefingPicture, BriefingStory } from './briefing-parts.tsx';
+import { useSavedRuns } from '../shell/use-saved-runs.ts';
+import { BriefingText, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId }: { readonly levelId: string }) {
@@ -16,7 +16,7 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
   const { keeper } = useServices();
   const level = usePromise(() => loadAnyLevel(keeper, levelId), levelId);
   if (level === null) return <Loading />;
-  const text = levelTextOf(level, i18n.language);
+  const text = getLocalizedLevelText(level, i18n.language);
   return (
     <div className="app-screen briefing">
       <main className="app-page briefing-page" id="main" tabIndex={-1}>
@@ -26,10 +26,10 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
             {t('course.title')}
           </a>
         </header>
-        <BriefingStory level={level} />
+        <BriefingText level={level} />
         <div className="briefing-column">
           <StartForm levelId={levelId} />
-          <BriefingPicture level={level} />
+          <BriefingTopologyAndObjectives level={level} />
         </div>
       </main>
     </div>
@@ -38,7 +38,7 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
 
 function StartForm({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('app');
-  const runs = useKeptRuns();
+  const runs = useSavedRuns();
   const id = useId();
   const [seed, setSeed] = useState('');
   const isRunning = runs?.some((run) => run.levelId === levelId && run.outcome === 'running') === true;

@@ -1,21 +1,21 @@
 import { useTranslation } from 'react-i18next';
 import type { WorldSetup } from '#domain';
 import { formatNumber } from '#i18n';
-import { DRAWING, topologyPlan } from './topology-plan.ts';
+import { layOutTopology, TOPOLOGY_DIMENSIONS } from './topology-layout.ts';
 import './topology.css';
 
-const { node: NODE, gap: GAP, switch: SWITCH, array: ARRAY } = DRAWING;
+const { node: NODE, gap: GAP, switch: SWITCH, array: ARRAY } = TOPOLOGY_DIMENSIONS;
 const NODE_BOTTOM = NODE.y + NODE.height;
 const MB_PER_GB = 1024;
 
 /** A diagram of the topology that the trainee must build, generated from the level's setup. */
-export function Topology({ setup }: { readonly setup: WorldSetup }) {
+export function TopologyDiagram({ setup }: { readonly setup: WorldSetup }) {
   const { t } = useTranslation(['app', 'common']);
-  const plan = topologyPlan(setup);
+  const plan = layOutTopology(setup);
   const { width, names } = plan;
-  const named = Object.values(setup.mailboxes ?? {}).reduce((sum, one) => sum + one.users, 0);
-  const users = t('app:brief.users', { users: formatNumber(Math.max(setup.mailUsers, named)) });
-  const said = t('app:brief.pictureLabel', {
+  const mailboxUsers = Object.values(setup.mailboxes ?? {}).reduce((sum, one) => sum + one.users, 0);
+  const users = t('app:brief.users', { users: formatNumber(Math.max(setup.mailUsers, mailboxUsers)) });
+  const description = t('app:brief.pictureLabel', {
     users,
     switches: names.switches.join(', '),
     nodes: names.nodes.join(', '),
@@ -28,11 +28,11 @@ export function Topology({ setup }: { readonly setup: WorldSetup }) {
       : t('common:size.gb', { value: formatNumber(mb / MB_PER_GB) });
   return (
     <figure className="topology">
-      <svg viewBox={`0 0 ${width} ${DRAWING.height}`} role="img" aria-label={said}>
+      <svg viewBox={`0 0 ${width} ${TOPOLOGY_DIMENSIONS.height}`} role="img" aria-label={description}>
         <Users x={width / 2} text={users} />
         <Lines plan={plan} />
         <Box {...SWITCH} x={8} width={width - 16} name={names.switches.join(' · ')} kind="switch" />
-        {plan.frame !== null && <Frame {...plan.frame} name={t('app:brief.cluster')} />}
+        {plan.frame !== null && <ClusterOutline {...plan.frame} name={t('app:brief.cluster')} />}
         {plan.computers.map(({ name, x, isNode }) => (
           <Box key={name} {...NODE} x={x} name={name} kind={isNode ? 'node' : 'server'} />
         ))}
@@ -56,7 +56,7 @@ export function Topology({ setup }: { readonly setup: WorldSetup }) {
   );
 }
 
-function Lines({ plan }: { readonly plan: ReturnType<typeof topologyPlan> }) {
+function Lines({ plan }: { readonly plan: ReturnType<typeof layOutTopology> }) {
   const middle = plan.width / 2;
   const bend = 50;
   return (
@@ -83,7 +83,7 @@ function Lines({ plan }: { readonly plan: ReturnType<typeof topologyPlan> }) {
   );
 }
 
-function Frame(props: { readonly x: number; readonly width: number; readonly name: string }) {
+function ClusterOutline(props: { readonly x: number; readonly width: number; readonly name: string }) {
   return (
     <g className="topology-frame">
       <rect x={props.x - 9} y={NODE.y - 12} width={props.width + 18} height={NODE.height + 38} rx="9" />

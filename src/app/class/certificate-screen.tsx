@@ -1,27 +1,27 @@
 import { type FormEvent, useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CertificateAnswer } from '#exam';
-import { textsFor } from '#i18n';
+import type { CertificateLookupResult } from '#exam';
+import { selectTranslation } from '#i18n';
 import type { Result } from '#kernel';
-import { askServer, type Refused } from '../api/ask-server.ts';
-import { errorText } from '../api/error-text.ts';
+import { type ApiError, apiRequest } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
 import { navigate } from '../routes/use-route.ts';
 import './class.css';
 
 /** A public page for checking whether this server issued a certificate and whether it is still valid. */
-export function CertificateScreen({ code }: { readonly code: string | null }) {
+export function VerifyCertificateScreen({ code }: { readonly code: string | null }) {
   const { t } = useTranslation('class');
-  const [found, setFound] = useState<Result<CertificateAnswer, Refused> | null>(null);
+  const [found, setFound] = useState<Result<CertificateLookupResult, ApiError> | null>(null);
   const id = useId();
   useEffect(() => {
     setFound(null);
     if (code === null) return;
-    let isWanted = true;
-    void askServer<CertificateAnswer>('GET', `certificates/${encodeURIComponent(code)}`).then(
-      (answer) => isWanted && setFound(answer),
+    let isActive = true;
+    void apiRequest<CertificateLookupResult>('GET', `certificates/${encodeURIComponent(code)}`).then(
+      (response) => isActive && setFound(response),
     );
     return () => {
-      isWanted = false;
+      isActive = false;
     };
   }, [code]);
   const submit = (event: FormEvent<HTMLFormElement>) => {
@@ -34,7 +34,7 @@ export function CertificateScreen({ code }: { readonly code: string | null }) {
     <div className="app-screen">
       <main className="class-join app-card" id="main" tabIndex={-1}>
         <h1>{t('certificate.title')}</h1>
-        <div role="status">{found !== null && <Found found={found} />}</div>
+        <div role="status">{found !== null && <LookupResult found={found} />}</div>
         <form key={code} onSubmit={submit}>
           <label htmlFor={id}>{t('certificate.code')}</label>
           <input id={id} name="code" defaultValue={code ?? ''} autoComplete="off" required maxLength={40} />
@@ -48,19 +48,19 @@ export function CertificateScreen({ code }: { readonly code: string | null }) {
   );
 }
 
-function Found({ found }: { readonly found: Result<CertificateAnswer, Refused> }) {
+function LookupResult({ found }: { readonly found: Result<CertificateLookupResult, ApiError> }) {
   const { t, i18n } = useTranslation('class');
   if (!found.ok)
     return (
       <p className="app-notice" data-kind="error">
-        {errorText(found.error, t)}
+        {formatApiError(found.error, t)}
       </p>
     );
   const { isChanged, isPassed, name, titles, finishedAt, points, keptUntil } = found.value;
   const date = (at: number) => new Date(at).toLocaleDateString(i18n.language, { dateStyle: 'long' });
   const facts = [
     ['name', name],
-    ['exam', textsFor(titles, i18n.language) ?? ''],
+    ['exam', selectTranslation(titles, i18n.language) ?? ''],
     ['date', date(finishedAt)],
     ['result', t(isPassed ? 'certificate.passed' : 'certificate.failed', { points })],
   ] as const;

@@ -1,30 +1,30 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { WhyOver } from '#classroom';
-import { loadTexts } from '#i18n';
+import type { DisconnectReason } from '#classroom';
+import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { RoomScreen } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { ClassStrip } from './class-strip.tsx';
+import { ClassPanel } from './class-panel.tsx';
 import { JoinForm } from './join-form.tsx';
-import { launchPage } from './launch.tsx';
-import { forget, openSeat, type SeatEntry } from './open-seat.ts';
+import { renderLtiLaunchPage } from './lti-launch.tsx';
+import { abandonSeat, type OpenSeatResult, openSeat } from './open-seat.ts';
 import './class.css';
 
 /** Loaded on demand, so that only candidates download the exam code and texts. */
-const HeldScreen = lazyView(async () => {
-  const [{ HeldScreen: screen }] = await Promise.all([
-    import('../hosted-exam/held-screen.tsx'),
-    loadTexts('practice'),
+const HostedExamScreen = lazyView(async () => {
+  const [{ HostedExamScreen: screen }] = await Promise.all([
+    import('../hosted-exam/hosted-exam-screen.tsx'),
+    loadTranslations('practice'),
   ]);
   return screen;
 });
 
 /** How often to retry while waiting for a seat or for the server. */
-const ASK_AGAIN_MS = 2000;
+const RETRY_MS = 2000;
 
 interface ClassScreenProps {
   readonly pin: string | null;
@@ -34,35 +34,35 @@ interface ClassScreenProps {
 
 /** The trainee's view of a class. LTI launches also redirect here, with a seat token or an error code. */
 export function ClassScreen({ pin, path }: ClassScreenProps) {
-  return launchPage(pin) ?? <Place pin={pin} path={path} />;
+  return renderLtiLaunchPage(pin) ?? <SeatView pin={pin} path={path} />;
 }
 
 /** Shows the join form, a waiting page or the trainee's seat. */
-function Place({ pin, path }: ClassScreenProps) {
+function SeatView({ pin, path }: ClassScreenProps) {
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
-  const [entry, setEntry] = useState<SeatEntry | null>(null);
+  const [entry, setEntry] = useState<OpenSeatResult | null>(null);
   const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: changing `attempt` reopens the seat
   useEffect(() => {
     if (pin === null) return setEntry({ kind: 'join' });
-    let isWanted = true;
+    let isActive = true;
     let close = () => {};
-    const onOver = (why: WhyOver) => isWanted && setEntry({ kind: 'over', why });
+    const onOver = (why: DisconnectReason) => isActive && setEntry({ kind: 'over', why });
     void openSeat(services, pin, onOver).then((found) => {
       if (found.kind === 'seat') close = found.open.close;
-      if (isWanted) setEntry(found);
+      if (isActive) setEntry(found);
       else close();
     });
     return () => {
-      isWanted = false;
+      isActive = false;
       close();
     };
   }, [services, pin, attempt]);
   const isWaiting = entry?.kind === 'waits' || entry?.kind === 'noServer';
   useEffect(() => {
     if (!isWaiting) return;
-    const timer = setInterval(enterAgain, ASK_AGAIN_MS);
+    const timer = setInterval(enterAgain, RETRY_MS);
     return () => clearInterval(timer);
   }, [isWaiting, enterAgain]);
 
@@ -75,16 +75,16 @@ function Place({ pin, path }: ClassScreenProps) {
           key={attempt}
           game={entry.open.game}
           onRestart={() => void entry.open.restart().then(enterAgain)}
-          aside={<ClassStrip open={entry.open} />}
+          aside={<ClassPanel open={entry.open} />}
         />
       );
     case 'exam':
       return (
-        <HeldScreen
+        <HostedExamScreen
           path={path}
           pin={pin ?? ''}
           token={entry.token}
-          onOver={() => setEntry({ kind: 'over', why: 'unknown' })}
+          onSeatLost={() => setEntry({ kind: 'over', why: 'unknown' })}
           onNoServer={() => setEntry({ kind: 'noServer' })}
         />
       );
@@ -96,11 +96,11 @@ function Place({ pin, path }: ClassScreenProps) {
       return (
         <Waiting
           kind={entry.kind}
-          onOther={() => pin !== null && void forget(services, pin).then(enterAgain)}
+          onOther={() => pin !== null && void abandonSeat(services, pin).then(enterAgain)}
         />
       );
     case 'over':
-      return <Over why={entry.why} onHere={enterAgain} />;
+      return <DisconnectedPage why={entry.why} onHere={enterAgain} />;
   }
 }
 
@@ -128,7 +128,7 @@ function Waiting({
   );
 }
 
-function Over({ why, onHere }: { readonly why: WhyOver; readonly onHere: () => void }) {
+function DisconnectedPage({ why, onHere }: { readonly why: DisconnectReason; readonly onHere: () => void }) {
   const { t } = useTranslation('class');
   return (
     <NoticePage

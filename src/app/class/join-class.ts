@@ -1,45 +1,48 @@
-import { askServer } from '../api/ask-server.ts';
+import { apiRequest } from '../api/api-request.ts';
 import type { Services } from '../services/services.ts';
-import type { Keeper } from '../store/keeper.ts';
-import { readSeat, storeToken } from './kept-seat.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { readSeat, storeToken } from './stored-seat.ts';
 
 /** A request for a taken seat is stored separately, so that it cannot replace a seat that this browser already has. */
 const requestKey = (pin: string): string => `seat-request:${pin}`;
 
 /** Joins a class, or requests the seat if the name is taken. A returning trainee can rejoin offline. */
-export async function join({ keeper }: Services, pin: string, name: string, password?: string) {
-  const kept = await readSeat(keeper, pin);
-  const answer = await askServer<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
-    token: kept?.token ?? '',
+export async function joinClass({ keeper }: Services, pin: string, name: string, password?: string) {
+  const stored = await readSeat(keeper, pin);
+  const response = await apiRequest<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
+    token: stored?.token ?? '',
     body: { pin, name, ...(password === undefined ? {} : { password }) },
   });
-  if (!answer.ok) {
-    const isOwn = kept?.seat?.name.toLowerCase() === name.trim().toLowerCase();
-    return isOwn && answer.error.code === 'noServer' ? ({ ok: true } as const) : answer;
+  if (!response.ok) {
+    const isOwn = stored?.seat?.name.toLowerCase() === name.trim().toLowerCase();
+    return isOwn && response.error.code === 'noServer' ? ({ ok: true } as const) : response;
   }
-  const { token, isTaken } = answer.value;
+  const { token, isTaken } = response.value;
   await cancelSeatRequest(keeper, pin);
   await (isTaken ? keeper.write(requestKey(pin), token) : storeToken(keeper, pin, token));
-  return answer;
+  return response;
 }
 
 /** The state of this browser's seat request. Returns null if there is none, or if it has been granted. */
-export async function checkSeatRequest(keeper: Keeper, pin: string): Promise<'waits' | 'denied' | null> {
+export async function checkSeatRequest(
+  keeper: KeyValueStore,
+  pin: string,
+): Promise<'waits' | 'denied' | null> {
   const token = await keeper.read(requestKey(pin));
   if (typeof token !== 'string') return null;
-  const answer = await askServer<{ readonly waits?: true }>('GET', 'seat', { token });
-  if (!answer.ok) return answer.error.code === 'noSeat' ? 'denied' : 'waits';
-  if (answer.value.waits) return 'waits';
+  const response = await apiRequest<{ readonly waits?: true }>('GET', 'seat', { token });
+  if (!response.ok) return response.error.code === 'noSeat' ? 'denied' : 'waits';
+  if (response.value.waits) return 'waits';
   await storeToken(keeper, pin, token);
   await keeper.remove(requestKey(pin));
   return null;
 }
 
 /** Withdraws this browser's seat request. Returns false if there was none. */
-export async function cancelSeatRequest(keeper: Keeper, pin: string): Promise<boolean> {
+export async function cancelSeatRequest(keeper: KeyValueStore, pin: string): Promise<boolean> {
   const token = await keeper.read(requestKey(pin));
   if (typeof token !== 'string') return false;
   await keeper.remove(requestKey(pin));
-  void askServer('DELETE', 'seat/request', { token });
+  void apiRequest('DELETE', 'seat/request', { token });
   return true;
 }

@@ -1,40 +1,40 @@
 import { type FormEvent, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Refused } from '../api/ask-server.ts';
-import { errorText } from '../api/error-text.ts';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
-import { join } from './join-class.ts';
+import { joinClass } from './join-class.ts';
 
 /** Prompts for a PIN and a name, and for a password if the exam session requires one. */
 export function JoinForm({ pin, onJoined }: { readonly pin: string | null; readonly onJoined: () => void }) {
   const { t } = useTranslation('class');
   const services = useServices();
-  const [problem, setProblem] = useState<Refused | null>(null);
-  const [isAsking, setAsking] = useState(false);
-  const [isLocked, setLocked] = useState(false);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const [isSubmitting, setSubmitting] = useState(false);
+  const [needsPassword, setNeedsPassword] = useState(false);
   const id = useId();
   const first = useRef<HTMLInputElement>(null);
   useEffect(() => first.current?.focus(), []);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const form = new FormData(event.currentTarget);
-    const wanted = String(form.get('pin') ?? '').replace(/\D/g, '');
-    setAsking(true);
+    const enteredPin = String(form.get('pin') ?? '').replace(/\D/g, '');
+    setSubmitting(true);
     const password = form.get('password');
-    const answer = await join(
+    const response = await joinClass(
       services,
-      wanted,
+      enteredPin,
       String(form.get('name') ?? ''),
       ...(password === null ? [] : [String(password)]),
     );
-    setAsking(false);
-    if (!answer.ok) {
-      if (answer.error.code === 'needsPassword') setLocked(true);
-      return setProblem(answer.error);
+    setSubmitting(false);
+    if (!response.ok) {
+      if (response.error.code === 'needsPassword') setNeedsPassword(true);
+      return setProblem(response.error);
     }
-    if (wanted === pin) onJoined();
-    else navigate({ screen: 'class', pin: wanted });
+    if (enteredPin === pin) onJoined();
+    else navigate({ screen: 'class', pin: enteredPin });
   };
   return (
     <div className="app-screen">
@@ -56,13 +56,13 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
             maxLength={12}
           />
           <NameField field={pin === null ? undefined : first} />
-          {isLocked && <PasswordField />}
+          {needsPassword && <PasswordField />}
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
-              {errorText(problem, t)}
+              {formatApiError(problem, t)}
             </p>
           )}
-          <button type="submit" className="app-button" data-kind="primary" disabled={isAsking}>
+          <button type="submit" className="app-button" data-kind="primary" disabled={isSubmitting}>
             {t('join.go')}
           </button>
         </form>

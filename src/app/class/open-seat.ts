@@ -1,93 +1,104 @@
 import { levelIndex } from 'virtual:levels';
 import {
-  attemptOf,
+  type ConnectionState,
   Desk,
-  DeskLine,
-  type DeskMemory,
-  type LineState,
+  DeskConnection,
+  type DisconnectReason,
+  getAttemptNumber,
+  type SavedDeskState,
   type Seat,
-  type WhyOver,
 } from '#classroom';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
 import { createSession, fullLog, type RecordedRun, type Session } from '#session';
-import { askServer, type Refused } from '../api/ask-server.ts';
-import { browserLine } from '../api/browser-line.ts';
-import { enterClassSession, leaveGame } from '../game/enter-game.ts';
+import { type ApiError, apiRequest } from '../api/api-request.ts';
+import { browserSocketHost } from '../api/browser-socket-host.ts';
+import { activateClassSession, closeActiveGame } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
-import { knowsHeld } from '../hosted-exam/held-record.ts';
+import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import type { Services } from '../services/services.ts';
-import { createStore, type Followed } from '../store/external-store.ts';
-import { type RunRecord, setAsideRun, writeRun } from '../store/runs.ts';
-import { type Dealings, deal } from './dealings.ts';
+import { createStore, type ReadableStore } from '../store/external-store.ts';
+import { archiveRun, type RunRecord, writeRun } from '../store/runs.ts';
+import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
+import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { cancelSeatRequest, checkSeatRequest } from './join-class.ts';
-import { FRESH, forgetSeat, type KeptSeat, readSeat, storeToken, writeSeat } from './kept-seat.ts';
-import { LedPacer } from './led-pacer.ts';
+import {
+  deleteStoredSeat,
+  INITIAL_DESK_STATE,
+  readSeat,
+  type StoredSeat,
+  storeToken,
+  writeSeat,
+} from './stored-seat.ts';
 
 /** The server's copy of a seat and its run. */
-interface SeatAnswer extends RecordedRun {
+interface SeatResponse extends RecordedRun {
   readonly seat: Seat;
   readonly level: CompiledLevel;
   readonly kept: { readonly attempt: number; readonly seq: number };
 }
 
 /** The seat that a trainee is using, with its game and its connection to the class server. */
-export interface OpenSeat {
+export interface ActiveSeat {
   readonly seat: Seat;
   readonly game: Game;
-  readonly line: Followed<LineState>;
-  readonly dealings: Dealings;
+  readonly line: ReadableStore<ConnectionState>;
+  readonly dealings: InstructorChannel;
   /** Replaces a placeholder name with the trainee's chosen name. */
-  rename(name: string): Promise<Result<unknown, Refused>>;
+  rename(name: string): Promise<Result<unknown, ApiError>>;
   /** Restarts the level as a new attempt. */
   restart(): Promise<void>;
   close(): void;
 }
 
-export type SeatEntry =
+export type OpenSeatResult =
   /** The PIN belongs to an exam session. */
   | { readonly kind: 'exam'; readonly token: string }
-  | { readonly kind: 'seat'; readonly open: OpenSeat }
+  | { readonly kind: 'seat'; readonly open: ActiveSeat }
   /** This browser has not joined the class yet. */
   | { readonly kind: 'join' }
   /** The name is in use, and the instructor has not yet approved this browser's request for the seat. */
   | { readonly kind: 'waits' }
   | { readonly kind: 'denied' }
   | { readonly kind: 'noServer' }
-  | { readonly kind: 'over'; readonly why: WhyOver };
+  | { readonly kind: 'over'; readonly why: DisconnectReason };
 
-interface Found {
+interface RestoredRun {
   readonly session: Session;
-  readonly memory: DeskMemory;
-  readonly run: KeptSeat['run'];
+  readonly memory: SavedDeskState;
+  readonly run: StoredSeat['run'];
 }
 
 /**
  * Restores the local run, or the server's copy if it is further along because the trainee used another
  * browser.
  */
-async function furthest(kept: KeptSeat, answer: SeatAnswer | null): Promise<Found | null> {
-  const opened = kept.run === null ? null : await openAnySave(kept.run.save, () => answer?.level ?? null);
-  const own = opened?.ok === true ? opened.value : null;
-  if (answer === null) return own === null ? null : { session: own, memory: kept, run: kept.run };
-  const { seat, level, entries } = answer;
+async function restoreLatestRun(
+  stored: StoredSeat,
+  response: SeatResponse | null,
+): Promise<RestoredRun | null> {
+  const opened =
+    stored.run === null ? null : await openAnySave(stored.run.save, () => response?.level ?? null);
+  const local = opened?.ok === true ? opened.value : null;
+  if (response === null) return local === null ? null : { session: local, memory: stored, run: stored.run };
+  const { seat, level, entries } = response;
   // The trainee restarted in this browser, so the server's run is out of date.
-  if (own === null && kept.restarts >= answer.kept.attempt)
-    return { session: createSession({ level, seed: seat.seed }), memory: kept, run: null };
-  const attempt = own === null ? 0 : attemptOf(kept, own);
+  if (local === null && stored.restarts >= response.kept.attempt)
+    return { session: createSession({ level, seed: seat.seed }), memory: stored, run: null };
+  const attempt = local === null ? 0 : getAttemptNumber(stored, local);
   const isBehind =
-    answer.kept.attempt > attempt ||
-    (answer.kept.attempt === attempt && entries.length > (own === null ? 0 : fullLog(own).length));
-  if (own !== null && !isBehind) return { session: own, memory: kept, run: kept.run };
-  const memory = own === null ? FRESH : kept;
-  const replayed = await replayRun(level, seat.seed, { ...answer, hash: null });
+    response.kept.attempt > attempt ||
+    (response.kept.attempt === attempt && entries.length > (local === null ? 0 : fullLog(local).length));
+  if (local !== null && !isBehind) return { session: local, memory: stored, run: stored.run };
+  const memory = local === null ? INITIAL_DESK_STATE : stored;
+  const replayed = await replayRun(level, seat.seed, { ...response, hash: null });
   // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
   return replayed.ok
-    ? { session: replayed.value, memory: { ...memory, restarts: answer.kept.attempt - 1 }, run: null }
+    ? { session: replayed.value, memory: { ...memory, restarts: response.kept.attempt - 1 }, run: null }
     : {
         session: createSession({ level, seed: seat.seed }),
-        memory: { ...memory, restarts: answer.kept.attempt },
+        memory: { ...memory, restarts: response.kept.attempt },
         run: null,
       };
 }
@@ -98,96 +109,98 @@ async function furthest(kept: KeptSeat, answer: SeatAnswer | null): Promise<Foun
 export async function openSeat(
   services: Services,
   pin: string,
-  onOver: (why: WhyOver) => void,
-): Promise<SeatEntry> {
+  onOver: (why: DisconnectReason) => void,
+): Promise<OpenSeatResult> {
   // Save any open game first, because it may belong to this seat.
-  await leaveGame();
+  await closeActiveGame();
   const request = await checkSeatRequest(services.keeper, pin);
   if (request !== null) return { kind: request };
-  const kept = await readSeat(services.keeper, pin);
-  if (kept === null) return { kind: 'join' };
-  const { token } = kept;
-  const answer = await askServer<SeatAnswer | { readonly waits: true } | { readonly isExam: true }>(
+  const stored = await readSeat(services.keeper, pin);
+  if (stored === null) return { kind: 'join' };
+  const { token } = stored;
+  const response = await apiRequest<SeatResponse | { readonly waits: true } | { readonly isExam: true }>(
     'GET',
     'seat',
     { token },
   );
-  if (!answer.ok && answer.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
-  const known = answer.ok ? answer.value : null;
+  if (!response.ok && response.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
+  const known = response.ok ? response.value : null;
   if (known !== null && 'waits' in known) return { kind: 'waits' };
-  if (known === null && (await knowsHeld(services.keeper, pin, token))) return { kind: 'exam', token };
+  if (known === null && (await hasHostedExamRecord(services.keeper, pin, token)))
+    return { kind: 'exam', token };
   if (known !== null && 'isExam' in known) return { kind: 'exam', token };
-  const found = await furthest(kept, known);
-  const seat = known?.seat ?? kept.seat;
+  const found = await restoreLatestRun(stored, known);
+  const seat = known?.seat ?? stored.seat;
   if (found === null || seat === null) return { kind: 'noServer' };
-  return { kind: 'seat', open: await sitDown(services, pin, { ...kept, seat }, found, onOver) };
+  return { kind: 'seat', open: await activateSeat(services, pin, { ...stored, seat }, found, onOver) };
 }
 
-async function sitDown(
+async function activateSeat(
   services: Services,
   pin: string,
-  { seat, token }: KeptSeat & { readonly seat: Seat },
-  { session, memory, run }: Found,
-  onOver: (why: WhyOver) => void,
-): Promise<OpenSeat> {
-  const state = createStore<LineState>({ isUp: false, waitsSince: null });
+  { seat, token }: StoredSeat & { readonly seat: Seat },
+  { session, memory, run }: RestoredRun,
+  onOver: (why: DisconnectReason) => void,
+): Promise<ActiveSeat> {
+  const state = createStore<ConnectionState>({ isUp: false, waitsSince: null });
   const desk = new Desk(
     session,
     memory,
     (newer) => {
-      dealings.take(newer);
+      channel.take(newer);
       void game.flush();
     },
     () => Date.now(),
   );
-  const dealings = deal(session, memory.orders, (now) => {
+  const channel = createInstructorChannel(session, memory.orders, (now) => {
     Object.assign(desk, now);
-    line.tell();
+    connection.sync();
   });
-  const keep = (kept: Partial<KeptSeat> & Pick<KeptSeat, 'run'>) =>
-    writeSeat(services.keeper, pin, { version: 1, token, seat, ...desk.memory(), ...kept });
-  const game = await enterClassSession(services, session, run ?? { hints: {}, joined: [] }, {
+  const save = (stored: Partial<StoredSeat> & Pick<StoredSeat, 'run'>) =>
+    writeSeat(services.keeper, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
+  const game = await activateClassSession(services, session, run ?? { hints: {}, joined: [] }, {
     isOwn: true,
     home: { screen: 'class', pin },
-    makePacer: (_session, host) => new LedPacer(desk, host, seat.settings.clock === 'class'),
-    keep: takenHome(services, (record) => keep({ run: record })),
+    createPacer: (_session, host) =>
+      new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
+    saveRun: withPersonalCopy(services, (record) => save({ run: record })),
   });
-  const line = new DeskLine(desk, token, browserLine, {
+  const connection = new DeskConnection(desk, token, browserSocketHost, {
     onState: (next) => state.set(next),
-    onOver: (why) => {
-      void leaveGame();
+    onEnded: (why) => {
+      void closeActiveGame();
       onOver(why);
     },
   });
-  const stop = tellOfDeeds(game, desk, line);
+  const stop = syncOnChange(game, desk, connection);
   const close = () => {
     stop();
-    line.close();
+    connection.close();
   };
   return {
     seat,
     game,
     line: state,
-    dealings,
-    rename: (name) => askServer('POST', 'seat/name', { token, body: { name } }),
+    dealings: channel,
+    rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
     async restart() {
       close();
-      await leaveGame();
-      await keep({ ...desk.memoryAnew(), run: null });
+      await closeActiveGame();
+      await save({ ...desk.getRestartState(), run: null });
     },
     close,
   };
 }
 
 /** Also saves a finished class run as a personal run, so that it remains after the class is deleted. */
-function takenHome({ keeper, ownLevels }: Services, keep: (run: RunRecord) => Promise<void>) {
-  let isHome = false;
+function withPersonalCopy({ keeper, ownLevels }: Services, save: (run: RunRecord) => Promise<void>) {
+  let isCopied = false;
   return async (run: RunRecord) => {
-    await keep(run);
+    await save(run);
     const isKnown = levelIndex.some(({ id }) => id === run.levelId) || run.levelId in ownLevels.get();
-    if (run.outcome === 'running' || isHome || !isKnown) return;
-    isHome = true;
-    await setAsideRun(keeper, run.levelId);
+    if (run.outcome === 'running' || isCopied || !isKnown) return;
+    isCopied = true;
+    await archiveRun(keeper, run.levelId);
     await writeRun(keeper, run);
   };
 }
@@ -196,7 +209,7 @@ function takenHome({ keeper, ownLevels }: Services, keep: (run: RunRecord) => Pr
  * Syncs immediately after each command and at the end of the run, and keeps the hint count current. Returns a
  * function that unsubscribes.
  */
-function tellOfDeeds({ session, director }: Game, desk: Desk, line: DeskLine): () => void {
+function syncOnChange({ session, director }: Game, desk: Desk, connection: DeskConnection): () => void {
   const countHints = () => {
     desk.hints = Object.values(director.shown()).reduce((sum, stages) => sum + stages, 0);
   };
@@ -206,7 +219,7 @@ function tellOfDeeds({ session, director }: Game, desk: Desk, line: DeskLine): (
     director.subscribe(countHints),
     session.subscribe(() => {
       const { length } = session.log();
-      if (length !== logged || session.frame().world.goal.outcome !== 'running') line.tell();
+      if (length !== logged || session.frame().world.goal.outcome !== 'running') connection.sync();
       logged = length;
     }),
   ];
@@ -216,11 +229,11 @@ function tellOfDeeds({ session, director }: Game, desk: Desk, line: DeskLine): (
 }
 
 /** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */
-export async function takeLaunched({ keeper }: Services, pin: string, token: string): Promise<void> {
+export async function storeLaunchToken({ keeper }: Services, pin: string, token: string): Promise<void> {
   await storeToken(keeper, pin, token);
 }
 
 /** Withdraws a pending seat request or, if there is none, forgets this browser's seat. */
-export async function forget({ keeper }: Services, pin: string): Promise<void> {
-  if (!(await cancelSeatRequest(keeper, pin))) await forgetSeat(keeper, pin);
+export async function abandonSeat({ keeper }: Services, pin: string): Promise<void> {
+  if (!(await cancelSeatRequest(keeper, pin))) await deleteStoredSeat(keeper, pin);
 }

@@ -1,16 +1,16 @@
 import type { Command, CommandOf, PortId, World } from '#domain';
 import {
   cableAt,
-  chartPath,
+  chartStatePath,
   computerState,
-  groupBusy,
+  findNicOnNetwork,
+  isGroupBusy,
   members,
-  nicOn,
   portsOf,
   rows,
 } from '#domain/selectors';
-import { namesNobody, type Session, withNames } from '#session';
-import { isThere } from './results.ts';
+import { hasUnresolvedPlaceholders, resolvePlaceholders, type Session } from '#session';
+import { isStepComplete } from './step-completion.ts';
 
 /** The trainee's next action: submit a command, wait, or nothing because the run has ended. */
 export type NextStep =
@@ -27,7 +27,7 @@ export type NextStep =
 export function nextStep(session: Session): NextStep {
   const { world } = session.frame();
   if (world.goal.outcome !== 'running') return { kind: 'ended' };
-  const isBusy = isWorking(world);
+  const isBusy = hasPendingOperation(world);
   const met = new Set(world.goal.objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
   const { reference } = session.level;
   const before: Command[] = [];
@@ -35,12 +35,12 @@ export function nextStep(session: Session): NextStep {
     untilObjective === null || met.has(untilObjective);
   const from = reference.findLastIndex((step) => step.untilObjective !== null && isOpen(step));
   for (const step of reference.slice(Math.max(0, from))) {
-    const command = withNames(world, step.command);
-    if (!isOpen(step) || namesNobody(command)) break;
+    const command = resolvePlaceholders(world, step.command);
+    if (!isOpen(step) || hasUnresolvedPlaceholders(command)) break;
     before.push(command);
-    if (isThere(world, command, before)) continue;
-    const fitting = fitted(world, command);
-    if (session.query(fitting).ok) return { kind: 'give', command: fitting };
+    if (isStepComplete(world, command, before)) continue;
+    const adapted = adaptCommand(world, command);
+    if (session.query(adapted).ok) return { kind: 'give', command: adapted };
     // A rejected command may become valid when the current operation finishes.
     if (isBusy) break;
   }
@@ -48,35 +48,36 @@ export function nextStep(session: Session): NextStep {
 }
 
 /** States of a Cluster service that is about to join or form the cluster. */
-const onTheWay = ['starting', 'joining', 'arbitrating', 'forming'];
+const STARTUP_STATES = ['starting', 'joining', 'arbitrating', 'forming'];
 
 /** Whether a job, startup, shutdown or group transition is in progress. */
-function isWorking(world: World): boolean {
+function hasPendingOperation(world: World): boolean {
   const moves = (state: string) => state === 'starting' || state === 'shuttingDown';
   return (
     rows(world, 'job').some(({ state }) => state === 'running') ||
     rows(world, 'node').some(
-      ({ id }) => moves(computerState(world, id)) || onTheWay.includes(chartPath(world, `clussvc:${id}`)),
+      ({ id }) =>
+        moves(computerState(world, id)) || STARTUP_STATES.includes(chartStatePath(world, `clussvc:${id}`)),
     ) ||
-    rows(world, 'group').some(({ id }) => groupBusy(world, id))
+    rows(world, 'group').some(({ id }) => isGroupBusy(world, id))
   );
 }
 
 /** Adapts a reference command to the free ports and the names that the trainee chose. */
-function fitted(world: World, command: Command): Command {
+function adaptCommand(world: World, command: Command): Command {
   if (command.type === 'connectCable') return withFreePorts(world, command);
-  if (command.type === 'createResource') return withOwnNetwork(world, command);
+  if (command.type === 'createResource') return withMatchingNetwork(world, command);
   return command;
 }
 
 /** Selects the network by address, because the trainee may have named it differently. */
-function withOwnNetwork(world: World, command: CommandOf<'createResource'>): Command {
+function withMatchingNetwork(world: World, command: CommandOf<'createResource'>): Command {
   const { address } = command.parameters as { readonly address?: string };
   const [first] = members(world);
   if (address === undefined || first === undefined) return command;
   const [part] = address.split('.');
   const network = rows(world, 'network').find((row) =>
-    nicOn(world, first.id, row)?.address.startsWith(`${part}.`),
+    findNicOnNetwork(world, first.id, row)?.address.startsWith(`${part}.`),
   );
   if (network === undefined) return command;
   return { ...command, parameters: { ...command.parameters, network: network.name } };

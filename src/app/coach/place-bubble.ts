@@ -14,7 +14,7 @@ interface Size {
 /** The margin between the bubble and its target or the viewport edge. */
 const GAP = 12;
 
-export function boxAround(boxes: readonly Box[]): Box {
+export function boundingBox(boxes: readonly Box[]): Box {
   const left = Math.min(...boxes.map((box) => box.left));
   const top = Math.min(...boxes.map((box) => box.top));
   const right = Math.max(...boxes.map((box) => box.left + box.width));
@@ -23,19 +23,19 @@ export function boxAround(boxes: readonly Box[]): Box {
 }
 
 /** The area of the intersection, in square pixels. */
-export function overlap(a: Box, b: Box): number {
+export function overlapArea(a: Box, b: Box): number {
   const width = Math.min(a.left + a.width, b.left + b.width) - Math.max(a.left, b.left);
   const height = Math.min(a.top + a.height, b.top + b.height) - Math.max(a.top, b.top);
   return width > 0 && height > 0 ? width * height : 0;
 }
 
 /** Bubble positions in the four corners of a box, bottom corners first. */
-export function cornersOf(box: Box, bubble: Size): readonly Box[] {
+export function cornerPositions(box: Box, bubble: Size): readonly Box[] {
   const [left, right] = [box.left + GAP, box.left + box.width - bubble.width - GAP];
-  const [top, foot] = [box.top + GAP, box.top + box.height - bubble.height - GAP];
+  const [top, bottom] = [box.top + GAP, box.top + box.height - bubble.height - GAP];
   return [
-    { left, top: foot, ...bubble },
-    { left: right, top: foot, ...bubble },
+    { left, top: bottom, ...bubble },
+    { left: right, top: bottom, ...bubble },
     { left, top, ...bubble },
     { left: right, top, ...bubble },
   ];
@@ -45,16 +45,21 @@ export function cornersOf(box: Box, bubble: Size): readonly Box[] {
  * Places the bubble in a preferred position or next to its target. `keepClear` lists the areas to leave
  * uncovered, most important first.
  */
-export function placeBubble(needed: readonly Box[], quiet: readonly Box[], bubble: Size, view: Size): Box {
-  const [target] = needed;
-  const corner = quiet[0] ?? { left: GAP, top: view.height - bubble.height - GAP, ...bubble };
+export function placeBubble(
+  keepClear: readonly Box[],
+  preferred: readonly Box[],
+  bubble: Size,
+  view: Size,
+): Box {
+  const [target] = keepClear;
+  const corner = preferred[0] ?? { left: GAP, top: view.height - bubble.height - GAP, ...bubble };
   if (target === undefined) return corner;
   const inView = (left: number, top: number): Box => ({
     left: Math.max(GAP, Math.min(left, view.width - bubble.width - GAP)),
     top: Math.max(GAP, Math.min(top, view.height - bubble.height - GAP)),
     ...bubble,
   });
-  const beside = needed.toReversed().flatMap((box) => {
+  const beside = keepClear.toReversed().flatMap((box) => {
     const middle = {
       x: target.left + (target.width - bubble.width) / 2,
       y: target.top + (target.height - bubble.height) / 2,
@@ -67,6 +72,9 @@ export function placeBubble(needed: readonly Box[], quiet: readonly Box[], bubbl
     ];
   });
   const cost = (place: Box): number =>
-    needed.reduce((sum, box, index) => sum + overlap(place, box) * 1000 ** (needed.length - index - 1), 0);
-  return [...quiet, ...beside, corner].reduce((best, place) => (cost(place) < cost(best) ? place : best));
+    keepClear.reduce(
+      (sum, box, index) => sum + overlapArea(place, box) * 1000 ** (keepClear.length - index - 1),
+      0,
+    );
+  return [...preferred, ...beside, corner].reduce((best, place) => (cost(place) < cost(best) ? place : best));
 }

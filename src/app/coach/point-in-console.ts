@@ -1,12 +1,21 @@
 import type { Command, World } from '#domain';
 import { t } from '#i18n';
-import { pointAtField } from './fields.ts';
-import { type ConsolePath, pathOf, startFolders } from './paths.ts';
-import { boxOf, findNamed, isUsable, type Pointer, pressed, selectLine, silent, textOf } from './pointer.ts';
+import { type ConsolePath, findConsolePath, startMenuFolders } from './console-paths.ts';
+import {
+  elementBounds,
+  elementText,
+  findElementByName,
+  type Guidance,
+  isUsable,
+  pointAtControl,
+  selectRow,
+  statusGuidance,
+} from './guidance.ts';
+import { pointAtField } from './point-at-field.ts';
 
 /** Points at the next console control for a command, or returns null if it cannot be found. */
-export function pointInConsole(world: World, command: Command): Pointer | null {
-  const path = pathOf(world, command);
+export function pointInConsole(world: World, command: Command): Guidance | null {
+  const path = findConsolePath(world, command);
   if (path === null) return null;
   const option = inOpenList(path);
   if (option !== null) return option;
@@ -14,27 +23,28 @@ export function pointInConsole(world: World, command: Command): Pointer | null {
   const menu = [...document.querySelectorAll<HTMLElement>('.c-popover [role=menu]')].find(isUsable);
   if (desktop !== null && menu !== undefined && desktop.closest('[inert]') !== null)
     return inContextMenu(desktop, menu, path);
-  if (desktop === null || !isUsable(desktop)) return wayToScreen(path.node);
+  if (desktop === null || !isUsable(desktop)) return pointAtScreen(path.node);
   const title = t(`consoles-cluadmin:desktop.console.${path.console}`);
   const windows = [...desktop.querySelectorAll<HTMLElement>('.c-window')];
-  const window = windows.find((one) => textOf(one.querySelector('.c-titlebar-text')).includes(title));
-  if (window === undefined) return inMenus(desktop, startOf(path, title), t(`coach:console.${path.console}`));
+  const window = windows.find((one) => elementText(one.querySelector('.c-titlebar-text')).includes(title));
+  if (window === undefined)
+    return inMenus(desktop, startMenuPath(path, title), t(`coach:console.${path.console}`));
   const task = [...desktop.querySelectorAll<HTMLElement>('.c-taskbar-button')].find((one) =>
-    textOf(one).includes(title),
+    elementText(one).includes(title),
   );
   const isBehind = !isUsable(window) || windows.some((one) => one !== window && isAbove(one, window));
   // Clicking the taskbar button of the active window would minimize it.
   if (isBehind && task?.getAttribute('aria-pressed') === 'false')
-    return pressed(task, t('coach:navigation.activate', { title }));
+    return pointAtControl(task, t('coach:navigation.activate', { title }));
   return inDialog(window, path) ?? inWindow(window, path);
 }
 
 /** An open drop-down list makes the rest of the page inert. */
-function inOpenList({ fields = [] }: ConsolePath): Pointer | null {
+function inOpenList({ fields = [] }: ConsolePath): Guidance | null {
   const options = [...document.querySelectorAll<HTMLElement>('.c-drop-list [role=option]')].filter(isUsable);
   for (const option of options) {
-    const field = fields.find((one) => one.kind === 'choice' && one.value === textOf(option));
-    if (field !== undefined) return pressed(option, field.why);
+    const field = fields.find((one) => one.kind === 'choice' && one.value === elementText(option));
+    if (field !== undefined) return pointAtControl(option, field.why);
   }
   return null;
 }
@@ -47,15 +57,15 @@ function inContextMenu(
   desktop: HTMLElement,
   menu: HTMLElement,
   { select = [], menu: entries = [], why }: ConsolePath,
-): Pointer {
+): Guidance {
   const chosen = [...desktop.querySelectorAll<HTMLElement>('.c-window [aria-selected=true]')];
-  const isOurs = chosen.some((line) => firstText(line) === select.at(-1));
+  const isExpected = chosen.some((line) => firstText(line) === select.at(-1));
   const leave = () => menu.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
   return (
-    (isOurs ? inMenus(desktop, entries, why) : null) ?? {
+    (isExpected ? inMenus(desktop, entries, why) : null) ?? {
       what: t('coach:escape'),
       why: t('coach:why.other'),
-      boxes: [boxOf(menu)],
+      boxes: [elementBounds(menu)],
       element: menu,
       perform: leave,
     }
@@ -63,84 +73,86 @@ function inContextMenu(
 }
 
 /** Points at whichever visible control opens the server's screen. */
-function wayToScreen(node: string): Pointer | null {
+function pointAtScreen(node: string): Guidance | null {
   const logon = document.querySelector<HTMLElement>('.kvm-logon');
   const button = logon?.querySelector<HTMLElement>('.c-dialog button[data-default], button[data-default]');
-  if (button && isUsable(button)) return pressed(button, t('coach:navigation.logon'));
+  if (button && isUsable(button)) return pointAtControl(button, t('coach:navigation.logon'));
   const screen =
-    findNamed(document, '.kvm-servers button[aria-pressed=false]', node) ??
-    findNamed(document, '.screens button[aria-pressed=false]', t('room:kvm.open', { node })) ??
+    findElementByName(document, '.kvm-servers button[aria-pressed=false]', node) ??
+    findElementByName(document, '.screens button[aria-pressed=false]', t('room:kvm.open', { node })) ??
     [...document.querySelectorAll<HTMLElement>('.tabs .tab:nth-child(3):not([aria-current])')].find(isUsable);
-  return screen ? pressed(screen, t('coach:navigation.screen', { node })) : null;
+  return screen ? pointAtControl(screen, t('coach:navigation.screen', { node })) : null;
 }
 
-function startOf({ console }: ConsolePath, title: string): readonly string[] {
-  const folder = t(`consoles-cluadmin:desktop.folder.${startFolders[console]}`);
+function startMenuPath({ console }: ConsolePath, title: string): readonly string[] {
+  const folder = t(`consoles-cluadmin:desktop.folder.${startMenuFolders[console]}`);
   const entry = console === 'exchange-setup' ? t('consoles-cluadmin:desktop.setup') : title;
   return [t('ui:taskbar.start'), folder, entry];
 }
 
 /** Points into the window's topmost dialog or its wizard, if it has one. */
-function inDialog(window: HTMLElement, path: ConsolePath): Pointer | null {
+function inDialog(window: HTMLElement, path: ConsolePath): Guidance | null {
   const dialogs = [...window.querySelectorAll<HTMLElement>('.c-dialog')].filter(isUsable);
   const dialog = dialogs.at(-1) ?? window.querySelector<HTMLElement>('.c-wizard-window');
   if (dialog === null) return null;
   const answer = [...dialog.querySelectorAll<HTMLElement>('button[data-default]')].find(isUsable);
-  const title = textOf(dialog.querySelector('.c-titlebar-text'));
-  const isOurs = dialogs.length === 0 || path.dialogs.includes(title);
+  const title = elementText(dialog.querySelector('.c-titlebar-text'));
+  const isExpected = dialogs.length === 0 || path.dialogs.includes(title);
   const others = [...dialog.querySelectorAll<HTMLElement>('.c-dialog-buttons button')].filter(isUsable);
   // A message box may have a single Close button and no default button.
   const main = answer ?? (others.length === 1 ? others[0] : undefined);
-  if (path.question !== undefined && textOf(dialog).includes(path.question)) {
-    const yes = others.find((one) => textOf(one) === t('ui:button.yes'));
-    return yes === undefined ? null : pressed(yes, path.why);
+  if (path.question !== undefined && elementText(dialog).includes(path.question)) {
+    const yes = others.find((one) => elementText(one) === t('ui:button.yes'));
+    return yes === undefined ? null : pointAtControl(yes, path.why);
   }
   // An unrelated dialog is open. Close it if it is a message, and cancel it otherwise.
-  if (!isOurs && (others.length > 1 || answer === undefined)) {
-    const leave = others.find((one) => one !== main && !isOff(one)) ?? main;
+  if (!isExpected && (others.length > 1 || answer === undefined)) {
+    const leave = others.find((one) => one !== main && !isDisabled(one)) ?? main;
     if (leave === undefined) return null;
-    return pressed(leave, t(leave === main ? 'coach:why.result' : 'coach:why.other'));
+    return pointAtControl(leave, t(leave === main ? 'coach:why.result' : 'coach:why.other'));
   }
   const field = pointAtField(dialog, path.fields ?? []);
   if (field !== null) return field;
   if (main === undefined) return null;
-  if (isOff(main)) return dialog.querySelector('[role=progressbar]') === null ? null : silent('busy');
-  return pressed(main, path.notes?.[title] ?? confirmationReason(dialog, title) ?? path.why);
+  if (isDisabled(main))
+    return dialog.querySelector('[role=progressbar]') === null ? null : statusGuidance('busy');
+  return pointAtControl(main, path.notes?.[title] ?? confirmationReason(dialog, title) ?? path.why);
 }
 
 /** Explains why a dialog or wizard page is ready to be confirmed. */
 function confirmationReason(dialog: HTMLElement, title: string): string | null {
-  if (textOf(dialog).includes(t('consoles-cluadmin:analysis.result.warning'))) return t('coach:why.warned');
-  const page = textOf(dialog.querySelector('.c-wizard-title'));
+  if (elementText(dialog).includes(t('consoles-cluadmin:analysis.result.warning')))
+    return t('coach:why.warned');
+  const page = elementText(dialog.querySelector('.c-wizard-title'));
   if (page !== '') return t('coach:navigation.page', { page });
   return title === '' ? null : t('coach:navigation.confirm', { title });
 }
 
-const isOff = (button: HTMLElement): boolean =>
+const isDisabled = (button: HTMLElement): boolean =>
   button.hasAttribute('disabled') || button.getAttribute('aria-disabled') === 'true';
 
 /** Points at the item to select, and then at the menu command. */
-function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsolePath): Pointer | null {
+function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsolePath): Guidance | null {
   const lines = [...window.querySelectorAll<HTMLElement>('[role=row], [role=option]')].filter(isUsable);
   // Prefer the tree, because the details pane can list the same folder.
   const isInTree = (line: HTMLElement) => line.closest('.c-tree') !== null;
   const found = select.map((name, index) => {
-    const called = lines.filter((line) => firstText(line) === name);
-    return index === 0 ? (called.find(isInTree) ?? called[0]) : called.find((line) => !isInTree(line));
+    const matches = lines.filter((line) => firstText(line) === name);
+    return index === 0 ? (matches.find(isInTree) ?? matches[0]) : matches.find((line) => !isInTree(line));
   });
   const deepest = found.findLastIndex((line) => line !== undefined);
   const line = found[deepest];
   if (line !== undefined && line.getAttribute('aria-selected') !== 'true')
     return {
-      ...pressed(line, t('coach:navigation.select', { name: firstText(line) }), select[deepest]),
-      perform: () => selectLine(line),
+      ...pointAtControl(line, t('coach:navigation.select', { name: firstText(line) }), select[deepest]),
+      perform: () => selectRow(line),
     };
   // The list may not have rendered yet.
   return deepest === select.length - 1 ? inMenus(window, menu, why) : null;
 }
 
 /** Points at the deepest visible entry of a menu path. */
-function inMenus(root: HTMLElement, entries: readonly string[], why: string): Pointer | null {
+function inMenus(root: HTMLElement, entries: readonly string[], why: string): Guidance | null {
   const [bar, ...inside] = entries;
   const reasonFor = (menu: string): string => {
     const item = entries[entries.lastIndexOf(menu) + 1];
@@ -148,22 +160,22 @@ function inMenus(root: HTMLElement, entries: readonly string[], why: string): Po
   };
   const open = [...document.querySelectorAll<HTMLElement>('.c-popover [role^=menuitem]')].filter(isUsable);
   for (const name of inside.toReversed()) {
-    const entry = open.find((one) => textOf(one.querySelector('.c-menu-label')) === name);
-    if (entry !== undefined) return isOff(entry) ? null : pressed(entry, reasonFor(name), name);
+    const entry = open.find((one) => elementText(one.querySelector('.c-menu-label')) === name);
+    if (entry !== undefined) return isDisabled(entry) ? null : pointAtControl(entry, reasonFor(name), name);
   }
   const all = [...root.querySelectorAll<HTMLElement>('.c-menubar-item, .c-start-button')].filter(isUsable);
-  const start = all.find((one) => textOf(one) === bar);
-  return start === undefined ? null : pressed(start, reasonFor(textOf(start)));
+  const start = all.find((one) => elementText(one) === bar);
+  return start === undefined ? null : pointAtControl(start, reasonFor(elementText(start)));
 }
 
 /** Returns the text of a row's first non-empty cell. */
 function firstText(line: HTMLElement): string {
   const own = line.querySelector('.c-tree-label, [role=rowheader], .c-option-label');
-  if (own !== null) return textOf(own);
+  if (own !== null) return elementText(own);
   const leaf = [...line.querySelectorAll('*')].find(
-    (one) => one.childElementCount === 0 && textOf(one) !== '',
+    (one) => one.childElementCount === 0 && elementText(one) !== '',
   );
-  return textOf(leaf ?? line);
+  return elementText(leaf ?? line);
 }
 
 function isAbove(one: HTMLElement, other: HTMLElement): boolean {

@@ -2,71 +2,74 @@ import type { CommandOf } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import { plugIn, pressPower } from '../rack-room/act.ts';
-import { portText } from '../rack-room/port-text.ts';
+import { plugInCable, pressPower } from '../rack-room/hardware-commands.ts';
+import { formatPortName } from '../rack-room/port-text.ts';
+import type { RackTarget } from '../rack-room/rack-target.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { RoomPlace } from '../rack-room/room-place.ts';
+import { elementBounds, findElementByName, type Guidance, isUsable, pointAtControl } from './guidance.ts';
 import { cableReason, powerOnReason } from './hardware-reasons.ts';
 import type { Box } from './place-bubble.ts';
-import { boxOf, findNamed, isUsable, type Pointer, pressed } from './pointer.ts';
 
 /** Half the side length of the highlight around a port or button. */
 const HALF = 12;
 
 /** The session and the rack room canvas, which is null until it has loaded. */
-export interface Seen {
+export interface RoomContext {
   readonly session: Session;
   readonly room: RoomHandle | null;
 }
 
 /** Points at the ports to connect: in the wiring list if it is open, and otherwise in the rack room. */
-export function pointAtCable(seen: Seen, command: CommandOf<'connectCable'>): Pointer | null {
-  const why = cableReason(seen.session.frame().world, command);
+export function pointAtCable(context: RoomContext, command: CommandOf<'connectCable'>): Guidance | null {
+  const why = cableReason(context.session.frame().world, command);
   return (
     inConnectDialog(command) ??
     inWiringList(`tr[data-port="${command.from}"] button`, why) ??
-    wayToRoom() ??
-    inPicture(seen, [command.from, command.to], {
+    pointAtRoom() ??
+    onCanvas(context, [command.from, command.to], {
       what: t('coach:drag', {
-        from: portText(seen.session.frame().world, command.from),
-        to: portText(seen.session.frame().world, command.to),
+        from: formatPortName(context.session.frame().world, command.from),
+        to: formatPortName(context.session.frame().world, command.to),
       }),
       why,
       element: null,
-      perform: () => void plugIn(seen.session, command.from, command.to, command.cableKind),
+      perform: () => void plugInCable(context.session, command.from, command.to, command.cableKind),
     })
   );
 }
 
-export function pointAtPower(seen: Seen, { device }: CommandOf<'pressPowerButton'>): Pointer | null {
-  const row = rows(seen.session.frame().world, 'device').find(({ name }) => name === device);
+export function pointAtPowerButton(
+  context: RoomContext,
+  { device }: CommandOf<'pressPowerButton'>,
+): Guidance | null {
+  const row = rows(context.session.frame().world, 'device').find(({ name }) => name === device);
   if (row === undefined) return null;
-  const why = powerOnReason(seen.session.frame().world, row);
+  const why = powerOnReason(context.session.frame().world, row);
   const name = t('room:wiring.pressNamed', { device });
   return (
     inWiringList(`button[aria-label="${name}"]`, why) ??
-    wayToRoom() ??
-    inPicture(seen, [{ power: row.id }], {
+    pointAtRoom() ??
+    onCanvas(context, [{ power: row.id }], {
       what: t('coach:power', { device }),
       why,
       element: null,
-      perform: () => pressPower(seen.session, row.id),
+      perform: () => pressPower(context.session, row.id),
     })
   );
 }
 
-function inConnectDialog({ to }: CommandOf<'connectCable'>): Pointer | null {
+function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
   const list = document.querySelector<HTMLSelectElement>('dialog[open] .wiring-targets');
   if (list === null) return null;
   const device = to.slice(0, to.indexOf('/') + 1);
   const option = [...list.options].find(({ value }) => value === to);
   const plug = list.form?.querySelector<HTMLElement>('[type=submit]');
   if (list.value.startsWith(device) || option === undefined)
-    return plug ? pressed(plug, t('coach:navigation.plugIn')) : null;
+    return plug ? pointAtControl(plug, t('coach:navigation.plugIn')) : null;
   return {
     what: t('coach:choose', { value: option.text }),
     why: t('coach:navigation.port'),
-    boxes: [boxOf(list)],
+    boxes: [elementBounds(list)],
     element: list,
     perform: () => {
       list.value = to;
@@ -75,33 +78,33 @@ function inConnectDialog({ to }: CommandOf<'connectCable'>): Pointer | null {
   };
 }
 
-function inWiringList(selector: string, why: string): Pointer | null {
+function inWiringList(selector: string, why: string): Guidance | null {
   const panel = document.querySelector('.wiring-panel');
   const button = panel?.querySelector<HTMLElement>(selector);
-  return button ? pressed(button, why) : null;
+  return button ? pointAtControl(button, why) : null;
 }
 
 /** Points at the control that closes whatever covers the rack room. */
-function wayToRoom(): Pointer | null {
+function pointAtRoom(): Guidance | null {
   const why = t('coach:why.room');
   const tab = document.querySelector('.play[data-view=pager] .tabs .tab');
-  if (tab instanceof HTMLElement && isUsable(tab)) return pressed(tab, why);
-  const back = findNamed(document, '.kvm-switch button', t('room:kvm.close'));
-  return back === null ? null : pressed(back, why);
+  if (tab instanceof HTMLElement && isUsable(tab)) return pointAtControl(tab, why);
+  const back = findElementByName(document, '.kvm-switch button', t('room:kvm.close'));
+  return back === null ? null : pointAtControl(back, why);
 }
 
 /** Highlights locations on the canvas, or the button that brings them into view. */
-function inPicture(
-  { room }: Seen,
-  places: readonly RoomPlace[],
-  pointer: Omit<Pointer, 'boxes'>,
-): Pointer | null {
+function onCanvas(
+  { room }: RoomContext,
+  places: readonly RackTarget[],
+  pointer: Omit<Guidance, 'boxes'>,
+): Guidance | null {
   if (room === null) return null;
-  const found = places.map((place) => room.placeOf(place));
+  const found = places.map((place) => room.screenPositionOf(place));
   const canvas = document.querySelector('.room-canvas')?.getBoundingClientRect();
-  const tool = (name: string, why: string): Pointer | null => {
-    const button = findNamed(document, '.room-tools button', name);
-    return button === null ? null : pressed(button, why);
+  const tool = (name: string, why: string): Guidance | null => {
+    const button = findElementByName(document, '.room-tools button', name);
+    return button === null ? null : pointAtControl(button, why);
   };
   if (found.includes(null) || canvas === undefined) {
     const other = t(`room:rackTools.${room.side() === 'rear' ? 'front' : 'rear'}`);

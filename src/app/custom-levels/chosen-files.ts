@@ -5,10 +5,10 @@ export interface ChosenFile {
 }
 
 /** A folder with more entries than this was probably selected by mistake. */
-const MOST_ENTRIES = 5_000;
+const MAX_ENTRIES = 5_000;
 
 /** Returns the files of an `<input>`, with relative paths if a folder was selected. */
-export function chosenIn(input: HTMLInputElement): readonly ChosenFile[] {
+export function getSelectedFiles(input: HTMLInputElement): readonly ChosenFile[] {
   return [...(input.files ?? [])].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 }
 
@@ -16,10 +16,10 @@ export function chosenIn(input: HTMLInputElement): readonly ChosenFile[] {
  * Returns the dropped files, including those in folders. Call it during the drop event, while `transfer` is
  * readable.
  */
-export async function droppedIn(transfer: DataTransfer): Promise<readonly ChosenFile[]> {
+export async function readDroppedFiles(transfer: DataTransfer): Promise<readonly ChosenFile[]> {
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const found: ChosenFile[] = [];
-  while (entries.length > 0 && found.length < MOST_ENTRIES) {
+  while (entries.length > 0 && found.length < MAX_ENTRIES) {
     const entry = entries.pop();
     if (entry === undefined) break;
     if (isFolder(entry)) entries.push(...(await entriesOf(entry)));
@@ -42,10 +42,10 @@ async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly Fil
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];
   for (;;) {
-    const part = await new Promise<FileSystemEntry[]>((resolve, reject) =>
+    const batch = await new Promise<FileSystemEntry[]>((resolve, reject) =>
       reader.readEntries(resolve, reject),
     );
-    if (part.length === 0 || all.length > MOST_ENTRIES) return all;
-    all.push(...part);
+    if (batch.length === 0 || all.length > MAX_ENTRIES) return all;
+    all.push(...batch);
   }
 }

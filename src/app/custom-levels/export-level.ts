@@ -1,10 +1,10 @@
 import { download } from '../shell/download.ts';
-import type { Keeper } from '../store/keeper.ts';
-import { writtenIdOf } from '../store/own-levels.ts';
+import { stripCustomPrefix } from '../store/custom-level-index.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
 
 /** Downloads a custom level as a ZIP file. The compression module is loaded on demand. */
-export async function exportLevel(keeper: Keeper, levelId: string): Promise<void> {
+export async function exportLevel(store: KeyValueStore, levelId: string): Promise<void> {
   const { zipOfLevel } = await import('./zip-of-level.ts');
-  const zip = await zipOfLevel(keeper, levelId);
-  download(`${writtenIdOf(levelId)}.zip`, new Blob([zip], { type: 'application/zip' }));
+  const zip = await zipOfLevel(store, levelId);
+  download(`${stripCustomPrefix(levelId)}.zip`, new Blob([zip], { type: 'application/zip' }));
 }

@@ -1,17 +1,17 @@
 import { useTranslation } from 'react-i18next';
-import type { LevelProblem } from './take-levels.ts';
+import type { LevelProblem } from './import-levels.ts';
 
-const MOST_SHOWN = 20;
+const MAX_SHOWN = 20;
 
 /** Lists the errors in a level's files with their locations and remedies, as the command line does. */
 export function LevelProblems(props: { readonly title: string; readonly problems: readonly LevelProblem[] }) {
   const { t } = useTranslation('app');
-  const left = props.problems.length - MOST_SHOWN;
+  const hiddenCount = props.problems.length - MAX_SHOWN;
   return (
     <div className="app-notice level-problems" data-kind="error" role="alert">
       <p>{props.title}</p>
       <ol>
-        {props.problems.slice(0, MOST_SHOWN).map(({ place, path, message, remedy }) => (
+        {props.problems.slice(0, MAX_SHOWN).map(({ place, path, message, remedy }) => (
           <li key={`${place} ${path} ${message}`}>
             <code>{path === '' ? place : `${place} ${path}`}</code>
             <p>{message}</p>
@@ -19,7 +19,7 @@ export function LevelProblems(props: { readonly title: string; readonly problems
           </li>
         ))}
       </ol>
-      {left > 0 && <p>{t('own.more', { count: left })}</p>}
+      {hiddenCount > 0 && <p>{t('own.more', { count: hiddenCount })}</p>}
     </div>
   );
 }

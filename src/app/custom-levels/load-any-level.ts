@@ -1,12 +1,12 @@
 import { loadLevel } from 'virtual:levels';
 import type { CompiledLevel } from '#levels';
-import type { Keeper } from '../store/keeper.ts';
-import { isOwnId, workshopOf } from '../store/own-levels.ts';
+import { isCustomLevelId, parseAuthoringMode } from '../store/custom-level-index.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
 
 /** Fetches a built-in level or compiles a custom one. The compiler is loaded only for custom levels. */
-export async function loadAnyLevel(keeper: Keeper, levelId: string): Promise<CompiledLevel> {
-  if (!isOwnId(levelId)) return loadLevel(levelId);
-  const { loadOwnLevel, loadWorkshop } = await import('./load-own-level.ts');
-  const workshop = workshopOf(levelId);
-  return workshop === null ? loadOwnLevel(keeper, levelId) : loadWorkshop(keeper, levelId, workshop);
+export async function loadAnyLevel(store: KeyValueStore, levelId: string): Promise<CompiledLevel> {
+  if (!isCustomLevelId(levelId)) return loadLevel(levelId);
+  const { loadCustomLevel, loadAuthoringLevel } = await import('./load-custom-level.ts');
+  const mode = parseAuthoringMode(levelId);
+  return mode === null ? loadCustomLevel(store, levelId) : loadAuthoringLevel(store, levelId, mode);
 }

@@ -1,12 +1,12 @@
 import { writeLevelZip } from '#authoring';
-import type { Keeper } from '../store/keeper.ts';
-import { writtenIdOf } from '../store/own-levels.ts';
-import { readOwnLevel } from './level-store.ts';
+import { stripCustomPrefix } from '../store/custom-level-index.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { readCustomLevelFiles } from './level-store.ts';
 
 /** Zips a custom level in the standard folder layout. Its custom presets go in a sibling folder. */
-export async function zipOfLevel(keeper: Keeper, levelId: string): Promise<Uint8Array<ArrayBuffer>> {
-  const files = (await readOwnLevel(keeper, levelId)) ?? {};
+export async function zipOfLevel(store: KeyValueStore, levelId: string): Promise<Uint8Array<ArrayBuffer>> {
+  const files = (await readCustomLevelFiles(store, levelId)) ?? {};
   const pathOf = (name: string): string =>
-    name.startsWith('presets/') ? name : `${writtenIdOf(levelId)}/${name}`;
+    name.startsWith('presets/') ? name : `${stripCustomPrefix(levelId)}/${name}`;
   return writeLevelZip(new Map(Object.entries(files).map(([name, text]) => [pathOf(name), text])));
 }

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
-import { openRecord } from '../game/enter-game.ts';
+import { loadLatestRun } from '../game/active-game.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
-import { SaveProblem } from '../saves/save-problem.tsx';
+import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
@@ -13,11 +13,11 @@ import { DebriefView } from './debrief-view.tsx';
 export function DebriefScreen({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
-  const opened = usePromise(() => openRecord(services, levelId), levelId);
+  const opened = usePromise(() => loadLatestRun(services, levelId), levelId);
   if (opened === null) return <Loading />;
   if (opened.kind === 'saveProblem') {
     return (
-      <SaveProblem
+      <SaveErrorPage
         levelId={levelId}
         error={opened.error}
         save={opened.save}

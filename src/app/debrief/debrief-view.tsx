@@ -1,14 +1,14 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport, World } from '#domain';
-import { runEvents } from '#domain/selectors';
+import { eventsSinceRunStart } from '#domain/selectors';
 import { formatDuration, formatNumber, formatPercent } from '#i18n';
 import { ms } from '#kernel';
-import { type Session, twistsMet } from '#session';
-import { drawSeed } from '../game/draw-seed.ts';
-import { enterSession, homeOf, putAside } from '../game/enter-game.ts';
-import { levelTextOf } from '../game/level-text.ts';
-import { clockText } from '../play/clock-text.ts';
+import { listEncounteredVariants, type Session } from '#session';
+import { activateSession, closeAndArchiveRun, getResumeRoute } from '../game/active-game.ts';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { createRandomSeed } from '../game/random-seed.ts';
+import { formatSimulatedClock } from '../play/clock-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
@@ -16,19 +16,19 @@ import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
-import { NextCard } from '../shell/next-card.tsx';
+import { NextLevelCard } from '../shell/next-level-card.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
-import { CauseLedger } from './cause-ledger.tsx';
+import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
+import { DowntimeCauseTable } from './downtime-cause-table.tsx';
+import { createEventFormatter, type EventFormatter } from './event-formatter.ts';
 import { EventLog } from './event-log.tsx';
-import { type EventWords, eventWords } from './event-words.ts';
-import { Moment } from './moment.tsx';
-import { ReadUp } from './read-up.tsx';
-import { ShareResult } from './share-result.tsx';
-import { SparedMinutes } from './spared.tsx';
-import { stillBroken } from './still-broken.ts';
-import { ThisCase } from './this-case.tsx';
+import { LazyReadingList } from './lazy-reading-list.tsx';
+import { ShareResultCard } from './share-result.tsx';
+import { WorldSnapshotView } from './snapshot-views.tsx';
 import { Timeline } from './timeline.tsx';
-import { useReplays } from './use-replays.ts';
+import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
+import { useBackgroundReplays } from './use-replays.ts';
+import { VariantSummaryCard } from './variant-summary.tsx';
 import './debrief.css';
 
 /**
@@ -41,16 +41,16 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
   const [at, setAt] = useState(() => firstFaultAt(world));
   const timeline = useRef<HTMLElement>(null);
-  const showAt = (instant: number) => {
-    setAt(instant);
+  const showAt = (time: number) => {
+    setAt(time);
     timeline.current?.scrollIntoView({ block: 'start' });
   };
   const title = useLevelTitle(session.level.id);
-  const text = levelTextOf(session.level, i18n.language, world);
+  const text = getLocalizedLevelText(session.level, i18n.language, world);
   const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
-  const words = eventWords(session.log(), session.frame().world.events, titleOf);
-  const twists = twistsMet(session.level, world);
-  const { search, reference } = useReplays(session);
+  const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
+  const variants = listEncounteredVariants(session.level, world);
+  const { search, reference } = useBackgroundReplays(session);
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
@@ -61,45 +61,50 @@ export function DebriefView({ session, back }: { readonly session: Session; read
           </div>
           <Actions session={session} at={at} isRunning={report.outcome === 'running'} back={back} />
         </header>
-        <Result report={report} />
-        <ThisCase twists={twists} text={text} report={report} answers={reference?.answers ?? null} />
-        {report.outcome !== 'running' && <NextCard after={{ levelId: session.level.id, report }} />}
-        <EarlierRules session={session} />
+        <ResultSummary report={report} />
+        <VariantSummaryCard
+          variants={variants}
+          text={text}
+          report={report}
+          answers={reference?.answers ?? null}
+        />
+        {report.outcome !== 'running' && <NextLevelCard after={{ levelId: session.level.id, report }} />}
+        <MigrationNotice session={session} />
         {report.lostUserMs > 0 && (
-          <SparedMinutes search={search} session={session} world={world} onAt={showAt} />
+          <AvoidableDowntimeCard search={search} session={session} world={world} onAt={showAt} />
         )}
-        <StillBroken world={world} words={words} />
+        <UnrepairedFaults world={world} words={formatEvent} />
         <section ref={timeline} className="app-card debrief-card" aria-labelledby="timeline-title">
           <Timeline
             world={world}
             at={at}
             onAt={setAt}
-            words={words}
+            words={formatEvent}
             reference={reference}
-            referenceWords={eventWords(reference?.log ?? [], reference?.events ?? [], titleOf)}
+            referenceWords={createEventFormatter(reference?.log ?? [], reference?.events ?? [], titleOf)}
           />
         </section>
         {at >= (session.base?.world.now ?? 0) && (
           <ErrorBoundary name={t('moment.title')}>
-            <Moment session={session} at={at} />
+            <WorldSnapshotView session={session} at={at} />
           </ErrorBoundary>
         )}
         <div className="debrief-columns">
           <div className="app-card debrief-card">
             <h2>{t('ledger.title')}</h2>
-            <CauseLedger session={session} world={world} report={report} />
+            <DowntimeCauseTable session={session} world={world} report={report} />
           </div>
           <section className="app-card debrief-card" aria-labelledby="log-title">
             <h2 id="log-title">{t('log.title')}</h2>
-            <EventLog world={world} at={at} onAt={setAt} words={words} />
+            <EventLog world={world} at={at} onAt={setAt} words={formatEvent} />
           </section>
         </div>
         <div className="debrief-columns">
-          <ObjectivesDone report={report} titleOf={titleOf} />
+          <ObjectiveResults report={report} titleOf={titleOf} />
           <Lessons lines={text?.lessons ?? []} />
         </div>
-        <ReadUp world={world} search={search} />
-        {report.outcome !== 'running' && back === undefined && <ShareResult session={session} />}
+        <LazyReadingList world={world} search={search} />
+        {report.outcome !== 'running' && back === undefined && <ShareResultCard session={session} />}
       </main>
     </div>
   );
@@ -107,13 +112,17 @@ export function DebriefView({ session, back }: { readonly session: Session; read
 
 /** Returns the time of the first fault, or the end of the run if there was none. */
 const firstFaultAt = ({ events, now }: World): number =>
-  runEvents(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
+  eventsSinceRunStart(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
 
 /** For a run that was migrated to newer rules, shows the earliest time that can be inspected. */
-function EarlierRules({ session: { base } }: { readonly session: Session }) {
+function MigrationNotice({ session: { base } }: { readonly session: Session }) {
   const { t } = useTranslation('debrief');
   if (base === null) return null;
-  return <p className="app-notice">{t('earlier.body', { time: clockText(base.world, base.world.now) })}</p>;
+  return (
+    <p className="app-notice">
+      {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
+    </p>
+  );
 }
 
 /** Lists the level's key lessons. */
@@ -133,17 +142,23 @@ function Lessons({ lines }: { readonly lines: readonly string[] }) {
 }
 
 /** Lists the faults that were still active when the run ended. */
-function StillBroken({ world, words }: { readonly world: World; readonly words: EventWords }) {
+function UnrepairedFaults({
+  world,
+  words: formatEvent,
+}: {
+  readonly world: World;
+  readonly words: EventFormatter;
+}) {
   const { t } = useTranslation('debrief');
-  const left = stillBroken(world);
-  if (left.length === 0) return null;
+  const faults = listUnrepairedFaultEvents(world);
+  if (faults.length === 0) return null;
   return (
     <section className="app-card debrief-card" aria-labelledby="still-broken">
       <h2 id="still-broken">{t('broken.title')}</h2>
       <p className="app-text">{t('broken.body')}</p>
       <ul className="debrief-lessons">
-        {left.map((event) => (
-          <li key={event.id}>{words(event)}</li>
+        {faults.map((event) => (
+          <li key={event.id}>{formatEvent(event)}</li>
         ))}
       </ul>
     </section>
@@ -151,7 +166,7 @@ function StillBroken({ world, words }: { readonly world: World; readonly words: 
 }
 
 /** Lists the objectives with their completion times. */
-function ObjectivesDone(props: {
+function ObjectiveResults(props: {
   readonly report: ScoreReport;
   readonly titleOf: (objective: string) => string;
 }) {
@@ -176,7 +191,7 @@ function ObjectivesDone(props: {
   );
 }
 
-function Result({ report }: { readonly report: ScoreReport }) {
+function ResultSummary({ report }: { readonly report: ScoreReport }) {
   const { t } = useTranslation(['debrief', 'room']);
   const lost = formatNumber(report.lostUserMs / USER_MS_PER_MINUTE, 1);
   const band = report.slaBand === 0 ? t('room:play.noBand') : t('room:play.band', { band: report.slaBand });
@@ -187,27 +202,27 @@ function Result({ report }: { readonly report: ScoreReport }) {
         <p className="app-text">{medalText(report, t)}</p>
       </div>
       <dl className="debrief-figures">
-        <Figure label={t('debrief:figure.lost')} value={lost} />
-        <Figure
+        <Statistic label={t('debrief:figure.lost')} value={lost} />
+        <Statistic
           label={t('debrief:figure.availability')}
           value={report.served ? `${formatPercent(report.availability, 3)} · ${band}` : '–'}
           note={t(report.served ? 'debrief:note.bands' : 'debrief:note.notServed')}
         />
-        <Figure
+        <Statistic
           label={t('debrief:figure.atRisk')}
           value={formatDuration(report.timeAtRiskMs)}
           note={t('debrief:note.atRisk')}
         />
         {report.served && (
-          <Figure
+          <Statistic
             label={t('debrief:figure.data')}
             value={t(report.dataLoss ? 'debrief:data.lost' : 'debrief:data.kept')}
           />
         )}
-        <Figure label={t('debrief:figure.duration')} value={formatDuration(report.endedAtMs)} />
-        <Figure label={t('debrief:figure.seed')} value={String(report.seed)} />
+        <Statistic label={t('debrief:figure.duration')} value={formatDuration(report.endedAtMs)} />
+        <Statistic label={t('debrief:figure.seed')} value={String(report.seed)} />
         {report.takenBack !== undefined && (
-          <Figure
+          <Statistic
             label={t('debrief:figure.takenBack')}
             value={formatNumber(report.takenBack)}
             note={t('debrief:note.takenBack')}
@@ -233,7 +248,7 @@ function medalText(
   });
 }
 
-function Figure(props: { readonly label: string; readonly value: string; readonly note?: string }) {
+function Statistic(props: { readonly label: string; readonly value: string; readonly note?: string }) {
   const { label, value } = props;
   return (
     <div className="debrief-figure">
@@ -255,18 +270,18 @@ function Actions(props: {
   const { session, at, back } = props;
   const levelId = session.level.id;
   const retry = async (seed: number) => {
-    await putAside(services, levelId);
+    await closeAndArchiveRun(services, levelId);
     navigate({ screen: 'play', levelId, seed });
   };
   const fork = async () => {
-    await enterSession(services, session.fork(ms(at)));
+    await activateSession(services, session.fork(ms(at)));
     navigate({ screen: 'play', levelId, seed: session.seed });
   };
   return (
     <nav className="app-row" aria-label={t('actions.label')}>
       {back}
       {props.isRunning && back === undefined && (
-        <a className="app-button" data-kind="primary" href={hrefOf(homeOf(session))}>
+        <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
           {t('actions.goOn')}
         </a>
       )}
@@ -280,7 +295,7 @@ function Actions(props: {
           <button type="button" className="app-button" onClick={() => void retry(session.seed)}>
             {t('actions.sameSeed')}
           </button>
-          <button type="button" className="app-button" onClick={() => void retry(drawSeed())}>
+          <button type="button" className="app-button" onClick={() => void retry(createRandomSeed())}>
             {t('actions.newSeed')}
           </button>
         </>

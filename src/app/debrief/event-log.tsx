@@ -1,20 +1,20 @@
 import { useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { clockText } from '../play/clock-text.ts';
-import type { EventWords } from './event-words.ts';
-import { timelineMarks } from './timeline-model.ts';
+import { formatSimulatedClock } from '../play/clock-text.ts';
+import type { EventFormatter } from './event-formatter.ts';
+import { createTimelineMarks } from './timeline-model.ts';
 
 /** Lists the timeline's events as text. Clicking an event moves the slider to it. */
 export function EventLog(props: {
   readonly world: World;
   readonly at: number;
-  readonly words: EventWords;
+  readonly words: EventFormatter;
   readonly onAt: (at: number) => void;
 }) {
   const { t } = useTranslation('debrief');
   const { world, at } = props;
-  const marks = useMemo(() => timelineMarks(world.events), [world]);
+  const marks = useMemo(() => createTimelineMarks(world.events), [world]);
   const list = useRef<HTMLOListElement>(null);
   const current = marks.findLast((mark) => mark.event.at <= at)?.event.id;
   useEffect(() => {
@@ -35,7 +35,7 @@ export function EventLog(props: {
             aria-current={event.id === current ? 'true' : undefined}
             onClick={() => props.onAt(event.at)}
           >
-            <span className="event-time">{clockText(world, event.at)}</span>
+            <span className="event-time">{formatSimulatedClock(world, event.at)}</span>
             <span>{props.words(event)}</span>
           </button>
         </li>

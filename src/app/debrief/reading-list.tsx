@@ -2,20 +2,26 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { HandbookDialog } from '../handbook/handbook-dialog.tsx';
-import { PageLinks, TurnContext } from '../handbook/page-link.tsx';
+import { PageLinks, PageNavigationContext } from '../handbook/page-link.tsx';
 import type { PageId } from '../handbook/pages.ts';
-import { pagesOfRun } from '../handbook/pages-of-run.ts';
-import type { SparedSearch } from './use-replays.ts';
+import { recommendPagesForRun } from '../handbook/recommended-pages.ts';
+import type { CounterfactualSearchState } from './use-replays.ts';
 import '../handbook/handbook.css';
 
 /** A debrief card with links to the handbook pages that are relevant to the run. */
-export function ReadingList({ world, search }: { readonly world: World; readonly search: SparedSearch }) {
+export function ReadingList({
+  world,
+  search,
+}: {
+  readonly world: World;
+  readonly search: CounterfactualSearchState;
+}) {
   const { t } = useTranslation('handbook');
   const [page, setPage] = useState<PageId | null>(null);
   const ids = useMemo(() => {
     const found = 'list' in search ? search.list : [];
     const costly = found.flatMap((one) => (one.weakness === 'all' ? one.parts : [one]));
-    return pagesOfRun(
+    return recommendPagesForRun(
       world,
       costly.map(({ weakness }) => weakness),
     );
@@ -24,9 +30,9 @@ export function ReadingList({ world, search }: { readonly world: World; readonly
     <>
       <section className="app-card debrief-card" aria-labelledby="read-up">
         <h2 id="read-up">{t('readUp')}</h2>
-        <TurnContext value={setPage}>
+        <PageNavigationContext value={setPage}>
           <PageLinks ids={ids} />
-        </TurnContext>
+        </PageNavigationContext>
       </section>
       {page !== null && <HandbookDialog at={page} onClose={() => setPage(null)} />}
     </>

@@ -8,7 +8,7 @@ import { useLevelTitle } from '../shell/level-title.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 
 /** Shows the result as copyable text, with a link to the same level and seed. */
-export function ShareResult({ session }: { readonly session: Session }) {
+export function ShareResultCard({ session }: { readonly session: Session }) {
   const { t } = useTranslation(['debrief', 'app']);
   const title = useLevelTitle(session.level.id);
   const field = useRef<HTMLTextAreaElement>(null);

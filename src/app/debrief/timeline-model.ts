@@ -1,12 +1,12 @@
 import type { DomainEvent, DomainEventType, World } from '#domain';
-import { runEvents } from '#domain/selectors';
+import { eventsSinceRunStart } from '#domain/selectors';
 
 /** The timeline's rows, from top to bottom. The last row shows the reference solution. */
-export const lanes = ['fault', 'cluster', 'action', 'users', 'reference'] as const;
-export type Lane = (typeof lanes)[number];
+export const timelineLanes = ['fault', 'cluster', 'action', 'users', 'reference'] as const;
+export type TimelineLane = (typeof timelineLanes)[number];
 
 /** A symbol for each lane, so that lanes are not distinguished by color alone. */
-export const signs: Readonly<Record<Lane, string>> = {
+export const laneSymbols: Readonly<Record<TimelineLane, string>> = {
   fault: '▲',
   cluster: '■',
   action: '●',
@@ -17,7 +17,7 @@ export const signs: Readonly<Record<Lane, string>> = {
 /** An event on the timeline. */
 export interface TimelineMark {
   readonly event: DomainEvent;
-  readonly lane: Lane;
+  readonly lane: TimelineLane;
   readonly tone: MarkTone;
 }
 
@@ -32,7 +32,7 @@ export interface Outage {
 }
 
 /** Maps event type prefixes to lanes. Other events are omitted from the timeline. */
-const laneOf: Readonly<Record<string, Lane>> = {
+const laneByPrefix: Readonly<Record<string, TimelineLane>> = {
   fault: 'fault',
   colleague: 'fault',
   computer: 'fault',
@@ -56,12 +56,12 @@ const laneOf: Readonly<Record<string, Lane>> = {
 };
 
 /** Normal startups and shutdowns do not belong in the fault lane with the other `computer` events. */
-const laneOfType: Partial<Record<DomainEventType, Lane>> = {
+const laneByType: Partial<Record<DomainEventType, TimelineLane>> = {
   'computer.started': 'cluster',
   'computer.shutDown': 'cluster',
 };
 
-const toneOfLane: Readonly<Record<Lane, MarkTone>> = {
+const toneByLane: Readonly<Record<TimelineLane, MarkTone>> = {
   fault: 'harm',
   cluster: 'work',
   action: 'own',
@@ -69,29 +69,29 @@ const toneOfLane: Readonly<Record<Lane, MarkTone>> = {
   reference: 'work',
 };
 
-function toneOf(event: DomainEvent, lane: Lane): MarkTone {
+function toneOf(event: DomainEvent, lane: TimelineLane): MarkTone {
   if (event.type === 'fault.healed' || event.type === 'fault.passed') return 'good';
   if (event.type === 'level.ended' && event.data.outcome === 'lost') return 'harm';
   if (lane === 'users' && event.severity === 'error') return 'harm';
   if (lane === 'users' && event.severity === 'warning') return 'risk';
-  return toneOfLane[lane];
+  return toneByLane[lane];
 }
 
 /** Returns the timeline marks in chronological order, omitting duplicates and routine `link.up` events. */
-export function timelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
+export function createTimelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
   const seen = new Set<string>();
-  return runEvents(events).flatMap((event) => {
-    const lane = laneOfType[event.type] ?? laneOf[event.type.split('.')[0] ?? ''];
+  return eventsSinceRunStart(events).flatMap((event) => {
+    const lane = laneByType[event.type] ?? laneByPrefix[event.type.split('.')[0] ?? ''];
     if (lane === undefined || event.type === 'link.up') return [];
-    const copy = copyKey(event);
-    if (copy !== null && seen.has(copy)) return [];
-    if (copy !== null) seen.add(copy);
+    const duplicateKey = getDuplicateKey(event);
+    if (duplicateKey !== null && seen.has(duplicateKey)) return [];
+    if (duplicateKey !== null) seen.add(duplicateKey);
     return [{ event, lane, tone: toneOf(event, lane) }];
   });
 }
 
 /** Converts the reference run's events to marks in the reference lane. */
-export function referenceMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
+export function createReferenceMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
   return events.map((event) => ({
     event,
     lane: 'reference',
@@ -100,7 +100,7 @@ export function referenceMarks(events: readonly DomainEvent[]): readonly Timelin
 }
 
 /** Returns a deduplication key for a network event, which every node logs, or null for other events. */
-function copyKey(event: DomainEvent): string | null {
+function getDuplicateKey(event: DomainEvent): string | null {
   if (!('on' in event.data) || !('network' in event.data) || event.type.includes('communication'))
     return null;
   const node = 'node' in event.data ? event.data.node : '';
@@ -108,18 +108,18 @@ function copyKey(event: DomainEvent): string | null {
 }
 
 /** Returns the latest mark at or before `at`. Ties are broken by lane: fault, users, action, cluster. */
-export function newsAt(marks: readonly TimelineMark[], at: number): TimelineMark | undefined {
+export function findLatestMark(marks: readonly TimelineMark[], at: number): TimelineMark | undefined {
   const last = marks.findLast((mark) => mark.event.at <= at);
-  const together = marks.filter((mark) => mark.event.at === last?.event.at);
-  const order: readonly Lane[] = ['fault', 'users', 'action', 'cluster'];
-  const [lane] = order.filter((each) => together.some((mark) => mark.lane === each));
+  const simultaneous = marks.filter((mark) => mark.event.at === last?.event.at);
+  const order: readonly TimelineLane[] = ['fault', 'users', 'action', 'cluster'];
+  const [lane] = order.filter((each) => simultaneous.some((mark) => mark.lane === each));
   return lane === 'fault'
-    ? together.find((mark) => mark.lane === lane)
-    : together.findLast((mark) => mark.lane === lane);
+    ? simultaneous.find((mark) => mark.lane === lane)
+    : simultaneous.findLast((mark) => mark.lane === lane);
 }
 
 /** Returns the ledger's outages, including ongoing ones, sorted by start time. */
-export function outagesOf(world: World): readonly Outage[] {
+export function listOutages(world: World): readonly Outage[] {
   const closed = world.ledger.entries.map(({ from, to, users }) => ({ fromMs: from, toMs: to, users }));
   const open = Object.values(world.ledger.open).map(({ from, users }) => ({
     fromMs: from,
@@ -132,19 +132,19 @@ export function outagesOf(world: World): readonly Outage[] {
 }
 
 /** Returns the number of users without mailbox access at time `at`. */
-export function usersAt(outages: readonly Outage[], at: number): number {
+export function countAffectedUsersAt(outages: readonly Outage[], at: number): number {
   return outages
     .filter((outage) => outage.fromMs <= at && at < outage.toMs)
     .reduce((sum, outage) => sum + outage.users, 0);
 }
 
 /** Returns the sorted, unique times at which the slider stops, including the start and end of the run. */
-export function stopsOf(marks: readonly TimelineMark[], endMs: number): readonly number[] {
+export function listSliderStops(marks: readonly TimelineMark[], endMs: number): readonly number[] {
   return [...new Set([0, ...marks.map((mark) => mark.event.at as number), endMs])].toSorted((a, b) => a - b);
 }
 
 /** Returns the slider stop that is `steps` stops from `at`. Negative values move backward. */
-export function stepFrom(stops: readonly number[], at: number, steps: number): number {
+export function stepSlider(stops: readonly number[], at: number, steps: number): number {
   const here = steps > 0 ? stops.findLastIndex((stop) => stop <= at) : stops.findIndex((stop) => stop >= at);
   const index = Math.max(0, Math.min(stops.length - 1, here + steps));
   return stops[index] ?? at;
@@ -153,7 +153,7 @@ export function stepFrom(stops: readonly number[], at: number, steps: number): n
 /**
  * Returns a padded time range around the first fault and all outages, or the whole run if there were none.
  */
-export function dramaOf(
+export function getIncidentTimeRange(
   outages: readonly Outage[],
   marks: readonly TimelineMark[],
   endMs: number,
@@ -162,6 +162,6 @@ export function dramaOf(
   const began = Math.min(outages[0]?.fromMs ?? endMs, fault ?? endMs);
   const ended = Math.max(outages.at(-1)?.toMs ?? 0, fault ?? 0);
   if (ended <= 0 || began >= endMs) return [0, endMs];
-  const around = Math.max(15_000, (ended - began) * 0.2);
-  return [Math.max(0, began - around), Math.min(endMs, ended + around)];
+  const paddingMs = Math.max(15_000, (ended - began) * 0.2);
+  return [Math.max(0, began - paddingMs), Math.min(endMs, ended + paddingMs)];
 }

@@ -1,15 +1,22 @@
 import type { DomainEventType } from '#domain';
-import { type Lane, lanes, type TimelineMark } from './timeline-model.ts';
+import { type TimelineLane, type TimelineMark, timelineLanes } from './timeline-model.ts';
 
 /** Heights of the timeline's parts in CSS pixels. */
-export const SIZE = { flag: 30, lane: 62, band: 96, axis: 26, mark: 22 } as const;
+export const TIMELINE_HEIGHTS = { flag: 30, lane: 62, band: 96, axis: 26, mark: 22 } as const;
 
 /** The timeline's height, excluding the time axis. */
-export const TRACK_HEIGHT = SIZE.flag + lanes.length * SIZE.lane + SIZE.band;
+export const TRACK_HEIGHT =
+  TIMELINE_HEIGHTS.flag + timelineLanes.length * TIMELINE_HEIGHTS.lane + TIMELINE_HEIGHTS.band;
 
 /** Returns the y coordinate of a lane's line. Labels are placed above the line. */
-export function laneY(lane: Lane): number {
-  return SIZE.flag + lanes.indexOf(lane) * SIZE.lane + SIZE.lane - SIZE.mark / 2 - 6;
+export function laneY(lane: TimelineLane): number {
+  return (
+    TIMELINE_HEIGHTS.flag +
+    timelineLanes.indexOf(lane) * TIMELINE_HEIGHTS.lane +
+    TIMELINE_HEIGHTS.lane -
+    TIMELINE_HEIGHTS.mark / 2 -
+    6
+  );
 }
 
 const SECOND = 1000;
@@ -23,8 +30,8 @@ export function axisTicks(
   gapPx: number,
   originMs: number,
 ): readonly number[] {
-  const wanted = ((toMs - fromMs) * gapPx) / Math.max(1, widthPx);
-  const step = STEPS.find((one) => one >= wanted) ?? Math.ceil(wanted / (60 * MINUTE)) * 60 * MINUTE;
+  const minStep = ((toMs - fromMs) * gapPx) / Math.max(1, widthPx);
+  const step = STEPS.find((one) => one >= minStep) ?? Math.ceil(minStep / (60 * MINUTE)) * 60 * MINUTE;
   const ticks: number[] = [];
   for (let at = Math.ceil((fromMs + originMs) / step) * step - originMs; at <= toMs; at += step)
     ticks.push(at);
@@ -32,7 +39,7 @@ export function axisTicks(
 }
 
 /** The event types that get a label, in descending priority. Other events get only a mark. */
-const telling: readonly (readonly DomainEventType[])[] = [
+const labelPriorities: readonly (readonly DomainEventType[])[] = [
   ['fault.struck', 'colleague.acted', 'users.lost', 'users.restored', 'level.ended', 'fault.healed'],
   [
     'users.connected',
@@ -50,7 +57,7 @@ const telling: readonly (readonly DomainEventType[])[] = [
 /** A positioned label for a timeline mark. */
 export interface TimelineLabel {
   readonly key: string;
-  readonly lane: Lane;
+  readonly lane: TimelineLane;
   readonly xPx: number;
   readonly widthPx: number;
   /** Whether the label extends to the right (`after`) or left (`before`) of its mark. */
@@ -69,13 +76,13 @@ export function placeLabels(
   textWidth: (text: string) => number,
 ): readonly TimelineLabel[] {
   const placed: TimelineLabel[] = [];
-  for (const [rank, types] of telling.entries()) {
-    for (const { mark, count } of gathered(
+  for (const [rank, types] of labelPriorities.entries()) {
+    for (const { mark, count } of groupIdenticalMarks(
       marks.filter(({ event }) => types.includes(event.type)),
       textOf,
     )) {
       const text = count === 1 ? textOf(mark) : `${textOf(mark)} ×${count}`;
-      const label = besideMark(mark, text, xOf(mark.event.at), textWidth(text), widthPx);
+      const label = positionLabel(mark, text, xOf(mark.event.at), textWidth(text), widthPx);
       if (label === null) continue;
       // Top-priority labels move to the upper row if they would overlap a neighbor.
       const rows = rank === 0 ? ([0, 1] as const) : ([0] as const);
@@ -86,7 +93,7 @@ export function placeLabels(
   return placed;
 }
 
-function gathered(marks: readonly TimelineMark[], textOf: (mark: TimelineMark) => string) {
+function groupIdenticalMarks(marks: readonly TimelineMark[], textOf: (mark: TimelineMark) => string) {
   const found = new Map<string, { readonly mark: TimelineMark; count: number }>();
   for (const mark of marks) {
     const key = `${mark.lane} ${mark.event.at} ${textOf(mark)}`;
@@ -99,7 +106,7 @@ function gathered(marks: readonly TimelineMark[], textOf: (mark: TimelineMark) =
 
 const EDGE_PX = 4;
 
-function besideMark(
+function positionLabel(
   mark: TimelineMark,
   text: string,
   x: number,

@@ -9,26 +9,26 @@ import {
 } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { noticedFailures } from '#domain/selectors';
+import { listDetectedNodeFailures } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import { clockText } from '../play/clock-text.ts';
-import type { EventWords } from './event-words.ts';
+import { formatSimulatedClock } from '../play/clock-text.ts';
+import type { EventFormatter } from './event-formatter.ts';
 import type { ReferenceRun } from './replay-worker.ts';
+import { TimelineChart } from './timeline-chart.tsx';
 import {
-  dramaOf,
-  lanes,
-  newsAt,
-  outagesOf,
-  referenceMarks,
-  signs,
-  stepFrom,
-  stopsOf,
+  countAffectedUsersAt,
+  createReferenceMarks,
+  createTimelineMarks,
+  findLatestMark,
+  getIncidentTimeRange,
+  laneSymbols,
+  listOutages,
+  listSliderStops,
+  stepSlider,
   type TimelineMark,
-  timelineMarks,
-  usersAt,
+  timelineLanes,
 } from './timeline-model.ts';
-import { TimelinePicture } from './timeline-picture.tsx';
-import { useWidth } from './use-width.ts';
+import { useElementWidth } from './use-width.ts';
 import './timeline.css';
 
 /** The run's timeline, with a slider that steps from event to event. */
@@ -36,55 +36,63 @@ export function Timeline(props: {
   readonly world: World;
   readonly at: number;
   readonly onAt: (at: number) => void;
-  readonly words: EventWords;
+  readonly words: EventFormatter;
   /** The reference run. Null until it has been computed, and while the trainee's run is in progress. */
   readonly reference: ReferenceRun | null;
-  readonly referenceWords: EventWords;
+  readonly referenceWords: EventFormatter;
 }) {
   const { t } = useTranslation('debrief');
   const { world, at, words, reference } = props;
   const endMs = Math.max(1, world.now);
-  const marks = useMemo(() => timelineMarks(world.events), [world]);
-  const outages = useMemo(() => outagesOf(world), [world]);
-  const stops = useMemo(() => stopsOf(marks, endMs), [marks, endMs]);
-  const drama = useMemo(() => dramaOf(outages, marks, endMs), [outages, marks, endMs]);
-  const hasDrama = drama[1] - drama[0] < endMs;
-  const [isClose, setIsClose] = useState(hasDrama);
-  const range = isClose ? drama : ([0, endMs] as const);
+  const marks = useMemo(() => createTimelineMarks(world.events), [world]);
+  const outages = useMemo(() => listOutages(world), [world]);
+  const stops = useMemo(() => listSliderStops(marks, endMs), [marks, endMs]);
+  const incidentRange = useMemo(() => getIncidentTimeRange(outages, marks, endMs), [outages, marks, endMs]);
+  const canZoom = incidentRange[1] - incidentRange[0] < endMs;
+  const [isZoomed, setIsZoomed] = useState(canZoom);
+  const range = isZoomed ? incidentRange : ([0, endMs] as const);
   const track = useRef<HTMLDivElement>(null);
-  const width = useWidth(track);
-  const go = (instant: number) => {
-    if (instant < range[0] || instant > range[1]) setIsClose(false);
-    props.onAt(instant);
+  const width = useElementWidth(track);
+  const seek = (time: number) => {
+    if (time < range[0] || time > range[1]) setIsZoomed(false);
+    props.onAt(time);
   };
   const textOf = ({ event, lane }: TimelineMark) =>
     (lane === 'reference' ? props.referenceWords : words)(event);
-  const beside = useMemo(() => referenceMarks(reference?.events ?? []), [reference]);
-  const last = newsAt(marks, at);
-  const unnoticed = noticedFailures(world.events)
+  const referenceLaneMarks = useMemo(() => createReferenceMarks(reference?.events ?? []), [reference]);
+  const last = findLatestMark(marks, at);
+  const unnoticed = listDetectedNodeFailures(world.events)
     .filter(({ failedAt, noticedAt }) => failedAt <= at && at < noticedAt)
     .map(({ node, failedAt, noticedAt }) =>
       t('timeline.unnoticed', {
         node,
-        time: clockText(world, noticedAt),
+        time: formatSimulatedClock(world, noticedAt),
         seconds: formatNumber((noticedAt - failedAt) / 1000, 1),
       }),
     );
-  const said = [last === undefined ? t('timeline.start') : textOf(last), ...unnoticed].join(' · ');
+  const description = [last === undefined ? t('timeline.start') : textOf(last), ...unnoticed].join(' · ');
   return (
     <div className="timeline">
       <div className="timeline-head">
         <h2 id="timeline-title">{t('timeline.title')}</h2>
-        {hasDrama && <Zoom isClose={isClose} onClose={setIsClose} />}
+        {canZoom && <Zoom isClose={isZoomed} onClose={setIsZoomed} />}
       </div>
       <div className="timeline-body">
-        <Lanes />
-        <Slider world={world} at={at} said={said} stops={stops} range={range} track={track} onAt={go}>
+        <LaneLegend />
+        <Slider
+          world={world}
+          at={at}
+          said={description}
+          stops={stops}
+          range={range}
+          track={track}
+          onAt={seek}
+        >
           {width > 0 && (
-            <TimelinePicture
+            <TimelineChart
               world={world}
               at={at}
-              marks={[...marks, ...beside]}
+              marks={[...marks, ...referenceLaneMarks]}
               outages={outages}
               reference={reference?.outages ?? []}
               range={range}
@@ -95,24 +103,24 @@ export function Timeline(props: {
         </Slider>
       </div>
       <p className="timeline-now" aria-live="off">
-        <strong>{clockText(world, at)}</strong>{' '}
-        {t('timeline.usersNow', { users: formatNumber(usersAt(outages, at)) })} · {said}
+        <strong>{formatSimulatedClock(world, at)}</strong>{' '}
+        {t('timeline.usersNow', { users: formatNumber(countAffectedUsersAt(outages, at)) })} · {description}
       </p>
     </div>
   );
 }
 
-function Zoom(props: { readonly isClose: boolean; readonly onClose: (isClose: boolean) => void }) {
+function Zoom(props: { readonly isClose: boolean; readonly onClose: (isZoomed: boolean) => void }) {
   const { t } = useTranslation('debrief');
-  const button = (isClose: boolean) => (
+  const button = (isZoomed: boolean) => (
     <button
       type="button"
       className="app-button"
       data-size="small"
-      aria-pressed={props.isClose === isClose}
-      onClick={() => props.onClose(isClose)}
+      aria-pressed={props.isClose === isZoomed}
+      onClick={() => props.onClose(isZoomed)}
     >
-      {t(isClose ? 'timeline.close' : 'timeline.whole')}
+      {t(isZoomed ? 'timeline.close' : 'timeline.whole')}
     </button>
   );
   return (
@@ -124,13 +132,13 @@ function Zoom(props: { readonly isClose: boolean; readonly onClose: (isClose: bo
 }
 
 /** The lane legend. It appears beside the track, or above it on narrow screens. */
-function Lanes() {
+function LaneLegend() {
   const { t } = useTranslation('debrief');
   return (
     <ul className="timeline-lanes" aria-hidden="true">
-      {lanes.map((lane) => (
+      {timelineLanes.map((lane) => (
         <li key={lane} data-lane={lane}>
-          <span>{signs[lane]}</span> {t(`timeline.lane.${lane}`)}
+          <span>{laneSymbols[lane]}</span> {t(`timeline.lane.${lane}`)}
         </li>
       ))}
       <li className="timeline-band-label">
@@ -156,12 +164,12 @@ function Slider(props: {
       event.key
     ];
     const ends = { Home: stops[0], End: stops.at(-1) }[event.key];
-    const target = ends ?? (steps && stepFrom(stops, at, steps));
+    const target = ends ?? (steps && stepSlider(stops, at, steps));
     if (target === undefined) return;
     event.preventDefault();
     onAt(target);
   };
-  const point = (event: PointerEvent) => {
+  const seekToPointer = (event: PointerEvent) => {
     const box = track.current?.getBoundingClientRect();
     if (box === undefined || box.width === 0) return;
     const share = Math.max(0, Math.min(1, (event.clientX - box.left) / box.width));
@@ -177,14 +185,14 @@ function Slider(props: {
       aria-valuemin={0}
       aria-valuemax={Math.round(world.now / 1000)}
       aria-valuenow={Math.round(at / 1000)}
-      aria-valuetext={`${clockText(world, at)} ${props.said}`}
+      aria-valuetext={`${formatSimulatedClock(world, at)} ${props.said}`}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
-        point(event);
+        seekToPointer(event);
       }}
       onPointerMove={(event) => {
-        if (event.buttons > 0) point(event);
+        if (event.buttons > 0) seekToPointer(event);
       }}
     >
       {props.children}

@@ -1,7 +1,7 @@
-import type { WrittenLevel } from '#levels';
+import type { LevelFileInput } from '#levels';
 
-type StepCondition = NonNullable<WrittenLevel['objectives'][number]['steps']>[number]['need'];
-type Target = NonNullable<WrittenLevel['faults']>[number]['target'];
+type StepCondition = NonNullable<LevelFileInput['objectives'][number]['steps']>[number]['need'];
+type Target = NonNullable<LevelFileInput['faults']>[number]['target'];
 
 /** The union of the values of all enum fields in `T`, except `kind`. */
 type EnumValues<T> = T extends unknown

@@ -1,23 +1,27 @@
 import {
+  type AuthoringMode,
+  compileForAuthoringMode,
+  createLevelFileReader,
   editYaml,
   type LevelEdit,
-  levelFilesIn,
-  openWorkshop,
   type ParsedLevel,
   parseLevelFiles,
-  type Workshop,
 } from '#authoring';
-import type { WrittenLevel, WrittenStep } from '#levels';
+import type { LevelFileInput, ScriptStepInput } from '#levels';
 import {
-  bytesOf,
-  type CheckedLevel,
-  compiledOf,
-  ownLevelOf,
-  presetFiles,
-} from '../custom-levels/compile-own.ts';
-import { keepLevelFiles, type LevelTexts, readKeptLevel } from '../custom-levels/level-store.ts';
-import { workshopText } from '../custom-levels/load-own-level.ts';
-import { type LevelProblem, problemOf } from '../custom-levels/take-levels.ts';
+  encodeFiles,
+  type LevelCompilation,
+  loadPresetFiles,
+  summarizeCustomLevel,
+  toLevelCompilation,
+} from '../custom-levels/compile-custom-level.ts';
+import { type LevelProblem, localizeLevelError } from '../custom-levels/import-levels.ts';
+import {
+  type LevelFileContents,
+  readLevelWithHistory,
+  saveLevelFiles,
+} from '../custom-levels/level-store.ts';
+import { getAuthoringModeText } from '../custom-levels/load-custom-level.ts';
 import type { Services } from '../services/services.ts';
 import { createStore, type Store } from '../store/external-store.ts';
 
@@ -32,7 +36,7 @@ export interface FileEdit extends LevelEdit {
 }
 
 /** Returns the edits that append to a YAML list without rewriting its existing entries. */
-export function additions(
+export function createAppendEdits(
   file: string,
   path: FileEdit['path'],
   list: readonly unknown[],
@@ -60,7 +64,7 @@ export interface ObjectiveText {
 }
 
 /** A faulty run in `blunders.yaml`. */
-export interface DraftMistake {
+export interface DraftFaultyRun {
   readonly id: string;
   readonly expect?: {
     readonly outcome?: 'won' | 'lost';
@@ -70,20 +74,20 @@ export interface DraftMistake {
 
 /** The state of the level being edited. */
 export interface DraftState {
-  readonly files: LevelTexts;
-  readonly level: WrittenLevel;
+  readonly files: LevelFileContents;
+  readonly level: LevelFileInput;
   readonly texts: Readonly<Record<DraftLanguage, DraftText>>;
-  readonly solution: readonly WrittenStep[];
-  readonly mistakes: readonly DraftMistake[];
+  readonly solution: readonly ScriptStepInput[];
+  readonly mistakes: readonly DraftFaultyRun[];
   /** The level's errors, or null while a check is pending. */
   readonly problems: readonly LevelProblem[] | null;
   readonly canUndo: boolean;
 }
 
 /** The previous contents of the files that an edit changed. A file that did not exist is an empty string. */
-type Before = LevelTexts;
+type UndoEntry = LevelFileContents;
 
-const MOST_UNDONE = 100;
+const MAX_UNDO_STEPS = 100;
 /** The check simulates the level's setup steps, so it is debounced to keep typing responsive. */
 const CHECK_AFTER_MS = 500;
 
@@ -93,20 +97,20 @@ export class Draft {
   readonly levelId: string;
   readonly #services: Services;
   readonly #presets: ReadonlyMap<string, Uint8Array>;
-  #before: readonly Before[];
+  #before: readonly UndoEntry[];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
     services: Services,
     levelId: string,
-    given: { readonly files: LevelTexts; readonly before: readonly Before[] },
+    stored: { readonly files: LevelFileContents; readonly before: readonly UndoEntry[] },
     presets: ReadonlyMap<string, Uint8Array>,
   ) {
     this.#services = services;
     this.levelId = levelId;
     this.#presets = presets;
-    this.#before = given.before;
-    this.state = createStore(stateOf(given.files, this.#parse(given.files), this.#before.length > 0));
+    this.#before = stored.before;
+    this.state = createStore(stateOf(stored.files, this.#parse(stored.files), this.#before.length > 0));
     this.#checkLater(0);
   }
 
@@ -117,7 +121,7 @@ export class Draft {
     const changed = Object.keys(files).filter((name) => files[name] !== now[name]);
     if (changed.length === 0) return;
     const before = Object.fromEntries(changed.map((name) => [name, now[name] ?? '']));
-    this.#before = [...this.#before, before].slice(-MOST_UNDONE);
+    this.#before = [...this.#before, before].slice(-MAX_UNDO_STEPS);
     this.#show(files);
   }
 
@@ -129,23 +133,27 @@ export class Draft {
   }
 
   /** Compiles the current files, for operations that need a complete level. */
-  check(): CheckedLevel {
-    return compiledOf(this.#parse(this.state.get().files));
+  check(): LevelCompilation {
+    return toLevelCompilation(this.#parse(this.state.get().files));
   }
 
   /** Returns the errors that prevent an authoring mode from opening. */
-  problemsOf(workshop: Workshop): readonly LevelProblem[] {
-    const opened = openWorkshop(workshop, this.#parse(this.state.get().files), workshopText(workshop));
-    return opened.ok ? [] : opened.error.map(problemOf);
+  problemsOf(mode: AuthoringMode): readonly LevelProblem[] {
+    const opened = compileForAuthoringMode(
+      mode,
+      this.#parse(this.state.get().files),
+      getAuthoringModeText(mode),
+    );
+    return opened.ok ? [] : opened.error.map(localizeLevelError);
   }
 
-  #parse(files: LevelTexts): ParsedLevel {
-    return parseLevelFiles(levelFilesIn(new Map([...this.#presets, ...bytesOf(files)]), ''));
+  #parse(files: LevelFileContents): ParsedLevel {
+    return parseLevelFiles(createLevelFileReader(new Map([...this.#presets, ...encodeFiles(files)]), ''));
   }
 
-  #show(files: LevelTexts): void {
+  #show(files: LevelFileContents): void {
     this.state.set(stateOf(files, this.#parse(files), this.#before.length > 0));
-    void keepLevelFiles(this.#services.keeper, this.levelId, files, this.#before);
+    void saveLevelFiles(this.#services.keeper, this.levelId, files, this.#before);
     this.#checkLater(CHECK_AFTER_MS);
   }
 
@@ -153,20 +161,23 @@ export class Draft {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
       const checked = this.check();
-      const problems = checked.compiled.ok ? [] : checked.compiled.error.map(problemOf);
+      const problems = checked.compiled.ok ? [] : checked.compiled.error.map(localizeLevelError);
       this.state.set({ ...this.state.get(), problems });
-      void this.#services.ownLevels.change((now) => ({ ...now, [this.levelId]: ownLevelOf(checked) }));
+      void this.#services.ownLevels.change((now) => ({
+        ...now,
+        [this.levelId]: summarizeCustomLevel(checked),
+      }));
     }, ms);
   }
 }
 
-function stateOf(files: LevelTexts, { sources }: ParsedLevel, canUndo: boolean): DraftState {
+function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: boolean): DraftState {
   const listOf = <T>(source: unknown, key: string): readonly T[] =>
     ((source as Readonly<Record<string, readonly T[] | null>> | null | undefined)?.[key] ??
       []) as readonly T[];
   return {
     files,
-    level: (sources.level ?? {}) as WrittenLevel,
+    level: (sources.level ?? {}) as LevelFileInput,
     texts: { en: (sources.text['en'] ?? {}) as DraftText, de: (sources.text['de'] ?? {}) as DraftText },
     solution: listOf(sources.solution, 'steps'),
     mistakes: listOf(sources.blunders, 'blunders'),
@@ -177,7 +188,10 @@ function stateOf(files: LevelTexts, { sources }: ParsedLevel, canUndo: boolean):
 
 /** Opens a custom level for editing. */
 export async function openDraft(services: Services, levelId: string): Promise<Draft> {
-  const [kept, presets] = await Promise.all([readKeptLevel(services.keeper, levelId), presetFiles()]);
-  if (kept === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);
-  return new Draft(services, levelId, kept, presets);
+  const [stored, presets] = await Promise.all([
+    readLevelWithHistory(services.keeper, levelId),
+    loadPresetFiles(),
+  ]);
+  if (stored === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);
+  return new Draft(services, levelId, stored, presets);
 }

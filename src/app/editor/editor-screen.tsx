@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTexts } from '#i18n';
+import { loadTranslations } from '#i18n';
 import { exportLevel } from '../custom-levels/export-level.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
@@ -8,16 +8,16 @@ import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
-import { Check } from './check.tsx';
 import { type Draft, openDraft } from './draft.ts';
-import { Faults } from './faults.tsx';
-import { Hardware } from './hardware.tsx';
-import { Objectives } from './objectives.tsx';
-import { Setting } from './setting.tsx';
-import { Solution } from './solution.tsx';
-import { Start } from './start.tsx';
-import { Story } from './story.tsx';
+import { FaultsSection } from './faults-section.tsx';
+import { HardwareSection } from './hardware-section.tsx';
+import { LevelSettingsSection } from './level-settings-section.tsx';
+import { ObjectivesSection } from './objectives-section.tsx';
+import { SolutionSection } from './solution-section.tsx';
+import { StartingStateSection } from './starting-state-section.tsx';
+import { StorySection } from './story-section.tsx';
 import { DraftProvider, useDraft } from './use-draft.ts';
+import { ValidationSection } from './validation-section.tsx';
 import './editor.css';
 
 /**
@@ -27,7 +27,7 @@ import './editor.css';
 export function EditorScreen({ levelId }: { readonly levelId: string }) {
   const services = useServices();
   const draft = usePromise(async () => {
-    const [opened] = await Promise.all([openDraft(services, levelId), loadTexts('consoles')]);
+    const [opened] = await Promise.all([openDraft(services, levelId), loadTranslations('consoles')]);
     return opened;
   }, levelId);
   if (draft === null) return <Loading />;
@@ -50,23 +50,23 @@ function Editor({ levelId }: { readonly levelId: string }) {
           <h1>
             {t('title')}: {title}
           </h1>
-          <Tools levelId={levelId} />
+          <Toolbar levelId={levelId} />
         </header>
         <p className="app-text">{t('lead')}</p>
-        <Story />
-        <Setting />
-        <Hardware />
-        <Start />
-        <Objectives />
-        <Faults />
-        <Solution />
-        <Check />
+        <StorySection />
+        <LevelSettingsSection />
+        <HardwareSection />
+        <StartingStateSection />
+        <ObjectivesSection />
+        <FaultsSection />
+        <SolutionSection />
+        <ValidationSection />
       </main>
     </div>
   );
 }
 
-function Tools({ levelId }: { readonly levelId: string }) {
+function Toolbar({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('editor');
   const { keeper } = useServices();
   const { draft, state } = useDraft();
@@ -110,10 +110,10 @@ function goTo(headingId: string): void {
   heading?.focus({ preventScroll: true });
 }
 
-function undo(draft: Draft, said: string): void {
+function undo(draft: Draft, announcement: string): void {
   if (!draft.state.get().canUndo) return;
   draft.undo();
-  announce(said);
+  announce(announcement);
 }
 
 /** Handles Ctrl+Z, except in text fields, which keep their native undo. */

@@ -1,6 +1,6 @@
 import { useEffect, useId, useState } from 'react';
 
-const PAUSE_MS = 600;
+const DEBOUNCE_MS = 600;
 
 /** A text field that commits its value when typing pauses and when it loses focus. */
 export function TextField(props: {
@@ -21,7 +21,7 @@ export function TextField(props: {
   };
   useEffect(() => {
     if (typed === null || typed === value) return;
-    const timer = setTimeout(() => onChange(typed), PAUSE_MS);
+    const timer = setTimeout(() => onChange(typed), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [typed, value, onChange]);
   const field = {
@@ -72,7 +72,7 @@ export function SelectField<T extends string>(props: {
   );
 }
 
-export function ManyField<T extends string>(props: {
+export function CheckboxGroupField<T extends string>(props: {
   readonly label: string;
   readonly values: readonly T[];
   readonly options: readonly { readonly id: T; readonly text: string }[];

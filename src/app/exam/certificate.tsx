@@ -1,9 +1,9 @@
 import { type ReactNode, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Evidence, numberOf } from '#exam';
-import { textsFor } from '#i18n';
+import { type Evidence, formatCertificateNumber } from '#exam';
+import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../routes/route.ts';
-import { useExamPlace } from './exam-place.ts';
+import { useExamEnvironment } from './exam-environment.ts';
 
 /** A printable practice certificate for a passed exam. */
 export function Certificate(props: {
@@ -16,7 +16,7 @@ export function Certificate(props: {
   readonly footer: ReactNode;
 }) {
   const { t, i18n } = useTranslation(['exam', 'app']);
-  const { exam } = useExamPlace();
+  const { exam } = useExamEnvironment();
   const { evidence, back, tools, footer } = props;
   const name = props.name.trim();
   const date = new Date(evidence.finishedAt).toLocaleDateString(i18n.language, { dateStyle: 'long' });
@@ -43,7 +43,7 @@ export function Certificate(props: {
           <h1>{t('exam:certificate.title')}</h1>
           <p className="certificate-name">{name === '' ? '…' : name}</p>
           <p>{t('exam:certificate.passed')}</p>
-          <p className="certificate-exam">{textsFor(exam.text, i18n.language)?.title}</p>
+          <p className="certificate-exam">{selectTranslation(exam.text, i18n.language)?.title}</p>
           <p>
             {date} · {t('exam:result.points', { points: evidence.result.points })}
           </p>
@@ -55,7 +55,13 @@ export function Certificate(props: {
 }
 
 /** The certificate for a self-administered exam. The candidate enters their own name. */
-export function OwnCertificate({ evidence, back }: { readonly evidence: Evidence; readonly back: Route }) {
+export function SelfIssuedCertificate({
+  evidence,
+  back,
+}: {
+  readonly evidence: Evidence;
+  readonly back: Route;
+}) {
   const { t } = useTranslation('exam');
   const [name, setName] = useState('');
   const id = useId();
@@ -74,7 +80,7 @@ export function OwnCertificate({ evidence, back }: { readonly evidence: Evidence
   const footer = (
     <>
       <p>{t('certificate.honest')}</p>
-      <p>{t('certificate.number', { number: numberOf(evidence) })}</p>
+      <p>{t('certificate.number', { number: formatCertificateNumber(evidence) })}</p>
     </>
   );
   return <Certificate evidence={evidence} name={name} back={back} tools={tools} footer={footer} />;

@@ -1,13 +1,13 @@
 import { stock } from 'virtual:items';
 import { useTranslation } from 'react-i18next';
 import type { Exam } from '#exam';
-import { textsFor } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { usePromise } from '../shell/use-promise.ts';
-import { useExamFacts } from './exam-facts.ts';
-import { type ExamRecord, parseRecord } from './exam-record.ts';
+import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
+import { useExamSummaryWithAttempts } from './exam-summary.ts';
 
 /** The shortest exam is listed first, because it serves as a quick self-assessment. */
 const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
@@ -17,7 +17,7 @@ export function ExamList() {
   const { t } = useTranslation('exam');
   const { keeper } = useServices();
   const records = usePromise(
-    () => Promise.all(exams.map(async ({ id }) => parseRecord(await keeper.read(`exam:${id}`)))),
+    () => Promise.all(exams.map(async ({ id }) => parseExamRecord(await keeper.read(`exam:${id}`)))),
     'exams',
   );
   return (
@@ -25,7 +25,7 @@ export function ExamList() {
       <h2 id="exams">{t('list.title')}</h2>
       <ul className="practice-list">
         {exams.map((exam, index) => (
-          <Row key={exam.id} exam={exam} record={records?.[index] ?? parseRecord(null)} />
+          <Row key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
         ))}
       </ul>
     </section>
@@ -34,8 +34,8 @@ export function ExamList() {
 
 function Row({ exam, record }: { readonly exam: Exam; readonly record: ExamRecord }) {
   const { t, i18n } = useTranslation('exam');
-  const { facts, attempts } = useExamFacts(exam, record.begun);
-  const title = textsFor(exam.text, i18n.language)?.title ?? exam.id;
+  const { facts, attempts } = useExamSummaryWithAttempts(exam, record.begun);
+  const title = selectTranslation(exam.text, i18n.language)?.title ?? exam.id;
   return (
     <li className="app-card practice-row">
       <div>

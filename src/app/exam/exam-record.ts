@@ -1,20 +1,20 @@
 import type { Exam } from '#exam';
 import {
-  type Act,
   advanceExam,
   attemptsLeft,
+  type ElapsedExamTime,
+  type ExamAction,
+  type ExamAttempt,
   type ExamResult,
-  type Sitting,
-  sittingSchema,
-  type TimeUsed,
+  examAttemptSchema,
 } from '#exam';
-import type { Keeper } from '../store/keeper.ts';
+import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
-import { type Shared, share } from '../store/shared.ts';
 
 /** An exam attempt in progress. */
-export interface RunningExam extends TimeUsed {
-  readonly sitting: Sitting;
+export interface RunningExam extends ElapsedExamTime {
+  readonly sitting: ExamAttempt;
   /** The digest of the question bank that the exam was drawn from. */
   readonly bank?: string;
 }
@@ -35,11 +35,11 @@ export interface ExamRecord {
 }
 
 /** Opens an exam's record as a store that is synchronized across tabs. */
-export const shareRecord = (keeper: Keeper, examId: string): Promise<Shared<ExamRecord>> =>
-  share(keeper, `exam:${examId}`, parseRecord);
+export const openExamRecord = (store: KeyValueStore, examId: string): Promise<CrossTabStore<ExamRecord>> =>
+  openCrossTabStore(store, `exam:${examId}`, parseExamRecord);
 
 /** Parses a stored record from any release or source, discarding invalid data. */
-export function parseRecord(value: unknown): ExamRecord {
+export function parseExamRecord(value: unknown): ExamRecord {
   const record = isRecord(value) ? value : {};
   const listed = (key: string): readonly unknown[] => (Array.isArray(record[key]) ? record[key] : []);
   return {
@@ -56,7 +56,7 @@ export function parseRecord(value: unknown): ExamRecord {
 function parseRunning(value: unknown): RunningExam | null {
   if (!isRecord(value)) return null;
   const { usedMs, seenAt, bank } = value;
-  const sitting = sittingSchema.safeParse(value['sitting']);
+  const sitting = examAttemptSchema.safeParse(value['sitting']);
   if (!sitting.success || typeof usedMs !== 'number' || typeof seenAt !== 'number') return null;
   return { sitting: sitting.data, usedMs, seenAt, ...(typeof bank === 'string' ? { bank } : {}) };
 }
@@ -65,10 +65,15 @@ function parseRunning(value: unknown): RunningExam | null {
  * Updates the elapsed time and applies the action, if any. At the time limit, the exam ends and the action is
  * ignored.
  */
-export function afterTime(record: ExamRecord, exam: Exam, time: TimeUsed, act: Act | null): ExamRecord {
+export function advanceExamRecord(
+  record: ExamRecord,
+  exam: Exam,
+  time: ElapsedExamTime,
+  action: ExamAction | null,
+): ExamRecord {
   const { running } = record;
   if (running === null || running.sitting.finishedAt !== null) return record;
-  return { ...record, running: { ...running, ...advanceExam(running, exam, time, act) } };
+  return { ...record, running: { ...running, ...advanceExam(running, exam, time, action) } };
 }
 
 /** Starts an attempt, unless one is already in progress or the attempt limit has been reached. */

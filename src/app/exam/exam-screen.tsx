@@ -2,22 +2,22 @@ import { stock } from 'virtual:items';
 import { loadLevel } from 'virtual:levels';
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Exam, Stock } from '#exam';
+import type { Exam, QuestionBank } from '#exam';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
-import { useLevelTexts } from '../shell/level-title.ts';
+import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
+import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
-import type { Shared } from '../store/shared.ts';
-import { readEvidence } from './close-exam.ts';
-import { type ExamPlace, ExamPlaceProvider } from './exam-place.ts';
-import { type ExamRecord, shareRecord } from './exam-record.ts';
+import { type ExamEnvironment, ExamEnvironmentProvider } from './exam-environment.ts';
+import { type ExamRecord, openExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
+import { readEvidence } from './grade-and-store-exam.ts';
 import { bankOfEvidence, bankOfExam } from './question-bank.ts';
 import { ResultPage } from './result-page.tsx';
-import { RunningPage } from './running-page.tsx';
+import { RunningExamPage } from './running-page.tsx';
 import { StartPage } from './start-page.tsx';
 import './exam.css';
 
@@ -26,11 +26,11 @@ export function ExamScreen(props: { readonly examId: string; readonly page: read
   const { examId } = props;
   const [number, part = null] = props.page;
   const { keeper } = useServices();
-  const record = usePromise(() => shareRecord(keeper, examId), examId);
+  const record = usePromise(() => openExamRecord(keeper, examId), examId);
   if (number !== undefined && number !== 'room')
     return <Finished examId={examId} number={number} part={part} />;
   if (record === null) return <Loading />;
-  return <Present key={examId} examId={examId} record={record} isInRoom={number === 'room'} />;
+  return <CurrentAttempt key={examId} examId={examId} record={record} isInRoom={number === 'room'} />;
 }
 
 function Finished(props: { readonly examId: string; readonly number: string; readonly part: string | null }) {
@@ -45,15 +45,15 @@ function Finished(props: { readonly examId: string; readonly number: string; rea
   const exam = bank.exams.find(({ id }) => id === examId);
   if (exam === undefined || evidence?.exam.id !== examId) return <Missing />;
   return (
-    <Alone exam={exam} bank={bank} seed={null}>
+    <LocalExamProvider exam={exam} bank={bank} seed={null}>
       <ResultPage evidence={evidence} number={number} part={part} missing={<Missing />} />
-    </Alone>
+    </LocalExamProvider>
   );
 }
 
-function Present(props: {
+function CurrentAttempt(props: {
   readonly examId: string;
-  readonly record: Shared<ExamRecord>;
+  readonly record: CrossTabStore<ExamRecord>;
   readonly isInRoom: boolean;
 }) {
   const { examId, record, isInRoom } = props;
@@ -67,9 +67,9 @@ function Present(props: {
   if (exam === undefined) return <Missing />;
   if (running === null) return <StartPage exam={exam} record={record} />;
   return (
-    <Alone exam={exam} bank={bank} seed={running.sitting.seed}>
-      <RunningPage key={begun.at(-1)} exam={exam} record={record} running={running} isInRoom={isInRoom} />
-    </Alone>
+    <LocalExamProvider exam={exam} bank={bank} seed={running.sitting.seed}>
+      <RunningExamPage key={begun.at(-1)} exam={exam} record={record} running={running} isInRoom={isInRoom} />
+    </LocalExamProvider>
   );
 }
 
@@ -77,16 +77,16 @@ function Present(props: {
  * Provides the environment for an exam that runs entirely in this browser. `seed` identifies the attempt in
  * progress.
  */
-function Alone(props: {
+function LocalExamProvider(props: {
   readonly exam: Exam;
-  readonly bank: Stock;
+  readonly bank: QuestionBank;
   readonly seed: number | null;
   readonly children: ReactNode;
 }) {
   const { exam, bank, seed, children } = props;
-  const textsOf = useLevelTexts();
-  const place = useMemo(
-    (): Omit<ExamPlace, 'textOf'> => ({
+  const textsOf = useLevelTitleLookup();
+  const environment = useMemo(
+    (): Omit<ExamEnvironment, 'textOf'> => ({
       exam,
       objectives: bank.objectives,
       items: bank.items,
@@ -100,7 +100,7 @@ function Alone(props: {
     const minutes = bank.rooms.find(({ level }) => level === levelId)?.minutes;
     return { ...textsOf(levelId), ...(minutes === undefined ? {} : { minutes }) };
   };
-  return <ExamPlaceProvider value={{ ...place, textOf }}>{children}</ExamPlaceProvider>;
+  return <ExamEnvironmentProvider value={{ ...environment, textOf }}>{children}</ExamEnvironmentProvider>;
 }
 
 function Missing() {

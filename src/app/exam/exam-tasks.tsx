@@ -1,27 +1,27 @@
 import { type ReactNode, useCallback, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Act, Sitting } from '#exam';
+import type { ExamAction, ExamAttempt } from '#exam';
 import { formatClock } from '#i18n';
 import { lazyView } from '#ui';
 import { announce } from '../shell/announcements.ts';
 import { TasksPage } from './tasks-page.tsx';
 
 /** The remaining times that are announced to screen readers. */
-const READ_OUT: readonly number[] = [10, 5, 1];
+const ANNOUNCE_AT_MINUTES: readonly number[] = [10, 5, 1];
 
-const ExamRoom = lazyView(async () => (await import('./exam-room.tsx')).ExamRoom);
+const ExamLabScreen = lazyView(async () => (await import('./exam-lab-screen.tsx')).ExamLabScreen);
 
 /** Shows the current task, the task list and the timer of an exam in progress. */
 export function ExamTasks(props: {
-  readonly sitting: Sitting;
+  readonly sitting: ExamAttempt;
   readonly leftMs: number;
   readonly isInRoom: boolean;
-  readonly act: (act: Act) => void;
+  readonly act: (act: ExamAction) => void;
   /** A status message to show next to the timer. */
   readonly note?: ReactNode;
 }) {
   const { sitting, leftMs, isInRoom, act, note } = props;
-  const onRoomEnd = useCallback(() => act({ act: 'endRoom' }), [act]);
+  const onLabEnd = useCallback(() => act({ act: 'endRoom' }), [act]);
   const task = sitting.tasks[sitting.now];
   const time = (
     <>
@@ -31,7 +31,7 @@ export function ExamTasks(props: {
   );
   if (task === undefined) return null;
   if (isInRoom && task.kind === 'room' && task.begunAt !== null)
-    return <ExamRoom key={task.id} task={task} time={time} onEnd={onRoomEnd} />;
+    return <ExamLabScreen key={task.id} task={task} time={time} onEnd={onLabEnd} />;
   return <TasksPage sitting={sitting} task={task} time={time} act={act} />;
 }
 
@@ -41,7 +41,8 @@ function TimeLeft({ leftMs }: { readonly leftMs: number }) {
   const minutes = Math.ceil(leftMs / 60_000);
   const before = useRef(minutes);
   useEffect(() => {
-    if (minutes < before.current && READ_OUT.includes(minutes)) announce(t('run.leftIs', { count: minutes }));
+    if (minutes < before.current && ANNOUNCE_AT_MINUTES.includes(minutes))
+      announce(t('run.leftIs', { count: minutes }));
     before.current = minutes;
   }, [minutes, t]);
   return (

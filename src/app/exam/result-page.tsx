@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Evidence } from '#exam';
-import { OwnCertificate } from './certificate.tsx';
-import { useExamPlace } from './exam-place.ts';
+import { SelfIssuedCertificate } from './certificate.tsx';
+import { useExamEnvironment } from './exam-environment.ts';
 import { ResultView } from './result-view.tsx';
 
 interface ResultProps {
@@ -16,10 +16,10 @@ interface ResultProps {
 /** The result of a self-administered exam. */
 export function ResultPage({ evidence, number, part, missing }: ResultProps) {
   const { t } = useTranslation('exam');
-  const { pageOf } = useExamPlace();
+  const { pageOf } = useExamEnvironment();
   const partOf = (...parts: readonly string[]) => pageOf(number, ...parts);
   if (part === 'certificate' && evidence.result.isPassed)
-    return <OwnCertificate evidence={evidence} back={partOf()} />;
+    return <SelfIssuedCertificate evidence={evidence} back={partOf()} />;
   return (
     <ResultView
       evidence={evidence}

@@ -1,16 +1,22 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Evidence, isRightAnswer, numberOf, type ObjectiveResult, type Task } from '#exam';
-import { formatDuration, formatPercent, textsFor } from '#i18n';
+import {
+  type Evidence,
+  type ExamTask,
+  formatCertificateNumber,
+  isCorrectAnswer,
+  type ObjectiveResult,
+} from '#exam';
+import { formatDuration, formatPercent, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
-import { Question } from '../questions/question.tsx';
+import { QuestionView } from '../questions/question.tsx';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useMoment } from './exam-facts.ts';
-import { useExamPlace } from './exam-place.ts';
+import { useExamEnvironment } from './exam-environment.ts';
+import { useDateTimeFormatter } from './exam-summary.ts';
 
-const PastRoom = lazyView(async () => (await import('./past-room.tsx')).PastRoom);
+const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
 
 interface ResultViewProps {
   readonly evidence: Evidence;
@@ -38,22 +44,22 @@ export function ResultView(props: ResultViewProps & { readonly missing: ReactNod
       {t('result.toResult')}
     </a>
   );
-  return save === undefined ? missing : <PastRoom save={save} levelId={part} back={back} />;
+  return save === undefined ? missing : <LabDebrief save={save} levelId={part} back={back} />;
 }
 
 function Result(props: ResultViewProps) {
   const { t, i18n } = useTranslation('exam');
-  const { exam } = useExamPlace();
+  const { exam } = useExamEnvironment();
   const { evidence, partOf, back, note, lead } = props;
   const { result } = evidence;
-  const when = useMoment();
+  const formatTime = useDateTimeFormatter();
   return (
     <div className="app-screen">
       <main className="app-page exam" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <div>
             <p className="app-eyebrow">
-              {textsFor(exam.text, i18n.language)?.title} · {when(evidence.finishedAt)}
+              {selectTranslation(exam.text, i18n.language)?.title} · {formatTime(evidence.finishedAt)}
             </p>
             <h1>{t(result.isPassed ? 'result.passed' : 'result.failed')}</h1>
           </div>
@@ -76,7 +82,7 @@ function Result(props: ResultViewProps) {
             <button
               type="button"
               className="app-button"
-              onClick={() => downloadJson(`${exam.id}-${numberOf(evidence)}.json`, evidence)}
+              onClick={() => downloadJson(`${exam.id}-${formatCertificateNumber(evidence)}.json`, evidence)}
             >
               {t('result.evidence')}
             </button>
@@ -103,32 +109,32 @@ function Result(props: ResultViewProps) {
  */
 function Review({ evidence, partOf, below }: ResultViewProps) {
   const { t } = useTranslation('exam');
-  const { items } = useExamPlace();
-  const [isNarrowed, setNarrowed] = useState(false);
+  const { items } = useExamEnvironment();
+  const [isFiltered, setFiltered] = useState(false);
   const { tasks } = evidence.sitting;
   const withdrawn = evidence.version === 2 ? evidence.held.withdrawn : [];
   const missed = tasks.filter((task) => {
     if (withdrawn.includes(task.id)) return false;
     if (task.kind === 'room') return evidence.result.rooms[task.id] !== 100;
-    return items.some((item) => item.id === task.id && !isRightAnswer(item, task.answer));
+    return items.some((item) => item.id === task.id && !isCorrectAnswer(item, task.answer));
   });
   return (
     <section aria-labelledby="exam-review">
       <h2 id="exam-review">{t('result.review')}</h2>
-      {(missed.length > 0 || isNarrowed) && (
+      {(missed.length > 0 || isFiltered) && (
         <label className="exam-flag">
-          <input type="checkbox" checked={isNarrowed} onChange={() => setNarrowed(!isNarrowed)} />
+          <input type="checkbox" checked={isFiltered} onChange={() => setFiltered(!isFiltered)} />
           {t('result.onlyMissed', { missed: missed.length })}
         </label>
       )}
       <ol className="exam-review">
-        {(isNarrowed ? missed : tasks).map((task) => {
+        {(isFiltered ? missed : tasks).map((task) => {
           const name = t('run.name', { number: tasks.indexOf(task) + 1 });
           return (
             <li key={task.id} className="app-card">
               <p className="app-eyebrow">{name}</p>
               <ErrorBoundary name={name}>
-                <Reviewed task={task} evidence={evidence} partOf={partOf} />
+                <ReviewedTask task={task} evidence={evidence} partOf={partOf} />
               </ErrorBoundary>
               {below?.(task.id)}
             </li>
@@ -141,9 +147,9 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
 
 function Bar({ objective, share }: ObjectiveResult) {
   const { t, i18n } = useTranslation('exam');
-  const { objectives } = useExamPlace();
+  const { objectives } = useExamEnvironment();
   const text = objectives.find(({ id }) => id === objective)?.text ?? {};
-  const name = textsFor(text, i18n.language) ?? objective;
+  const name = selectTranslation(text, i18n.language) ?? objective;
   return (
     <li>
       <span>{name}</span>
@@ -160,9 +166,9 @@ function Bar({ objective, share }: ObjectiveResult) {
 }
 
 /** Shows a question with the candidate's answer and the answer key, or a lab with its grade. */
-function Reviewed(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: Task }) {
+function ReviewedTask(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: ExamTask }) {
   const { t } = useTranslation('exam');
-  const { items, textOf } = useExamPlace();
+  const { items, textOf } = useExamEnvironment();
   const { task, evidence, partOf } = props;
   const item = items.find(({ id }) => id === task.id);
   if (task.kind === 'room') {
@@ -193,12 +199,12 @@ function Reviewed(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readon
           t('result.notAnswered')
         ) : (
           <>
-            <strong>{t(isRightAnswer(item, task.answer) ? 'result.right' : 'result.wrong')}</strong>{' '}
+            <strong>{t(isCorrectAnswer(item, task.answer) ? 'result.right' : 'result.wrong')}</strong>{' '}
             {t('result.answered', { time: formatDuration(task.at) })}
           </>
         )}
       </p>
-      <Question item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
+      <QuestionView item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
     </>
   );
 }

@@ -1,55 +1,59 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Act, type Exam, limitOf } from '#exam';
+import { type Exam, type ExamAction, getTimeLimitMs } from '#exam';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
-import type { Shared } from '../store/shared.ts';
-import { closeExam } from './close-exam.ts';
-import { startClock } from './exam-clock.ts';
-import { useExamPlace } from './exam-place.ts';
-import { afterTime, type ExamRecord, type RunningExam } from './exam-record.ts';
+import type { CrossTabStore } from '../store/cross-tab-store.ts';
+import { useExamEnvironment } from './exam-environment.ts';
+import { advanceExamRecord, type ExamRecord, type RunningExam } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { ExamTasks } from './exam-tasks.tsx';
+import { startExamTimer } from './exam-timer.ts';
+import { gradeAndStoreExam } from './grade-and-store-exam.ts';
 
 /** How often the elapsed time is saved. */
-const KEEP_EVERY_MS = 1000;
+const SAVE_INTERVAL_MS = 1000;
 
 interface RunningProps {
   readonly exam: Exam;
-  readonly record: Shared<ExamRecord>;
+  readonly record: CrossTabStore<ExamRecord>;
   readonly running: RunningExam;
 }
 
 /** Shows an exam that is in progress or being graded. */
-export function RunningPage(props: RunningProps & { readonly isInRoom: boolean }) {
+export function RunningExamPage(props: RunningProps & { readonly isInRoom: boolean }) {
   const { exam, running, isInRoom } = props;
   const { sitting } = running;
   const act = useExam(exam, props.record, running);
-  if (sitting.finishedAt !== null) return <Marking {...props} />;
-  const leftMs = Math.max(0, limitOf(exam) - running.usedMs);
+  if (sitting.finishedAt !== null) return <Grading {...props} />;
+  const leftMs = Math.max(0, getTimeLimitMs(exam) - running.usedMs);
   return <ExamTasks sitting={sitting} leftMs={leftMs} isInRoom={isInRoom} act={act} />;
 }
 
 /** Runs the exam timer and returns a function that dispatches the candidate's actions. */
-function useExam(exam: Exam, record: Shared<ExamRecord>, running: RunningExam): (act: Act) => void {
-  const [clock] = useState(() => startClock(exam, `${exam.id} ${record.get().begun.at(-1)}`, running));
+function useExam(
+  exam: Exam,
+  record: CrossTabStore<ExamRecord>,
+  running: RunningExam,
+): (act: ExamAction) => void {
+  const [clock] = useState(() => startExamTimer(exam, `${exam.id} ${record.get().begun.at(-1)}`, running));
   const change = useCallback(
-    (act: Act | null) => {
+    (act: ExamAction | null) => {
       const time = { usedMs: Math.round(clock.usedMs()), seenAt: Date.now() };
-      void record.change((now) => afterTime(now, exam, time, act));
+      void record.change((now) => advanceExamRecord(now, exam, time, act));
     },
     [exam, record, clock],
   );
   useEffect(() => {
-    const pass = () => change(null);
-    pass();
-    const timer = setInterval(pass, KEEP_EVERY_MS);
-    document.addEventListener('visibilitychange', pass);
+    const tick = () => change(null);
+    tick();
+    const timer = setInterval(tick, SAVE_INTERVAL_MS);
+    document.addEventListener('visibilitychange', tick);
     return () => {
       clearInterval(timer);
-      document.removeEventListener('visibilitychange', pass);
-      pass();
+      document.removeEventListener('visibilitychange', tick);
+      tick();
       clock.leave();
     };
   }, [change, clock]);
@@ -57,14 +61,14 @@ function useExam(exam: Exam, record: Shared<ExamRecord>, running: RunningExam): 
 }
 
 /** Grades a finished exam and navigates to the result. */
-function Marking({ exam, record, running }: RunningProps) {
+function Grading({ exam, record, running }: RunningProps) {
   const { t } = useTranslation('exam');
   const { keeper } = useServices();
-  const { rooms } = useExamPlace();
+  const { rooms } = useExamEnvironment();
   const [problem, setProblem] = useState<{ readonly error: unknown } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a finished exam is graded only once
   useEffect(() => {
-    closeExam(keeper, { exam, rooms }, record, running).then(
+    gradeAndStoreExam(keeper, { exam, rooms }, record, running).then(
       (number) => navigate(examRoute(exam.id, number), 'replace'),
       (error: unknown) => setProblem({ error }),
     );

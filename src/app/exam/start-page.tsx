@@ -1,32 +1,38 @@
 import { stock } from 'virtual:items';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { attemptsLeft, beginSitting, type Exam, notLater } from '#exam';
-import { textsFor } from '#i18n';
-import { drawSeed } from '../game/draw-seed.ts';
+import { attemptsLeft, clampStartTimes, createExamAttempt, type Exam } from '#exam';
+import { selectTranslation } from '#i18n';
+import { createRandomSeed } from '../game/random-seed.ts';
 import { hrefOf } from '../routes/route.ts';
+import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
-import type { Shared } from '../store/shared.ts';
-import { useExamFacts, useMoment } from './exam-facts.ts';
 import type { ExamRecord, PastExam } from './exam-record.ts';
 import { startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
-import { MarkingRules } from './marking-rules.tsx';
+import { useDateTimeFormatter, useExamSummaryWithAttempts } from './exam-summary.ts';
+import { GradingRules } from './grading-rules.tsx';
 import { bankDigest } from './question-bank.ts';
 
 /** Shows an exam's rules, the start button and earlier results. */
-export function StartPage({ exam, record }: { readonly exam: Exam; readonly record: Shared<ExamRecord> }) {
+export function StartPage({
+  exam,
+  record,
+}: {
+  readonly exam: Exam;
+  readonly record: CrossTabStore<ExamRecord>;
+}) {
   const { t, i18n } = useTranslation('exam');
   const { begun, past } = useStore(record);
-  const text = textsFor(exam.text, i18n.language);
-  const { facts, attempts } = useExamFacts(exam, begun);
+  const text = selectTranslation(exam.text, i18n.language);
+  const { facts, attempts } = useExamSummaryWithAttempts(exam, begun);
   useEffect(() => {
     const now = Date.now();
-    void record.change((before) => ({ ...before, begun: notLater(before.begun, now) }));
+    void record.change((before) => ({ ...before, begun: clampStartTimes(before.begun, now) }));
   }, [record]);
   const begin = () => {
     const now = Date.now();
-    const sitting = beginSitting(exam, stock, drawSeed());
+    const sitting = createExamAttempt(exam, stock, createRandomSeed());
     void record.change((before) => startAttempt(before, exam, { sitting, bank: bankDigest(stock) }, now));
   };
   const { count, waitHours: hours } = exam.attempts;
@@ -46,7 +52,7 @@ export function StartPage({ exam, record }: { readonly exam: Exam; readonly reco
           <ul>
             <li>{t('start.time', { minutes: exam.minutes })}</li>
             <li>{t(exam.saveAndReturn ? 'start.stands' : 'start.goesOn')}</li>
-            <MarkingRules exam={exam} />
+            <GradingRules exam={exam} />
             <li>{t('start.attempts', { count, hours })}</li>
           </ul>
           <div className="app-row">
@@ -63,15 +69,15 @@ export function StartPage({ exam, record }: { readonly exam: Exam; readonly reco
           </div>
         </section>
         <p className="exam-quiet">{t('result.honest')}</p>
-        {past.length > 0 && <Past exam={exam} past={past} />}
+        {past.length > 0 && <PastResults exam={exam} past={past} />}
       </main>
     </div>
   );
 }
 
-function Past({ exam, past }: { readonly exam: Exam; readonly past: readonly PastExam[] }) {
+function PastResults({ exam, past }: { readonly exam: Exam; readonly past: readonly PastExam[] }) {
   const { t } = useTranslation('exam');
-  const when = useMoment();
+  const formatTime = useDateTimeFormatter();
   return (
     <section className="exam-past" aria-labelledby="exam-past">
       <h2 id="exam-past">{t('start.past')}</h2>
@@ -79,7 +85,7 @@ function Past({ exam, past }: { readonly exam: Exam; readonly past: readonly Pas
         {past.toReversed().map(({ number, finishedAt, points, isPassed }) => (
           <li key={number}>
             <a href={hrefOf(examRoute(exam.id, number))}>
-              {t('start.pastRow', { when: when(finishedAt), points })}
+              {t('start.pastRow', { when: formatTime(finishedAt), points })}
             </a>{' '}
             {t(isPassed ? 'result.passed' : 'result.failed')}
           </li>

@@ -1,22 +1,22 @@
 import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Act, isDone, type Sitting, type Task } from '#exam';
-import { Question } from '../questions/question.tsx';
+import { type ExamAction, type ExamAttempt, type ExamTask, isTaskComplete } from '#exam';
+import { QuestionView } from '../questions/question.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useExamPlace } from './exam-place.ts';
+import { useExamEnvironment } from './exam-environment.ts';
 
 /** Shows the current task, the task navigation and the exit controls. */
 export function TasksPage(props: {
-  readonly sitting: Sitting;
-  readonly task: Task;
+  readonly sitting: ExamAttempt;
+  readonly task: ExamTask;
   readonly time: ReactNode;
-  readonly act: (act: Act) => void;
+  readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamPlace();
+  const { items } = useExamEnvironment();
   const { sitting, task, time, act } = props;
   const { now, tasks } = sitting;
   const heading = useRef<HTMLHeadingElement>(null);
@@ -49,7 +49,7 @@ export function TasksPage(props: {
             <button
               type="button"
               className="app-button"
-              data-kind={task.kind === 'item' || isDone(task, items) ? 'primary' : undefined}
+              data-kind={task.kind === 'item' || isTaskComplete(task, items) ? 'primary' : undefined}
               disabled={now === tasks.length - 1}
               onClick={() => goTo(now + 1)}
             >
@@ -58,7 +58,7 @@ export function TasksPage(props: {
           </div>
         </div>
         <TaskList tasks={tasks} now={now} onTask={goTo} />
-        <WayOut tasks={tasks} act={act} />
+        <ExitControls tasks={tasks} act={act} />
       </main>
     </div>
   );
@@ -68,11 +68,14 @@ export function TasksPage(props: {
  * The finish button, whose confirmation lists any incomplete tasks, and a link to resume later if the exam
  * allows it.
  */
-function WayOut(props: { readonly tasks: readonly Task[]; readonly act: (act: Act) => void }) {
+function ExitControls(props: {
+  readonly tasks: readonly ExamTask[];
+  readonly act: (act: ExamAction) => void;
+}) {
   const { t } = useTranslation('exam');
-  const { items, wayOut } = useExamPlace();
+  const { items, wayOut } = useExamEnvironment();
   const [isEnding, setEnding] = useState(false);
-  const undone = props.tasks.flatMap((task, index) => (isDone(task, items) ? [] : [index + 1]));
+  const incomplete = props.tasks.flatMap((task, index) => (isTaskComplete(task, items) ? [] : [index + 1]));
   return (
     <div className="app-row">
       <button type="button" className="app-button" onClick={() => setEnding(true)}>
@@ -87,9 +90,9 @@ function WayOut(props: { readonly tasks: readonly Task[]; readonly act: (act: Ac
         <ConfirmDialog
           title={t('run.sure')}
           body={
-            undone.length === 0
+            incomplete.length === 0
               ? t('run.allDone')
-              : t('run.undone', { count: undone.length, tasks: undone.join(', ') })
+              : t('run.undone', { count: incomplete.length, tasks: incomplete.join(', ') })
           }
           confirm={t('run.finish')}
           onCancel={() => setEnding(false)}
@@ -101,15 +104,15 @@ function WayOut(props: { readonly tasks: readonly Task[]; readonly act: (act: Ac
 }
 
 function TaskView(props: {
-  readonly task: Task;
+  readonly task: ExamTask;
   readonly seed: number;
   readonly heading: RefObject<HTMLHeadingElement | null>;
-  readonly act: (act: Act) => void;
+  readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamPlace();
+  const { items } = useExamEnvironment();
   const { task, seed, heading, act } = props;
-  if (task.kind === 'room') return <RoomView {...props} task={task} />;
+  if (task.kind === 'room') return <LabIntro {...props} task={task} />;
   const item = items.find(({ id }) => id === task.id);
   if (item === undefined)
     return (
@@ -118,7 +121,7 @@ function TaskView(props: {
       </h1>
     );
   return (
-    <Question
+    <QuestionView
       key={task.id}
       item={item}
       seed={seed}
@@ -131,13 +134,13 @@ function TaskView(props: {
 }
 
 /** Shows a lab's summary and a button that opens it. */
-function RoomView(props: {
-  readonly task: Extract<Task, { kind: 'room' }>;
+function LabIntro(props: {
+  readonly task: Extract<ExamTask, { kind: 'room' }>;
   readonly heading: RefObject<HTMLHeadingElement | null>;
-  readonly act: (act: Act) => void;
+  readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { pageOf, textOf } = useExamPlace();
+  const { pageOf, textOf } = useExamEnvironment();
   const { task, heading, act } = props;
   const { title, summary, minutes } = textOf(task.id);
   return (
@@ -169,20 +172,20 @@ function RoomView(props: {
 }
 
 function TaskList(props: {
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly ExamTask[];
   readonly now: number;
   readonly onTask: (task: number) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamPlace();
+  const { items } = useExamEnvironment();
   return (
     <nav aria-label={t('run.tasks')}>
       <ol className="exam-tasks">
         {props.tasks.map((task, index) => {
-          const words = [
+          const labelParts = [
             t('run.name', { number: index + 1 }),
             ...(task.kind === 'room' ? [t('run.isRoom')] : []),
-            t(isDone(task, items) ? 'run.done' : 'run.open'),
+            t(isTaskComplete(task, items) ? 'run.done' : 'run.open'),
             ...(task.isFlagged ? [t('run.flagged')] : []),
           ];
           return (
@@ -190,10 +193,10 @@ function TaskList(props: {
               <button
                 type="button"
                 className="app-button"
-                data-done={isDone(task, items)}
+                data-done={isTaskComplete(task, items)}
                 data-flagged={task.isFlagged}
                 aria-current={index === props.now ? 'step' : undefined}
-                aria-label={words.join(', ')}
+                aria-label={labelParts.join(', ')}
                 onClick={() => props.onTask(index)}
               >
                 {index + 1}

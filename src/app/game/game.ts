@@ -1,19 +1,19 @@
-import { createDirector, createPacer, type Pacer, type PacerHost, type Session } from '#session';
-import { withRun } from '../progress/progress.ts';
+import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
+import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
 import type { Services } from '../services/services.ts';
-import { createStore, type Followed } from '../store/external-store.ts';
-import { workshopOf } from '../store/own-levels.ts';
+import { parseAuthoringMode } from '../store/custom-level-index.ts';
+import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { type RunRecord, writeRun } from '../store/runs.ts';
-import { type Deeds, watchDeeds } from './deeds.ts';
-import { keepRun, type RunKeeper } from './keep-run.ts';
+import { type Autosaver, startAutosave } from './autosave.ts';
+import { createUndoHistory, type UndoHistory } from './undo-history.ts';
 
 /** A session with its pacer, hints and undo history. It lives outside React, so it survives a view crash. */
 export interface Game {
   readonly session: Session;
   readonly pacer: Pacer;
   /** Whether the instructor controls the speed. */
-  readonly isLed: Followed<boolean>;
+  readonly isLed: ReadableStore<boolean>;
   /** Whether the local user is playing rather than watching. */
   readonly isOwn: boolean;
   /** The route at which the game is played, or null for the level's regular play screen. */
@@ -24,8 +24,8 @@ export interface Game {
   readonly isTrial: boolean;
   /** The route to the exam's task list, or null outside an exam. */
   readonly tasks: Route | null;
-  readonly director: ReturnType<typeof createDirector>;
-  readonly deeds: Deeds;
+  readonly director: ReturnType<typeof createObjectiveTracker>;
+  readonly deeds: UndoHistory;
   /** Saves pending changes and resolves when they are stored. */
   flush(): Promise<void>;
   /** Stops the clock and autosaving. The session remains readable. */
@@ -33,10 +33,10 @@ export interface Game {
 }
 
 /** Defines how a run is stored and paced in solo play, a class or an exam. */
-export interface RunPlace {
-  keep(run: RunRecord): Promise<void>;
+export interface RunContext {
+  saveRun(run: RunRecord): Promise<void>;
   /** Creates the pacer. While its `isLed` store is true, the trainee cannot change the speed. */
-  makePacer(session: Session, host: PacerHost): Pacer & { readonly isLed?: Followed<boolean> };
+  createPacer(session: Session, host: PacerHost): Pacer & { readonly isLed?: ReadableStore<boolean> };
   /** Whether the result counts toward the local user's progress. */
   readonly isOwn: boolean;
   readonly home: Route | null;
@@ -44,11 +44,11 @@ export interface RunPlace {
   readonly tasks?: Route;
 }
 
-const never = createStore(false);
+const alwaysFalse = createStore(false);
 
-const ownPlace = ({ keeper }: Services): RunPlace => ({
-  keep: (run) => writeRun(keeper, run),
-  makePacer: createPacer,
+const createSoloContext = ({ keeper }: Services): RunContext => ({
+  saveRun: (run) => writeRun(keeper, run),
+  createPacer,
   isOwn: true,
   home: null,
 });
@@ -58,11 +58,11 @@ export function startGame(
   services: Services,
   session: Session,
   { hints, joined }: Pick<RunRecord, 'hints' | 'joined'>,
-  place = ownPlace(services),
+  context = createSoloContext(services),
 ): Game {
-  const director = createDirector(session, hints);
-  const deeds = watchDeeds(session, joined);
-  const pacer = place.makePacer(session, {
+  const director = createObjectiveTracker(session, hints);
+  const deeds = createUndoHistory(session, joined);
+  const pacer = context.createPacer(session, {
     now: () => performance.now(),
     schedule(callback) {
       const frame = requestAnimationFrame(callback);
@@ -70,14 +70,14 @@ export function startGame(
     },
   });
   const { settings } = services;
-  const followSettings = () => pacer.setSlowsDown(settings.get().slowsDown);
-  followSettings();
-  const stopFollowing = settings.subscribe(followSettings);
-  const keeper = keepRun(place.keep, session, { director, deeds });
-  const isExam = place.tasks !== undefined;
-  const isTrial = place.home?.screen === 'try';
-  const stopCounting =
-    place.isOwn && !isExam && !isTrial ? countWhenEnded(services, session, keeper) : () => {};
+  const applySpeedSettings = () => pacer.setSlowsDown(settings.get().slowsDown);
+  applySpeedSettings();
+  const unsubscribeSettings = settings.subscribe(applySpeedSettings);
+  const keeper = startAutosave(context.saveRun, session, { director, deeds });
+  const isExam = context.tasks !== undefined;
+  const isTrial = context.home?.screen === 'try';
+  const stopRecording =
+    context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, keeper) : () => {};
   const onVisibility = () => {
     pacer.setHidden(document.hidden);
     if (document.hidden) void keeper.flush();
@@ -87,20 +87,20 @@ export function startGame(
   return {
     session,
     pacer,
-    isLed: pacer.isLed ?? never,
-    isOwn: place.isOwn,
-    home: place.home,
+    isLed: pacer.isLed ?? alwaysFalse,
+    isOwn: context.isOwn,
+    home: context.home,
     isExam,
     isTrial,
-    tasks: place.tasks ?? null,
+    tasks: context.tasks ?? null,
     director,
     deeds,
     flush: () => keeper.flush(),
     async close() {
       document.removeEventListener('visibilitychange', onVisibility);
-      stopFollowing();
+      unsubscribeSettings();
       pacer.stop();
-      stopCounting();
+      stopRecording();
       deeds.stop();
       await keeper.stop();
     },
@@ -108,10 +108,10 @@ export function startGame(
 }
 
 /** Records the result once, when the run ends. Ignores runs that have already ended. */
-function countWhenEnded(services: Services, session: Session, keeper: RunKeeper): () => void {
+function recordResultOnEnd(services: Services, session: Session, keeper: Autosaver): () => void {
   const isRunning = () => session.frame().world.goal.outcome === 'running';
   // Runs started from the level editor do not earn medals.
-  if (!isRunning() || workshopOf(session.level.id) !== null) return () => {};
+  if (!isRunning() || parseAuthoringMode(session.level.id) !== null) return () => {};
   const stop = session.subscribe(() => {
     if (isRunning()) return;
     stop();
@@ -120,9 +120,9 @@ function countWhenEnded(services: Services, session: Session, keeper: RunKeeper)
       const report = session.report();
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await keeper.flush();
-      void services.progress.change((now) => withRun(now, session.level.id, report));
-      import('../progress/remember-run.ts').then(
-        ({ rememberRun }) => rememberRun(services, session.level.id, report),
+      void services.progress.change((current) => addRunToProgress(current, session.level.id, report));
+      import('../progress/schedule-level-review.ts').then(
+        ({ scheduleLevelReview: rememberRun }) => rememberRun(services, session.level.id, report),
         // The import can fail offline. The review is then scheduled the next time the level is played.
         () => {},
       );

@@ -1,16 +1,16 @@
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { describeSaveError } from '#content';
-import { i18n, loadTexts, t, translate } from '#i18n';
+import { i18n, loadTranslations, t, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { mergeProgress } from '../progress/progress.ts';
 import { isProgressFile, parseProgressFile } from '../progress/progress-file.ts';
 import type { Services } from '../services/services.ts';
-import { levelTexts } from '../shell/level-title.ts';
-import { isOwnId } from '../store/own-levels.ts';
+import { lookUpLevelTitle } from '../shell/level-title.ts';
+import { isCustomLevelId } from '../store/custom-level-index.ts';
 import { isRecord } from '../store/parse.ts';
-import { keepAside, type RunRecord, readRun, writeRun } from '../store/runs.ts';
-import { putAside } from './enter-game.ts';
+import { type RunRecord, readRun, writeArchivedRun, writeRun } from '../store/runs.ts';
+import { closeAndArchiveRun } from './active-game.ts';
 
 /** The outcome of importing a save or a progress file. */
 export type ImportResult =
@@ -22,14 +22,14 @@ export type ImportResult =
 /** Imports a progress file or a save. The file is validated first, so an invalid file changes nothing. */
 export async function importFile(text: string, services: Services): Promise<ImportResult> {
   // The error messages are in the game translations, which the title screen does not load.
-  await loadTexts('game');
+  await loadTranslations('game');
   const value = parseJson(text);
   if (isProgressFile(value)) return importProgress(value, services);
   return importRun(value ?? text, services);
 }
 
 async function importRun(value: unknown, services: Services): Promise<ImportResult> {
-  const levels = await allLevels();
+  const levels = await loadAllLevels();
   const opened = await openAnySave(value, (id) => levels.get(id) ?? null);
   if (!opened.ok) {
     return {
@@ -39,17 +39,17 @@ async function importRun(value: unknown, services: Services): Promise<ImportResu
   }
   const session = opened.value;
   const levelId = session.level.id;
-  if (lacksLevel(services, levelId)) {
+  if (isCustomLevelMissing(services, levelId)) {
     return { kind: 'refused', text: t('app:import.runRefused', { problem: t('app:import.levelMissing') }) };
   }
-  const kept = await readRun(services.keeper, levelId);
-  if (kept?.outcome === 'running') {
-    const { title } = levelTexts(levelId, i18n.language, services.ownLevels.get());
+  const existing = await readRun(services.keeper, levelId);
+  if (existing?.outcome === 'running') {
+    const { title } = lookUpLevelTitle(levelId, i18n.language, services.ownLevels.get());
     return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
   }
   const { outcome } = session.frame().world.goal;
   // Close the active game, which would otherwise be shown instead of the imported one.
-  await putAside(services, levelId);
+  await closeAndArchiveRun(services, levelId);
   await writeRun(services.keeper, {
     version: 1,
     levelId,
@@ -67,42 +67,42 @@ async function importProgress(value: unknown, services: Services): Promise<Impor
   const file = parseProgressFile(value);
   if (file === null) return { kind: 'refused', text: t('app:import.progressVersion') };
   await services.settings.change(() => file.settings);
-  await services.progress.change((now) => mergeProgress(now, file.progress));
+  await services.progress.change((current) => mergeProgress(current, file.progress));
   if (file.levels.length > 0) {
-    const { addLevels } = await import('../custom-levels/take-levels.ts');
+    const { importMissingLevels: addLevels } = await import('../custom-levels/import-levels.ts');
     await addLevels(services, file.levels);
   }
-  const levels = await allLevels();
-  const answers: string[] = [];
+  const levels = await loadAllLevels();
+  const warnings: string[] = [];
   let count = 0;
   for (const run of file.runs) {
     const opened = await openAnySave(run.save, (id) => levels.get(id) ?? null);
-    if (opened.ok && !lacksLevel(services, opened.value.level.id)) {
-      await takeRun(services, { ...run, levelId: opened.value.level.id });
+    if (opened.ok && !isCustomLevelMissing(services, opened.value.level.id)) {
+      await storeImportedRun(services, { ...run, levelId: opened.value.level.id });
       count += 1;
     } else {
       const problem = opened.ok ? t('app:import.levelMissing') : describeSaveError(opened.error, translate);
-      answers.push(
+      warnings.push(
         t('app:import.runLeftOut', {
-          level: levelTexts(run.levelId, i18n.language, services.ownLevels.get()).title,
+          level: lookUpLevelTitle(run.levelId, i18n.language, services.ownLevels.get()).title,
           problem,
         }),
       );
     }
   }
-  return { kind: 'progress', text: [t('app:import.progressDone', { count }), ...answers].join(' ') };
+  return { kind: 'progress', text: [t('app:import.progressDone', { count }), ...warnings].join(' ') };
 }
 
 /** Stores an imported run. If the level has a run in progress, the imported run goes to the archive. */
-async function takeRun({ keeper }: Services, run: RunRecord): Promise<void> {
-  const kept = await readRun(keeper, run.levelId);
-  if (kept?.outcome === 'running') await keepAside(keeper, run);
+async function storeImportedRun({ keeper }: Services, run: RunRecord): Promise<void> {
+  const existing = await readRun(keeper, run.levelId);
+  if (existing?.outcome === 'running') await writeArchivedRun(keeper, run);
   else await writeRun(keeper, run);
 }
 
 /** Whether the ID refers to a custom level that is not stored in this browser. */
-const lacksLevel = ({ ownLevels }: Services, levelId: string): boolean =>
-  isOwnId(levelId) && ownLevels.get()[levelId] === undefined;
+const isCustomLevelMissing = ({ ownLevels }: Services, levelId: string): boolean =>
+  isCustomLevelId(levelId) && ownLevels.get()[levelId] === undefined;
 
 function parseJson(text: string): unknown {
   try {
@@ -114,7 +114,7 @@ function parseJson(text: string): unknown {
 }
 
 /** Loads every built-in level, because a save's level is unknown until the save is opened. */
-async function allLevels(): Promise<ReadonlyMap<string, CompiledLevel>> {
+async function loadAllLevels(): Promise<ReadonlyMap<string, CompiledLevel>> {
   const levels = await Promise.all(levelIndex.map(({ id }) => loadLevel(id)));
   return new Map(levels.map((level) => [level.id, level]));
 }

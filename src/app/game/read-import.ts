@@ -1,21 +1,21 @@
 import { describeLevelError } from '#content';
-import { decodeText, jsonLimits, nestingFault, sizeFault, type TextFault } from '#files';
-import { loadTexts, translate } from '#i18n';
+import { decodeText, findNestingError, findSizeError, jsonLimits, type TextFileError } from '#files';
+import { loadTranslations, translate } from '#i18n';
 import { err, type Result } from '#kernel';
 
 /** Decodes a file and checks its size and nesting depth. Returns the text or a localized error message. */
-export async function readImport(file: Blob): Promise<Result<string, string>> {
+export async function readImportFile(file: Blob): Promise<Result<string, string>> {
   const { progress } = jsonLimits;
-  const tooLarge = sizeFault(file.size, progress);
-  if (tooLarge !== null) return refuse(tooLarge);
+  const tooLarge = findSizeError(file.size, progress);
+  if (tooLarge !== null) return toErrorResult(tooLarge);
   const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-  if (!text.ok) return refuse(text.error);
-  const tooDeep = nestingFault(text.value, progress.depth);
-  return tooDeep === null ? text : refuse(tooDeep);
+  if (!text.ok) return toErrorResult(text.error);
+  const tooDeep = findNestingError(text.value, progress.depth);
+  return tooDeep === null ? text : toErrorResult(tooDeep);
 }
 
-async function refuse(fault: TextFault): Promise<Result<never, string>> {
-  await loadTexts('game');
-  const { message, remedy } = describeLevelError(fault, translate);
+async function toErrorResult(error: TextFileError): Promise<Result<never, string>> {
+  await loadTranslations('game');
+  const { message, remedy } = describeLevelError(error, translate);
   return err(`${message} ${remedy}`);
 }

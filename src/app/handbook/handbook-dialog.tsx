@@ -1,25 +1,31 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadTexts } from '#i18n';
+import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import type { Opening } from './handbook-sheet.tsx';
+import type { HandbookTarget } from './embedded-handbook.tsx';
 
-const HandbookSheet = lazyView(async () => {
-  const [code] = await Promise.all([import('./handbook-sheet.tsx'), loadTexts('handbook')]);
-  return code.HandbookSheet;
+const EmbeddedHandbook = lazyView(async () => {
+  const [code] = await Promise.all([import('./embedded-handbook.tsx'), loadTranslations('handbook')]);
+  return code.EmbeddedHandbook;
 });
 
 /** Shows the handbook in a dialog over the play screen or debrief. Its pages load on first use. */
-export function HandbookDialog({ at, onClose }: { readonly at: Opening; readonly onClose: () => void }) {
+export function HandbookDialog({
+  at,
+  onClose,
+}: {
+  readonly at: HandbookTarget;
+  readonly onClose: () => void;
+}) {
   const { t } = useTranslation('app');
   return (
     <ModalDialog title={t('course.handbook')} onClose={onClose} size="page">
       <div className="handbook-sheet">
         <ErrorBoundary name={t('course.handbook')}>
           <Suspense fallback={<p role="status">{t('shell.loading')}</p>}>
-            <HandbookSheet at={at} />
+            <EmbeddedHandbook at={at} />
           </Suspense>
         </ErrorBoundary>
       </div>

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
-import { Book } from './book.tsx';
+import { HandbookBrowser } from './handbook-browser.tsx';
 
 /** The handbook as a standalone screen with its own route. */
 export function HandbookScreen({ page }: { readonly page: string | null }) {
@@ -15,7 +15,7 @@ export function HandbookScreen({ page }: { readonly page: string | null }) {
           </a>
         </header>
         {page === null && <p className="app-text">{t('handbook:lead')}</p>}
-        <Book page={page} />
+        <HandbookBrowser page={page} />
       </main>
     </div>
   );

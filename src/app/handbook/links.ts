@@ -1,9 +1,9 @@
 import type { HelpTopic } from '#consoles';
 import type { WindowsEventKey } from '#domain';
 import type { ConsoleId } from '#levels';
-import { type PageId, pages } from './pages.ts';
+import { handbookPages, type PageId } from './pages.ts';
 
-const ofConsole: Readonly<Record<ConsoleId, PageId>> = {
+const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'cluster-administrator': 'cluster-administrator',
   'event-viewer': 'events',
   'cluster-log': 'cluster-log',
@@ -29,7 +29,7 @@ const ofConsole: Readonly<Record<ConsoleId, PageId>> = {
   'goexchange-setup': 'goexchange',
 };
 
-const ofObject: Readonly<Record<Extract<HelpTopic, { kind: 'clusterObject' }>['id'], PageId>> = {
+const pageByClusterObject: Readonly<Record<Extract<HelpTopic, { kind: 'clusterObject' }>['id'], PageId>> = {
   cluster: 'cluster-administrator',
   configuration: 'cluster-administrator',
   groups: 'group',
@@ -48,7 +48,7 @@ const ofObject: Readonly<Record<Extract<HelpTopic, { kind: 'clusterObject' }>['i
   node: 'node-states',
 };
 
-const events: { readonly [Page in PageId]?: readonly WindowsEventKey[] } = {
+const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventKey[] } = {
   failover: ['ClusSvc 1153', 'EventLog 6008'],
   directory: [
     'W32Time 36',
@@ -120,11 +120,11 @@ const events: { readonly [Page in PageId]?: readonly WindowsEventKey[] } = {
 };
 
 /** Returns the Windows events that link to a page, each as its source and event ID. */
-export const eventsOf = (page: PageId): readonly string[] => events[page] ?? [];
+export const listWindowsEventsForPage = (page: PageId): readonly string[] => eventsByPage[page] ?? [];
 
 /** Returns the page for a console help topic. Unlisted events link to the general page on event logs. */
-export function pageOfTopic(topic: HelpTopic): PageId {
-  if (topic.kind === 'console') return ofConsole[topic.id];
-  if (topic.kind === 'clusterObject') return ofObject[topic.id];
-  return pages.find(({ id }) => eventsOf(id).includes(topic.id))?.id ?? 'events';
+export function getPageForHelpTopic(topic: HelpTopic): PageId {
+  if (topic.kind === 'console') return pageByConsole[topic.id];
+  if (topic.kind === 'clusterObject') return pageByClusterObject[topic.id];
+  return handbookPages.find(({ id }) => listWindowsEventsForPage(id).includes(topic.id))?.id ?? 'events';
 }

@@ -4,21 +4,21 @@ import { hrefOf } from '../routes/route.ts';
 import type { PageId } from './pages.ts';
 
 /** Provides a callback that opens a page without changing the URL. If null, links navigate normally. */
-export const TurnContext = createContext<((page: PageId) => void) | null>(null);
+export const PageNavigationContext = createContext<((page: PageId) => void) | null>(null);
 
 /** A link to a handbook page, labeled with the page title. */
 export function PageLink({ id, isCurrent = false }: { readonly id: PageId; readonly isCurrent?: boolean }) {
   const { t } = useTranslation('handbook');
-  const turn = use(TurnContext);
+  const openPage = use(PageNavigationContext);
   return (
     <a
       className="handbook-link"
       href={hrefOf({ screen: 'handbook', page: id })}
       aria-current={isCurrent ? 'page' : undefined}
       onClick={(event) => {
-        if (turn === null || event.ctrlKey || event.metaKey || event.shiftKey) return;
+        if (openPage === null || event.ctrlKey || event.metaKey || event.shiftKey) return;
         event.preventDefault();
-        turn(id);
+        openPage(id);
       }}
     >
       {t(`page.${id}.title`)}

@@ -9,7 +9,7 @@ export type PageId = keyof Texts['page'];
 export type SectionId = keyof Texts['section'];
 
 /** The ID of an interactive demo that accompanies a page. */
-export type RoomId = keyof Texts['room'];
+export type DemoId = keyof Texts['room'];
 
 export type DrawingId = keyof Texts['drawing'];
 
@@ -18,12 +18,12 @@ export interface HandbookPage {
   readonly id: PageId;
   readonly section: SectionId;
   readonly see: readonly PageId[];
-  readonly room: RoomId;
+  readonly room: DemoId;
   readonly drawn?: readonly DrawingId[];
 }
 
 /** Returns the URL name of a page's demo. The prefix distinguishes it from an exam question's simulation. */
-export const trialNameOf = (page: PageId): string => `handbook-${page}`;
+export const getDemoRouteName = (page: PageId): string => `handbook-${page}`;
 
 const inSection = (section: SectionId, list: readonly Omit<HandbookPage, 'section'>[]) =>
   list.map((page) => ({ ...page, section }));
@@ -32,7 +32,7 @@ const inSection = (section: SectionId, list: readonly Omit<HandbookPage, 'sectio
  * All pages in reading order, each with the facts that it covers. Statements about current products are
  * general knowledge [GK].
  */
-export const pages: readonly HandbookPage[] = [
+export const handbookPages: readonly HandbookPage[] = [
   ...inSection('terms', [
     // A-55, L-60 to L-65
     {

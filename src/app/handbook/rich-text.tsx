@@ -10,18 +10,18 @@ export function RichText({ text }: { readonly text: string }) {
 
 function Block({ lines }: { readonly lines: readonly string[] }) {
   const first = lines.findIndex((line) => /^(?:- |\|)/.test(line));
-  if (first < 0) return <p>{words(lines.join(' '))}</p>;
+  if (first < 0) return <p>{renderInline(lines.join(' '))}</p>;
   const intro = lines.slice(0, first).join(' ');
   const rest = lines.slice(first);
   return (
     <>
-      {intro !== '' && <p>{words(intro)}</p>}
+      {intro !== '' && <p>{renderInline(intro)}</p>}
       {rest[0]?.startsWith('|') === true ? (
         <Table rows={rest} />
       ) : (
         <ul>
           {rest.map((line) => (
-            <li key={line}>{words(line.slice(2))}</li>
+            <li key={line}>{renderInline(line.slice(2))}</li>
           ))}
         </ul>
       )}
@@ -41,17 +41,19 @@ function Table({ rows }: { readonly rows: readonly string[] }) {
     <div className="handbook-table" tabIndex={0} role="group" data-wide={head.length > 2}>
       <table>
         <thead>
-          <tr>{head.map((cell) => (cell === '' ? <td key={cell} /> : <th key={cell}>{words(cell)}</th>))}</tr>
+          <tr>
+            {head.map((cell) => (cell === '' ? <td key={cell} /> : <th key={cell}>{renderInline(cell)}</th>))}
+          </tr>
         </thead>
         <tbody>
           {body.map(([name = '', ...cells]) => (
             <tr key={name}>
               <th scope="row" data-column={head[0] || undefined}>
-                {words(name)}
+                {renderInline(name)}
               </th>
               {cells.map((cell, column) => (
                 <td key={`${head[column + 1]} ${cell}`} data-column={head[column + 1]}>
-                  {words(cell)}
+                  {renderInline(cell)}
                 </td>
               ))}
             </tr>
@@ -62,10 +64,10 @@ function Table({ rows }: { readonly rows: readonly string[] }) {
   );
 }
 
-const MARKED = /(\*\*[^*]+\*\*|\*[^*]+\*|`[^`]+`)/;
+const INLINE_MARKUP = /(\*\*[^*]+\*\*|\*[^*]+\*|`[^`]+`)/;
 
-function words(text: string): ReactNode {
-  return text.split(MARKED).map((part, index) => {
+function renderInline(text: string): ReactNode {
+  return text.split(INLINE_MARKUP).map((part, index) => {
     const key = `${index} ${part}`;
     if (part.startsWith('**')) return <strong key={key}>{part.slice(2, -2)}</strong>;
     if (part.startsWith('*')) return <em key={key}>{part.slice(1, -1)}</em>;

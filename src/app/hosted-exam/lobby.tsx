@@ -1,31 +1,31 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { textsFor } from '#i18n';
-import type { Refused } from '../api/ask-server.ts';
-import { errorText } from '../api/error-text.ts';
-import { useExamSize, useMoment } from '../exam/exam-facts.ts';
-import { MarkingRules } from '../exam/marking-rules.tsx';
+import { selectTranslation } from '#i18n';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import { useDateTimeFormatter, useExamSummary } from '../exam/exam-summary.ts';
+import { GradingRules } from '../exam/grading-rules.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useStore } from '../store/external-store.ts';
 import { useHeadingFocus } from './heading-focus.ts';
-import type { HeldExam } from './held-exam.ts';
+import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Shows a hosted exam's rules, and enables the start button when the session opens. */
-export function Lobby({ held }: { readonly held: HeldExam }) {
+export function Lobby({ held }: { readonly held: HostedExamClient }) {
   const { t, i18n } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
   const { facts, now } = useStore(held.record);
   const clock = useStore(held.clock);
-  const when = useMoment();
-  const [problem, setProblem] = useState<Refused | null>(null);
+  const formatTime = useDateTimeFormatter();
+  const [problem, setProblem] = useState<ApiError | null>(null);
   useHeadingFocus();
   const { exam, from, until } = facts;
-  const text = textsFor(exam.text, i18n.language);
-  const size = useExamSize(exam);
+  const text = selectTranslation(exam.text, i18n.language);
+  const size = useExamSummary(exam);
   const begin = async () => {
-    const begun = await held.begin();
-    setProblem(begun.ok ? null : begun.error);
+    const response = await held.begin();
+    setProblem(response.ok ? null : response.error);
   };
   const state = clock < from ? 'early' : clock < until ? 'open' : 'closed';
   return (
@@ -40,16 +40,16 @@ export function Lobby({ held }: { readonly held: HeldExam }) {
           <h2 id="exam-rules">{t('start.rules')}</h2>
           <p>{size}</p>
           <ul>
-            <li>{t('held.time', { minutes: exam.minutes, until: when(until) })}</li>
+            <li>{t('held.time', { minutes: exam.minutes, until: formatTime(until) })}</li>
             {now.extraMinutes > 0 && <li>{t('held.extra', { count: now.extraMinutes })}</li>}
             <li>{t('held.name', { name: facts.name })}</li>
             <li>{t('held.goesOn')}</li>
             <li>{t('held.offline')}</li>
-            <MarkingRules exam={exam} />
+            <GradingRules exam={exam} />
           </ul>
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
-              {errorText(problem, classText)}
+              {formatApiError(problem, classText)}
             </p>
           )}
           <div className="app-row">
@@ -66,8 +66,8 @@ export function Lobby({ held }: { readonly held: HeldExam }) {
               {classText('join.other')}
             </a>
             <p role="status">
-              {state === 'early' && t('held.early', { when: when(from) })}
-              {state === 'closed' && t('held.closed', { when: when(until) })}
+              {state === 'early' && t('held.early', { when: formatTime(from) })}
+              {state === 'closed' && t('held.closed', { when: formatTime(until) })}
             </p>
           </div>
         </section>
@@ -78,13 +78,13 @@ export function Lobby({ held }: { readonly held: HeldExam }) {
 }
 
 /** Shown after the candidate finishes, until the server confirms the submission. */
-export function HandingIn({ held }: { readonly held: HeldExam }) {
+export function SubmittingPage({ held }: { readonly held: HostedExamClient }) {
   const { t } = useTranslation('exam');
-  const isUp = useStore(held.isUp);
+  const isOnline = useStore(held.isOnline);
   useHeadingFocus();
   return (
     <NoticePage
-      tone={isUp ? 'neutral' : 'warning'}
+      tone={isOnline ? 'neutral' : 'warning'}
       title={t('held.handingIn')}
       actions={
         <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
@@ -92,7 +92,7 @@ export function HandingIn({ held }: { readonly held: HeldExam }) {
         </a>
       }
     >
-      <p role="status">{t(isUp ? 'held.sending' : 'held.noLine')}</p>
+      <p role="status">{t(isOnline ? 'held.sending' : 'held.noLine')}</p>
     </NoticePage>
   );
 }

@@ -1,27 +1,36 @@
 import { useTranslation } from 'react-i18next';
 import type { ExamScore } from '#exam';
-import type { Refused } from '../api/ask-server.ts';
-import { useMoment } from '../exam/exam-facts.ts';
+import type { ApiError } from '../api/api-request.ts';
+import { useDateTimeFormatter } from '../exam/exam-summary.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useStore } from '../store/external-store.ts';
-import type { HeldExam } from './held-exam.ts';
+import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Why a candidate who has finished cannot see the full result yet. */
-export type Pending =
+export type PendingResultState =
   | { readonly kind: 'grading' | 'labUnverified' }
   | { readonly kind: 'reviewHeld'; readonly score: ExamScore };
 
 /** Interprets a rejected request for the result. Returns null if the cause is temporary. */
-export async function pendingState(held: HeldExam, { code }: Refused): Promise<Pending | null> {
+export async function fetchPendingState(
+  held: HostedExamClient,
+  { code }: ApiError,
+): Promise<PendingResultState | null> {
   if (code !== 'reviewHeld') return code === 'labUnverified' ? { kind: code } : null;
   const score = await held.score();
-  return score.ok ? { kind: code, score: score.value } : pendingState(held, score.error);
+  return score.ok ? { kind: code, score: score.value } : fetchPendingState(held, score.error);
 }
 
-export function PendingResult({ held, pending }: { readonly held: HeldExam; readonly pending: Pending }) {
+export function PendingResult({
+  held,
+  pending,
+}: {
+  readonly held: HostedExamClient;
+  readonly pending: PendingResultState;
+}) {
   const { t } = useTranslation('exam');
-  const isOnline = useStore(held.isUp);
-  const formatTime = useMoment();
+  const isOnline = useStore(held.isOnline);
+  const formatTime = useDateTimeFormatter();
   const closesAt = formatTime(held.record.get().facts.until);
   return (
     <NoticePage

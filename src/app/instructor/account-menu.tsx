@@ -1,18 +1,18 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MIN_PASSWORD_LENGTH } from '#classroom';
-import type { Refused } from '../api/ask-server.ts';
-import { errorText } from '../api/error-text.ts';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
-import { useTrainerLink } from './trainer-link.ts';
+import { useInstructorApi } from './instructor-api.ts';
 
 /** `onToken` receives the new session token, which is empty after signing out. */
 export function AccountMenu({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   const [state, setState] = useState<'idle' | 'editing' | 'changed'>('idle');
   const signOut = () => {
-    void ask('DELETE', 'session');
+    void api('DELETE', 'session');
     onToken('');
   };
   const onChanged = (token: string) => {
@@ -38,16 +38,16 @@ function PasswordDialog(props: {
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   const id = useId();
-  const [problem, setProblem] = useState<Refused | 'mismatch' | null>(null);
+  const [problem, setProblem] = useState<ApiError | 'mismatch' | null>(null);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const { password, newPassword, confirmation } = Object.fromEntries(new FormData(event.currentTarget));
     if (newPassword !== confirmation) return setProblem('mismatch');
-    const answer = await ask<{ readonly token: string }>('POST', 'password', { password, newPassword });
-    if (answer.ok) props.onChanged(answer.value.token);
-    else setProblem(answer.error);
+    const response = await api<{ readonly token: string }>('POST', 'password', { password, newPassword });
+    if (response.ok) props.onChanged(response.value.token);
+    else setProblem(response.error);
   };
   const field = (name: 'password' | 'newPassword' | 'confirmation', autoComplete: string) => (
     <>
@@ -72,7 +72,7 @@ function PasswordDialog(props: {
         <p className="class-quiet">{t('account.hint', { length: MIN_PASSWORD_LENGTH })}</p>
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
-            {problem === 'mismatch' ? t('account.mismatch') : errorText(problem, t)}
+            {problem === 'mismatch' ? t('account.mismatch') : formatApiError(problem, t)}
           </p>
         )}
         <div className="app-row app-dialog-actions">

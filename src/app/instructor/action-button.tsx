@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Refused } from '../api/ask-server.ts';
-import { errorText } from '../api/error-text.ts';
-import { useTrainerLink } from './trainer-link.ts';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import { useInstructorApi } from './instructor-api.ts';
 
 /** A button that posts to the server and reports a failure next to itself. The page's polling shows the effect. */
 export function ActionButton(props: {
@@ -14,11 +14,11 @@ export function ActionButton(props: {
   readonly kind?: 'primary';
 }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
-  const [problem, setProblem] = useState<Refused | null>(null);
+  const api = useInstructorApi();
+  const [problem, setProblem] = useState<ApiError | null>(null);
   const post = async () => {
-    const answer = await ask('POST', props.path, props.body ?? {});
-    setProblem(answer.ok ? null : answer.error);
+    const response = await api('POST', props.path, props.body ?? {});
+    setProblem(response.ok ? null : response.error);
   };
   return (
     <>
@@ -32,7 +32,7 @@ export function ActionButton(props: {
         {props.label}
         {props.subject !== undefined && <span className="u-hidden"> {props.subject}</span>}
       </button>
-      {problem !== null && <span role="alert">{errorText(problem, t)}</span>}
+      {problem !== null && <span role="alert">{formatApiError(problem, t)}</span>}
     </>
   );
 }

@@ -8,7 +8,7 @@ interface AdmissionProps {
 }
 
 /** Controls who can join a class or exam session: the admission lock, and requests to take over a seat. */
-export function Admission({ classId, isLocked, seats }: AdmissionProps) {
+export function AdmissionControls({ classId, isLocked, seats }: AdmissionProps) {
   const { t } = useTranslation('class');
   return (
     <section aria-label={t('admission.title')} aria-live="polite">

@@ -1,22 +1,22 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withdrawnIn } from '#classroom';
+import { getCanceledCommandNumbers } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
-import { orderText, whenText } from './order-words.ts';
+import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { RunComparison } from './run-comparison.tsx';
 import { readSeatRun, type SeatRun } from './seat-runs.ts';
-import { useTrainerLink } from './trainer-link.ts';
-import { TwoRuns } from './two-runs.tsx';
-import type { ClassNow } from './use-class.ts';
-import { useOrders } from './use-orders.ts';
+import type { ClassSnapshot } from './use-class.ts';
+import { useInstructorCommands } from './use-instructor-commands.ts';
 
 /** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
-export function ClassDebrief({ now }: { readonly now: ClassNow }) {
+export function ClassDebrief({ now }: { readonly now: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const [isRanked, setRanked] = useState(false);
   const [isNamed, setNamed] = useState(true);
-  const [beside, setBeside] = useState<readonly string[]>([]);
+  const [compared, setCompared] = useState<readonly string[]>([]);
   // The debrief is a snapshot. Later progress appears the next time it is opened.
   const [desks] = useState(() => now.desks.filter(({ row, doubt }) => row !== null && doubt === null));
   const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
@@ -48,27 +48,31 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
         </div>
         <ul className="class-timeline app-card">
           {shown.map((run) => (
-            <RunLine
+            <RunRow
               key={run.id}
               run={run}
               endMs={endMs}
               name={nameOf(run)}
               classId={now.class.id}
-              isBeside={beside.includes(run.id)}
+              isBeside={compared.includes(run.id)}
               // Selecting a third run deselects the first.
               onBeside={(isOn) =>
-                setBeside([...beside.filter((id) => id !== run.id), ...(isOn ? [run.id] : [])].slice(-2))
+                setCompared([...compared.filter((id) => id !== run.id), ...(isOn ? [run.id] : [])].slice(-2))
               }
             />
           ))}
         </ul>
-        {beside.length === 1 && <p role="status">{t('debrief.compareHint')}</p>}
-        {beside.length === 2 && (
-          <TwoRuns key={beside.join()} runs={runs.filter(({ id }) => beside.includes(id))} nameOf={nameOf} />
+        {compared.length === 1 && <p role="status">{t('debrief.compareHint')}</p>}
+        {compared.length === 2 && (
+          <RunComparison
+            key={compared.join()}
+            runs={runs.filter(({ id }) => compared.includes(id))}
+            nameOf={nameOf}
+          />
         )}
         <div className="class-columns">
           <Causes runs={runs} />
-          <LetFail classId={now.class.id} endMs={endMs} />
+          <InjectedFaults classId={now.class.id} endMs={endMs} />
         </div>
       </main>
     </div>
@@ -76,10 +80,10 @@ export function ClassDebrief({ now }: { readonly now: ClassNow }) {
 }
 
 /** Lists the instructor's faults up to the latest time that any desk has reached. */
-function LetFail({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
+function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
   const { t } = useTranslation('class');
-  const { orders } = useOrders(classId);
-  const withdrawn = withdrawnIn(orders);
+  const { orders } = useInstructorCommands(classId);
+  const withdrawn = getCanceledCommandNumbers(orders);
   const faults = orders.filter(
     ({ do: command, at }) => command?.type === 'injectFault' && (at ?? 0) <= endMs,
   );
@@ -90,7 +94,7 @@ function LetFail({ classId, endMs }: { readonly classId: string; readonly endMs:
       <ul>
         {faults.map((order) => (
           <li key={order.n}>
-            {orderText(order, t)}, {whenText(order, t)}
+            {describeInstructorCommand(order, t)}, {formatCommandTime(order, t)}
             {withdrawn.has(order.n) && ` (${t('plan.withdrawn')})`}
           </li>
         ))}
@@ -99,7 +103,7 @@ function LetFail({ classId, endMs }: { readonly classId: string; readonly endMs:
   );
 }
 
-function RunLine(props: {
+function RunRow(props: {
   readonly run: SeatRun;
   readonly endMs: number;
   readonly name: string;
@@ -206,24 +210,24 @@ function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
 
 /** Replays the runs one at a time so that the page stays responsive. */
 function useSeatRuns(seats: readonly string[]): readonly SeatRun[] {
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   const [runs, setRuns] = useState<readonly SeatRun[]>([]);
   const key = seats.join();
   useEffect(() => {
-    let isWanted = true;
+    let isActive = true;
     const read = async () => {
       const found: SeatRun[] = [];
       for (const seat of key === '' ? [] : key.split(',')) {
-        const run = await readSeatRun(ask, seat);
-        if (!isWanted) return;
+        const run = await readSeatRun(api, seat);
+        if (!isActive) return;
         if (run !== null) found.push(run);
         setRuns([...found]);
       }
     };
     void read();
     return () => {
-      isWanted = false;
+      isActive = false;
     };
-  }, [ask, key]);
+  }, [api, key]);
   return runs;
 }

@@ -2,49 +2,49 @@ import { levelIndex } from 'virtual:levels';
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord } from '#classroom';
-import { textsFor } from '#i18n';
-import type { Refused } from '../api/ask-server.ts';
-import { errorText } from '../api/error-text.ts';
+import { selectTranslation } from '#i18n';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
-import { useLevelTexts } from '../shell/level-title.ts';
+import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { useStore } from '../store/external-store.ts';
 import { AccountMenu } from './account-menu.tsx';
-import { NewExamForm } from './exam/new-exam-form.tsx';
-import { useTrainerLink } from './trainer-link.ts';
+import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
+import { useInstructorApi } from './instructor-api.ts';
 
 /** How long the server retains a class. */
-const KEPT_MS = 30 * 24 * 3_600_000;
+const RETENTION_MS = 30 * 24 * 3_600_000;
 
 /** Lists the server's classes and exam sessions, with forms for creating new ones. */
 export function ClassList({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   const [classes, setClasses] = useState<readonly ClassRecord[] | null>(null);
   const [levels, setLevels] = useState<readonly string[] | null>(null);
-  const [problem, setProblem] = useState<Refused | null>(null);
-  const [leaving, setLeaving] = useState<ClassRecord | null>(null);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const [deleting, setDeleting] = useState<ClassRecord | null>(null);
   const [round, setRound] = useState(0);
   const heading = useRef<HTMLHeadingElement>(null);
   // The password field that had focus has been removed.
   useEffect(() => heading.current?.focus(), []);
   // biome-ignore lint/correctness/useExhaustiveDependencies: changing `round` reloads the list
   useEffect(() => {
-    void ask<{ classes: readonly ClassRecord[]; levels: readonly string[] }>('GET', 'classes').then(
-      (answer) => {
-        if (!answer.ok) return setProblem(answer.error);
-        setClasses(answer.value.classes);
-        setLevels(answer.value.levels);
+    void api<{ classes: readonly ClassRecord[]; levels: readonly string[] }>('GET', 'classes').then(
+      (response) => {
+        if (!response.ok) return setProblem(response.error);
+        setClasses(response.value.classes);
+        setLevels(response.value.levels);
       },
     );
-  }, [ask, round]);
+  }, [api, round]);
   const remove = async ({ id }: ClassRecord) => {
-    setLeaving(null);
-    const answer = await ask('DELETE', `classes/${id}`);
-    if (!answer.ok) setProblem(answer.error);
+    setDeleting(null);
+    const response = await api('DELETE', `classes/${id}`);
+    if (!response.ok) setProblem(response.error);
     setRound(round + 1);
     // The focused button is removed along with its class.
     heading.current?.focus();
@@ -60,7 +60,7 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
         </header>
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
-            {errorText(problem, t)}
+            {formatApiError(problem, t)}
           </p>
         )}
         <section aria-labelledby="classes">
@@ -68,18 +68,18 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
           {classes?.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
           <ul className="class-list">
             {classes?.map((one) => (
-              <ClassItem key={one.id} one={one} onDelete={() => setLeaving(one)} />
+              <ClassItem key={one.id} one={one} onDelete={() => setDeleting(one)} />
             ))}
           </ul>
         </section>
         {levels !== null && <NewForms levels={levels} onProblem={setProblem} />}
-        {leaving !== null && (
+        {deleting !== null && (
           <ConfirmDialog
-            title={t('trainer.deleteTitle', { title: leaving.settings.title })}
+            title={t('trainer.deleteTitle', { title: deleting.settings.title })}
             body={t('trainer.deleteBody')}
             confirm={t('trainer.delete')}
-            onConfirm={() => void remove(leaving)}
-            onCancel={() => setLeaving(null)}
+            onConfirm={() => void remove(deleting)}
+            onCancel={() => setDeleting(null)}
           />
         )}
       </main>
@@ -98,8 +98,8 @@ function ClassItem({ one, onDelete }: { readonly one: ClassRecord; readonly onDe
         <span className="class-list-pin">{one.pin}</span>
         <p className="class-quiet">
           {exam !== undefined && `${t('exam.kind')}: `}
-          {textsFor(levelTitles, i18n.language) ?? levelId} ·{' '}
-          {t('trainer.kept', { date: date.format(exam?.keptUntil ?? one.created + KEPT_MS) })}
+          {selectTranslation(levelTitles, i18n.language) ?? levelId} ·{' '}
+          {t('trainer.kept', { date: date.format(exam?.keptUntil ?? one.created + RETENTION_MS) })}
         </p>
       </div>
       <div className="app-row">
@@ -127,19 +127,19 @@ function ClassItem({ one, onDelete }: { readonly one: ClassRecord; readonly onDe
 
 interface NewClassProps {
   readonly levels: readonly string[];
-  readonly onProblem: (problem: Refused) => void;
+  readonly onProblem: (problem: ApiError) => void;
 }
 
 const NewForms = (props: NewClassProps) => (
   <div className="class-columns">
     <NewClassForm {...props} />
-    <NewExamForm />
+    <NewExamSessionForm />
   </div>
 );
 
 function NewClassForm(props: NewClassProps) {
   const { t, i18n } = useTranslation('class');
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   const id = useId();
   const { keeper } = useServices();
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
@@ -148,15 +148,15 @@ function NewClassForm(props: NewClassProps) {
     const form = new FormData(event.currentTarget);
     const levelId = String(form.get('level'));
     const isOnServer = props.levels.includes(levelId) || levelIndex.some((level) => level.id === levelId);
-    const answer = await ask<ClassRecord>('POST', 'classes', {
+    const response = await api<ClassRecord>('POST', 'classes', {
       title: String(form.get('title')),
       levelId,
       ...(isOnServer ? {} : { level: await loadAnyLevel(keeper, levelId) }),
       seeds: String(form.get('seeds')),
       clock: String(form.get('clock')),
     });
-    if (answer.ok) navigate({ screen: 'trainer', classId: answer.value.id, view: 'desks' });
-    else props.onProblem(answer.error);
+    if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'desks' });
+    else props.onProblem(response.error);
   };
   const choice = (name: string, value: string, text: string, isFirst: boolean) => (
     <label className="class-choice">
@@ -196,8 +196,8 @@ function LevelChoice({ beside }: { readonly beside: readonly string[] }) {
   const { t } = useTranslation('class');
   const id = useId();
   const ownLevels = useStore(useServices().ownLevels);
-  const textsOf = useLevelTexts();
-  const own = Object.entries(ownLevels).flatMap(([level, { isReady }]) => (isReady ? [level] : []));
+  const textsOf = useLevelTitleLookup();
+  const custom = Object.entries(ownLevels).flatMap(([level, { isReady }]) => (isReady ? [level] : []));
   const group = (label: string, levels: readonly string[]) =>
     levels.length > 0 && (
       <optgroup label={label}>
@@ -214,7 +214,7 @@ function LevelChoice({ beside }: { readonly beside: readonly string[] }) {
       <label htmlFor={id}>{t('trainer.level')}</label>
       <select id={id} name="level" defaultValue={course[1]}>
         {group(t('trainer.course'), course)}
-        {group(t('trainer.own'), own)}
+        {group(t('trainer.own'), custom)}
         {group(t('trainer.beside'), beside)}
       </select>
     </>

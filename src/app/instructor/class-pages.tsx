@@ -1,34 +1,34 @@
-import type { TrainerView } from '../routes/route.ts';
+import type { InstructorView } from '../routes/route.ts';
 import { Loading } from '../shell/loading.tsx';
+import { ClassDashboard } from './class-dashboard.tsx';
 import { ClassDebrief } from './class-debrief.tsx';
-import { ClassDesks } from './class-desks.tsx';
-import { ExamDesk } from './exam/exam-desk.tsx';
-import { FollowDesk, SeatDebrief } from './follow-desk.tsx';
-import { NoClass } from './no-class.tsx';
-import { Projector } from './projector.tsx';
+import { ClassUnavailablePage } from './class-unavailable-page.tsx';
+import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
+import { ProjectorView } from './projector.tsx';
 import { useClass } from './use-class.ts';
+import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 
 /** Routes to a class's dashboard, a single desk, the debrief or the projector view. */
-export function ClassPages({ classId, view }: { readonly classId: string; readonly view: TrainerView }) {
-  if (view === 'exam') return <ExamDesk classId={classId} />;
+export function ClassPages({ classId, view }: { readonly classId: string; readonly view: InstructorView }) {
+  if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
-  const place = { classId, seatId: view.seat };
+  const seatProps = { classId, seatId: view.seat };
   return view.isPast ? (
-    <SeatDebrief key={view.seat} {...place} attempt={view.attempt} />
+    <SeatDebrief key={view.seat} {...seatProps} attempt={view.attempt} />
   ) : (
-    <FollowDesk key={view.seat} {...place} />
+    <WatchDeskScreen key={view.seat} {...seatProps} />
   );
 }
 
 function WholeClass(props: {
   readonly classId: string;
-  readonly view: Exclude<Extract<TrainerView, string>, 'exam'>;
+  readonly view: Exclude<Extract<InstructorView, string>, 'exam'>;
 }) {
   const { classId, view } = props;
   const { now, problem } = useClass(classId, view !== 'debrief');
   if (now === null && problem === null) return <Loading />;
-  if (now === null || problem?.code === 'noClass') return <NoClass problem={problem} />;
+  if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
   if (view === 'debrief') return <ClassDebrief now={now} />;
-  if (view === 'projector') return <Projector now={now} />;
-  return <ClassDesks now={now} problem={problem} />;
+  if (view === 'projector') return <ProjectorView now={now} />;
+  return <ClassDashboard now={now} problem={problem} />;
 }

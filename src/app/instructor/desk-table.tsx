@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { byNeed, type DeskOverview, levelKeyOf } from '#classroom';
+import { type DeskOverview, getLevelStorageKey, sortDesksByUrgency } from '#classroom';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { AttemptsDialog } from './attempts-dialog.tsx';
-import { DeskLine } from './desk-line.tsx';
+import { DeskTableRow } from './desk-table-row.tsx';
+import { useInstructorApi } from './instructor-api.ts';
 import { useObjectiveTitles } from './objective-titles.ts';
-import { useTrainerLink } from './trainer-link.ts';
-import type { ClassNow } from './use-class.ts';
+import type { ClassSnapshot } from './use-class.ts';
 
 const columns = [
   'name',
@@ -23,7 +23,7 @@ const columns = [
 
 /** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {
-  readonly now: ClassNow;
+  readonly now: ClassSnapshot;
   readonly chosen: ReadonlySet<string>;
   readonly onChoose: (chosen: ReadonlySet<string>) => void;
 }) {
@@ -35,8 +35,8 @@ export function DeskTable(props: {
   } | null>(null);
   const selected = now.desks.find(({ id }) => id === dialog?.seat);
   const close = () => setDialog(null);
-  const titles = useObjectiveTitles(levelKeyOf(now.class.settings));
-  const desks = byNeed(now.desks, now.clock);
+  const titles = useObjectiveTitles(getLevelStorageKey(now.class.settings));
+  const desks = sortDesksByUrgency(now.desks, now.clock);
   const toggle = (id: string) => {
     const next = new Set(chosen);
     if (!next.delete(id)) next.add(id);
@@ -65,7 +65,7 @@ export function DeskTable(props: {
         </thead>
         <tbody>
           {desks.map((desk) => (
-            <DeskLine
+            <DeskTableRow
               key={desk.id}
               desk={desk}
               now={now}
@@ -88,7 +88,7 @@ export function DeskTable(props: {
 
 function RemoveDialog({ desk, onClose }: { readonly desk: DeskOverview; readonly onClose: () => void }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   return (
     <ConfirmDialog
       title={t('desk.removeTitle', { name: desk.name })}
@@ -96,7 +96,7 @@ function RemoveDialog({ desk, onClose }: { readonly desk: DeskOverview; readonly
       confirm={t('desk.remove')}
       onConfirm={() => {
         onClose();
-        void ask('DELETE', `seats/${desk.id}`);
+        void api('DELETE', `seats/${desk.id}`);
       }}
       onCancel={onClose}
     />

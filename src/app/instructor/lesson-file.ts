@@ -1,4 +1,4 @@
-import { type Order, withdrawnIn } from '#classroom';
+import { getCanceledCommandNumbers, type InstructorCommand } from '#classroom';
 import type { FaultKind, FaultTarget } from '#domain';
 
 const MS_PER_MINUTE = 60_000;
@@ -12,9 +12,12 @@ export type LessonStep =
  * Converts instructor commands to lesson steps, omitting canceled ones. An immediate command is scheduled at
  * the time that had elapsed between the creation of the class and the command.
  */
-export function stepsOf(orders: readonly Order[], created: number): readonly LessonStep[] {
-  const withdrawn = withdrawnIn(orders);
-  return orders.flatMap(({ n, at, given, do: command, say }): readonly LessonStep[] => {
+export function toLessonSteps(
+  commands: readonly InstructorCommand[],
+  created: number,
+): readonly LessonStep[] {
+  const withdrawn = getCanceledCommandNumbers(commands);
+  return commands.flatMap(({ n, at, given, do: command, say }): readonly LessonStep[] => {
     if (withdrawn.has(n)) return [];
     const minute = Math.max(0, Math.round(((at ?? given - created) / MS_PER_MINUTE) * 100) / 100);
     const messages = say === undefined ? [] : [{ minute, say }];
@@ -24,8 +27,8 @@ export function stepsOf(orders: readonly Order[], created: number): readonly Les
 }
 
 /** Formats instructor commands as a YAML lesson file, with one step per line for easy editing. */
-export function lessonOf(orders: readonly Order[], created: number): string {
-  const lines = stepsOf(orders, created).map(
+export function formatLessonFile(commands: readonly InstructorCommand[], created: number): string {
+  const lines = toLessonSteps(commands, created).map(
     (step) => `- ${JSON.stringify(step).replaceAll(/([,{])"(\w+)":/g, '$1 $2: ')}`,
   );
   return `# Cluster Room lesson plan: faults and messages, scheduled in minutes of simulated time.\n${lines.join('\n')}\n`;

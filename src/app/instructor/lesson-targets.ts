@@ -1,11 +1,11 @@
 import { type FaultOnTarget, type FaultTarget, faultSpecs, type World } from '#domain';
-import { nearest } from '#kernel';
-import type { CompiledLevel, LevelErrors, LevelPath } from '#levels';
-import { createSession, dealLevel, runScript } from '#session';
+import { findClosestMatch } from '#kernel';
+import type { CompiledLevel, LevelErrorCollector, LevelValuePath } from '#levels';
+import { createSession, instantiateLevel, runScript } from '#session';
 
 export interface LessonReport {
-  readonly errors: LevelErrors;
-  readonly warnings: LevelErrors;
+  readonly errors: LevelErrorCollector;
+  readonly warnings: LevelErrorCollector;
 }
 
 /** The fields of a target that hold a name. */
@@ -30,7 +30,7 @@ export class TargetChecker {
   }
 
   /** Reports any problems, and returns the target with its names spelled as in the level. */
-  check({ fault, target }: FaultOnTarget, path: LevelPath): FaultTarget {
+  check({ fault, target }: FaultOnTarget, path: LevelValuePath): FaultTarget {
     const { errors } = this.#report;
     const { hits, needs = [] } = faultSpecs[fault];
     if (!hits.includes(target.kind)) {
@@ -50,7 +50,7 @@ export class TargetChecker {
     return resolved as FaultTarget;
   }
 
-  #resolve(field: NameField, name: string, path: LevelPath): string {
+  #resolve(field: NameField, name: string, path: LevelValuePath): string {
     const isOpen = canTraineeName(this.#level, field);
     const known = new Set<string>();
     for (const world of this.#eachWorld()) {
@@ -62,7 +62,7 @@ export class TargetChecker {
     }
     const report = isOpen ? this.#report.warnings : this.#report.errors;
     const shown = name.slice(0, 80);
-    const meant = known.size > MAX_LISTED ? nearest(shown, [...known]) : null;
+    const meant = known.size > MAX_LISTED ? findClosestMatch(shown, [...known]) : null;
     report.add(path, 'name.notInLevel', {
       name: shown,
       known: meant ?? ([...known].slice(0, MAX_LISTED).join(', ') || '–'),
@@ -89,7 +89,7 @@ function canTraineeName({ setup }: CompiledLevel, field: NameField): boolean {
 function* worldsOf(level: CompiledLevel): Generator<World> {
   const unseen = new Set(level.twists?.flatMap(({ from }) => from.map(({ id }) => id)));
   for (let seed = 1; seed === 1 || (unseen.size > 0 && seed <= MAX_SEEDS); seed++) {
-    const { drawn = [] } = dealLevel(level, seed);
+    const { drawn = [] } = instantiateLevel(level, seed);
     if (seed > 1 && !drawn.some((id) => unseen.has(id))) continue;
     for (const id of drawn) unseen.delete(id);
     const session = createSession({ level, seed });

@@ -1,25 +1,25 @@
 import { z } from 'zod/mini';
-import { parseYaml, unreadFile, type YamlFile } from '#authoring';
-import { LONGEST_TEXT, lineOf, type OrderBody } from '#classroom';
+import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
+import { type InstructorCommandBody, MAX_TEXT_LENGTH, textLineSchema } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
-import { decodeText, sizeFault, yamlLimits } from '#files';
+import { decodeText, findSizeError, yamlLimits } from '#files';
 import {
   type CompiledLevel,
-  checkShape,
-  durationMs,
   durationPattern,
+  durationToMs,
   type LevelError,
-  LevelErrors,
-  type LevelPath,
+  LevelErrorCollector,
+  type LevelValuePath,
+  parseWithSchema,
 } from '#levels';
 import { isRecord } from '../store/parse.ts';
 import { type LessonReport, TargetChecker } from './lesson-targets.ts';
 
-type LessonOrder = Omit<OrderBody, 'id'>;
+type LessonCommand = Omit<InstructorCommandBody, 'id'>;
 
 export interface Lesson {
   /** Empty if there are errors. */
-  readonly orders: readonly LessonOrder[];
+  readonly orders: readonly LessonCommand[];
   readonly errors: readonly LevelError[];
   /** Likely mistakes that could also be intended. The instructor decides whether to load the lesson. */
   readonly warnings: readonly LevelError[];
@@ -31,21 +31,21 @@ const MAX_STEPS = 500;
 const listSchema = z.array(z.unknown()).check(z.maxLength(MAX_STEPS));
 const stepSchema = z.strictObject({
   minute: z.number().check(z.nonnegative(), z.maximum(43_200)),
-  say: z.optional(z.string().check(z.trim(), z.minLength(1), z.maxLength(LONGEST_TEXT))),
+  say: z.optional(z.string().check(z.trim(), z.minLength(1), z.maxLength(MAX_TEXT_LENGTH))),
   fault: z.optional(z.unknown()),
   target: z.optional(z.unknown()),
 });
-const messageSchema = lineOf(LONGEST_TEXT);
+const messageSchema = textLineSchema(MAX_TEXT_LENGTH);
 const durationSchema = z.string().check(z.regex(durationPattern, 'duration'));
 
 /** Reads a lesson for a class that plays `level`: a YAML list of steps, each with a minute and a message, a fault, or both. */
 export async function readLesson(source: File, level: CompiledLevel): Promise<Lesson> {
   const file = await parseFile(source);
   if (file.problems.length > 0) return { orders: [], errors: file.problems, warnings: [] };
-  const locate = ([, ...path]: LevelPath) => file.locate(path);
-  const report = { errors: new LevelErrors(locate), warnings: new LevelErrors(locate) };
+  const locate = ([, ...path]: LevelValuePath) => file.locate(path);
+  const report = { errors: new LevelErrorCollector(locate), warnings: new LevelErrorCollector(locate) };
   const targets = new TargetChecker(level, report);
-  const steps = checkShape(listSchema, file.value, ['lesson'], report.errors) ?? [];
+  const steps = parseWithSchema(listSchema, file.value, ['lesson'], report.errors) ?? [];
   const orders = steps.flatMap((step, index) => readStep(step, ['lesson', index], targets, report));
   const errors = report.errors.list;
   return {
@@ -56,19 +56,21 @@ export async function readLesson(source: File, level: CompiledLevel): Promise<Le
 }
 
 async function parseFile(file: File): Promise<YamlFile> {
-  const tooLarge = sizeFault(file.size, yamlLimits);
-  if (tooLarge !== null) return unreadFile(file.name, tooLarge);
+  const tooLarge = findSizeError(file.size, yamlLimits);
+  if (tooLarge !== null) return createUnreadableYamlFile(file.name, tooLarge);
   const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-  return text.ok ? parseYaml(text.value, file.name, 'mixed') : unreadFile(file.name, text.error);
+  return text.ok
+    ? parseYaml(text.value, file.name, 'mixed')
+    : createUnreadableYamlFile(file.name, text.error);
 }
 
 function readStep(
   value: unknown,
-  path: LevelPath,
+  path: LevelValuePath,
   targets: TargetChecker,
   { errors, warnings }: LessonReport,
-): readonly LessonOrder[] {
-  const step = checkShape(stepSchema, value, path, errors);
+): readonly LessonCommand[] {
+  const step = parseWithSchema(stepSchema, value, path, errors);
   if (step === null) return [];
   const { minute, say, fault, target } = step;
   const schedule = { to: 'all', at: Math.round(minute * MS_PER_MINUTE) } as const;
@@ -81,17 +83,22 @@ function readStep(
     return messages;
   }
   const fields = { fault, target: withTakesMs(target, [...path, 'target'], errors) };
-  const parsed = checkShape(commandSpecs.injectFault.schema(), fields, path, errors) as FaultOnTarget | null;
+  const parsed = parseWithSchema(
+    commandSpecs.injectFault.schema(),
+    fields,
+    path,
+    errors,
+  ) as FaultOnTarget | null;
   if (parsed === null) return [];
   const checked = targets.check(parsed, [...path, 'target']);
   return [...messages, { ...schedule, do: { type: 'injectFault', fault: parsed.fault, target: checked } }];
 }
 
 /** A level file says `takes: 5m` where the engine and exported lessons say `takesMs`. A lesson can use either. */
-function withTakesMs(target: unknown, path: LevelPath, errors: LevelErrors): unknown {
+function withTakesMs(target: unknown, path: LevelValuePath, errors: LevelErrorCollector): unknown {
   if (!isRecord(target) || target['kind'] !== 'evs' || !('takes' in target) || 'takesMs' in target)
     return target;
   const { takes, ...rest } = target;
-  const duration = checkShape(durationSchema, takes, [...path, 'takes'], errors);
-  return duration === null ? rest : { ...rest, takesMs: durationMs(duration) };
+  const duration = parseWithSchema(durationSchema, takes, [...path, 'takes'], errors);
+  return duration === null ? rest : { ...rest, takesMs: durationToMs(duration) };
 }

@@ -1,19 +1,19 @@
 import type { TFunction } from 'i18next';
-import { attemptStatus, needOf } from '#classroom';
+import { attemptStatus, getDeskStatus } from '#classroom';
 import { downloadText } from '../shell/download.ts';
-import type { ClassNow } from './use-class.ts';
+import type { ClassSnapshot } from './use-class.ts';
 
 const minutesOf = (ms: number): number => Math.floor(ms / 60_000);
 
 /** Quotes a CSV cell, and escapes text that a spreadsheet would interpret as a formula. */
-export function cellOf(value: string | number): string {
+export function formatCsvCell(value: string | number): string {
   if (typeof value === 'number') return String(value);
   const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value;
   return `"${text.replaceAll('"', '""')}"`;
 }
 
 /** One row per trainee with the current attempt, followed by a summary of the earlier ones. */
-export function resultsOf({ desks, clock }: ClassNow, t: TFunction<'class'>): string {
+export function formatClassResultsCsv({ desks, clock }: ClassSnapshot, t: TFunction<'class'>): string {
   const columns = [
     'name',
     'needs',
@@ -42,7 +42,7 @@ export function resultsOf({ desks, clock }: ClassNow, t: TFunction<'class'>): st
     );
     return [
       desk.name,
-      t(`desk.need.${needOf(desk, clock)}`),
+      t(`desk.need.${getDeskStatus(desk, clock)}`),
       ...figures,
       desk.hints,
       row?.helped ?? 0,
@@ -50,16 +50,16 @@ export function resultsOf({ desks, clock }: ClassNow, t: TFunction<'class'>): st
       earlier.join(' | '),
     ];
   });
-  return tableText([columns.map((column) => t(`desk.col.${column}`)), ...lines]);
+  return formatCsv([columns.map((column) => t(`desk.col.${column}`)), ...lines]);
 }
 
 /** Formats rows as CSV. The byte order mark makes spreadsheets read it as UTF-8. */
-export function tableText(lines: readonly (readonly (string | number)[])[]): string {
+export function formatCsv(lines: readonly (readonly (string | number)[])[]): string {
   // Locales with a decimal comma expect semicolons. All numbers here are integers, so one format serves every
   // locale.
-  return `\ufeff${lines.map((line) => line.map(cellOf).join(';')).join('\r\n')}\r\n`;
+  return `\ufeff${lines.map((line) => line.map(formatCsvCell).join(';')).join('\r\n')}\r\n`;
 }
 
-export function downloadResults(now: ClassNow, t: TFunction<'class'>): void {
-  downloadText(`${now.class.settings.title}.csv`, resultsOf(now, t));
+export function downloadResults(overview: ClassSnapshot, t: TFunction<'class'>): void {
+  downloadText(`${overview.class.settings.title}.csv`, formatClassResultsCsv(overview, t));
 }

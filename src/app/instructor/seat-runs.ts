@@ -1,19 +1,19 @@
-import { type DeskOverview, type LogEntry, levelKeyOf, type Seat } from '#classroom';
-import type { CauseLine } from '#domain';
+import { type DeskOverview, getLevelStorageKey, type LogEntry, type Seat } from '#classroom';
+import type { DowntimeCauseRow } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { replayRun } from '#released';
 import { createSession, type RecordedRun, type Session } from '#session';
-import type { Refused } from '../api/ask-server.ts';
-import { type Outage, outagesOf } from '../debrief/timeline-model.ts';
-import type { KeyboardState } from './keyboard.ts';
-import type { AskAsTrainer } from './trainer-link.ts';
+import type { ApiError } from '../api/api-request.ts';
+import { listOutages, type Outage } from '../debrief/timeline-model.ts';
+import type { ReportedControlState } from './desk-remote-control.ts';
+import type { InstructorApi } from './instructor-api.ts';
 
 /** The server's copy of a desk's log. */
 export interface SeatLog {
   readonly seat: Seat;
   readonly state:
-    | (KeyboardState &
+    | (ReportedControlState &
         Pick<DeskOverview, 'attempt'> &
         Omit<RecordedRun, 'entries'> & { readonly seq: number })
     | null;
@@ -27,17 +27,17 @@ export interface SeatRun {
   readonly endMs: number;
   readonly lostUserMs: number;
   readonly outages: readonly Outage[];
-  readonly causes: readonly CauseLine[];
+  readonly causes: readonly DowntimeCauseRow[];
 }
 
 const levels = new Map<string, Promise<CompiledLevel | null>>();
 
 /** Fetches a class's level from the server and caches it. */
-export function classLevel(ask: AskAsTrainer, hash: string): Promise<CompiledLevel | null> {
+export function fetchClassLevel(api: InstructorApi, hash: string): Promise<CompiledLevel | null> {
   const known =
     levels.get(hash) ??
-    ask<CompiledLevel>('GET', `levels/${hash}`).then((answer) => {
-      if (answer.ok) return answer.value;
+    api<CompiledLevel>('GET', `levels/${hash}`).then((response) => {
+      if (response.ok) return response.value;
       levels.delete(hash);
       return null;
     });
@@ -46,18 +46,18 @@ export function classLevel(ask: AskAsTrainer, hash: string): Promise<CompiledLev
 }
 
 /** Replays one of a trainee's attempts, by default the current one. */
-export async function liveSeat(
-  ask: AskAsTrainer,
+export async function replaySeatAttempt(
+  api: InstructorApi,
   seatId: string,
   attempt?: number,
-): Promise<Result<{ readonly session: Session; readonly log: SeatLog }, Refused>> {
-  const answer = await ask<SeatLog>(
+): Promise<Result<{ readonly session: Session; readonly log: SeatLog }, ApiError>> {
+  const response = await api<SeatLog>(
     'GET',
     `seats/${seatId}/${attempt === undefined ? 'log' : `attempts/${attempt}`}`,
   );
-  if (!answer.ok) return answer;
-  const { seat, state, entries } = answer.value;
-  const level = await classLevel(ask, levelKeyOf(seat.settings));
+  if (!response.ok) return response;
+  const { seat, state, entries } = response.value;
+  const level = await fetchClassLevel(api, getLevelStorageKey(seat.settings));
   if (level === null) return err({ code: 'noServer', detail: '' });
   const { seed } = seat;
   // The hash is not checked, so that the instructor can also inspect a run that failed verification.
@@ -66,16 +66,23 @@ export async function liveSeat(
       ? ok(createSession({ level, seed }))
       : await replayRun(level, seed, { ...state, entries, hash: null });
   return replayed.ok
-    ? ok({ session: replayed.value, log: answer.value })
+    ? ok({ session: replayed.value, log: response.value })
     : err({ code: 'notReplayable', detail: '' });
 }
 
 /** Replays a trainee's current attempt and summarizes it. Returns null if it cannot be loaded. */
-export async function readSeatRun(ask: AskAsTrainer, seatId: string): Promise<SeatRun | null> {
-  const lived = await liveSeat(ask, seatId);
-  if (!lived.ok) return null;
-  const { session, log } = lived.value;
+export async function readSeatRun(api: InstructorApi, seatId: string): Promise<SeatRun | null> {
+  const replayed = await replaySeatAttempt(api, seatId);
+  if (!replayed.ok) return null;
+  const { session, log } = replayed.value;
   const { world } = session.frame();
   const { lostUserMs, causes } = session.report();
-  return { id: seatId, name: log.seat.name, endMs: world.now, lostUserMs, causes, outages: outagesOf(world) };
+  return {
+    id: seatId,
+    name: log.seat.name,
+    endMs: world.now,
+    lostUserMs,
+    causes,
+    outages: listOutages(world),
+  };
 }

@@ -1,17 +1,17 @@
 import { useEffect, useState } from 'react';
 import type { ClassRecord, DeskOverview } from '#classroom';
-import type { Refused } from '../api/ask-server.ts';
-import { useTrainerLink } from './trainer-link.ts';
+import type { ApiError } from '../api/api-request.ts';
+import { useInstructorApi } from './instructor-api.ts';
 
 /** The server's current view of a class and its desks. */
-export interface ClassNow {
+export interface ClassSnapshot {
   readonly class: ClassRecord;
   readonly desks: readonly DeskOverview[];
   /** The server's wall-clock time in ms. */
   readonly clock: number;
 }
 
-const LOOK_EVERY_MS = 1000;
+const POLL_MS = 1000;
 
 /**
  * Loads a class. If a request fails, the last data is returned along with the error.
@@ -22,27 +22,27 @@ export function useClass(
   classId: string,
   isLive: boolean,
 ): {
-  readonly now: ClassNow | null;
-  readonly problem: Refused | null;
+  readonly now: ClassSnapshot | null;
+  readonly problem: ApiError | null;
 } {
-  const ask = useTrainerLink();
-  const [now, setNow] = useState<ClassNow | null>(null);
-  const [problem, setProblem] = useState<Refused | null>(null);
+  const api = useInstructorApi();
+  const [now, setNow] = useState<ClassSnapshot | null>(null);
+  const [problem, setProblem] = useState<ApiError | null>(null);
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    let isWanted = true;
-    const look = async () => {
-      const answer = await ask<ClassNow>('GET', `classes/${classId}/desks${isLive ? '?live' : ''}`);
-      if (!isWanted) return;
-      if (answer.ok) setNow(answer.value);
-      setProblem(answer.ok ? null : answer.error);
-      if (isLive || !answer.ok) timer = setTimeout(() => void look(), LOOK_EVERY_MS);
+    let isActive = true;
+    const poll = async () => {
+      const response = await api<ClassSnapshot>('GET', `classes/${classId}/desks${isLive ? '?live' : ''}`);
+      if (!isActive) return;
+      if (response.ok) setNow(response.value);
+      setProblem(response.ok ? null : response.error);
+      if (isLive || !response.ok) timer = setTimeout(() => void poll(), POLL_MS);
     };
-    void look();
+    void poll();
     return () => {
-      isWanted = false;
+      isActive = false;
       clearTimeout(timer);
     };
-  }, [ask, classId, isLive]);
+  }, [api, classId, isLive]);
   return { now, problem };
 }

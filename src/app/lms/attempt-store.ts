@@ -1,12 +1,12 @@
 import { hashOf } from '#kernel';
-import { type LmsLine, type LmsPackage, readKept, type ShortRun } from '#lms';
+import { type CompactRun, type LmsPackage, parseSuspendData, type ScormConnection } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
-import { type Keeper, memoryKeeper } from '../store/keeper.ts';
-import { type RunRecord, seedOfRun } from '../store/runs.ts';
-import { KeptThings } from './kept-things.ts';
-import { lmsKeeper } from './lms-keeper.ts';
-import { homeOfPackage } from './lms-package.ts';
-import { entriesOf, randomId, readSyncState, SYNC_KEY } from './suspend-data.ts';
+import { createInMemoryStore, type KeyValueStore } from '../store/key-value-store.ts';
+import { getRunSeed, type RunRecord } from '../store/runs.ts';
+import { getPackageHomeHref } from './lms-package.ts';
+import { LmsSyncedRecords } from './lms-synced-records.ts';
+import { createPrefixedStore } from './prefixed-store.ts';
+import { randomId, readSyncState, SYNC_KEY, unpackSuspendEntries } from './suspend-data.ts';
 
 /** Starts the ID of an attempt that began in release 8a3d0fce, which used one store for all attempts and activities. */
 const LEGACY_PREFIX = '_';
@@ -14,34 +14,47 @@ const GRADED_KEY = /^(?:progress$|(?:run|exam|exam-room):)/;
 
 interface Attempt {
   readonly id: string;
-  readonly store: Keeper;
+  readonly store: KeyValueStore;
   /** Records that the LMS knows the ID. From then on, empty suspend data means a new attempt. */
   markCommitted(): void;
 }
 
 /** The store that belongs to no particular attempt. */
-export const sharedStore = (browser: Keeper, learner: string, of: LmsPackage): Keeper =>
-  lmsKeeper(browser, `lms:${learner}:${homeOfPackage(of)}:`);
+export const sharedStore = (browser: KeyValueStore, learner: string, lmsPackage: LmsPackage): KeyValueStore =>
+  createPrefixedStore(browser, `lms:${learner}:${getPackageHomeHref(lmsPackage)}:`);
 
 /** Opens the store of the attempt that the suspend data names. An ungraded session gets a temporary copy. */
-export async function openAttempt(browser: Keeper, line: LmsLine, of: LmsPackage): Promise<Attempt> {
-  const attempts = lmsKeeper(browser, `lms-attempts:${line.learner}:${homeOfPackage(of)}:`);
+export async function openAttempt(
+  browser: KeyValueStore,
+  connection: ScormConnection,
+  lmsPackage: LmsPackage,
+): Promise<Attempt> {
+  const attempts = createPrefixedStore(
+    browser,
+    `lms-attempts:${connection.learner}:${getPackageHomeHref(lmsPackage)}:`,
+  );
   const activity = String(document.URL).replace(/#.*/, '');
   const pendingKey = `pending:${activity}`;
   const pendingId = (await attempts.read(pendingKey)) as string | undefined;
-  const isNew = line.kept === '';
+  const isNew = connection.suspendData === '';
   const id = isNew
     ? (pendingId ?? randomId())
-    : (readKept(line.kept).attempt ?? LEGACY_PREFIX + hashOf([activity, line.kept]));
-  let isPending = isNew && line.isGraded;
+    : (parseSuspendData(connection.suspendData).attempt ??
+      LEGACY_PREFIX + hashOf([activity, connection.suspendData]));
+  let isPending = isNew && connection.isGraded;
   if (isPending) await attempts.write(pendingKey, id);
   else if (!isNew && id === pendingId) await attempts.remove(pendingKey);
 
-  const saved = lmsKeeper(attempts, `${id}:`);
-  const store = line.isGraded ? saved : lmsKeeper(memoryKeeper(), `${randomId()}:`);
+  const saved = createPrefixedStore(attempts, `${id}:`);
+  const store = connection.isGraded ? saved : createPrefixedStore(createInMemoryStore(), `${randomId()}:`);
   if (store !== saved) await copy(saved, store);
   if (id.startsWith(LEGACY_PREFIX) && (await store.read(SYNC_KEY)) === undefined)
-    await adoptLegacyStore(sharedStore(browser, line.learner, of), store, line, of);
+    await adoptLegacyStore(
+      sharedStore(browser, connection.learner, lmsPackage),
+      store,
+      connection,
+      lmsPackage,
+    );
   return {
     id,
     store,
@@ -52,27 +65,37 @@ export async function openAttempt(browser: Keeper, line: LmsLine, of: LmsPackage
   };
 }
 
-async function copy(from: Keeper, to: Keeper, includes = (_key: string) => true): Promise<void> {
+async function copy(
+  from: KeyValueStore,
+  to: KeyValueStore,
+  includes = (_key: string) => true,
+): Promise<void> {
   for (const key of (await from.keys()).filter(includes)) await to.write(key, await from.read(key));
 }
 
 /** Copies the legacy store, except for results that would raise the grade and may come from a different activity. */
-async function adoptLegacyStore(legacy: Keeper, store: Keeper, line: LmsLine, of: LmsPackage): Promise<void> {
-  const isOwn = await belongsTo(legacy, line.kept);
-  const isSafe = isOwn || (await KeptThings.read(legacy)).standing(of).grade <= line.recorded.grade;
+async function adoptLegacyStore(
+  legacy: KeyValueStore,
+  store: KeyValueStore,
+  connection: ScormConnection,
+  lmsPackage: LmsPackage,
+): Promise<void> {
+  const isOwn = await belongsTo(legacy, connection.suspendData);
+  const isSafe =
+    isOwn || (await LmsSyncedRecords.read(legacy)).result(lmsPackage).grade <= connection.recorded.grade;
   await copy(legacy, store, (key) => key !== SYNC_KEY && (isSafe || !GRADED_KEY.test(key)));
   // Written last, so that an interrupted copy is repeated.
   if (isOwn) await store.write(SYNC_KEY, await readSyncState(legacy));
 }
 
 /** Whether the store has served only this attempt, or has a run or an exam attempt in common with it. */
-async function belongsTo(legacy: Keeper, suspendData: string): Promise<boolean> {
+async function belongsTo(legacy: KeyValueStore, suspendData: string): Promise<boolean> {
   const { writer, taken } = await readSyncState(legacy);
-  if (taken === '' && writer === readKept(suspendData).writer) return true;
-  for (const { key, value } of entriesOf(suspendData)) {
+  if (taken === '' && writer === parseSuspendData(suspendData).writer) return true;
+  for (const { key, value } of unpackSuspendEntries(suspendData)) {
     const local = await legacy.read(key);
     if (local === undefined) continue;
-    if (key.startsWith('run:') && seedOfRun(local as RunRecord) === (value as ShortRun)[3]) return true;
+    if (key.startsWith('run:') && getRunSeed(local as RunRecord) === (value as CompactRun)[3]) return true;
     if (
       key.startsWith('exam:') &&
       (local as ExamRecord).begun.includes((value as ExamRecord).begun.at(-1) ?? -1)

@@ -1,13 +1,13 @@
-import { i18n, loadTexts } from '#i18n';
+import { i18n, loadTranslations } from '#i18n';
 import type { LmsPackage } from '#lms';
-import type { Keeper } from '../store/keeper.ts';
-import { openLink } from './lms-link.ts';
-import { homeOfPackage, isInPackage } from './lms-package.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { connectToLms } from './connect-to-lms.ts';
+import { getPackageHomeHref, isRouteInPackage } from './lms-package.ts';
 
 declare global {
   interface Window {
     /** The store that a SCORM package provides to the game. Undefined outside a package. */
-    clusterRoomKeeper?: Promise<Keeper>;
+    clusterRoomKeeper?: Promise<KeyValueStore>;
   }
 }
 
@@ -15,22 +15,25 @@ declare global {
  * This is the first script in a SCORM package (`src/cli/scorm`). It must not await anything, because the
  * game's script runs immediately after it.
  */
-const of = JSON.parse(document.documentElement.dataset['lms'] ?? '') as LmsPackage;
+const lmsPackage = JSON.parse(document.documentElement.dataset['lms'] ?? '') as LmsPackage;
 
 /** Redirects to the package's start page if the current route is outside the package. */
 function stayInside(): void {
-  if (!isInPackage(of, location.hash)) location.replace(homeOfPackage(of));
+  if (!isRouteInPackage(lmsPackage, location.hash)) location.replace(getPackageHomeHref(lmsPackage));
 }
 
 stayInside();
 window.addEventListener('hashchange', stayInside);
-window.clusterRoomKeeper = openLink(of);
+window.clusterRoomKeeper = connectToLms(lmsPackage);
 
 // The first `languageChanged` event signals that translations can be loaded.
-const stopWaiting = () => i18n.off('languageChanged', showStrip);
-async function showStrip(): Promise<void> {
+const stopWaiting = () => i18n.off('languageChanged', showStatusBar);
+async function showStatusBar(): Promise<void> {
   stopWaiting();
-  const [{ mountStrip }] = await Promise.all([import('./lms-strip.tsx'), loadTexts('class')]);
-  mountStrip();
+  const [{ mountLmsStatusBar }] = await Promise.all([
+    import('./lms-status-bar.tsx'),
+    loadTranslations('class'),
+  ]);
+  mountLmsStatusBar();
 }
-i18n.on('languageChanged', showStrip);
+i18n.on('languageChanged', showStatusBar);

@@ -1,9 +1,9 @@
-import { readKept, type ShortRun, unpackValue } from '#lms';
+import { type CompactRun, parseSuspendData, unpackValue } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { mergeProgress, parseProgress } from '../progress/progress.ts';
-import type { Keeper } from '../store/keeper.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
-import { setAsideRun } from '../store/runs.ts';
+import { archiveRun } from '../store/runs.ts';
 
 export const SYNC_KEY = 'lms';
 
@@ -30,13 +30,13 @@ export function randomId(): string {
   return number.toString(36);
 }
 
-export async function readSyncState(store: Keeper): Promise<SyncState> {
+export async function readSyncState(store: KeyValueStore): Promise<SyncState> {
   const stored = await store.read(SYNC_KEY);
   return { writer: randomId(), taken: '', unreadable: {}, ...(isRecord(stored) && stored) };
 }
 
-export function entriesOf(suspendData: string): readonly Entry[] {
-  return readKept(suspendData).parts.flatMap((part) => {
+export function unpackSuspendEntries(suspendData: string): readonly Entry[] {
+  return parseSuspendData(suspendData).parts.flatMap((part) => {
     const entry = unpackValue(part);
     if (!Array.isArray(entry) || typeof entry[0] !== 'string') return [];
     return [{ key: entry[0], value: entry[1], run: entry[2], part }];
@@ -44,12 +44,12 @@ export function entriesOf(suspendData: string): readonly Entry[] {
 }
 
 /** Merges suspend data from another browser into the store, and retries runs that could not be replayed before. */
-export async function importSuspendData(store: Keeper, suspendData: string): Promise<SyncState> {
+export async function importSuspendData(store: KeyValueStore, suspendData: string): Promise<SyncState> {
   const before = await readSyncState(store);
-  const isNew = readKept(suspendData).writer !== before.writer && suspendData !== before.taken;
+  const isNew = parseSuspendData(suspendData).writer !== before.writer && suspendData !== before.taken;
   const unreadable: Record<string, string> = {};
   const now = Date.now();
-  for (const [index, entry] of entriesOf(suspendData).entries()) {
+  for (const [index, entry] of unpackSuspendEntries(suspendData).entries()) {
     const { key, value, run, part } = entry;
     if (!isNew && before.unreadable[key] !== part) continue;
     if (!isRecord(run)) await store.update(key, (local) => merge(key, local, value));
@@ -61,12 +61,16 @@ export async function importSuspendData(store: Keeper, suspendData: string): Pro
   return after;
 }
 
-async function importRun(store: Keeper, { key, value, run }: Entry, updatedAt: number): Promise<boolean> {
-  const save = await import('./relive-run.ts')
-    .then(({ reliveRun }) => reliveRun(value as ShortRun))
+async function importRun(
+  store: KeyValueStore,
+  { key, value, run }: Entry,
+  updatedAt: number,
+): Promise<boolean> {
+  const save = await import('./replay-compact-run.ts')
+    .then(({ replayCompactRun }) => replayCompactRun(value as CompactRun))
     .catch(() => null);
   if (save === null) return false;
-  if (key === `run:${save.levelId}`) await setAsideRun(store, save.levelId);
+  if (key === `run:${save.levelId}`) await archiveRun(store, save.levelId);
   await store.write(key, { ...(run as object), version: 1, levelId: save.levelId, save, updatedAt });
   return true;
 }

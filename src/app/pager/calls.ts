@@ -3,65 +3,71 @@ import { minutes, ms, type SimTime, seconds } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
 /** Each call's delay from the start of the outage, and its text key under `room:pager.call`. */
-const users = [
+const userCalls = [
   [minutes(2), 'waiting2'],
   [minutes(10), 'waiting10'],
   [minutes(30), 'waiting30'],
 ] as const;
-const manager = [
+const managerCalls = [
   [minutes(3), 'howLong'],
   [minutes(6), 'restartAll'],
 ] as const;
 /** The manager's follow-up calls after the first, second and third outages. Later outages get none. */
-const afterwards = ['whatWasThat', 'twice', 'report'] as const;
-const ASKS_AFTER = seconds(45);
+const followUpCalls = ['whatWasThat', 'twice', 'report'] as const;
+const FOLLOW_UP_DELAY = seconds(45);
 
 /** The text key of a phone call about an outage. */
-export type CallName = (typeof users | typeof manager)[number][1] | (typeof afterwards)[number];
+export type OutageCallKey =
+  | (typeof userCalls | typeof managerCalls)[number][1]
+  | (typeof followUpCalls)[number];
 
 interface Call {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: CallName;
+  readonly turn: OutageCallKey;
   readonly params: { readonly users: number };
 }
 
 /** Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. */
-export function calling(events: readonly DomainEvent[], now: SimTime, hasManager: boolean): readonly Call[] {
+export function listOutageCalls(
+  events: readonly DomainEvent[],
+  now: SimTime,
+  hasManager: boolean,
+): readonly Call[] {
   const found: Call[] = [];
   const outages = new Map<string, DomainEvent & { readonly type: 'users.lost' }>();
-  const ring = (evs: string, until: SimTime) => {
+  const addCalls = (evs: string, until: SimTime) => {
     const event = outages.get(evs);
     if (event === undefined) return;
     outages.delete(evs);
-    for (const [afterMs, turn] of hasManager ? [...users, ...manager] : users) {
+    for (const [afterMs, turn] of hasManager ? [...userCalls, ...managerCalls] : userCalls) {
       const at = ms(event.at + afterMs);
       if (at <= until) found.push({ event, at, turn, params: event.data });
     }
   };
   // Planned maintenance is announced, so users do not call about it (GX-24).
-  const maintained = new Set<string>();
+  const underMaintenance = new Set<string>();
   for (const event of events) {
-    if (event.type === 'users.restored') ring(event.data.evs, event.at);
-    else if (event.type === 'goexchange.started') maintained.add(event.data.evs);
+    if (event.type === 'users.restored') addCalls(event.data.evs, event.at);
+    else if (event.type === 'goexchange.started') underMaintenance.add(event.data.evs);
     else if (event.type === 'goexchange.completed' || event.type === 'goexchange.failed')
-      maintained.delete(event.data.evs);
-    else if (event.type === 'users.lost' && !maintained.has(event.data.evs))
+      underMaintenance.delete(event.data.evs);
+    else if (event.type === 'users.lost' && !underMaintenance.has(event.data.evs))
       outages.set(event.data.evs, event);
   }
-  for (const evs of [...outages.keys()]) ring(evs, now);
-  return hasManager ? [...found, ...askedAfterwards(events, now)] : found;
+  for (const evs of [...outages.keys()]) addCalls(evs, now);
+  return hasManager ? [...found, ...listFollowUpCalls(events, now)] : found;
 }
 
-function askedAfterwards(events: readonly DomainEvent[], now: SimTime): readonly Call[] {
+function listFollowUpCalls(events: readonly DomainEvent[], now: SimTime): readonly Call[] {
   const ends = events.filter((event) => event.type === 'users.restored');
-  return afterwards.flatMap((turn, index) => {
+  return followUpCalls.flatMap((turn, index) => {
     const event = ends[index];
-    if (event === undefined || event.at + ASKS_AFTER > now) return [];
-    return [{ event, at: ms(event.at + ASKS_AFTER), turn, params: event.data }];
+    if (event === undefined || event.at + FOLLOW_UP_DELAY > now) return [];
+    return [{ event, at: ms(event.at + FOLLOW_UP_DELAY), turn, params: event.data }];
   });
 }
 
 /** Whether the level is an on-call shift, the only kind of level in which a manager calls. */
-export const isShift = ({ setup }: CompiledLevel): boolean =>
+export const isOnCallLevel = ({ setup }: CompiledLevel): boolean =>
   setup.objectives.some(({ predicate }) => predicate.kind === 'shiftOver');

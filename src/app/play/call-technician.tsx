@@ -1,15 +1,21 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { targetName } from '#content';
+import { faultTargetName } from '#content';
 import type { FaultKind, PortId, World } from '#domain';
-import { technicianCalls } from '#domain/selectors';
+import { listTechnicianCallOptions } from '#domain/selectors';
 import type { Session } from '#session';
-import { act } from '../rack-room/act.ts';
-import { portText } from '../rack-room/port-text.ts';
+import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
+import { formatPortName } from '../rack-room/port-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
 /** Opens the Call a technician dialog. Hidden until a cluster exists. */
-export function CallTechnician({ session, world }: { readonly session: Session; readonly world: World }) {
+export function CallTechnicianButton({
+  session,
+  world,
+}: {
+  readonly session: Session;
+  readonly world: World;
+}) {
   const { t } = useTranslation(['app', 'room']);
   const [isOpen, setOpen] = useState(false);
   if (world.cluster === null) return null;
@@ -28,16 +34,16 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
   const id = useId();
   // Snapshot the options when the dialog opens so that they do not change while the user is choosing.
   const [world] = useState(session.frame().world);
-  const [calls] = useState(() => technicianCalls(world));
+  const [calls] = useState(() => listTechnicianCallOptions(world));
   const kinds = [...new Set(calls.map(({ fault }) => fault))];
   const [kind, setKind] = useState<FaultKind | undefined>(kinds[0]);
-  const [place, setPlace] = useState(0);
-  const places = calls.filter(({ fault }) => fault === kind);
+  const [targetIndex, setTargetIndex] = useState(0);
+  const targets = calls.filter(({ fault }) => fault === kind);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const chosen = places[place];
+    const chosen = targets[targetIndex];
     onClose();
-    if (chosen !== undefined) act(session, { type: 'callTechnician', ...chosen });
+    if (chosen !== undefined) submitWithFeedback(session, { type: 'callTechnician', ...chosen });
   };
   return (
     <ModalDialog title={t('room:call.title')} onClose={onClose}>
@@ -50,12 +56,12 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
           value={kind}
           onChange={(event) => {
             setKind(event.target.value as FaultKind);
-            setPlace(0);
+            setTargetIndex(0);
           }}
         >
           {kinds.map((one) => (
             <option key={one} value={one}>
-              {t(`room:call.kind.${one as CalledKind}`)}
+              {t(`room:call.kind.${one as RepairableFaultKind}`)}
             </option>
           ))}
         </select>
@@ -63,12 +69,13 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
         <select
           id={`${id}-where`}
           className="app-select"
-          value={place}
-          onChange={(event) => setPlace(Number(event.target.value))}
+          value={targetIndex}
+          onChange={(event) => setTargetIndex(Number(event.target.value))}
         >
-          {places.map(({ target }, index) => {
+          {targets.map(({ target }, index) => {
             const text =
-              targetName(target, (port) => portText(world, port as PortId)) ?? t('room:call.everywhere');
+              faultTargetName(target, (port) => formatPortName(world, port as PortId)) ??
+              t('room:call.everywhere');
             return (
               <option key={text} value={index}>
                 {text}
@@ -89,7 +96,7 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
   );
 }
 
-type CalledKind =
+type RepairableFaultKind =
   | 'nic'
   | 'switch'
   | 'disk'

@@ -10,6 +10,6 @@ export function weekdayKey(world: World, at: number = world.now): (typeof weekda
 }
 
 /** Formats a simulation time as a time of day. */
-export function clockText(world: World, at: number = world.now): string {
+export function formatSimulatedClock(world: World, at: number = world.now): string {
   return formatClock(world.startsAtMs + at);
 }

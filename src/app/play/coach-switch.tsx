@@ -3,30 +3,33 @@ import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { View } from '../rack-room/view.ts';
+import type { PlayView } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { workshopOf } from '../store/own-levels.ts';
+import { parseAuthoringMode } from '../store/custom-level-index.ts';
 
 const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
 
 /** Returns the coach's on/off state and a toggle, or null if the coach is unavailable, as in a test. */
-export function useCoach({ session, isTrial }: Game): { readonly isOn: boolean; toggle(): void } | null {
+export function useCoachToggle({
+  session,
+  isTrial,
+}: Game): { readonly isOn: boolean; toggle(): void } | null {
   const [{ coach }, change] = useSettings();
   const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
-  if (session.level.isTest === true || isTrial || workshopOf(session.level.id) !== null) return null;
+  if (session.level.isTest === true || isTrial || parseAuthoringMode(session.level.id) !== null) return null;
   return { isOn, toggle: () => change({ coach: isOn ? 'off' : 'on' }) };
 }
 
 /** Loads and renders the coach when it is turned on. */
-export function CoachPlace(props: {
+export function LazyCoach(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
-  readonly onView: (view: View) => void;
+  readonly onView: (view: PlayView) => void;
 }) {
   const { t } = useTranslation('coach');
-  const coach = useCoach(props.game);
+  const coach = useCoachToggle(props.game);
   if (coach?.isOn !== true) return null;
   return (
     <ErrorBoundary name={t('title')}>

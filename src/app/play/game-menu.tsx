@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
 import { hrefOf } from '../routes/route.ts';
 import { downloadJson } from '../shell/download.ts';
-import { useCoach } from './coach-switch.tsx';
-import { OpenHandbook } from './room-handbook.tsx';
+import { useCoachToggle } from './coach-switch.tsx';
+import { OpenHandbookContext } from './handbook-provider.tsx';
 
 interface GameMenuProps {
   readonly game: Game;
@@ -16,14 +16,14 @@ interface GameMenuProps {
 /** The in-game menu, with navigation links and actions such as export and restart. */
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
   const { t } = useTranslation(['app', 'room', 'coach']);
-  const coach = useCoach(game);
-  const openHandbook = use(OpenHandbook);
+  const coach = useCoachToggle(game);
+  const openHandbook = use(OpenHandbookContext);
   const [isOpen, setIsOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
   const levelId = game.session.level.id;
-  const hasRecord = !game.isExam && !game.isTrial;
+  const hasDebrief = !game.isExam && !game.isTrial;
   const close = () => setIsOpen(false);
-  useClosedOutside(root, isOpen, setIsOpen);
+  useCloseOnOutsideClick(root, isOpen, setIsOpen);
   const button = (text: string, run: () => void) => (
     <li>
       <button
@@ -74,8 +74,8 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
           {coach !== null && button(t(coach.isOn ? 'coach:switchOff' : 'coach:switchOn'), coach.toggle)}
           {button(t('room:play.menuHelp'), onHelp)}
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
-          {hasRecord && link(t('room:play.menuDebrief'), hrefOf({ screen: 'debrief', levelId }))}
-          {hasRecord &&
+          {hasDebrief && link(t('room:play.menuDebrief'), hrefOf({ screen: 'debrief', levelId }))}
+          {hasDebrief &&
             button(t('room:play.menuExport'), () =>
               downloadJson(`${levelId}-${game.session.seed}.json`, game.session.save()),
             )}
@@ -90,7 +90,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
 }
 
 /** Closes the menu when the user clicks outside it. */
-function useClosedOutside(
+function useCloseOnOutsideClick(
   root: RefObject<HTMLElement | null>,
   isOpen: boolean,
   setIsOpen: (isOpen: boolean) => void,

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { useSettings } from '../services/services.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
-import { keyText } from '../shell/key-text.ts';
+import { formatKeyName } from '../shell/key-text.ts';
 import { shortcutActions } from '../store/shortcuts.ts';
 
 const figures = ['withoutMail', 'lost', 'availability', 'atRisk'] as const;
@@ -25,7 +25,7 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           {shortcutActions.map((action) => (
             <tr key={action}>
               <td>
-                <kbd>{keyText(settings.shortcuts[action], t)}</kbd>
+                <kbd>{formatKeyName(settings.shortcuts[action], t)}</kbd>
               </td>
               <td>{t(`shortcut.${action}`)}</td>
             </tr>

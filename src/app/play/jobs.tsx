@@ -1,34 +1,40 @@
 import { useTranslation } from 'react-i18next';
-import { jobWords } from '#content';
+import { describeJob } from '#content';
 import type { World } from '#domain';
-import { computerState, maintenanceEnd, rows, runningMaintenance } from '#domain/selectors';
+import { computerState, maintenanceEndTime, rows, runningMaintenance } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { usePace } from './use-frame.ts';
 
 /** Returns the running Windows jobs and GOexchange maintenance runs. */
-function workUnderWay(world: World) {
+function listRunningJobs(world: World) {
   const jobs = rows(world, 'job').filter((job) => job.state === 'running');
   const runs = rows(world, 'node').flatMap((node) => {
     const run = runningMaintenance(node);
     if (run === undefined) return [];
     return [
-      { id: node.id, node: node.id, words: run.job, startedAt: run.startedAt, endsAt: maintenanceEnd(run) },
+      {
+        id: node.id,
+        node: node.id,
+        words: run.job,
+        startedAt: run.startedAt,
+        endsAt: maintenanceEndTime(run),
+      },
     ];
   });
-  return [...jobs.map((job) => ({ ...job, words: jobWords(job, translate) })), ...runs];
+  return [...jobs.map((job) => ({ ...job, words: describeJob(job, translate) })), ...runs];
 }
 
 /** Shows progress bars for long-running operations, with a button to skip ahead. */
-export function Jobs({ game, world }: { readonly game: Game; readonly world: World }) {
+export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
   const pace = usePace(game.pacer);
-  const jobs = workUnderWay(world);
-  const moving = rows(world, 'node').flatMap((node) => {
+  const jobs = listRunningJobs(world);
+  const transitions = rows(world, 'node').flatMap((node) => {
     const state = computerState(world, node.id);
     return state === 'starting' || state === 'shuttingDown' ? [{ node, state }] : [];
   });
-  if (jobs.length === 0 && moving.length === 0) return null;
+  if (jobs.length === 0 && transitions.length === 0) return null;
   return (
     <section className="side-part side-jobs" aria-labelledby="jobs-title">
       <h2 className="app-eyebrow" id="jobs-title">
@@ -56,7 +62,7 @@ export function Jobs({ game, world }: { readonly game: Game; readonly world: Wor
             </div>
           );
         })}
-        {moving.map(({ node, state }) => (
+        {transitions.map(({ node, state }) => (
           <div key={node.id} className="job">
             <span>{t(`jobs.${state}`, { node: node.name })}</span>
           </div>

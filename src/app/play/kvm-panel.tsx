@@ -5,9 +5,9 @@ import { rows } from '#domain/selectors';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
-import { OpenHandbook } from './room-handbook.tsx';
-import { useFocusOn } from './use-focus-on.ts';
+import { usePanelFocus } from './use-panel-focus.ts';
 
 const ServerDesktop = lazyView(async () => (await loadConsoles()).ServerDesktop);
 
@@ -21,12 +21,12 @@ export function KvmPanel(props: {
 }) {
   const { t } = useTranslation(['app', 'room']);
   const { node, session } = props;
-  const onHelp = use(OpenHandbook);
+  const onHelp = use(OpenHandbookContext);
   const [isLarge, setIsLarge] = useState(false);
   const [wasOpened, setWasOpened] = useState(node !== null);
   if (node !== null && !wasOpened) setWasOpened(true);
   const panel = useRef<HTMLElement>(null);
-  useFocusOn(panel, node !== null);
+  usePanelFocus(panel, node !== null);
   if (!wasOpened) return null;
   return (
     <section

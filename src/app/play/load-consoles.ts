@@ -1,10 +1,10 @@
-import { loadTexts } from '#i18n';
+import { loadTranslations } from '#i18n';
 
 /** Loads the console code, translations and styles. */
 export async function loadConsoles(): Promise<typeof import('#consoles')> {
   const [consoles] = await Promise.all([
     import('#consoles'),
-    loadTexts('consoles'),
+    loadTranslations('consoles'),
     import('#ui/console.css'),
   ]);
   return consoles;

@@ -3,21 +3,21 @@ import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
-import { levelTextOf } from '../game/level-text.ts';
-import { Steps } from './goal/steps.tsx';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import { useWorld } from './use-frame.ts';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;
-const signs = { met: '✓', open: '○', later: '·' } as const;
+const stateSymbols = { met: '✓', open: '○', later: '·' } as const;
 
 /** Lists the level's objectives, with hints in three levels of detail. */
-export function Objectives({ game }: { readonly game: Game }) {
+export function ObjectivesPanel({ game }: { readonly game: Game }) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
   const world = useWorld(session);
   useHints(game);
   const views = director.objectives();
-  const text = levelTextOf(session.level, i18n.language, world);
+  const text = getLocalizedLevelText(session.level, i18n.language, world);
   return (
     <section className="side-part" aria-labelledby="objectives-title">
       <h2 className="app-eyebrow" id="objectives-title">
@@ -28,14 +28,16 @@ export function Objectives({ game }: { readonly game: Game }) {
           <li key={view.id} data-state={view.state}>
             <p className="objective-line">
               <span aria-hidden="true" className="objective-sign">
-                {signs[view.state]}
+                {stateSymbols[view.state]}
               </span>
               <span>
                 {text?.objectives[view.id]?.title ?? view.id}
                 <span className="u-hidden"> ({t(`objectives.${view.state}`)})</span>
               </span>
             </p>
-            {view.state === 'open' && <Steps view={view} names={text?.objectives[view.id]?.steps} />}
+            {view.state === 'open' && (
+              <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
+            )}
             {view.state === 'open' && (
               <Hints
                 view={view}
@@ -61,13 +63,14 @@ function Hints(props: {
   const { view, hints } = props;
   const isFirst = view.hintsShown === 0;
   const list = useRef<HTMLOListElement>(null);
-  const newest = view.hintsShown;
-  const before = useRef(newest);
+  const shownCount = view.hintsShown;
+  const before = useRef(shownCount);
   useEffect(() => {
     // Scroll to a newly revealed hint, but not to hints restored from a save.
-    if (newest > before.current) list.current?.children[newest - 1]?.scrollIntoView({ block: 'nearest' });
-    before.current = newest;
-  }, [newest]);
+    if (shownCount > before.current)
+      list.current?.children[shownCount - 1]?.scrollIntoView({ block: 'nearest' });
+    before.current = shownCount;
+  }, [shownCount]);
   return (
     <div className="hints">
       <div aria-live="polite" className="hints-read">
@@ -82,13 +85,13 @@ function Hints(props: {
                 key={String(hint)}
                 stage={index + 1}
                 all={hints.length}
-                text={index < newest ? hint : null}
+                text={index < shownCount ? hint : null}
               />
             ))}
           </ol>
         )}
       </div>
-      {newest < view.hints && (
+      {shownCount < view.hints && (
         <button
           type="button"
           className="app-button"

@@ -1,6 +1,6 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { runIsOurs, takeRun } from '../game/hold-run.ts';
+import { forceAcquireRunLock, waitForRunLock } from '../game/run-lock.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
@@ -8,22 +8,28 @@ import { NoticePage } from '../shell/notice-page.tsx';
 import { readRun } from '../store/runs.ts';
 
 /** Shown while the run is open in another tab. Resumes the run here when that tab releases it. */
-export function OtherTab({ levelId, onFree }: { readonly levelId: string; readonly onFree: () => void }) {
+export function OpenInOtherTabNotice({
+  levelId,
+  onFree,
+}: {
+  readonly levelId: string;
+  readonly onFree: () => void;
+}) {
   const { t } = useTranslation('app');
   const { keeper } = useServices();
   useEffect(() => {
-    let isWanted = true;
-    const follow = async () => {
-      await runIsOurs(levelId);
+    let isActive = true;
+    const resumeWhenReleased = async () => {
+      await waitForRunLock(levelId);
       const run = await readRun(keeper, levelId);
-      if (!isWanted) return;
+      if (!isActive) return;
       // Opening a level whose run has ended would start a new run, so show the debrief instead.
       if (run === null || run.outcome === 'running') onFree();
       else navigate({ screen: 'debrief', levelId }, 'replace');
     };
-    void follow();
+    void resumeWhenReleased();
     return () => {
-      isWanted = false;
+      isActive = false;
     };
   }, [keeper, levelId, onFree]);
   return (
@@ -36,7 +42,7 @@ export function OtherTab({ levelId, onFree }: { readonly levelId: string; readon
             type="button"
             className="app-button"
             data-kind="primary"
-            onClick={() => void takeRun(levelId)}
+            onClick={() => void forceAcquireRunLock(levelId)}
           >
             {t('otherTab.take')}
           </button>

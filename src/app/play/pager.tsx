@@ -6,14 +6,18 @@ import { usersWithoutMail } from '#domain/selectors';
 import { formatClock, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { Card, type Tone } from '#ui';
-import { levelTextOf } from '../game/level-text.ts';
-import { isShift } from '../pager/calls.ts';
-import { createPager, inSight, type PagerMessage } from '../pager/pager-cards.ts';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { isOnCallLevel } from '../pager/calls.ts';
+import {
+  createPagerMessageSelector,
+  type PagerMessage,
+  sortMessagesForDisplay,
+} from '../pager/pager-messages.ts';
 import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 
 /** Older messages go into a collapsed section. */
-const SHOWN = 5;
+const MAX_VISIBLE_MESSAGES = 5;
 const tones: Readonly<Record<PagerTone, Tone>> = {
   alarm: 'alarm',
   warning: 'warning',
@@ -31,9 +35,9 @@ export function PagerPanel(props: {
   const { world, level } = props;
   const { t } = useTranslation('room');
   const messages = useMessages(world, level);
-  useAnnounced(messages);
-  const newest = inSight(messages, usersWithoutMail(world) > 0);
-  const older = newest.slice(SHOWN);
+  useAnnounceMessages(messages);
+  const newest = sortMessagesForDisplay(messages, usersWithoutMail(world) > 0);
+  const older = newest.slice(MAX_VISIBLE_MESSAGES);
   const scroll = useRef<HTMLDivElement>(null);
   const latest = messages.at(-1)?.id;
   // biome-ignore lint/correctness/useExhaustiveDependencies: scroll to the top for each new message
@@ -41,12 +45,12 @@ export function PagerPanel(props: {
     if (scroll.current !== null) scroll.current.scrollTop = 0;
   }, [latest]);
   return (
-    <section className="side-part side-pager" data-shift={isShift(level)} aria-labelledby="pager-title">
+    <section className="side-part side-pager" data-shift={isOnCallLevel(level)} aria-labelledby="pager-title">
       <div className="pager-head">
         <h2 className="app-eyebrow" id="pager-title">
           {t('pager.title')}
         </h2>
-        {isShift(level) && <MuteManager />}
+        {isOnCallLevel(level) && <MuteManager />}
       </div>
       {newest.length === 0 && <p className="side-quiet">{t('pager.empty')}</p>}
       <div
@@ -59,7 +63,7 @@ export function PagerPanel(props: {
         hidden={newest.length === 0}
       >
         <ul className="pager">
-          {newest.slice(0, SHOWN).map((message) => (
+          {newest.slice(0, MAX_VISIBLE_MESSAGES).map((message) => (
             <Message key={message.id} message={message} startsAtMs={world.startsAtMs} />
           ))}
         </ul>
@@ -84,9 +88,9 @@ function useMessages(world: World, level: CompiledLevel): readonly PagerMessage[
   const [{ managerMuted }] = useSettings();
   const pager = useMemo(
     () =>
-      createPager(translate, {
-        tickets: levelTextOf(level, language)?.tickets,
-        hasManager: isShift(level) && !managerMuted,
+      createPagerMessageSelector(translate, {
+        tickets: getLocalizedLevelText(level, language)?.tickets,
+        hasManager: isOnCallLevel(level) && !managerMuted,
         monitoring: level.monitoring,
       }),
     [level, language, managerMuted],
@@ -135,7 +139,7 @@ const Message = memo(function Message({ message, startsAtMs }: MessageProps) {
 });
 
 /** Announces new messages to screen readers. Skips those that existed on mount. */
-function useAnnounced(messages: readonly PagerMessage[]): void {
+function useAnnounceMessages(messages: readonly PagerMessage[]): void {
   const known = useRef<Set<string> | null>(null);
   useEffect(() => {
     const before = known.current;

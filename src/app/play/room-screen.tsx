@@ -1,37 +1,37 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type NodeId, type PortId, simVersion } from '#domain';
-import { nodeNamed, rows } from '#domain/selectors';
+import { findNodeByName, rows } from '#domain/selectors';
 import type { Session } from '#session';
 import { Captions } from '#ui';
 import type { Game } from '../game/game.ts';
-import { useTitleOf } from '../game/level-text.ts';
-import { notice } from '../rack-room/notices.ts';
+import { useCompiledLevelTitle } from '../game/level-text.ts';
+import { currentNotice } from '../rack-room/notices.ts';
 import { type RoomHandle, RoomPane } from '../rack-room/room-pane.tsx';
-import type { View } from '../rack-room/view.ts';
-import { NotKept } from '../saves/not-kept.tsx';
+import type { PlayView } from '../rack-room/view.ts';
+import { StorageWarning } from '../saves/storage-warning.tsx';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
 import { useStore } from '../store/external-store.ts';
-import { PlanPanel } from './address-plan/plan-panel.tsx';
-import { BackToEditor } from './back-to-editor.tsx';
+import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
+import { BackToEditorLink } from './back-to-editor.tsx';
 import { BriefingDialog } from './briefing-dialog.tsx';
-import { CallTechnician } from './call-technician.tsx';
-import { clockText } from './clock-text.ts';
-import { CoachOffer, CoachPlace } from './coach-switch.tsx';
-import { GoalStrip } from './goal/goal-strip.tsx';
+import { CallTechnicianButton } from './call-technician.tsx';
+import { ClientAccessPanel } from './client-access-panel.tsx';
+import { formatSimulatedClock } from './clock-text.ts';
+import { CoachOffer, LazyCoach } from './coach-switch.tsx';
+import { HandbookProvider } from './handbook-provider.tsx';
 import { HelpDialog } from './help-dialog.tsx';
-import { Jobs } from './jobs.tsx';
+import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel } from './kvm-panel.tsx';
-import { MailUsers } from './mail-users.tsx';
-import { MomentCard } from './moments/moment-card.tsx';
-import { Objectives } from './objectives.tsx';
+import { MilestoneCard } from './milestones/milestone-card.tsx';
+import { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
+import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { PartsDialog } from './parts/parts-dialog.tsx';
-import { RoomHandbook } from './room-handbook.tsx';
 import { useRoomShortcuts } from './room-shortcuts.ts';
-import { ServerScreens, WiringSummary } from './side-parts.tsx';
+import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TabBar } from './tab-bar.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useWorld } from './use-frame.ts';
@@ -48,38 +48,38 @@ interface RoomScreenProps {
   /** Content that replaces the current objective bar. */
   readonly goal?: ReactNode;
   /** Opens the briefing on mount, for users who did not come through the briefing screen. */
-  readonly isToBrief?: boolean;
+  readonly showsBriefing?: boolean;
 }
 
 /** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
 export function RoomScreen(props: RoomScreenProps) {
   return (
-    <RoomHandbook game={props.game}>
+    <HandbookProvider game={props.game}>
       <Room {...props} />
-    </RoomHandbook>
+    </HandbookProvider>
   );
 }
 
-function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenProps) {
+function Room({ game, onRestart, aside, goal, showsBriefing = false }: RoomScreenProps) {
   const { t } = useTranslation('room');
   const { session } = game;
-  const [view, setView] = useState<View>('room');
+  const [view, setView] = useState<PlayView>('room');
   // Store the ID because Windows Setup can rename the server while its screen is open.
   const [node, setNode] = useState<NodeId | null>(null);
-  const [dialog, setDialog] = useState<OpenDialog>(isToBrief ? 'briefing' : 'none');
+  const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
   const room = useRef<RoomHandle | null>(null);
   const [hasRoom, setHasRoom] = useState(true);
   // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
   const captions = useSound(session);
   useRunNotices(game);
-  useClockStopsOnLeaving(game);
-  const title = useTitleOf(session.level);
+  usePauseOnUnmount(game);
+  const title = useCompiledLevelTitle(session.level);
   const openScreen = (name: string) => {
-    setNode(nodeNamed(session.frame().world, name)?.id ?? null);
+    setNode(findNodeByName(session.frame().world, name)?.id ?? null);
     setView('kvm');
   };
-  const show = (next: View) => {
+  const show = (next: PlayView) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
     setView(next);
   };
@@ -98,7 +98,7 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
         onBriefing={() => setDialog('briefing')}
         onRestart={() => setDialog('restart')}
       />
-      {goal ?? (isRoomUp ? <GoalStrip game={game} /> : <div className="goal" />)}
+      {goal ?? (isRoomUp ? <CurrentObjectiveBar game={game} /> : <div className="goal" />)}
       <main className="play-room" id="main" tabIndex={-1} aria-label={t('play.room')}>
         <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
         <ErrorBoundary name={t('play.room')}>
@@ -119,8 +119,8 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
           />
         </ErrorBoundary>
         <Notices game={game} isInRoom={view === 'room' && hasRoom} />
-        <Answer session={session} />
-        <Windows
+        <ActionFeedback session={session} />
+        <Overlays
           game={game}
           view={view}
           node={node}
@@ -134,7 +134,7 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
         </div>
       </main>
       {isRoomUp && (
-        <Side
+        <Sidebar
           game={game}
           node={view === 'kvm' ? node : null}
           onScreen={openScreen}
@@ -143,7 +143,7 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
         />
       )}
       <TabBar view={view} onView={show} />
-      {isRoomUp && dialog === 'none' && <CoachPlace game={game} room={room} onView={setView} />}
+      {isRoomUp && dialog === 'none' && <LazyCoach game={game} room={room} onView={setView} />}
       <Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
     </div>
   );
@@ -153,10 +153,10 @@ function Room({ game, onRestart, aside, goal, isToBrief = false }: RoomScreenPro
 function Notices({ game, isInRoom }: { readonly game: Game; readonly isInRoom: boolean }) {
   return (
     <div className="keeping">
-      <NotKept />
+      <StorageWarning />
       <NewBuildNotice />
       <NewerRulesNotice session={game.session} />
-      <BackToEditor session={game.session} />
+      <BackToEditorLink session={game.session} />
       {isInRoom && <CoachOffer game={game} />}
     </div>
   );
@@ -193,9 +193,9 @@ function Parts({ session, onClose }: { readonly session: Session; readonly onClo
 }
 
 /** Renders the wiring list, server screen and milestone card over the rack room. */
-function Windows(props: {
+function Overlays(props: {
   readonly game: Game;
-  readonly view: View;
+  readonly view: PlayView;
   readonly node: NodeId | null;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
@@ -225,12 +225,12 @@ function Windows(props: {
         onNode={props.onScreen}
         onClose={props.onClose}
       />
-      {!props.game.isExam && !props.game.isTrial && <MomentCard session={session} />}
+      {!props.game.isExam && !props.game.isTrial && <MilestoneCard session={session} />}
     </>
   );
 }
 
-function Side(props: {
+function Sidebar(props: {
   readonly game: Game;
   readonly node: NodeId | null;
   readonly onScreen: (node: string) => void;
@@ -244,29 +244,29 @@ function Side(props: {
     <aside className="side" aria-label={t('play.viewPager')}>
       <ErrorBoundary name={t('pager.title')}>
         <PagerPanel world={world} level={game.session.level}>
-          {!game.isTrial && <CallTechnician session={game.session} world={world} />}
+          {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
         </PagerPanel>
-        <Jobs game={game} world={world} />
+        <RunningJobsPanel game={game} world={world} />
         <div className="side-rest">
           {props.aside}
-          {!game.isTrial && <Objectives game={game} />}
-          <MailUsers world={world} />
-          <ServerScreens
+          {!game.isTrial && <ObjectivesPanel game={game} />}
+          <ClientAccessPanel world={world} />
+          <ServerScreenButtons
             world={world}
             shown={props.node === null ? null : (world.entities.node[props.node]?.name ?? null)}
             onOpen={props.onScreen}
           />
           <WiringSummary world={world} onOpen={props.onWiring} />
         </div>
-        <PlanPanel level={game.session.level} />
+        <AddressPlanPanel level={game.session.level} />
       </ErrorBoundary>
     </aside>
   );
 }
 
 /** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
-function Answer({ session }: { readonly session: Session }) {
-  const shown = useStore(notice);
+function ActionFeedback({ session }: { readonly session: Session }) {
+  const shown = useStore(currentNotice);
   const world = useWorld(session);
   if (shown === null || shown.holds?.(world) === false) return null;
   return (
@@ -283,7 +283,7 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
   if (session.base === null || session.base.rules === simVersion || isRead) return null;
   return (
     <p className="app-notice" role="status">
-      {t('play.newerRules', { time: clockText(session.base.world, session.base.world.now) })}{' '}
+      {t('play.newerRules', { time: formatSimulatedClock(session.base.world, session.base.world.now) })}{' '}
       <button type="button" className="app-button" data-size="small" onClick={() => setRead(true)}>
         {t('play.understood')}
       </button>
@@ -292,6 +292,6 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
 }
 
 /** Pauses the simulation when the user leaves the screen. */
-function useClockStopsOnLeaving(game: Game): void {
+function usePauseOnUnmount(game: Game): void {
   useEffect(() => () => game.pacer.setPace('paused'), [game]);
 }

@@ -1,7 +1,7 @@
 import type { RefObject } from 'react';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { View } from '../rack-room/view.ts';
+import type { PlayView } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import type { Settings } from '../store/settings.ts';
 import type { ShortcutAction } from '../store/shortcuts.ts';
@@ -11,16 +11,20 @@ import { useShortcuts } from './use-shortcuts.ts';
 export interface ShortcutTargets {
   readonly game: Game;
   readonly room: RefObject<RoomHandle | null>;
-  readonly view: View;
-  readonly show: (view: View) => void;
+  readonly view: PlayView;
+  readonly show: (view: PlayView) => void;
   readonly onHelp: () => void;
   /** Disables the shortcuts while a dialog is open. */
   readonly isOff: boolean;
 }
 
-type Deed = (on: ShortcutTargets, settings: Settings, change: (change: Partial<Settings>) => void) => void;
+type ShortcutHandler = (
+  targets: ShortcutTargets,
+  settings: Settings,
+  change: (change: Partial<Settings>) => void,
+) => void;
 
-const deeds: Readonly<Record<ShortcutAction, Deed>> = {
+const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
   pause: ({ game }) => game.pacer.setPace(game.pacer.pace() === 'paused' ? 1 : 'paused'),
   pace1: ({ game }) => game.pacer.setPace(1),
   pace10: ({ game }) => game.pacer.setPace(10),
@@ -35,9 +39,9 @@ const deeds: Readonly<Record<ShortcutAction, Deed>> = {
 };
 
 /** Binds the play screen's single-key shortcuts. */
-export function useRoomShortcuts(on: ShortcutTargets): void {
+export function useRoomShortcuts(targets: ShortcutTargets): void {
   const [settings, change] = useSettings();
   useShortcuts(settings, (action) => {
-    if (!on.isOff) deeds[action](on, settings, change);
+    if (!targets.isOff) handlers[action](targets, settings, change);
   });
 }

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { NoticePage } from '../shell/notice-page.tsx';
 
 /** Asks whether to resume or start over when a link's seed differs from that of the run in progress. */
-export function SeedConflict(props: {
+export function SeedConflictPrompt(props: {
   readonly running: number;
   readonly wanted: number;
   readonly onGoOn: () => void;

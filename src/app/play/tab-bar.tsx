@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { View } from '../rack-room/view.ts';
+import type { PlayView } from '../rack-room/view.ts';
 
 const views = [
   { id: 'room', key: 'viewRoom', sign: '▤' },
@@ -9,7 +9,13 @@ const views = [
 ] as const;
 
 /** The bottom navigation bar on narrow screens. */
-export function TabBar({ view, onView }: { readonly view: View; readonly onView: (view: View) => void }) {
+export function TabBar({
+  view,
+  onView,
+}: {
+  readonly view: PlayView;
+  readonly onView: (view: PlayView) => void;
+}) {
   const { t } = useTranslation('room');
   return (
     <nav className="tabs" aria-label={t('play.views')}>

@@ -1,16 +1,22 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { slaBandOf } from '#domain';
-import { currentAvailability, hasServed, knownRisks, lostUserMs, usersWithoutMail } from '#domain/selectors';
+import {
+  currentAvailability,
+  hasMailServiceStarted,
+  listReportedRisks,
+  lostUserMs,
+  usersWithoutMail,
+} from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
-import { SegmentedControl, type Tone, ToneSign } from '#ui';
+import { SegmentedControl, type Tone, ToneIcon } from '#ui';
 import type { Game } from '../game/game.ts';
-import { useTitleOf } from '../game/level-text.ts';
+import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useStore } from '../store/external-store.ts';
-import { clockText, weekdayKey } from './clock-text.ts';
-import { Ended } from './ended.tsx';
+import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
 import { GameMenu } from './game-menu.tsx';
+import { RunEndedNotice } from './run-ended-notice.tsx';
 import { UndoButton } from './undo.tsx';
 import { usePace, useWorld } from './use-frame.ts';
 
@@ -31,47 +37,47 @@ export function TopBar({
   const { t } = useTranslation(['room', 'common']);
   const { session } = game;
   const world = useWorld(session);
-  const title = useTitleOf(session.level);
-  const without = usersWithoutMail(world);
+  const title = useCompiledLevelTitle(session.level);
+  const affected = usersWithoutMail(world);
   const lost = lostUserMs(world) / USER_MS_PER_MINUTE;
   const { monitoring = 'full' } = session.level;
-  const risks = knownRisks(world, monitoring);
+  const risks = listReportedRisks(world, monitoring);
   const riskText =
     risks.length === 0
-      ? t(without > 0 ? 'room:play.atRiskOutage' : `room:play.noRisk.${monitoring}`)
+      ? t(affected > 0 ? 'room:play.atRiskOutage' : `room:play.noRisk.${monitoring}`)
       : risks.map((reason) => t(`room:play.risk.${reason}`)).join(', ');
   return (
     <header className="top" aria-label={t('room:play.topBar')}>
-      <Value label={t(`common:weekday.${weekdayKey(world)}`)} className="top-clock">
-        {clockText(world)}
-      </Value>
-      {game.isOwn && <PaceControl game={game} />}
+      <Metric label={t(`common:weekday.${weekdayKey(world)}`)} className="top-clock">
+        {formatSimulatedClock(world)}
+      </Metric>
+      {game.isOwn && <SpeedControl game={game} />}
       <div className="top-values">
-        <Value
+        <Metric
           label={t('room:play.withoutMail')}
           short={t('room:play.short.withoutMail')}
-          tone={without > 0 ? 'alarm' : 'good'}
+          tone={affected > 0 ? 'alarm' : 'good'}
         >
-          {formatNumber(without)}
-        </Value>
+          {formatNumber(affected)}
+        </Metric>
         {!game.isTrial && (
           <>
-            <Value label={t('room:play.lost')} short={t('room:play.short.lost')}>
+            <Metric label={t('room:play.lost')} short={t('room:play.short.lost')}>
               {formatNumber(Math.floor(lost))}
-            </Value>
+            </Metric>
             <Availability session={session} />
           </>
         )}
-        <Value
+        <Metric
           label={t('room:play.atRisk')}
-          tone={risks.length > 0 || without > 0 ? 'warning' : 'neutral'}
+          tone={risks.length > 0 || affected > 0 ? 'warning' : 'neutral'}
           className="top-risk"
         >
           <span>{riskText}</span>
-        </Value>
+        </Metric>
       </div>
       {game.isOwn && <UndoButton game={game} />}
-      <Ended game={game} />
+      <RunEndedNotice game={game} />
       <div className="top-end">
         <p className="top-level">{title}</p>
         <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
@@ -89,31 +95,31 @@ function Availability({ session }: { readonly session: Game['session'] }) {
   const availability = currentAvailability(world, session.level.horizonMs);
   const band = slaBandOf(availability);
   const names = { label: t('play.availability'), short: t('play.short.availability') };
-  if (!hasServed(world))
+  if (!hasMailServiceStarted(world))
     return (
-      <Value {...names}>
+      <Metric {...names}>
         <span aria-hidden="true" title={t('play.notServed')}>
           –
         </span>
         <span className="u-hidden">{t('play.notServed')}</span>
-      </Value>
+      </Metric>
     );
   return (
-    <Value {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
+    <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
       {formatPercent(availability)}
       <span className="top-band" title={t(`play.bandMeaning.${band}`)}>
         {' '}
         · {band === 0 ? t('play.noBand') : t('play.band', { band })}
         <span className="u-hidden"> ({t(`play.bandMeaning.${band}`)})</span>
       </span>
-    </Value>
+    </Metric>
   );
 }
 
 /**
  * The speed selector. Next event is a separate button so that arrowing through the speeds cannot trigger it.
  */
-function PaceControl({ game }: { readonly game: Game }) {
+function SpeedControl({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   const pace = usePace(game.pacer);
   if (useStore(game.isLed))
@@ -131,7 +137,7 @@ function PaceControl({ game }: { readonly game: Game }) {
         segments={paces.map((id) => ({
           id,
           label: t(`play.paceLabel.${id}`),
-          content: id === 'paused' ? <PauseSign /> : `${id}×`,
+          content: id === 'paused' ? <PauseIcon /> : `${id}×`,
         }))}
       />
       <button
@@ -143,13 +149,13 @@ function PaceControl({ game }: { readonly game: Game }) {
         onClick={() => game.pacer.setPace('nextEvent')}
       >
         <span className="top-word">{t('play.paceShort.nextEvent')}</span>
-        <NextSign />
+        <NextIcon />
       </button>
     </div>
   );
 }
 
-function PauseSign() {
+function PauseIcon() {
   return (
     <svg width="10" height="12" viewBox="0 0 10 12" aria-hidden="true" fill="currentColor">
       <path d="M0 0h3.5v12H0zM6.5 0H10v12H6.5z" />
@@ -157,7 +163,7 @@ function PauseSign() {
   );
 }
 
-function NextSign() {
+function NextIcon() {
   return (
     <svg width="11" height="12" viewBox="0 0 11 12" aria-hidden="true" fill="currentColor">
       <path d="M0 0l7 6-7 6zM8.5 0H11v12H8.5z" />
@@ -165,7 +171,7 @@ function NextSign() {
   );
 }
 
-function Value(props: {
+function Metric(props: {
   readonly label: string;
   /** A shorter label for narrow screens. */
   readonly short?: string;
@@ -181,7 +187,7 @@ function Value(props: {
         {props.short !== undefined && <span className="top-short">{props.short}</span>}
       </dt>
       <dd data-tone={tone}>
-        <ToneSign tone={tone} />
+        <ToneIcon tone={tone} />
         {props.children}
       </dd>
     </dl>

@@ -4,24 +4,24 @@ import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { notify } from '../rack-room/notices.ts';
-import { clockText } from './clock-text.ts';
+import { formatSimulatedClock } from './clock-text.ts';
 import { useWorld } from './use-frame.ts';
 
 /** Ctrl+Z does not undo game actions while focus is in a form field or dialog. */
-const KEYS_BELONG_TO =
+const IGNORED_TARGETS =
   'input:not([type=checkbox], [type=radio]), textarea, select, dialog, [contenteditable=true]';
 
 /** Undoes the trainee's last action. Also handles Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   useWorld(game.session);
-  const takeBack = useCallback(() => undo(game), [game]);
-  useUndoKey(takeBack);
-  const deed = game.deeds.newest();
-  if (deed === null) return null;
-  const label = t('undo.button', { deed: describeCommand(deed.command, translate) });
+  const onUndo = useCallback(() => undo(game), [game]);
+  useUndoKey(onUndo);
+  const action = game.deeds.lastAction();
+  if (action === null) return null;
+  const label = t('undo.button', { deed: describeCommand(action.command, translate) });
   return (
-    <button type="button" className="app-button top-undo" aria-label={label} title={label} onClick={takeBack}>
+    <button type="button" className="app-button top-undo" aria-label={label} title={label} onClick={onUndo}>
       <span aria-hidden="true">↶</span>
       <span className="top-word">{t('undo.word')}</span>
     </button>
@@ -29,28 +29,31 @@ export function UndoButton({ game }: { readonly game: Game }) {
 }
 
 function undo({ deeds, session, pacer }: Game): void {
-  const deed = deeds.newest();
-  if (deed === null) return;
+  const action = deeds.lastAction();
+  if (action === null) return;
   // Drop to normal speed so that the trainee has time to try again.
   if (pacer.pace() !== 'paused') pacer.setPace(1);
-  deeds.takeBack();
+  deeds.undo();
   const { world } = session.frame();
   notify(
     'done',
-    translate('room:undo.done', { deed: describeCommand(deed.command, translate), time: clockText(world) }),
+    translate('room:undo.done', {
+      deed: describeCommand(action.command, translate),
+      time: formatSimulatedClock(world),
+    }),
   );
 }
 
-function useUndoKey(takeBack: () => void): void {
+function useUndoKey(onUndo: () => void): void {
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const isUndo = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey;
       if (!isUndo || event.key.toLowerCase() !== 'z' || event.defaultPrevented) return;
-      if (event.target instanceof Element && event.target.closest(KEYS_BELONG_TO) !== null) return;
+      if (event.target instanceof Element && event.target.closest(IGNORED_TARGETS) !== null) return;
       event.preventDefault();
-      takeBack();
+      onUndo();
     };
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);
-  }, [takeBack]);
+  }, [onUndo]);
 }

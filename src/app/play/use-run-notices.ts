@@ -1,8 +1,8 @@
 import { useEffect } from 'react';
-import { pagerCard } from '#content';
+import { createPagerCard } from '#content';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
-import { forgetNotices, notify } from '../rack-room/notices.ts';
+import { clearNotices, notify } from '../rack-room/notices.ts';
 
 /**
  * Shows a notice when a failure slows the game to normal speed. The notice names the symptom, never the
@@ -11,12 +11,12 @@ import { forgetNotices, notify } from '../rack-room/notices.ts';
 export function useRunNotices(game: Game): void {
   useEffect(() => {
     const stop = game.pacer.onSlowedDown((failure) => {
-      const what = pagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
+      const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
       notify('warning', t('room:play.slowedDown', { what }));
     });
     return () => {
       stop();
-      forgetNotices();
+      clearNotices();
     };
   }, [game]);
 }

@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
 import type { Settings } from '../store/settings.ts';
-import { actionOfKey, type ShortcutAction } from '../store/shortcuts.ts';
+import { findShortcutAction, type ShortcutAction } from '../store/shortcuts.ts';
 
 /** Shortcuts are ignored inside elements that handle keys themselves, including server screens. */
-const KEYS_BELONG_TO = [
+const IGNORED_TARGETS = [
   'input',
   'textarea',
   'select',
@@ -27,18 +27,18 @@ export function useShortcuts(settings: Settings, run: (action: ShortcutAction) =
   latest.current = { settings, run };
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
-      const now = latest.current;
-      if (!now.settings.shortcutsOn || event.defaultPrevented || event.repeat) return;
+      const current = latest.current;
+      if (!current.settings.shortcutsOn || event.defaultPrevented || event.repeat) return;
       if (event.ctrlKey || event.altKey || event.metaKey) return;
       const target = event.target instanceof Element ? event.target : null;
-      if (target?.closest(KEYS_BELONG_TO) !== null && target !== null) return;
+      if (target?.closest(IGNORED_TARGETS) !== null && target !== null) return;
       // Space and Enter must still activate the focused button or link.
       if ((event.key === ' ' || event.key === 'Enter') && target?.closest('button, a[href], summary') != null)
         return;
-      const action = actionOfKey(now.settings.shortcuts, event.key);
+      const action = findShortcutAction(current.settings.shortcuts, event.key);
       if (action === undefined) return;
       event.preventDefault();
-      now.run(action);
+      current.run(action);
     };
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);

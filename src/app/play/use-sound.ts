@@ -18,8 +18,8 @@ export function useSound(session: Session): readonly Caption[] {
       onCaption: (key) => {
         count += 1;
         const caption: Caption = { id: String(count), text: t(`audio:${key}`) };
-        setCaptions((now) => [...now.slice(-2), caption]);
-        setTimeout(() => setCaptions((now) => now.filter((one) => one !== caption)), CAPTION_MS);
+        setCaptions((current) => [...current.slice(-2), caption]);
+        setTimeout(() => setCaptions((current) => current.filter((one) => one !== caption)), CAPTION_MS);
       },
     });
   });

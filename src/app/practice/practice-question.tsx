@@ -1,10 +1,10 @@
 import { type FormEvent, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Answer, isRightAnswer, type PracticeItem } from '#exam';
-import { Question } from '../questions/question.tsx';
+import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
+import { QuestionView } from '../questions/question.tsx';
 
 interface PracticeQuestionProps {
-  readonly item: PracticeItem;
+  readonly item: ExamQuestion;
   readonly seed: number;
   /** The submitted answer, or an empty list if there is none yet. */
   readonly answered: Answer;
@@ -36,7 +36,7 @@ export function PracticeQuestion(props: PracticeQuestionProps) {
     <div className="app-screen">
       <main className="app-page practice" id="main" tabIndex={-1}>
         <form className="app-card practice-question" onSubmit={submit}>
-          <Question
+          <QuestionView
             item={item}
             answer={answer}
             seed={seed}
@@ -44,7 +44,7 @@ export function PracticeQuestion(props: PracticeQuestionProps) {
             {...(isAnswered ? {} : { onAnswer: setChosen })}
             isExplained={isAnswered}
           />
-          <p role="status">{isAnswered && t(isRightAnswer(item, answer) ? 'wasRight' : 'wasWrong')}</p>
+          <p role="status">{isAnswered && t(isCorrectAnswer(item, answer) ? 'wasRight' : 'wasWrong')}</p>
           <div className="app-row">
             <button
               ref={button}

@@ -1,56 +1,75 @@
 import { stock } from 'virtual:items';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isRightAnswer } from '#exam';
-import { textsFor } from '#i18n';
+import { isCorrectAnswer } from '#exam';
+import { selectTranslation } from '#i18n';
 import { ExamList } from '../exam/exam-list.tsx';
 import { ExamScreen } from '../exam/exam-screen.tsx';
-import { drawSeed } from '../game/draw-seed.ts';
-import { type Learnt, parseLearnt, type Standing, standingOf, withAnswer } from '../progress/learnt.ts';
+import { createRandomSeed } from '../game/random-seed.ts';
+import {
+  getReviewQueue,
+  parseReviewSchedule,
+  type ReviewQueue,
+  type ReviewSchedule,
+  recordReview,
+} from '../progress/review-schedule.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
+import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
-import { type Shared, share } from '../store/shared.ts';
-import { type Asked, askedIn, isOfQuestions, routeOfAsked } from './asked.ts';
 import { PracticeQuestion } from './practice-question.tsx';
+import {
+  isQuestionPath,
+  parseQuestionPath,
+  type QuestionRouteState,
+  questionRoute,
+} from './question-route.ts';
 import './practice.css';
 
 /** Routes to the practice questions or to an exam. */
 export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
   const [examId = '', ...page] = path;
-  return isOfQuestions(path) ? (
-    <Questions asked={askedIn(path)} />
+  return isQuestionPath(path) ? (
+    <Questions asked={parseQuestionPath(path)} />
   ) : (
     <ExamScreen examId={examId} page={page} />
   );
 }
 
 /** Presents questions by spaced repetition. Missed questions return sooner than correctly answered ones. */
-function Questions({ asked }: { readonly asked: Asked | null }) {
+function Questions({ asked }: { readonly asked: QuestionRouteState | null }) {
   const { keeper } = useServices();
-  const learnt = usePromise(() => share(keeper, 'practice', parseLearnt), 'practice');
-  return learnt === null ? <Loading /> : <Practice store={learnt} asked={asked} />;
+  const schedule = usePromise(() => openCrossTabStore(keeper, 'practice', parseReviewSchedule), 'practice');
+  return schedule === null ? <Loading /> : <Practice store={schedule} asked={asked} />;
 }
 
-function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly asked: Asked | null }) {
+function Practice({
+  store,
+  asked,
+}: {
+  readonly store: CrossTabStore<ReviewSchedule>;
+  readonly asked: QuestionRouteState | null;
+}) {
   const { t, i18n } = useTranslation('practice');
-  const learnt = useStore(store);
+  const schedule = useStore(store);
   const now = new Date();
-  const itemsOf = (id: string | null) => stock.items.filter((one) => id === null || one.objective === id);
+  const questionsFor = (id: string | null) =>
+    stock.items.filter((one) => id === null || one.objective === id);
   const next = (objective: string | null, how: 'push' | 'replace') => {
-    const { due, fresh } = standingOf(itemsOf(objective), store.get(), new Date());
+    const { due, fresh } = getReviewQueue(questionsFor(objective), store.get(), new Date());
     const item = due[0] ?? fresh[0];
     if (item === undefined) navigate({ screen: 'practice' }, how);
-    else navigate(routeOfAsked({ id: item.id, seed: drawSeed(), answer: [], objective }), how);
+    else navigate(questionRoute({ id: item.id, seed: createRandomSeed(), answer: [], objective }), how);
   };
   const item = stock.items.find(({ id }) => id === asked?.id);
-  const isUndrawn = asked?.seed === null;
+  const needsSeed = asked?.seed === null;
   useEffect(() => {
-    if (isUndrawn && asked !== null) navigate(routeOfAsked({ ...asked, seed: drawSeed() }), 'replace');
-  }, [isUndrawn, asked]);
+    if (needsSeed && asked !== null)
+      navigate(questionRoute({ ...asked, seed: createRandomSeed() }), 'replace');
+  }, [needsSeed, asked]);
   if (asked !== null && item !== undefined) {
     if (asked.seed === null) return <Loading />;
     return (
@@ -60,8 +79,10 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
         seed={asked.seed}
         answered={asked.answer}
         onAnswer={(answer) => {
-          void store.change((before) => withAnswer(before, item.id, isRightAnswer(item, answer), new Date()));
-          navigate(routeOfAsked({ ...asked, answer }), 'replace');
+          void store.change((before) =>
+            recordReview(before, item.id, isCorrectAnswer(item, answer), new Date()),
+          );
+          navigate(questionRoute({ ...asked, answer }), 'replace');
         }}
         onNext={() => next(asked.objective, 'replace')}
         onEnd={() => navigate({ screen: 'practice' }, 'replace')}
@@ -73,7 +94,7 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
       key={id ?? 'all'}
       name={name}
       exam={exam}
-      standing={standingOf(itemsOf(id), learnt, now)}
+      standing={getReviewQueue(questionsFor(id), schedule, now)}
       isPrimary={id === null}
       onStart={() => next(id, 'push')}
     />
@@ -93,10 +114,10 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
         <ul className="practice-list">
           {row(null, t('all'), '')}
           {stock.objectives
-            .filter(({ id }) => itemsOf(id).length > 0)
-            .map(({ id, exam, text }) => row(id, textsFor(text, i18n.language) ?? id, exam))}
+            .filter(({ id }) => questionsFor(id).length > 0)
+            .map(({ id, exam, text }) => row(id, selectTranslation(text, i18n.language) ?? id, exam))}
         </ul>
-        <Outside />
+        <UncoveredTopics />
         <p className="practice-honest">{t('honest')}</p>
       </main>
     </div>
@@ -104,7 +125,7 @@ function Practice({ store, asked }: { readonly store: Shared<Learnt>; readonly a
 }
 
 /** Lists the exam topics that candidates must study elsewhere. */
-function Outside() {
+function UncoveredTopics() {
   const { t, i18n } = useTranslation('practice');
   return (
     <>
@@ -113,7 +134,7 @@ function Outside() {
       <ul className="practice-list">
         {stock.outside?.map(({ exam, text }) => (
           <li key={exam}>
-            <strong>{exam}</strong> · {textsFor(text, i18n.language)}
+            <strong>{exam}</strong> · {selectTranslation(text, i18n.language)}
           </li>
         ))}
       </ul>
@@ -125,7 +146,7 @@ function Outside() {
 function Row(props: {
   readonly name: string;
   readonly exam: string;
-  readonly standing: Standing;
+  readonly standing: ReviewQueue;
   readonly isPrimary: boolean;
   readonly onStart: () => void;
 }) {

@@ -1,9 +1,9 @@
 import type { LevelIndexEntry } from 'virtual:levels';
 import type { Skill } from '#levels';
-import { type Progress, progressIn } from './progress.ts';
+import { getLevelProgress, type Progress } from './progress.ts';
 
 /** A recommended level and the reason for recommending it. */
-export interface NextLevel {
+export interface LevelRecommendation {
   readonly id: string;
   readonly why:
     | { readonly kind: 'first' }
@@ -23,26 +23,29 @@ type Entry = Pick<LevelIndexEntry, 'id' | 'course'>;
  * Recommends a level, normally the first incomplete one whose prerequisites are met. Returns null if every
  * level has a gold medal.
  */
-export function nextLevel(levels: readonly Entry[], progress: Progress): NextLevel | null {
-  const isWon = ({ id }: { readonly id: string }): boolean => progressIn(progress, id).wins > 0;
+export function recommendNextLevel(levels: readonly Entry[], progress: Progress): LevelRecommendation | null {
+  const isWon = ({ id }: { readonly id: string }): boolean => getLevelProgress(progress, id).wins > 0;
   const won = levels.filter(isWon);
   const known = new Set(levels.map(({ id }) => id));
-  const before = ({ course }: Entry): readonly string[] =>
+  const prerequisitesOf = ({ course }: Entry): readonly string[] =>
     (course?.buildsOn ?? []).filter((id) => known.has(id));
   // Skip the prerequisites of levels that have already been completed.
-  const outgrown = new Set(won.flatMap(before));
-  const isPast = ({ id }: { readonly id: string }): boolean => isWon({ id }) || outgrown.has(id);
-  const open = levels.filter((level) => !isPast(level));
-  const next = open.find((level) => before(level).every((id) => isPast({ id }))) ?? open[0];
+  const skippable = new Set(won.flatMap(prerequisitesOf));
+  const isCovered = ({ id }: { readonly id: string }): boolean => isWon({ id }) || skippable.has(id);
+  const open = levels.filter((level) => !isCovered(level));
+  const next = open.find((level) => prerequisitesOf(level).every((id) => isCovered({ id }))) ?? open[0];
   if (next === undefined) {
-    const better = levels.find(({ id }) => progressIn(progress, id).medal !== 'gold');
+    const better = levels.find(({ id }) => getLevelProgress(progress, id).medal !== 'gold');
     return better === undefined ? null : { id: better.id, why: { kind: 'medal' } };
   }
   if (won.length === 0) return { id: next.id, why: { kind: 'first' } };
-  const shaky = before(next).find((id) => progressIn(progress, id).medal === 'bronze');
-  if (shaky !== undefined) return { id: shaky, why: { kind: 'firmer', before: next.id } };
+  const weakPrerequisite = prerequisitesOf(next).find(
+    (id) => getLevelProgress(progress, id).medal === 'bronze',
+  );
+  if (weakPrerequisite !== undefined)
+    return { id: weakPrerequisite, why: { kind: 'firmer', before: next.id } };
   const trained = new Set(won.flatMap(({ course }) => course?.skills ?? []));
   const skill = next.course?.skills.find((one) => !trained.has(one)) ?? null;
-  const after = before(next).findLast((id) => isWon({ id })) ?? null;
+  const after = prerequisitesOf(next).findLast((id) => isWon({ id })) ?? null;
   return { id: next.id, why: { kind: 'ready', after, skill } };
 }

@@ -1,5 +1,5 @@
 import { isRecord } from '../store/parse.ts';
-import { parseHints, parseJoined, type RunRecord } from '../store/runs.ts';
+import { parseGroupedCommandSeqs, parseHintCounts, type RunRecord } from '../store/runs.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
 import { type Progress, parseProgress } from './progress.ts';
 
@@ -14,7 +14,7 @@ export interface ProgressFile {
   readonly levels: readonly Readonly<Record<string, string>>[];
 }
 
-export function makeProgressFile(
+export function createProgressFile(
   settings: Settings,
   progress: Progress,
   runs: readonly RunRecord[],
@@ -33,21 +33,21 @@ export function parseProgressFile(value: unknown): ProgressFile | null {
   if (!isRecord(value) || value['version'] !== 1) return null;
   const runs = Array.isArray(value['runs']) ? value['runs'] : [];
   const levels = Array.isArray(value['levels']) ? value['levels'] : [];
-  return makeProgressFile(
+  return createProgressFile(
     parseSettings(value['settings']),
     parseProgress(value['progress']),
-    runs.flatMap(runIn),
-    levels.filter(isRecord).map(textsIn),
+    runs.flatMap(parseRun),
+    levels.filter(isRecord).map(parseFileContents),
   );
 }
 
-function textsIn(level: Readonly<Record<string, unknown>>): Readonly<Record<string, string>> {
+function parseFileContents(level: Readonly<Record<string, unknown>>): Readonly<Record<string, string>> {
   return Object.fromEntries(
     Object.entries(level).filter((file): file is [string, string] => typeof file[1] === 'string'),
   );
 }
 
-function runIn(value: unknown): readonly RunRecord[] {
+function parseRun(value: unknown): readonly RunRecord[] {
   if (!isRecord(value) || typeof value['levelId'] !== 'string') return [];
   const outcome = value['outcome'];
   return [
@@ -56,8 +56,8 @@ function runIn(value: unknown): readonly RunRecord[] {
       levelId: value['levelId'],
       save: value['save'],
       outcome: outcome === 'won' || outcome === 'lost' ? outcome : 'running',
-      hints: parseHints(value['hints']),
-      joined: parseJoined(value['joined']),
+      hints: parseHintCounts(value['hints']),
+      joined: parseGroupedCommandSeqs(value['joined']),
       updatedAt: typeof value['updatedAt'] === 'number' ? value['updatedAt'] : 0,
     },
   ];

@@ -16,19 +16,19 @@ export interface Progress {
   readonly levels: Readonly<Record<string, LevelProgress>>;
 }
 
-export const noProgress: Progress = { version: 1, levels: {} };
+export const emptyProgress: Progress = { version: 1, levels: {} };
 
 const noLevelProgress: LevelProgress = { medal: 'none', bestLostUserMs: null, runs: 0, wins: 0 };
 const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
 
 /** Returns a level's progress, or empty progress if no run has finished. */
-export function progressIn(progress: Progress, levelId: string): LevelProgress {
+export function getLevelProgress(progress: Progress, levelId: string): LevelProgress {
   return progress.levels[levelId] ?? noLevelProgress;
 }
 
 /** Records a finished run. A worse run never replaces a better medal. */
-export function withRun(progress: Progress, levelId: string, report: ScoreReport): Progress {
-  const before = progressIn(progress, levelId);
+export function addRunToProgress(progress: Progress, levelId: string, report: ScoreReport): Progress {
+  const before = getLevelProgress(progress, levelId);
   const won = report.outcome === 'won';
   const best = before.bestLostUserMs;
   const after: LevelProgress = {
@@ -42,7 +42,7 @@ export function withRun(progress: Progress, levelId: string, report: ScoreReport
 
 /** Parses stored progress from any release or source, discarding invalid entries. */
 export function parseProgress(value: unknown): Progress {
-  if (!isRecord(value) || !isRecord(value['levels'])) return noProgress;
+  if (!isRecord(value) || !isRecord(value['levels'])) return emptyProgress;
   const levels: Record<string, LevelProgress> = {};
   for (const [levelId, entry] of Object.entries(value['levels'])) {
     const parsed = parseLevelProgress(entry);
@@ -55,7 +55,7 @@ export function parseProgress(value: unknown): Progress {
 export function mergeProgress(mine: Progress, theirs: Progress): Progress {
   const levels: Record<string, LevelProgress> = { ...mine.levels };
   for (const [levelId, their] of Object.entries(theirs.levels)) {
-    const own = progressIn(mine, levelId);
+    const own = getLevelProgress(mine, levelId);
     const bests = [own.bestLostUserMs, their.bestLostUserMs].filter((best) => best !== null);
     levels[levelId] = {
       medal: betterMedal(own.medal, their.medal),

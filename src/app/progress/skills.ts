@@ -1,13 +1,13 @@
 import type { LevelIndexEntry } from 'virtual:levels';
 import type { Skill } from '#levels';
-import type { Learnt } from './learnt.ts';
-import { nextLevel } from './next-level.ts';
-import { type Progress, progressIn } from './progress.ts';
+import { recommendNextLevel } from './next-level.ts';
+import { getLevelProgress, type Progress } from './progress.ts';
+import type { ReviewSchedule } from './review-schedule.ts';
 
 type Entry = Pick<LevelIndexEntry, 'id' | 'course'>;
 
 /** The trainee's progress in the levels that teach one skill. */
-export interface SkillStanding {
+export interface SkillProgress {
   readonly skill: Skill;
   readonly won: number;
   readonly levels: number;
@@ -18,13 +18,17 @@ export interface SkillStanding {
 }
 
 /** Returns a level's key in the review schedule. The prefix separates it from question IDs. */
-export const cardOf = (levelId: string): string => `level:${levelId}`;
+export const levelReviewKey = (levelId: string): string => `level:${levelId}`;
 
 /** Returns the IDs of the levels that are due for review, most overdue first. */
-export function dueLevels(levels: readonly Entry[], { cards }: Learnt, now: Date): readonly string[] {
+export function listLevelsDueForReview(
+  levels: readonly Entry[],
+  { cards }: ReviewSchedule,
+  now: Date,
+): readonly string[] {
   return levels
     .flatMap(({ id }) => {
-      const card = cards[cardOf(id)];
+      const card = cards[levelReviewKey(id)];
       return card === undefined ? [] : [{ id, at: new Date(card.due).getTime() }];
     })
     .filter(({ at }) => at <= now.getTime())
@@ -33,29 +37,29 @@ export function dueLevels(levels: readonly Entry[], { cards }: Learnt, now: Date
 }
 
 /** Returns the progress in each skill, in the order in which the course introduces them. */
-export function standings(
+export function listSkillProgress(
   levels: readonly Entry[],
   progress: Progress,
-  learnt: Learnt,
+  schedule: ReviewSchedule,
   now: Date,
-): readonly SkillStanding[] {
-  const isWon = ({ id }: Entry): boolean => progressIn(progress, id).wins > 0;
-  const due = dueLevels(levels, learnt, now);
+): readonly SkillProgress[] {
+  const isWon = ({ id }: Entry): boolean => getLevelProgress(progress, id).wins > 0;
+  const due = listLevelsDueForReview(levels, schedule, now);
   const skills = [...new Set(levels.flatMap(({ course }) => course?.skills ?? []))];
   return skills.map((skill) => {
     const training = levels.filter(({ course }) => course?.skills.includes(skill) === true);
     const again = due.filter((id) => training.some((level) => level.id === id));
-    const next = again[0] ?? nextLevel(training, progress)?.id ?? training[0]?.id ?? '';
+    const next = again[0] ?? recommendNextLevel(training, progress)?.id ?? training[0]?.id ?? '';
     return { skill, won: training.filter(isWon).length, levels: training.length, due: again, next };
   });
 }
 
 /** Returns a level that is due for review or, if there is none, the next level in the course. */
-export function todaysLevel(
+export function recommendLevelForToday(
   levels: readonly Entry[],
   progress: Progress,
-  learnt: Learnt,
+  schedule: ReviewSchedule,
   now: Date,
 ): string | null {
-  return dueLevels(levels, learnt, now)[0] ?? nextLevel(levels, progress)?.id ?? null;
+  return listLevelsDueForReview(levels, schedule, now)[0] ?? recommendNextLevel(levels, progress)?.id ?? null;
 }

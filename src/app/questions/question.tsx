@@ -1,19 +1,19 @@
 import { type RefObject, Suspense, useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Answer, PracticeItem } from '#exam';
-import { textsFor } from '#i18n';
+import type { Answer, ExamQuestion } from '#exam';
+import { selectTranslation } from '#i18n';
 import { shuffled } from '#kernel';
 import { lazyView } from '#ui';
-import { CaseStory } from './case-story.tsx';
-import { Choice } from './choice.tsx';
-import { Pair } from './pair.tsx';
-import { TryIt } from './try-it.tsx';
+import { CaseStudyPanel } from './case-study-panel.tsx';
+import { ChoiceOption } from './choice-option.tsx';
+import { MatchingOption } from './matching-option.tsx';
+import { TryItLink } from './try-it.tsx';
 import './question.css';
 
 const HotArea = lazyView(async () => (await import('./hot-area/hot-area.tsx')).HotArea);
 
-interface QuestionProps {
-  readonly item: PracticeItem;
+interface QuestionViewProps {
+  readonly item: ExamQuestion;
   readonly answer: Answer;
   /** Shuffles the options so that trainees cannot memorize their positions. */
   readonly seed: number;
@@ -26,13 +26,13 @@ interface QuestionProps {
 }
 
 /** Shows a question and its answer options in practice, exams and reviews. */
-export function Question({ item, answer, seed, onAnswer, isExplained, heading }: QuestionProps) {
+export function QuestionView({ item, answer, seed, onAnswer, isExplained, heading }: QuestionViewProps) {
   const { t, i18n } = useTranslation('practice');
-  const text = textsFor(item.text, i18n.language);
+  const text = selectTranslation(item.text, i18n.language);
   const name = useId();
   return (
     <div className="question">
-      {text?.story !== undefined && <CaseStory story={text.story} isOpen={!isExplained} />}
+      {text?.story !== undefined && <CaseStudyPanel story={text.story} isOpen={!isExplained} />}
       {heading === undefined ? (
         <h3>{text?.question}</h3>
       ) : (
@@ -52,14 +52,14 @@ export function Question({ item, answer, seed, onAnswer, isExplained, heading }:
           {shuffled(item.options, seed, item.id).map((option) => {
             const props = { item, option, text, answer, onAnswer, isExplained };
             return item.kind === 'match' ? (
-              <Pair key={option.id} {...props} seed={seed} />
+              <MatchingOption key={option.id} {...props} seed={seed} />
             ) : (
-              <Choice key={option.id} {...props} name={name} />
+              <ChoiceOption key={option.id} {...props} name={name} />
             );
           })}
         </fieldset>
       )}
-      {isExplained && <TryIt id={item.id} />}
+      {isExplained && <TryItLink id={item.id} />}
     </div>
   );
 }

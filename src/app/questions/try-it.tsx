@@ -4,23 +4,23 @@ import { hrefOf } from '../routes/route.ts';
 import { usePromise } from '../shell/use-promise.ts';
 
 /** The ID of the question whose sandbox was opened last, so that focus can return to its link. */
-let left: string | null = null;
+let lastOpenedId: string | null = null;
 
 /** Links to a sandbox in the question's starting state. Renders nothing for custom questions. */
-export function TryIt({ id }: { readonly id: string }) {
+export function TryItLink({ id }: { readonly id: string }) {
   const { t } = useTranslation('practice');
   const link = useRef<HTMLAnchorElement>(null);
-  const hasRoom = usePromise(async () => {
+  const hasSandbox = usePromise(async () => {
     const { stock } = await import('virtual:items');
     return stock.items.some((item) => item.id === id);
   }, id);
   useEffect(() => {
-    if (hasRoom !== true || left !== id) return;
-    left = null;
+    if (hasSandbox !== true || lastOpenedId !== id) return;
+    lastOpenedId = null;
     // On a single-question page, leave focus on the button that continues to the next question.
     if (document.activeElement?.matches('[type=submit]') !== true) link.current?.focus();
-  }, [hasRoom, id]);
-  if (hasRoom !== true) return null;
+  }, [hasSandbox, id]);
+  if (hasSandbox !== true) return null;
   return (
     <p>
       <a
@@ -29,7 +29,7 @@ export function TryIt({ id }: { readonly id: string }) {
         data-size="small"
         href={hrefOf({ screen: 'try', room: id, back: location.hash })}
         onClick={() => {
-          left = id;
+          lastOpenedId = id;
         }}
       >
         {t('try.open')}

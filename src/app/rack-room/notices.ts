@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { announce, hush } from '../shell/announcements.ts';
+import { announce, clearAnnouncements } from '../shell/announcements.ts';
 import { createStore } from '../store/external-store.ts';
 
 /** A short feedback message about the trainee's last action. */
@@ -12,7 +12,7 @@ export interface Notice {
 }
 
 /** The notice being displayed, or null. */
-export const notice = createStore<Notice | null>(null);
+export const currentNotice = createStore<Notice | null>(null);
 
 const SHOW_MS = 7000;
 let nextId = 1;
@@ -21,15 +21,15 @@ let nextId = 1;
 export function notify(kind: Notice['kind'], text: string, holds?: Notice['holds']): void {
   const shown: Notice = { id: nextId, kind, text, holds };
   nextId += 1;
-  notice.set(shown);
+  currentNotice.set(shown);
   announce(text);
   setTimeout(() => {
-    if (notice.get()?.id === shown.id) notice.set(null);
+    if (currentNotice.get()?.id === shown.id) currentNotice.set(null);
   }, SHOW_MS);
 }
 
 /** Clears the notice and screen reader announcements left over from a run. */
-export function forgetNotices(): void {
-  notice.set(null);
-  hush();
+export function clearNotices(): void {
+  currentNotice.set(null);
+  clearAnnouncements();
 }

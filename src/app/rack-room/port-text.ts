@@ -2,7 +2,7 @@ import type { PortId, World } from '#domain';
 import { rows } from '#domain/selectors';
 
 /** Returns a port's display name, such as `NODE1 · NIC1`. */
-export function portText(world: World, id: PortId): string {
+export function formatPortName(world: World, id: PortId): string {
   const port = world.entities.port[id];
   const device = port === undefined ? undefined : world.entities.device[port.device];
   return port === undefined || device === undefined ? id : `${device.name} · ${port.label}`;
@@ -17,7 +17,7 @@ export function connectionName(world: World, id: PortId): string | null {
  * Maps link states to translation keys for a data cable or power cord. A powered-off device is reported as
  * off, not as a failed link.
  */
-export function lineWords(isPower: boolean) {
+export function getLinkStateKeys(isPower: boolean) {
   return {
     up: isPower ? 'feedUp' : 'linkUp',
     down: isPower ? 'feedDown' : 'linkDown',

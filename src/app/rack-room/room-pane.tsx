@@ -2,12 +2,12 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId } from '#domain';
 import { rows } from '#domain/selectors';
-import type { RackSide, ShelfCable } from '#rack/model';
+import type { RackSide, SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
-import { PortNames } from './port-names.tsx';
-import type { RoomPlace } from './room-place.ts';
-import { RoomTools } from './room-tools.tsx';
-import { type RoomNeeds, type RoomTrouble, useRoomScene } from './use-room-scene.ts';
+import { PortLabelOverlay } from './port-label-overlay.tsx';
+import type { RackTarget } from './rack-target.ts';
+import { RoomToolbar } from './room-toolbar.tsx';
+import { type RoomCallbacks, type RoomSceneError, useRoomScene } from './use-room-scene.ts';
 import './room.css';
 
 /** Lets other components control the rack room view. */
@@ -17,7 +17,7 @@ export interface RoomHandle {
   fit(): void;
   side(): RackSide;
   /** Returns the target's center in page coordinates, or null if it is not visible from this side. */
-  placeOf(place: RoomPlace): { readonly x: number; readonly y: number } | null;
+  screenPositionOf(place: RackTarget): { readonly x: number; readonly y: number } | null;
 }
 
 /** The rack room canvas with its HTML toolbar. Without WebGL, shows a notice and calls `onUnavailable`. */
@@ -30,18 +30,18 @@ export function RoomPane(
     readonly isReadOnly?: boolean;
     /** Opens the parts shelf. */
     readonly onParts?: () => void;
-  } & RoomNeeds,
+  } & RoomCallbacks,
 ) {
   const { session } = props;
   const { box, scene, trouble } = useRoomScene(session, props);
   const [side, setSide] = useState<'front' | 'rear'>('rear');
-  const [cable, setCable] = useState<ShelfCable>('auto');
+  const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [hasNames, setHasNames] = useState(false);
 
   useEffect(() => scene?.setView(side), [scene, side]);
   useEffect(() => scene?.setCable(cable), [scene, cable]);
 
-  const flip = useCallback(() => setSide((now) => (now === 'rear' ? 'front' : 'rear')), []);
+  const flip = useCallback(() => setSide((current) => (current === 'rear' ? 'front' : 'rear')), []);
   const latest = useRef(props);
   latest.current = props;
   useEffect(() => {
@@ -55,7 +55,7 @@ export function RoomPane(
       flip,
       fit: () => scene.fit(),
       side: () => scene.view(),
-      placeOf: (place) =>
+      screenPositionOf: (place) =>
         typeof place === 'string'
           ? scene.portScreenPosition(place)
           : scene.hitScreenPosition(place.power, 'power'),
@@ -64,16 +64,16 @@ export function RoomPane(
   }, [scene, flip]);
 
   // A lost WebGL context may be restored, so keep the canvas mounted in that case.
-  if (trouble !== null && trouble !== 'lostContext') return <NoRoom trouble={trouble} />;
+  if (trouble !== null && trouble !== 'lostContext') return <RoomUnavailable trouble={trouble} />;
   return (
     <div className="room">
-      {trouble !== null && <NoRoom trouble={trouble} />}
+      {trouble !== null && <RoomUnavailable trouble={trouble} />}
       <div className="room-canvas" ref={box} aria-hidden="true" />
-      {hasNames && scene !== null && <PortNames scene={scene} session={session} side={side} />}
-      <RoomTools
+      {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
+      <RoomToolbar
         side={side}
         hasShelf={props.isReadOnly !== true}
-        hasScsi={takesScsi(session)}
+        hasScsi={usesScsi(session)}
         cable={cable}
         hasNames={hasNames}
         onFlip={flip}
@@ -96,7 +96,7 @@ export function RoomPane(
  * Explains why the rack room is unavailable. Offers a reload because some browsers never retry a failed
  * import.
  */
-function NoRoom({ trouble }: { readonly trouble: RoomTrouble }) {
+function RoomUnavailable({ trouble }: { readonly trouble: RoomSceneError }) {
   const { t } = useTranslation(['app', 'room']);
   return (
     <div className="app-notice room-unavailable" data-trouble={trouble}>
@@ -109,7 +109,7 @@ function NoRoom({ trouble }: { readonly trouble: RoomTrouble }) {
 }
 
 /** Whether any installed device or shelf part in the level has a SCSI port. */
-function takesScsi({ level }: Session): boolean {
+function usesScsi({ level }: Session): boolean {
   const { devices, shelf } = level.setup;
   const ports = [...devices, ...(shelf?.devices ?? [])].flatMap((device) => device.ports);
   return [...ports, ...(shelf?.cards ?? [])].some(({ portKind }) => portKind === 'scsi');

@@ -1,2 +1,2 @@
 /** The active view. On wide screens, the pager is always visible, and `wiring` and `kvm` are overlays. */
-export type View = 'room' | 'wiring' | 'kvm' | 'pager';
+export type PlayView = 'room' | 'wiring' | 'kvm' | 'pager';

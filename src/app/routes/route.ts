@@ -23,10 +23,10 @@ export type Route =
   /** Verifies a certificate that this server issued. Prompts for the code if it is null. */
   | { readonly screen: 'certificate'; readonly code: string | null }
   /** The instructor dashboard, with an optional selected class. */
-  | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: TrainerView };
+  | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: InstructorView };
 
 /** A page of the instructor dashboard. The object form selects a seat, and `isPast` opens its debrief. */
-export type TrainerView =
+export type InstructorView =
   | 'desks'
   | 'debrief'
   | 'projector'
@@ -37,18 +37,18 @@ export type TrainerView =
 export const MAX_SEED = 0xffff_ffff;
 
 /** Custom level IDs are matched by pattern because routes are parsed before browser storage is read. */
-const ownLevel = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
+const CUSTOM_LEVEL_ID = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
 
 /** Parses a URL fragment. An unrecognized fragment yields the course map with `unknown` set. */
 export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   const [path = '', query = ''] = hash.replace(/^#/, '').split('?', 2);
   const parts = path.split('/').filter((part) => part !== '');
   const unknown: Route = { screen: 'course', unknown: hash };
-  if (parts[0] === 'trainer') return trainerRoute(parts.slice(1)) ?? unknown;
+  if (parts[0] === 'trainer') return parseInstructorRoute(parts.slice(1)) ?? unknown;
   if (parts[0] === 'practice') return { screen: parts[0], path: parts.slice(1) };
   if (parts[0] === 'handbook' && parts.length < 3) return { screen: parts[0], page: parts[1] ?? null };
-  if (parts[0] === 'try') return tryRoute(parts.slice(1), query) ?? unknown;
-  if (parts[0] === 'class') return classRoute(parts.slice(1)) ?? unknown;
+  if (parts[0] === 'try') return parseTryRoute(parts.slice(1), query) ?? unknown;
+  if (parts[0] === 'class') return parseClassRoute(parts.slice(1)) ?? unknown;
   const [screen, levelId, ...rest] = parts;
   if (rest.length > 0) return unknown;
   if (levelId === undefined) {
@@ -58,10 +58,10 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
     return screen === 'settings' || screen === 'skills' ? { screen } : unknown;
   }
   if (screen === 'certificate') return { screen, code: levelId };
-  if (!levelIds.includes(levelId) && !ownLevel.test(levelId)) return unknown;
+  if (!levelIds.includes(levelId) && !CUSTOM_LEVEL_ID.test(levelId)) return unknown;
   if (screen === 'brief') return { screen: 'briefing', levelId };
   if (screen === 'debrief') return { screen: 'debrief', levelId };
-  if (screen === 'editor' && ownLevel.test(levelId)) return { screen: 'editor', levelId };
+  if (screen === 'editor' && CUSTOM_LEVEL_ID.test(levelId)) return { screen: 'editor', levelId };
   if (screen !== 'play') return unknown;
   const seed = parseSeed(new URLSearchParams(query).get('seed'));
   return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed };
@@ -87,7 +87,7 @@ export function hrefOf(route: Route): string {
     case 'certificate':
       return `#/certificate${route.code === null ? '' : `/${route.code}`}`;
     case 'trainer':
-      return trainerHref(route);
+      return instructorHref(route);
     case 'briefing':
       return `#/brief/${route.levelId}`;
     case 'debrief':
@@ -100,24 +100,24 @@ export function hrefOf(route: Route): string {
 
 const ID = /^[\w-]+$/;
 
-function tryRoute([room = '', ...rest]: readonly string[], query: string): Route | null {
+function parseTryRoute([room = '', ...rest]: readonly string[], query: string): Route | null {
   if (rest.length > 0 || !ID.test(room)) return null;
   const back = new URLSearchParams(query).get('back');
   return { screen: 'try', room, back: back?.startsWith('#/') === true ? back : null };
 }
 
-function classRoute([first, ...path]: readonly string[]): Route | null {
+function parseClassRoute([first, ...path]: readonly string[]): Route | null {
   const pin = first ?? null;
   if (pin !== null && !/^\d{6}$/.test(pin)) return null;
   return { screen: 'class', pin, ...(path.length === 0 ? {} : { path }) };
 }
 
-function trainerRoute(parts: readonly string[]): Route | null {
-  const [classId = null, view = 'desks', past, attempt, ...rest] = parts;
+function parseInstructorRoute(parts: readonly string[]): Route | null {
+  const [classId = null, view = 'desks', subpage, attempt, ...rest] = parts;
   if (
     (attempt !== undefined && !/^[1-9]\d{0,8}$/.test(attempt)) ||
     rest.length > 0 ||
-    (past !== undefined && past !== 'debrief') ||
+    (subpage !== undefined && subpage !== 'debrief') ||
     (classId !== null && !ID.test(classId)) ||
     !ID.test(view)
   )
@@ -128,13 +128,13 @@ function trainerRoute(parts: readonly string[]): Route | null {
     classId,
     view: known ?? {
       seat: view,
-      ...(past === undefined ? {} : { isPast: true }),
+      ...(subpage === undefined ? {} : { isPast: true }),
       ...(attempt === undefined ? {} : { attempt: Number(attempt) }),
     },
   };
 }
 
-function trainerHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): string {
+function instructorHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): string {
   const page =
     typeof view === 'string'
       ? view
@@ -143,12 +143,12 @@ function trainerHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): 
 }
 
 /** Whether two routes show the same page, in which case navigation preserves focus and scroll position. */
-export function sameScreen(a: Route, b: Route): boolean {
+export function isSameScreen(a: Route, b: Route): boolean {
   // Answering a question updates the URL but must not move focus.
-  const isAsked = (route: Route) =>
+  const isQuestion = (route: Route) =>
     route.screen === 'practice' && (route.path?.[0] ?? 'question') === 'question';
-  if (isAsked(a) && isAsked(b)) return true;
-  const partOf = (route: Route) =>
+  if (isQuestion(a) && isQuestion(b)) return true;
+  const pageKey = (route: Route) =>
     'levelId' in route
       ? route.levelId
       : route.screen === 'trainer' ||
@@ -159,7 +159,7 @@ export function sameScreen(a: Route, b: Route): boolean {
         : route.screen === 'class'
           ? (route.path ?? []).join('/')
           : '';
-  return a.screen === b.screen && partOf(a) === partOf(b);
+  return a.screen === b.screen && pageKey(a) === pageKey(b);
 }
 
 function parseSeed(text: string | null): number | null | 'invalid' {

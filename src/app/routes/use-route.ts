@@ -4,7 +4,7 @@ import { hrefOf, parseRoute, type Route } from './route.ts';
 
 const levelIds = levelIndex.map((level) => level.id);
 
-let shown = { hash: location.hash, route: parseRoute(location.hash, levelIds) };
+let cached = { hash: location.hash, route: parseRoute(location.hash, levelIds) };
 
 /** Returns the current route and rerenders on navigation. */
 export function useRoute(): Route {
@@ -13,16 +13,16 @@ export function useRoute(): Route {
 
 /** Returns the route for the current URL. The result is cached until the URL changes. */
 export function currentRoute(): Route {
-  if (shown.hash !== location.hash) {
-    shown = { hash: location.hash, route: parseRoute(location.hash, levelIds) };
+  if (cached.hash !== location.hash) {
+    cached = { hash: location.hash, route: parseRoute(location.hash, levelIds) };
   }
-  return shown.route;
+  return cached.route;
 }
 
 /** Navigates to a route. Use `replace` for redirects, to avoid adding a history entry. */
-export function navigate(route: Route, how: 'push' | 'replace' = 'push'): void {
+export function navigate(route: Route, mode: 'push' | 'replace' = 'push'): void {
   const href = hrefOf(route);
-  if (how === 'push') {
+  if (mode === 'push') {
     location.hash = href;
     return;
   }

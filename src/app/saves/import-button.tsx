@@ -11,9 +11,9 @@ export function ImportButton({ className }: { readonly className: string }) {
   const [message, setMessage] = useState<{ readonly kind: 'done' | 'error'; readonly text: string } | null>(
     null,
   );
-  const take = async (file: File) => {
-    const { readImport } = await import('../game/read-import.ts');
-    const text = await readImport(file);
+  const handleFile = async (file: File) => {
+    const { readImportFile } = await import('../game/read-import.ts');
+    const text = await readImportFile(file);
     if (!text.ok) {
       setMessage({ kind: 'error', text: text.error });
       return;
@@ -42,7 +42,7 @@ export function ImportButton({ className }: { readonly className: string }) {
           const file = event.target.files?.[0];
           // Reset the input so that selecting the same file again fires a change event.
           event.target.value = '';
-          if (file !== undefined) void take(file);
+          if (file !== undefined) void handleFile(file);
         }}
       />
       {message !== null && (

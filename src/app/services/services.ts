@@ -2,46 +2,46 @@ import { createContext, useContext } from 'react';
 import { type LanguageId, negotiateLanguage, setLanguage } from '#i18n';
 import { applyAppearance } from '#ui';
 import { type Progress, parseProgress } from '../progress/progress.ts';
+import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
+import { type CustomLevelIndex, parseCustomLevelIndex } from '../store/custom-level-index.ts';
 import { useStore } from '../store/external-store.ts';
-import { type Keeper, openKeeper } from '../store/keeper.ts';
-import { type OwnLevels, parseOwnLevels } from '../store/own-levels.ts';
+import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
-import { type Shared, share } from '../store/shared.ts';
 
 /** Application-wide stores, created once before the first render. `keeper` is the underlying storage. */
 export interface Services {
-  readonly keeper: Keeper;
-  readonly settings: Shared<Settings>;
-  readonly progress: Shared<Progress>;
-  readonly ownLevels: Shared<OwnLevels>;
+  readonly keeper: KeyValueStore;
+  readonly settings: CrossTabStore<Settings>;
+  readonly progress: CrossTabStore<Progress>;
+  readonly ownLevels: CrossTabStore<CustomLevelIndex>;
 }
 
 /** Opens browser storage and loads the settings, progress and custom level index from it. */
 export async function openServices(): Promise<Services> {
-  const keeper = await (window.clusterRoomKeeper ?? openKeeper());
+  const keeper = await (window.clusterRoomKeeper ?? openKeyValueStore());
   const [settings, progress, ownLevels] = await Promise.all([
-    share(keeper, 'settings', parseSettings),
-    share(keeper, 'progress', parseProgress),
-    share(keeper, 'own-levels', parseOwnLevels),
+    openCrossTabStore(keeper, 'settings', parseSettings),
+    openCrossTabStore(keeper, 'progress', parseProgress),
+    openCrossTabStore(keeper, 'own-levels', parseCustomLevelIndex),
   ]);
   return { keeper, settings, progress, ownLevels };
 }
 
 /** Returns the selected language, or the best match for the browser's languages if none is selected. */
-export function languageIn(settings: Settings): LanguageId {
+export function getEffectiveLanguage(settings: Settings): LanguageId {
   return settings.language ?? negotiateLanguage(navigator.languages);
 }
 
 /** Applies the theme, motion, text size and language to the page, now and whenever they change. */
-export function followSettings(settings: Shared<Settings>): void {
-  let language = languageIn(settings.get());
+export function bindSettingsToPage(settings: CrossTabStore<Settings>): void {
+  let language = getEffectiveLanguage(settings.get());
   const apply = () => {
-    const now = settings.get();
-    applyLook(now);
-    const wanted = languageIn(now);
-    if (wanted !== language) {
-      language = wanted;
-      void setLanguage(wanted);
+    const current = settings.get();
+    applyAppearanceSettings(current);
+    const nextLanguage = getEffectiveLanguage(current);
+    if (nextLanguage !== language) {
+      language = nextLanguage;
+      void setLanguage(nextLanguage);
     }
   };
   apply();
@@ -63,10 +63,10 @@ export function useServices(): Services {
 export function useSettings(): readonly [Settings, (change: Partial<Settings>) => void] {
   const { settings } = useServices();
   const value = useStore(settings);
-  return [value, (change) => void settings.change((now) => ({ ...now, ...change }))];
+  return [value, (change) => void settings.change((current) => ({ ...current, ...change }))];
 }
 
-function applyLook(settings: Settings): void {
+function applyAppearanceSettings(settings: Settings): void {
   applyAppearance({
     theme: settings.theme === 'contrast' ? 'dark' : settings.theme,
     contrast: settings.theme === 'contrast' ? 'high' : 'system',

@@ -10,7 +10,7 @@ export interface Announcement {
 export const announcements = createStore<readonly Announcement[]>([]);
 
 /** Any further messages in a batch are reported only as a count. */
-const READ_AT_ONCE = 3;
+const MAX_PER_BATCH = 3;
 let nextId = 1;
 
 /** Queues a screen reader message. `Announcer` summarizes bursts, so callers do not need to throttle. */
@@ -20,16 +20,16 @@ export function announce(text: string): void {
 }
 
 /** Discards pending announcements and empties the live region. */
-export function hush(): void {
+export function clearAnnouncements(): void {
   announcements.set([{ id: nextId, text: '' }]);
   nextId += 1;
 }
 
 /** Deduplicates a batch and returns its first few messages, plus the number omitted. */
-export function summarise(waiting: readonly Announcement[]): {
+export function summarizeAnnouncements(waiting: readonly Announcement[]): {
   readonly texts: readonly string[];
   readonly more: number;
 } {
   const texts = [...new Set(waiting.map((item) => item.text).filter((text) => text !== ''))];
-  return { texts: texts.slice(0, READ_AT_ONCE), more: Math.max(0, texts.length - READ_AT_ONCE) };
+  return { texts: texts.slice(0, MAX_PER_BATCH), more: Math.max(0, texts.length - MAX_PER_BATCH) };
 }

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { announcements, summarise } from './announcements.ts';
+import { announcements, summarizeAnnouncements } from './announcements.ts';
 
 /** How long to collect messages before announcing them together. */
-const GATHER_MS = 700;
+const BATCH_DELAY_MS = 700;
 
 /** The shared ARIA live region. For a burst of messages, it announces the first few and a count. */
 export function Announcer() {
@@ -13,16 +13,16 @@ export function Announcer() {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const flush = () => {
       timer = undefined;
-      const { texts, more } = summarise(announcements.get());
+      const { texts, more } = summarizeAnnouncements(announcements.get());
       announcements.set([]);
       const all = more > 0 ? [...texts, t('shell.moreMessages', { count: more })] : texts;
       setSpoken(all.join(' '));
     };
-    const gather = () => {
-      if (timer === undefined && announcements.get().length > 0) timer = setTimeout(flush, GATHER_MS);
+    const scheduleFlush = () => {
+      if (timer === undefined && announcements.get().length > 0) timer = setTimeout(flush, BATCH_DELAY_MS);
     };
-    gather();
-    const stop = announcements.subscribe(gather);
+    scheduleFlush();
+    const stop = announcements.subscribe(scheduleFlush);
     return () => {
       stop();
       clearTimeout(timer);

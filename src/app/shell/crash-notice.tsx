@@ -5,7 +5,7 @@ import { NoticePage } from './notice-page.tsx';
 interface CrashProps {
   readonly name: string;
   readonly problem: unknown;
-  readonly onRebuild: () => void;
+  readonly onRetry: () => void;
 }
 
 /** Reports that a view crashed without losing data, and offers a retry. */
@@ -19,7 +19,7 @@ export function CrashNotice(props: CrashProps) {
       <p>{t('crash.body')}</p>
       <p className="app-crash-detail">{detailOf(props.problem)}</p>
       <p>
-        <button type="button" className="app-button" onClick={props.onRebuild}>
+        <button type="button" className="app-button" onClick={props.onRetry}>
           {t('crash.rebuild')}
         </button>
       </p>
@@ -44,7 +44,7 @@ export function CrashPage(props: CrashProps) {
           >
             {t('crash.reload')}
           </button>
-          <button type="button" className="app-button" onClick={props.onRebuild}>
+          <button type="button" className="app-button" onClick={props.onRetry}>
             {t('crash.rebuild')}
           </button>
           <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>

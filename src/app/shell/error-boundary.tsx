@@ -18,7 +18,7 @@ export function ErrorBoundary({ name, children, isPage, onCrash }: Props) {
   return (
     <CrashBoundary
       onCrash={onCrash}
-      fallback={(retry, problem) => <Crash name={name} problem={problem} onRebuild={retry} />}
+      fallback={(retry, problem) => <Crash name={name} problem={problem} onRetry={retry} />}
     >
       {children}
     </CrashBoundary>

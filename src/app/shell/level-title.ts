@@ -1,9 +1,13 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
-import { textsFor } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { useServices } from '../services/services.ts';
+import {
+  type CustomLevelIndex,
+  stripAuthoringSuffix,
+  stripCustomPrefix,
+} from '../store/custom-level-index.ts';
 import { useStore } from '../store/external-store.ts';
-import { levelOfWorkshop, type OwnLevels, writtenIdOf } from '../store/own-levels.ts';
 
 /** A level's name and one-line summary. */
 export interface LevelTitle {
@@ -12,21 +16,29 @@ export interface LevelTitle {
 }
 
 /** Returns a level's localized title and summary. The title falls back to English, then to the level ID. */
-export function levelTexts(levelId: string, language: string, own: OwnLevels): LevelTitle {
-  const entry = own[levelOfWorkshop(levelId)] ?? levelIndex.find((level) => level.id === levelId);
-  const text = entry && textsFor<Partial<LevelTitle>>(entry.text, language);
-  return { title: text?.title || writtenIdOf(levelOfWorkshop(levelId)), summary: text?.summary ?? '' };
+export function lookUpLevelTitle(
+  levelId: string,
+  language: string,
+  customLevels: CustomLevelIndex,
+): LevelTitle {
+  const entry =
+    customLevels[stripAuthoringSuffix(levelId)] ?? levelIndex.find((level) => level.id === levelId);
+  const text = entry && selectTranslation<Partial<LevelTitle>>(entry.text, language);
+  return {
+    title: text?.title || stripCustomPrefix(stripAuthoringSuffix(levelId)),
+    summary: text?.summary ?? '',
+  };
 }
 
 /** Returns a function that looks up a level's title and summary in the current language. */
-export function useLevelTexts(): (levelId: string) => LevelTitle {
+export function useLevelTitleLookup(): (levelId: string) => LevelTitle {
   const { i18n } = useTranslation('app');
-  const own = useStore(useServices().ownLevels);
-  return (levelId) => levelTexts(levelId, i18n.language, own);
+  const customLevels = useStore(useServices().ownLevels);
+  return (levelId) => lookUpLevelTitle(levelId, i18n.language, customLevels);
 }
 
 /** Returns the level's localized title, or an empty string if `levelId` is null. */
 export function useLevelTitle(levelId: string | null): string {
-  const textsOf = useLevelTexts();
+  const textsOf = useLevelTitleLookup();
   return levelId === null ? '' : textsOf(levelId).title;
 }

@@ -8,14 +8,14 @@ import { ClosableNotice } from './closable-notice.tsx';
 export function NewBuildNotice() {
   const { t } = useTranslation('app');
   const { keeper } = useServices();
-  const isThere = useStore(hasNewBuild);
-  const isLasting = useStore(keeper.isLasting);
+  const isAvailable = useStore(hasNewBuild);
+  const isPersistent = useStore(keeper.isLasting);
   return (
     <ClosableNotice
-      isShown={isThere}
+      isShown={isAvailable}
       className="app-new-build"
       role="status"
-      text={t(isLasting ? 'newBuild.body' : 'newBuild.bodyNotKept')}
+      text={t(isPersistent ? 'newBuild.body' : 'newBuild.bodyNotKept')}
       action={t('newBuild.load')}
       isPrimary
       onAction={() => void reloadPage()}

@@ -4,10 +4,10 @@ import { useEffect, useRef } from 'react';
 
 /** Renders `text` as a QR code. `label` is its accessible name. */
 export function QrCode({ text, label }: { readonly text: string; readonly label: string }) {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const svg = toSvg(generate(text), document, { on: 'black', off: 'white', padX: 3, padY: 3 });
-    place.current?.replaceChildren(svg);
+    container.current?.replaceChildren(svg);
   }, [text]);
-  return <div ref={place} className="class-code" role="img" aria-label={label} />;
+  return <div ref={container} className="class-code" role="img" aria-label={label} />;
 }

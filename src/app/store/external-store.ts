@@ -1,13 +1,13 @@
 import { useSyncExternalStore } from 'react';
 
 /** An observable value. It lives outside React, so it survives a view crash. */
-export interface Followed<T> {
+export interface ReadableStore<T> {
   get(): T;
   subscribe(listener: () => void): () => void;
 }
 
 /** An observable value that can also be set. */
-export interface Store<T> extends Followed<T> {
+export interface Store<T> extends ReadableStore<T> {
   set(next: T): void;
 }
 
@@ -30,6 +30,6 @@ export function createStore<T>(initial: T): Store<T> {
 }
 
 /** Returns the store's value and rerenders when it changes. */
-export function useStore<T>(store: Followed<T>): T {
+export function useStore<T>(store: ReadableStore<T>): T {
   return useSyncExternalStore(store.subscribe, store.get);
 }

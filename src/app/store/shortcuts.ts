@@ -60,7 +60,7 @@ export function remapShortcut(shortcuts: Shortcuts, action: ShortcutAction, pres
 }
 
 /** Returns the action bound to a key, if any. */
-export function actionOfKey(shortcuts: Shortcuts, pressed: string): ShortcutAction | undefined {
+export function findShortcutAction(shortcuts: Shortcuts, pressed: string): ShortcutAction | undefined {
   const key = pressed.toLowerCase();
   return shortcutActions.find((action) => shortcuts[action] === key);
 }

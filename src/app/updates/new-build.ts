@@ -1,28 +1,28 @@
-import { createStore, type Followed } from '../store/external-store.ts';
+import { createStore, type ReadableStore } from '../store/external-store.ts';
 
 /** Whether the server has a different build. If so, the running build's files may no longer exist. */
 export const hasNewBuild = createStore(false);
 
 /** Callbacks that save pending data before the page reloads. */
-export const beforeReload = new Set<() => Promise<void>>();
+export const beforeReloadHooks = new Set<() => Promise<void>>();
 
 /** The minimum time between checks, so that frequent tab switching does not send a request each time. */
-const LOOK_EVERY_MS = 60_000;
-const PATIENCE_MS = 5000;
+const CHECK_INTERVAL_MS = 60_000;
+const TIMEOUT_MS = 5000;
 /** If files are missing this soon after loading, another reload will not help. */
 const JUST_LOADED_MS = 10_000;
 
-let isKept = () => false;
+let canPersist = () => false;
 
 /** Fetches the page from the server and checks whether it still references the running entry script. */
-async function lookForNewBuild(): Promise<void> {
+async function checkForNewBuild(): Promise<void> {
   const script = document.querySelector<HTMLScriptElement>('script[type=module][src]');
   const name = script?.src.split('/').at(-1);
   if (name === undefined) return;
   try {
     const response = await fetch(location.href, {
       cache: 'no-store',
-      signal: AbortSignal.timeout(PATIENCE_MS),
+      signal: AbortSignal.timeout(TIMEOUT_MS),
     });
     const page = await response.text();
     // Make sure that the response is the game and not, for example, a captive portal.
@@ -33,28 +33,28 @@ async function lookForNewBuild(): Promise<void> {
 }
 
 /** Checks for a new build when the tab becomes visible again. */
-export function watchForNewBuild(isLasting: Followed<boolean>): void {
-  isKept = isLasting.get;
-  let lookedAt = performance.now();
+export function watchForNewBuild(isPersistent: ReadableStore<boolean>): void {
+  canPersist = isPersistent.get;
+  let checkedAt = performance.now();
   document.addEventListener('visibilitychange', () => {
-    if (document.hidden || performance.now() - lookedAt < LOOK_EVERY_MS) return;
-    lookedAt = performance.now();
-    void lookForNewBuild();
+    if (document.hidden || performance.now() - checkedAt < CHECK_INTERVAL_MS) return;
+    checkedAt = performance.now();
+    void checkForNewBuild();
   });
 }
 
 /**
  * Reloads after a failed download if a new build exists and no data would be lost. Returns whether it did.
  */
-export async function reloadForWant(): Promise<boolean> {
-  await lookForNewBuild();
-  if (!hasNewBuild.get() || !isKept() || performance.now() < JUST_LOADED_MS) return false;
+export async function reloadIfOutdated(): Promise<boolean> {
+  await checkForNewBuild();
+  if (!hasNewBuild.get() || !canPersist() || performance.now() < JUST_LOADED_MS) return false;
   await reloadPage();
   return true;
 }
 
 /** Saves the current run and reloads the page. */
 export async function reloadPage(): Promise<void> {
-  await Promise.allSettled(Array.from(beforeReload, (write) => write()));
+  await Promise.allSettled(Array.from(beforeReloadHooks, (write) => write()));
   location.reload();
 }

@@ -1,13 +1,16 @@
 /** Delay registration so that the first screens and the rack room download first. */
-const AFTER_MS = 5000;
+const REGISTER_DELAY_MS = 5000;
 
 /**
  * Registers the service worker that caches the game for offline use. This works only over HTTPS or on
  * localhost. Updates need no special handling: the page is fetched from the server whenever it is reachable,
  * and an open page is never replaced.
  */
-export function keepForOffline(): void {
+export function registerOfflineWorker(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
   // A failed registration is retried on the next visit.
-  setTimeout(() => navigator.serviceWorker.register('./offline-worker.js').catch(() => {}), AFTER_MS);
+  setTimeout(
+    () => navigator.serviceWorker.register('./offline-worker.js').catch(() => {}),
+    REGISTER_DELAY_MS,
+  );
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
-import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsage } from '../output.ts';
-import { coreFacts, SUBJECTS } from './fact-catalog.ts';
-import { findTests, TEST_FOLDER, type TestsByFact } from './find-tests.ts';
+import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
+import { coreFacts, FACT_SUBJECTS } from './fact-catalog.ts';
+import { findTestsByFact, TEST_FOLDER, type TestsByFact } from './find-tests.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
 /** One entry in the output of `sim coverage --json`. */
@@ -16,22 +16,22 @@ export interface FactCoverage {
 const SUBJECT_WIDTH = 30;
 
 /** Runs `sim coverage`. Returns 1 if a core fact has neither a test nor an exemption. */
-export function coverage({ json }: JsonOption, output: Output): number {
+export function runCoverageCommand({ json }: JsonOption, output: Output): number {
   if (!existsSync(TEST_FOLDER))
-    return reportUsage(output, {
+    return reportUsageError(output, {
       message: `The "${TEST_FOLDER}" folder was not found.`,
       remedy: 'Run this command from the root of the source repository.',
     });
-  const tests = findTests();
+  const tests = findTestsByFact();
   if (!tests.ok) return reportLevelErrors(output, tests.error);
-  const list = coverageOf(Object.keys(coreFacts), reasons, tests.value);
+  const list = computeFactCoverage(Object.keys(coreFacts), reasons, tests.value);
   if (json) output.line(JSON.stringify(list, null, 2));
   else for (const line of reportLines(list)) output.line(line);
   return list.some(isMissing) ? exitCodes.notWon : exitCodes.ok;
 }
 
 /** Matches facts with their tests. An exemption is reported only for a fact that has no tests. */
-export function coverageOf(
+export function computeFactCoverage(
   ids: readonly string[],
   exemptions: Readonly<Record<string, string>>,
   tests: TestsByFact,
@@ -67,7 +67,7 @@ function summaryLines(list: readonly FactCoverage[]): readonly string[] {
     ].join('');
   return [
     `${''.padEnd(SUBJECT_WIDTH)}${'facts'.padStart(5)}${'tested'.padStart(8)}${'exempt'.padStart(8)}${'missing'.padStart(8)}`,
-    ...Object.entries(SUBJECTS).flatMap(([prefix, name]) => {
+    ...Object.entries(FACT_SUBJECTS).flatMap(([prefix, name]) => {
       const facts = list.filter(({ id }) => id.startsWith(`${prefix}-`));
       return facts.length === 0 ? [] : [row(`${prefix} ${name}`, facts)];
     }),

@@ -91,7 +91,7 @@ export const CONFIDENCE_LABELS: Readonly<Record<string, string>> = {
 };
 
 /** Subject names by fact ID prefix. */
-export const SUBJECTS: Readonly<Record<string, string>> = {
+export const FACT_SUBJECTS: Readonly<Record<string, string>> = {
   Z: 'Version differences',
   N: 'Nodes',
   R: 'Resources',

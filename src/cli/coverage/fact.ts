@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { Help } from 'commander';
-import { exitCodes, type Output, reportLevelErrors, reportUsage } from '../output.ts';
-import { allFacts, CONFIDENCE_LABELS, type Fact, SUBJECTS } from './fact-catalog.ts';
-import { findTests, SCENARIO_FOLDER, type TestsByFact } from './find-tests.ts';
+import { exitCodes, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
+import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS, type Fact } from './fact-catalog.ts';
+import { findTestsByFact, SCENARIO_FOLDER, type TestsByFact } from './find-tests.ts';
 import { formatSource } from './public-sources.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
@@ -11,17 +11,17 @@ const LABEL_WIDTH = 14;
 const TEXT_WIDTH = 86;
 
 /** Runs `sim fact`. An ID prints a fact, a prefix lists its titles, and no argument lists the prefixes. */
-export function fact(args: readonly string[], output: Output): number {
+export function runFactCommand(args: readonly string[], output: Output): number {
   const requested = args.map(normalizeId);
-  const unknown = requested.find((id) => !Object.hasOwn(SUBJECTS, id) && !Object.hasOwn(allFacts, id));
+  const unknown = requested.find((id) => !Object.hasOwn(FACT_SUBJECTS, id) && !Object.hasOwn(allFacts, id));
   if (unknown !== undefined)
-    return reportUsage(output, {
+    return reportUsageError(output, {
       message: `Unknown fact "${unknown}".`,
-      remedy: `Specify an ID such as P-16, or one of these prefixes: ${Object.keys(SUBJECTS).join(' ')}.`,
+      remedy: `Specify an ID such as P-16, or one of these prefixes: ${Object.keys(FACT_SUBJECTS).join(' ')}.`,
     });
   if (requested.length === 0)
-    for (const [prefix, name] of Object.entries(SUBJECTS)) output.line(`${prefix.padEnd(3)}${name}`);
-  for (const prefix of requested.filter((id) => Object.hasOwn(SUBJECTS, id)))
+    for (const [prefix, name] of Object.entries(FACT_SUBJECTS)) output.line(`${prefix.padEnd(3)}${name}`);
+  for (const prefix of requested.filter((id) => Object.hasOwn(FACT_SUBJECTS, id)))
     for (const [id, { title }] of Object.entries(allFacts))
       if (id.startsWith(`${prefix}-`)) output.line(titleLine(id, title));
   const ids = requested.filter((id) => Object.hasOwn(allFacts, id));
@@ -36,7 +36,7 @@ const titleLine = (id: string, title: string): string => `${id.padEnd(6)}${title
 
 function printFacts(ids: readonly string[], output: Output): number {
   // The installed package includes the facts but not the tests.
-  const tests = existsSync(SCENARIO_FOLDER) ? findTests() : null;
+  const tests = existsSync(SCENARIO_FOLDER) ? findTestsByFact() : null;
   if (tests !== null && !tests.ok) return reportLevelErrors(output, tests.error);
   for (const [index, id] of ids.entries()) {
     const entry = allFacts[id];

@@ -2,9 +2,9 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
-import { readCases } from '../scenario.ts';
-import { shownPath } from '../text-file.ts';
-import { citationsIn } from './test-citations.ts';
+import { readScenarios } from '../scenario.ts';
+import { displayPath } from '../text-file.ts';
+import { findFactCitations } from './test-citations.ts';
 
 export const TEST_FOLDER = 'test';
 export const SCENARIO_FOLDER = join(TEST_FOLDER, 'scenarios');
@@ -13,24 +13,24 @@ export const SCENARIO_FOLDER = join(TEST_FOLDER, 'scenarios');
 export type TestsByFact = ReadonlyMap<string, readonly string[]>;
 
 /** Collects fact citations from all tests and scenarios. Fails if a scenario file is invalid. */
-export function findTests(): Result<TestsByFact, readonly LevelError[]> {
+export function findTestsByFact(): Result<TestsByFact, readonly LevelError[]> {
   const found = new Map<string, Set<string>>();
   const add = (id: string, test: string): void => {
     found.set(id, (found.get(id) ?? new Set()).add(test));
   };
   const errors: LevelError[] = [];
   for (const path of filesIn(SCENARIO_FOLDER, /\.yaml$/)) {
-    const read = readCases(path);
+    const read = readScenarios(path);
     if (!read.ok) errors.push(...read.error);
     else
       for (const scenario of read.value) {
-        const test = `${shownPath(path)}: ${scenario.id}`;
+        const test = `${displayPath(path)}: ${scenario.id}`;
         for (const id of [...idsInName(scenario.id), ...(scenario.cites ?? [])]) add(id, test);
       }
   }
   for (const path of filesIn(TEST_FOLDER, /\.test\.tsx?$/)) {
-    for (const { id, title } of citationsIn(readFileSync(path, 'utf8')))
-      add(id, `${shownPath(path)}: ${title}`);
+    for (const { id, title } of findFactCitations(readFileSync(path, 'utf8')))
+      add(id, `${displayPath(path)}: ${title}`);
   }
   return errors.length > 0
     ? err(errors)

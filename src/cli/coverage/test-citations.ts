@@ -14,7 +14,7 @@ interface Token {
  * Finds fact IDs in test titles and comments. Ignores other strings, comments before the first test, and
  * skipped tests. For a range of IDs, only the first and last are counted.
  */
-export function citationsIn(source: string): readonly Citation[] {
+export function findFactCitations(source: string): readonly Citation[] {
   const citations: Citation[] = [];
   let title: string | null = null;
   for (const { kind, content, from } of tokenize(source)) {

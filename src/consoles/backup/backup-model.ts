@@ -2,16 +2,16 @@ import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode } fr
 import { backupsOf } from '#domain/selectors';
 
 /** The backup destination entered in a wizard or on the Backup tab. */
-export interface Destination {
+export interface BackupDestination {
   readonly mediaType: 'tape' | 'file';
   readonly path: string;
 }
 
 /** Tape is selected initially. The path is the file name that Windows proposes. */
-export const firstDestination: Destination = { mediaType: 'tape', path: 'C:\\Backup.bkf' };
+export const defaultDestination: BackupDestination = { mediaType: 'tape', path: 'C:\\Backup.bkf' };
 
 /** Returns the `media` value for a command: `Tape` or the file path. */
-export function mediaOf({ mediaType, path }: Destination): string {
+export function getMediaName({ mediaType, path }: BackupDestination): string {
   return mediaType === 'tape' ? 'Tape' : path.trim();
 }
 
@@ -21,25 +21,25 @@ export function mediaOf({ mediaType, path }: Destination): string {
 export function backUpCommand(
   node: string,
   kind: BackupKind,
-  destination: Destination,
+  destination: BackupDestination,
 ): CommandOf<'backUpNode'> {
-  return { type: 'backUpNode', node, kind, media: mediaOf(destination) || ' ' };
+  return { type: 'backUpNode', node, kind, media: getMediaName(destination) || ' ' };
 }
 
 /** A row on the Restore and Manage Media tab. */
-export interface SetRow {
+export interface BackupSetRow {
   readonly id: string;
   readonly set: BackupSet;
 }
 
 /** Lists a computer's backup sets, newest first. */
-export function setRows(node: ComputerNode): readonly SetRow[] {
+export function listBackupSetRows(node: ComputerNode): readonly BackupSetRow[] {
   return backupsOf(node)
     .map((set) => ({ id: String(set.number), set }))
     .toReversed();
 }
 
 /** Returns the contents of a backup set in display order. The ASR floppy disk is not included. */
-export function contentsOf({ contents }: BackupSet): readonly BackupContent[] {
+export function getBackupContents({ contents }: BackupSet): readonly BackupContent[] {
   return contents;
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Job } from '#domain';
 import { formatDuration } from '#i18n';
 import { Button, Dialog } from '#ui';
-import { RunProgressPage } from '../shared/run-progress-page.tsx';
+import { SetupProgressPage } from '../shared/setup-progress-page.tsx';
 
 export interface BackupProgressProps {
   readonly job: Job;
@@ -34,7 +34,7 @@ export function BackupProgress({ job, node, now, onCancel, onClose }: BackupProg
       }
     >
       {isRunning ? (
-        <RunProgressPage
+        <SetupProgressPage
           job={job}
           now={now}
           listLabel={t('progress.steps')}

@@ -2,29 +2,29 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import { Button, CheckBox, GroupBox } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { backUpCommand, type Destination, firstDestination } from './backup-model.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { type BackupDestination, backUpCommand, defaultDestination } from './backup-model.ts';
 import { DestinationFields } from './destination-fields.tsx';
 
 export interface BackupTabProps {
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onStart: (command: Command) => void;
 }
 
 /** The Backup tab in Advanced Mode, which backs up only the System State. */
 export function BackupTab({ node, commands, onStart }: BackupTabProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
-  const [isTicked, setTicked] = useState(false);
-  const [destination, setDestination] = useState<Destination>(firstDestination);
+  const [isSelected, setSelected] = useState(false);
+  const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
   const command = backUpCommand(node, 'systemState', destination);
   const verdict = commands.query(command);
-  const reason = isTicked ? reasonText(verdict) : t('backupTab.nothing');
+  const reason = isSelected ? getRejectionMessage(verdict) : t('backupTab.nothing');
   return (
     <div className="bk-tab">
       <GroupBox label={t('backupTab.what')}>
-        <CheckBox isChecked={isTicked} onChange={setTicked}>
+        <CheckBox isChecked={isSelected} onChange={setSelected}>
           {t('backupTab.systemState')}
         </CheckBox>
         <p className="k-note">{t('backupTab.hint')}</p>
@@ -34,7 +34,7 @@ export function BackupTab({ node, commands, onStart }: BackupTabProps): ReactNod
       </GroupBox>
       <div className="k-end">
         <Button
-          isDisabled={!isTicked || !verdict.ok}
+          isDisabled={!isSelected || !verdict.ok}
           reason={reason === '' ? undefined : reason}
           onPress={() => onStart(command)}
         >

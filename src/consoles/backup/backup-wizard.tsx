@@ -1,17 +1,17 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackupKind, Command } from '#domain';
-import { Button, RadioGroup, Wizard, WizardNote, type WizardPage } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { backUpCommand, type Destination, firstDestination } from './backup-model.ts';
+import { Button, RadioGroup, Wizard, WizardError, type WizardPage } from '#ui';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { type BackupDestination, backUpCommand, defaultDestination } from './backup-model.ts';
 import { DestinationFields } from './destination-fields.tsx';
 
 export interface BackupWizardProps {
   /** Selects the Automated System Recovery Preparation Wizard or the general Backup Wizard. */
   readonly variant: 'asr' | 'backup';
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   /** Submits the command and returns whether it was accepted. */
   readonly onFinish: (command: Command) => boolean;
   readonly onCancel: () => void;
@@ -25,10 +25,10 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
   const { variant, node, commands, onAdvanced } = props;
   const { t } = useTranslation('consoles-backup');
   const [kind, setKind] = useState<BackupKind>('asr');
-  const [destination, setDestination] = useState<Destination>(firstDestination);
+  const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
   const command = backUpCommand(node, kind, destination);
   const verdict = commands.query(command);
-  const blocked = reasonText(verdict);
+  const blocked = getRejectionMessage(verdict);
   const pages: readonly WizardPage[] = [
     {
       id: 'welcome',
@@ -66,7 +66,7 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
       content: (
         <div className="k-stack">
           <DestinationFields destination={destination} onChange={setDestination} verdict={verdict} />
-          <WizardNote reason={blocked} />
+          <WizardError reason={blocked} />
         </div>
       ),
     },

@@ -2,7 +2,7 @@ import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, ComputerNode, Job, Verdict, World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import {
   Button,
   ConsoleFrame,
@@ -15,17 +15,17 @@ import {
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { reasonText } from '../shared/reason-text.ts';
-import { newestRun } from '../shared/run-progress.ts';
-import { type Commands, useCommands } from '../shared/use-commands.tsx';
-import { BackupRun, Floppy } from './backup-run.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import { findLatestJob } from '../shared/setup-progress.ts';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { AsrFloppyPrompt, BackupJobDialog } from './backup-job-dialog.tsx';
 import { BackupTab } from './backup-tab.tsx';
 import { BackupWizard } from './backup-wizard.tsx';
 import { RestoreTab } from './restore-tab.tsx';
 import '../shared/windows-consoles.css';
 import './backup.css';
 
-const kinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
+const backupJobKinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
 
 /** The Backup utility. It starts in wizard mode and can switch to the tabbed Advanced Mode. */
 export function Backup({ session, node, world }: ConsoleProps): ReactNode {
@@ -33,8 +33,8 @@ export function Backup({ session, node, world }: ConsoleProps): ReactNode {
   useWindowTitle(t('title'));
   const close = useCloseWindow();
   const commands = useCommands(session);
-  const computer = nodeNamed(world, node);
-  const job = computer === undefined ? null : newestRun(world, computer, kinds);
+  const computer = findNodeByName(world, node);
+  const job = computer === undefined ? null : findLatestJob(world, computer, backupJobKinds);
   const [mode, setMode] = useState<'wizard' | 'advanced'>(job?.state === 'running' ? 'advanced' : 'wizard');
   const [watched, setWatched] = useState<string | null>(job?.state === 'running' ? job.id : null);
   const [dialog, setDialog] = useState<'asr' | 'backup' | 'floppy' | null>(null);
@@ -42,7 +42,7 @@ export function Backup({ session, node, world }: ConsoleProps): ReactNode {
   if (computer === undefined) return null;
   const start = (command: Command): boolean => {
     if (!commands.submit(command).ok) return false;
-    setWatched(newestRun(session.frame().world, computer, kinds)?.id ?? null);
+    setWatched(findLatestJob(session.frame().world, computer, backupJobKinds)?.id ?? null);
     setMode('advanced');
     setDialog(null);
     return true;
@@ -73,7 +73,7 @@ export function Backup({ session, node, world }: ConsoleProps): ReactNode {
       <Tabs {...context} tab={tab} onTab={setTab} onStart={start} onWizard={setDialog} />
       <Dialogs dialog={dialog} {...context} onFinish={start} onClose={() => setDialog(null)} />
       {job !== null && job.id === watched ? (
-        <BackupRun job={job} {...context} onClose={() => setWatched(null)} />
+        <BackupJobDialog job={job} {...context} onClose={() => setWatched(null)} />
       ) : null}
     </ConsoleFrame>
   );
@@ -110,7 +110,7 @@ function toolsMenu(
       id: 'floppy',
       label: t('menu.floppy'),
       isDisabled: !floppy.ok,
-      reason: reasonText(floppy),
+      reason: getRejectionMessage(floppy),
       onAction: () => on.onDialog('floppy'),
     },
     { id: 'line', kind: 'separator' },
@@ -122,7 +122,7 @@ interface DialogsProps {
   readonly dialog: 'asr' | 'backup' | 'floppy' | null;
   readonly world: World;
   readonly computer: ComputerNode;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onFinish: (command: Command) => boolean;
   readonly onClose: () => void;
 }
@@ -130,7 +130,7 @@ interface DialogsProps {
 function Dialogs({ dialog, world, computer, commands, onFinish, onClose }: DialogsProps): ReactNode {
   if (dialog === null) return null;
   if (dialog === 'floppy')
-    return <Floppy computer={computer} world={world} commands={commands} onClose={onClose} />;
+    return <AsrFloppyPrompt computer={computer} world={world} commands={commands} onClose={onClose} />;
   const { name } = computer;
   return (
     <BackupWizard variant={dialog} node={name} commands={commands} onFinish={onFinish} onCancel={onClose} />
@@ -140,7 +140,7 @@ function Dialogs({ dialog, world, computer, commands, onFinish, onClose }: Dialo
 interface TabsProps {
   readonly world: World;
   readonly computer: ComputerNode;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly tab: string;
   readonly onTab: (tab: string) => void;
   readonly onStart: (command: Command) => void;

@@ -2,12 +2,12 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Reason, Verdict } from '#domain';
 import { Icon, RadioGroup, TextField } from '#ui';
-import { textOfReason } from '../shared/reason-text.ts';
-import type { Destination } from './backup-model.ts';
+import { translateReason } from '../shared/reason-text.ts';
+import type { BackupDestination } from './backup-model.ts';
 
 export interface DestinationFieldsProps {
-  readonly destination: Destination;
-  readonly onChange: (destination: Destination) => void;
+  readonly destination: BackupDestination;
+  readonly onChange: (destination: BackupDestination) => void;
   /** The engine's verdict on backing up to this destination. */
   readonly verdict: Verdict;
 }
@@ -37,7 +37,7 @@ export function DestinationFields({ destination, onChange, verdict }: Destinatio
       {warnings.map((warning) => (
         <p className="k-warnings" role="status" key={warning.reason}>
           <Icon name="event-warning" />
-          <span>{textOfReason(warning)}</span>
+          <span>{translateReason(warning)}</span>
         </p>
       ))}
     </div>

@@ -4,14 +4,14 @@ import type { Command, ComputerNode, World } from '#domain';
 import { formatClock } from '#i18n';
 import { Button, type ListColumn, ListView } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { contentsOf, type SetRow, setRows } from './backup-model.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { type BackupSetRow, getBackupContents, listBackupSetRows } from './backup-model.ts';
 
 export interface RestoreTabProps {
   readonly world: World;
   readonly computer: ComputerNode;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onStart: (command: Command) => void;
 }
 
@@ -22,10 +22,10 @@ export function RestoreTab({ world, computer, commands, onStart }: RestoreTabPro
   const { t } = useTranslation('consoles-backup');
   const [selected, setSelected] = useState<string | null>(null);
   const columns = useColumns(world);
-  const rows = setRows(computer);
+  const rows = listBackupSetRows(computer);
   const chosen = rows.find(({ id }) => id === selected);
-  const contentsText = ({ set }: SetRow) =>
-    contentsOf(set)
+  const contentsText = ({ set }: BackupSetRow) =>
+    getBackupContents(set)
       .map((part) => t(`content.${part}`))
       .join(', ');
   const command: Command = {
@@ -34,12 +34,12 @@ export function RestoreTab({ world, computer, commands, onStart }: RestoreTabPro
     backup: Number(selected ?? 0),
   };
   const verdict = commands.query(command);
-  const reason = selected === null ? t('restore.choose') : reasonText(verdict);
+  const reason = selected === null ? t('restore.choose') : getRejectionMessage(verdict);
   return (
     <div className="bk-tab">
       <p>{rows.length === 0 ? t('restore.none') : t('restore.text')}</p>
       <div className="bk-list">
-        <ListView<SetRow>
+        <ListView<BackupSetRow>
           label={t('restore.list')}
           columns={columns}
           rows={rows}
@@ -63,9 +63,9 @@ export function RestoreTab({ world, computer, commands, onStart }: RestoreTabPro
   );
 }
 
-function useColumns(world: World): readonly ListColumn<SetRow>[] {
+function useColumns(world: World): readonly ListColumn<BackupSetRow>[] {
   const { t, i18n } = useTranslation(['consoles-backup', 'events']);
-  const madeAt = ({ set }: SetRow) =>
+  const madeAt = ({ set }: BackupSetRow) =>
     `${formatDate(world.startsAtMs, set.madeAt, i18n.language)} ${formatClock(world.startsAtMs + set.madeAt)}`;
   return [
     { id: 'madeAt', label: t('restore.madeAt'), text: madeAt, sortBy: ({ set }) => set.madeAt, width: 140 },
@@ -79,7 +79,7 @@ function useColumns(world: World): readonly ListColumn<SetRow>[] {
       id: 'contents',
       label: t('restore.contents'),
       text: ({ set }) =>
-        contentsOf(set)
+        getBackupContents(set)
           .map((part) => t(`content.${part}`))
           .join(', '),
       width: 270,

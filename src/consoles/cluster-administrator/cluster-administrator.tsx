@@ -1,38 +1,38 @@
 import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, MenuBar, MessageBox, StatusBar, ToolBar, useRefresh, useWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useHelpTopic } from '../shared/help.ts';
 import { warningTexts } from '../shared/reason-text.ts';
-import { type Commands, useCommands } from '../shared/use-commands.tsx';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { ClusterDialogs } from './cluster-dialogs.tsx';
 import type { DialogRequest } from './dialog-request.ts';
 import type { ClusterObject } from './model/cluster-object.ts';
-import { type Connection, type ConnectionProblem, connectionProblem } from './model/connection.ts';
+import { type Connection, type ConnectionProblem, findConnectionProblem } from './model/connection.ts';
 import {
+  buildContextMenu,
+  buildFileMenu,
   type CommandAction,
-  dropAction,
-  fileMenu,
+  getDropAction,
   type MenuAction,
-  type ModelItem,
-  objectMenu,
+  type MenuItemModel,
 } from './model/menu.ts';
 import { renamableName } from './model/rename.ts';
-import { busyGroups } from './model/states.ts';
-import { childShowing, clusterTree, findRow } from './model/tree.ts';
-import { clusterMenus, clusterTools, type ViewSwitches } from './views/cluster-menus.ts';
+import { countPendingGroups } from './model/states.ts';
+import { buildClusterTree, findChildRow, findRow } from './model/tree.ts';
+import { buildClusterMenuBar, buildClusterToolbar, type ViewOptions } from './views/cluster-menus.ts';
 import {
   type ClusterPane,
   ClusterPanes,
   type ClusterSelection,
+  countListedObjects,
+  findContainingPane,
   initialSelection,
-  objectCount,
-  paneOf,
   selectedObject,
 } from './views/cluster-panes.tsx';
-import { menuEntries } from './views/menu-entries.tsx';
+import { toMenuEntries } from './views/menu-entries.tsx';
 import { useGroupDrag } from './views/use-group-drag.tsx';
 import './cluster-administrator.css';
 
@@ -43,14 +43,14 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   const { connection, setConnection, problem, isConnected } = useConnection(node, world);
   const [dialog, setDialog] = useState<DialogRequest | null>({ kind: 'openConnection' });
   const [selection, setSelection] = useState(initialSelection);
-  const [shown, setShown] = useState<ViewSwitches>({ toolBar: true, statusBar: true });
+  const [shown, setShown] = useState<ViewOptions>({ toolBar: true, statusBar: true });
   const clusterName = isConnected ? (world.cluster?.name ?? '') : '';
   useWindowTitle(
     isConnected ? t('titleConnected', { cluster: clusterName }) : t('desktop.console.cluster-administrator'),
   );
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
-  const itemsIn = (pane: ClusterPane) => (isConnected ? menuIn(world, selection, pane, commands) : []);
+  const itemsIn = (pane: ClusterPane) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);
   const items = itemsIn(selection.pane);
   const frame = {
     t,
@@ -65,8 +65,10 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   };
   return (
     <ConsoleFrame
-      menuBar={<MenuBar menus={clusterMenus(frame)} label={t('pane.menuBar')} />}
-      toolBar={shown.toolBar ? <ToolBar label={t('pane.toolBar')} items={clusterTools(frame)} /> : undefined}
+      menuBar={<MenuBar menus={buildClusterMenuBar(frame)} label={t('pane.menuBar')} />}
+      toolBar={
+        shown.toolBar ? <ToolBar label={t('pane.toolBar')} items={buildClusterToolbar(frame)} /> : undefined
+      }
       statusBar={
         shown.statusBar ? <Status world={world} isConnected={isConnected} selection={selection} /> : undefined
       }
@@ -84,9 +86,9 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
       {connection !== null && problem !== null ? (
         <LostConnection
           problem={problem}
-          onAnswer={(again) => {
+          onAnswer={(reconnect) => {
             setConnection(null);
-            setDialog(again ? { kind: 'openConnection' } : null);
+            setDialog(reconnect ? { kind: 'openConnection' } : null);
           }}
         />
       ) : (
@@ -109,14 +111,14 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
 }
 
 /** Returns the File menu items for the object that is selected in `pane`. */
-function menuIn(
+function getPaneMenu(
   world: World,
   selection: ClusterSelection,
   pane: ClusterPane,
-  commands: Commands,
-): readonly ModelItem[] {
+  commands: CommandRunner,
+): readonly MenuItemModel[] {
   const object = selectedObject(world, selection, pane);
-  return object === null ? [] : fileMenu(world, object, commands.query);
+  return object === null ? [] : buildFileMenu(world, object, commands.query);
 }
 
 /** The status bar: object count, number of pending groups and cluster name. */
@@ -131,11 +133,11 @@ function Status({
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   if (!isConnected) return <StatusBar parts={[t('status.closed'), '']} />;
-  const busy = busyGroups(world);
+  const busy = countPendingGroups(world);
   return (
     <StatusBar
       parts={[
-        t('status.objects', { count: objectCount(world, selection) }),
+        t('status.objects', { count: countListedObjects(world, selection) }),
         busy === 0 ? '' : t('status.busy', { count: busy }),
         world.cluster?.name ?? '',
       ]}
@@ -146,9 +148,9 @@ function Status({
 /** Tracks this window's connection to the cluster and whether it still works. */
 function useConnection(node: string, world: World) {
   const [connection, setConnection] = useState<Connection | null>(null);
-  const from = nodeNamed(world, node);
+  const from = findNodeByName(world, node);
   const problem =
-    connection === null || from === undefined ? null : connectionProblem(world, from, connection);
+    connection === null || from === undefined ? null : findConnectionProblem(world, from, connection);
   const isConnected = connection !== null && problem === null && world.cluster !== null;
   return { connection, setConnection, problem, isConnected };
 }
@@ -156,9 +158,9 @@ function useConnection(node: string, world: World) {
 interface CommandPanesProps {
   readonly world: World;
   readonly isConnected: boolean;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   /** Returns the menu items for the selection in a pane. Keyboard shortcuts run these items. */
-  readonly itemsIn: (pane: ClusterPane) => readonly ModelItem[];
+  readonly itemsIn: (pane: ClusterPane) => readonly MenuItemModel[];
   readonly run: (action: MenuAction) => void;
   readonly setDialog: (dialog: DialogRequest | null) => void;
   readonly selection: ClusterSelection;
@@ -171,21 +173,21 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   useSelectionHelp(props);
   const { onPointerDown, drag } = useGroupDrag({
-    canDrag: (key) => isConnected && draggable.includes(objectAt(world, key)?.kind),
+    canDrag: (key) => isConnected && draggableKinds.includes(objectAt(world, key)?.kind),
     canDrop: (fromKey, toKey) => droppedAction(world, fromKey, toKey) !== null,
     onDrop: (fromKey, toKey) => {
       const action = droppedAction(world, fromKey, toKey);
       if (action !== null) run(action);
     },
   });
-  const workIn = (target: EventTarget) => {
-    const pane = paneOf(target) ?? selection.pane;
+  const activatePane = (target: EventTarget) => {
+    const pane = findContainingPane(target) ?? selection.pane;
     if (pane !== selection.pane) setSelection({ ...selection, pane });
   };
   const onOpen = (opened: ClusterObject) => {
-    const root = clusterTree(world);
+    const root = buildClusterTree(world);
     const row = root === null ? null : findRow(root, selection.treeKey);
-    const child = row === null ? null : childShowing(row, opened);
+    const child = row === null ? null : findChildRow(row, opened);
     if (child !== null) setSelection({ ...selection, treeKey: child.key, listKey: null, pane: 'list' });
     else setDialog({ kind: 'properties', object: opened });
   };
@@ -193,16 +195,18 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
     // biome-ignore lint/a11y/noStaticElementInteractions: the menus provide a keyboard alternative to dragging
     <div
       className="cluadmin-panes"
-      data-busy={isConnected && busyGroups(world) > 0 ? 'yes' : undefined}
+      data-busy={isConnected && countPendingGroups(world) > 0 ? 'yes' : undefined}
       data-dragging={drag === null ? undefined : drag.overKey === null ? 'no' : 'yes'}
       onPointerDownCapture={(event) => {
-        workIn(event.target);
+        activatePane(event.target);
         // Use the capture phase because lists and trees stop the event from bubbling.
         onPointerDown(event);
       }}
-      onKeyDown={(event) => onShortcut(event, itemsIn(paneOf(event.target) ?? selection.pane), run)}
+      onKeyDown={(event) =>
+        onShortcut(event, itemsIn(findContainingPane(event.target) ?? selection.pane), run)
+      }
       onKeyDownCapture={(event) => {
-        if (!passingKeys.includes(event.key)) workIn(event.target);
+        if (!nonActivatingKeys.includes(event.key)) activatePane(event.target);
       }}
     >
       {isConnected ? (
@@ -210,7 +214,7 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
           world={world}
           selection={selection}
           onSelection={setSelection}
-          menuOf={(target) => menuEntries(objectMenu(world, target, commands.query), t, run)}
+          menuOf={(target) => toMenuEntries(buildContextMenu(world, target, commands.query), t, run)}
           onOpen={onOpen}
         />
       ) : (
@@ -239,7 +243,7 @@ function LostConnection({
   onAnswer,
 }: {
   problem: ConnectionProblem;
-  onAnswer: (again: boolean) => void;
+  onAnswer: (reconnect: boolean) => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -258,7 +262,7 @@ function LostConnection({
 
 /** Returns the object for a tree or list row key. */
 function objectAt(world: World, key: string): ClusterObject | null {
-  const root = clusterTree(world);
+  const root = buildClusterTree(world);
   const row = root === null ? null : findRow(root, key);
   if (row !== null) return row.object;
   if (key.startsWith('grp:')) return { kind: 'group', id: key as `grp:${string}` };
@@ -273,29 +277,29 @@ function nameAt(world: World, key: string | null): string | null {
   return node === null ? renamableName(world, object) : (world.entities.node[node]?.name ?? null);
 }
 
-const draggable: readonly (ClusterObject['kind'] | undefined)[] = ['group', 'resource'];
+const draggableKinds: readonly (ClusterObject['kind'] | undefined)[] = ['group', 'resource'];
 
 function droppedAction(world: World, fromKey: string, toKey: string): CommandAction | null {
   const [dragged, target] = [objectAt(world, fromKey), objectAt(world, toKey)];
-  return dragged === null || target === null ? null : dropAction(world, dragged, target);
+  return dragged === null || target === null ? null : getDropAction(world, dragged, target);
 }
 
 function runAction(
   action: MenuAction,
-  commands: Commands,
+  commands: CommandRunner,
   setDialog: (dialog: DialogRequest | null) => void,
 ): void {
-  if (action.kind === 'command') ask(action.command, action.question, commands, setDialog);
+  if (action.kind === 'command') confirmAndSubmit(action.command, action.question, commands, setDialog);
   else setDialog(action);
 }
 
 /**
  * Submits a command. Asks for confirmation first if the action requires it or the engine returns warnings.
  */
-function ask(
+function confirmAndSubmit(
   command: Command,
   question: Extract<MenuAction, { kind: 'command' }>['question'],
-  commands: Commands,
+  commands: CommandRunner,
   setDialog: (dialog: DialogRequest | null) => void,
 ): void {
   const verdict = commands.query(command);
@@ -308,13 +312,13 @@ function ask(
 }
 
 /** Keys that do not make the focused pane the active one. */
-const passingKeys: readonly string[] = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'F10', 'Escape'];
+const nonActivatingKeys: readonly string[] = ['Tab', 'Shift', 'Control', 'Alt', 'Meta', 'F10', 'Escape'];
 
 const shortcuts: Readonly<Record<string, string>> = { Delete: 'delete', F2: 'rename' };
 
 function onShortcut(
   event: KeyboardEvent,
-  items: readonly ModelItem[],
+  items: readonly MenuItemModel[],
   run: (action: MenuAction) => void,
 ): void {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey) return;

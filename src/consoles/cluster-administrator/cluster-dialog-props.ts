@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import type { Session } from '#session';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 
 /** Props shared by all Cluster Administrator dialogs. */
 export interface ClusterDialogProps {
@@ -8,6 +8,6 @@ export interface ClusterDialogProps {
   /** The name of the server that the console runs on. */
   readonly node: string;
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }

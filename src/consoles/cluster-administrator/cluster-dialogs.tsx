@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { MessageBox } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ClusterDialogProps } from './cluster-dialog-props.ts';
 import type { DialogRequest } from './dialog-request.ts';
-import { type Connection, connect } from './model/connection.ts';
+import { type Connection, connectToCluster } from './model/connection.ts';
 import { PropertiesDialog } from './properties/properties-dialog.tsx';
 import { OpenConnectionDialog } from './views/open-connection-dialog.tsx';
 import { RenameDialog } from './views/rename-dialog.tsx';
@@ -38,7 +38,9 @@ export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
     case 'newCluster':
       return <NewClusterWizard {...common} onFinished={() => connectLocally(rest, onConnected, onClose)} />;
     case 'addNodes':
-      return <AddNodesWizard {...common} onFinished={() => connectAnywhere(rest, onConnected, onClose)} />;
+      return (
+        <AddNodesWizard {...common} onFinished={() => connectLocallyOrByName(rest, onConnected, onClose)} />
+      );
     case 'newGroup':
       return (
         <NewGroupWizard
@@ -67,7 +69,7 @@ export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
     case 'properties':
       return <PropertiesDialog {...common} object={dialog.object} />;
     case 'question':
-      return <QuestionBox {...common} dialog={dialog} />;
+      return <ConfirmationBox {...common} dialog={dialog} />;
     case 'created':
       return <CreatedBox dialog={dialog} onClose={onClose} />;
     default:
@@ -76,40 +78,48 @@ export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
 }
 
 type Connected = ClusterDialogsProps['onConnected'];
-type Place = Pick<ClusterDialogProps, 'session' | 'node'>;
+type ConnectionSource = Pick<ClusterDialogProps, 'session' | 'node'>;
 
-function connectLocally({ session, node }: Place, onConnected: Connected, otherwise: () => void): void {
-  tryToConnect({ session, node }, '.', onConnected, otherwise);
+function connectLocally(
+  { session, node }: ConnectionSource,
+  onConnected: Connected,
+  onFailure: () => void,
+): void {
+  tryToConnect({ session, node }, '.', onConnected, onFailure);
 }
 
 /** Tries a local connection, then the cluster name. Add Nodes can run on a computer outside the cluster. */
-function connectAnywhere({ session, node }: Place, onConnected: Connected, otherwise: () => void): void {
+function connectLocallyOrByName(
+  { session, node }: ConnectionSource,
+  onConnected: Connected,
+  onFailure: () => void,
+): void {
   const name = session.frame().world.cluster?.name ?? '.';
   tryToConnect({ session, node }, '.', onConnected, () =>
-    tryToConnect({ session, node }, name, onConnected, otherwise),
+    tryToConnect({ session, node }, name, onConnected, onFailure),
   );
 }
 
 function tryToConnect(
-  { session, node }: Place,
+  { session, node }: ConnectionSource,
   name: string,
   onConnected: Connected,
-  otherwise: () => void,
+  onFailure: () => void,
 ): void {
   const { world } = session.frame();
-  const from = nodeNamed(world, node);
-  const attempt = from === undefined ? null : connect(world, from, name);
+  const from = findNodeByName(world, node);
+  const attempt = from === undefined ? null : connectToCluster(world, from, name);
   if (attempt?.ok) onConnected(attempt.connection);
-  else otherwise();
+  else onFailure();
 }
 
-function QuestionBox({
+function ConfirmationBox({
   dialog,
   commands,
   onClose,
 }: {
   dialog: Extract<DialogRequest, { kind: 'question' }>;
-  commands: Commands;
+  commands: CommandRunner;
   onClose: () => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { ConsoleFrame, KitLanguage, StatusBar } from '#ui';
-import { ClusterPanes, initialSelection, objectCount } from './views/cluster-panes.tsx';
+import { AriaLocaleProvider, ConsoleFrame, StatusBar } from '#ui';
+import { ClusterPanes, countListedObjects, initialSelection } from './views/cluster-panes.tsx';
 import './cluster-administrator.css';
 
 /** A read-only Cluster Administrator view of a world, used by the debrief's time slider. */
@@ -17,14 +17,16 @@ export function ClusterStateView({ world }: { readonly world: World }): ReactNod
     );
   }
   return (
-    <KitLanguage>
+    <AriaLocaleProvider>
       <div className="classic cluster-state-view">
         <ConsoleFrame
-          statusBar={<StatusBar parts={[t('status.objects', { count: objectCount(world, selection) })]} />}
+          statusBar={
+            <StatusBar parts={[t('status.objects', { count: countListedObjects(world, selection) })]} />
+          }
         >
           <ClusterPanes world={world} selection={selection} onSelection={setSelection} />
         </ConsoleFrame>
       </div>
-    </KitLanguage>
+    </AriaLocaleProvider>
   );
 }

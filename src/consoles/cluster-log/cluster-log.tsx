@@ -1,13 +1,13 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, ConsoleFrame, LineList, MenuBar, StatusBar, useCloseWindow, useWindowKeys } from '#ui';
-import { lineText } from '../shared/cluster-log-line.ts';
+import { Button, ConsoleFrame, LineList, MenuBar, StatusBar, useCloseWindow, useWindowShortcuts } from '#ui';
+import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
-import { findIn, type Search } from '../shared/find-in.ts';
+import { findNextMatch, type SearchQuery } from '../shared/find-next-match.ts';
 import { GoToDialog } from './go-to-dialog.tsx';
-import { explanation, isFiltering, meaning, noFilter } from './log-lines.ts';
-import { logKeys, logMenus } from './log-menus.ts';
+import { describeComponentAndSeverity, explainLogLine, isFilterActive, noFilter } from './log-lines.ts';
+import { logMenus, logShortcuts } from './log-menus.ts';
 import { type ClusterLogState, useClusterLog } from './use-cluster-log.ts';
 import '../shared/windows-consoles.css';
 
@@ -19,32 +19,32 @@ export function ClusterLog({ node, world }: ConsoleProps): ReactNode {
   const { startsAtMs } = world;
   const log = useClusterLog(world, node);
   const [isFinding, setFinding] = useState(false);
-  const [isGoing, setGoing] = useState(false);
-  const [search, setSearch] = useState<Search>({ wanted: '', direction: 'next' });
+  const [isGoToOpen, setGoToOpen] = useState(false);
+  const [search, setSearch] = useState<SearchQuery>({ wanted: '', direction: 'next' });
   const [copied, setCopied] = useState('');
-  const find = (wanted: Search) => findNext(log, wanted, startsAtMs);
-  const deeds = {
+  const find = (wanted: SearchQuery) => findNext(log, wanted, startsAtMs);
+  const actions = {
     log,
     close: useCloseWindow(),
     openFind: () => setFinding(true),
-    openGoTo: () => setGoing(true),
-    findAgain: (direction: Search['direction']) =>
+    openGoTo: () => setGoToOpen(true),
+    findAgain: (direction: SearchQuery['direction']) =>
       search.wanted.trim() === '' ? setFinding(true) : void find({ ...search, direction }),
     copy: () => {
       if (log.selected === null) return;
-      copy(lineText(log.selected, startsAtMs)).then((done) =>
+      copy(formatClusterLogLine(log.selected, startsAtMs)).then((done) =>
         setCopied(t(done ? 'window.copied' : 'window.notCopied')),
       );
     },
   };
-  useWindowKeys(isFinding || isGoing ? [] : logKeys(deeds));
-  const forgetCopy = useCallback(() => setCopied(''), []);
-  const count = isFiltering(log.filter)
+  useWindowShortcuts(isFinding || isGoToOpen ? [] : logShortcuts(actions));
+  const clearCopyStatus = useCallback(() => setCopied(''), []);
+  const count = isFilterActive(log.filter)
     ? t('window.filtered', { shown: log.shown.length, all: log.size })
     : t('window.lines', { lines: log.size });
   return (
     <ConsoleFrame
-      menuBar={<MenuBar menus={logMenus(t, deeds)} />}
+      menuBar={<MenuBar menus={logMenus(t, actions)} />}
       statusBar={
         <StatusBar
           parts={[
@@ -57,28 +57,28 @@ export function ClusterLog({ node, world }: ConsoleProps): ReactNode {
       }
     >
       <div className="k-log">
-        <Strips log={log} />
-        <Lines log={log} node={node} startsAtMs={startsAtMs} onChosen={forgetCopy} />
-        <About log={log} />
+        <HiddenLineBanners log={log} />
+        <LogLines log={log} node={node} startsAtMs={startsAtMs} onChosen={clearCopyStatus} />
+        <LineExplanation log={log} />
       </div>
       {isFinding ? (
         <FindDialog
           title={t('find.title')}
           help={t('find.help')}
-          nothing={t('find.nothing')}
+          notFoundText={t('find.nothing')}
           search={search}
           onSearch={setSearch}
           onFind={find}
           onClose={() => setFinding(false)}
         />
       ) : null}
-      {isGoing ? <GoToDialog log={log} onClose={() => setGoing(false)} /> : null}
+      {isGoToOpen ? <GoToDialog log={log} onClose={() => setGoToOpen(false)} /> : null}
     </ConsoleFrame>
   );
 }
 
 /** Explains the selected line and the component that logged it. */
-function About({ log: { selected, size } }: { log: ClusterLogState }): ReactNode {
+function LineExplanation({ log: { selected, size } }: { log: ClusterLogState }): ReactNode {
   const { t } = useTranslation('cluster-log');
   const hint = size === 0 ? '' : t('window.choose');
   return (
@@ -88,8 +88,8 @@ function About({ log: { selected, size } }: { log: ClusterLogState }): ReactNode
         hint
       ) : (
         <>
-          <p>{meaning(selected)}</p>
-          <p>{explanation(selected)}</p>
+          <p>{explainLogLine(selected)}</p>
+          <p>{describeComponentAndSeverity(selected)}</p>
         </>
       )}
     </section>
@@ -103,11 +103,16 @@ interface LinesProps {
   readonly onChosen: () => void;
 }
 
-function Lines({ log, node, startsAtMs, onChosen }: LinesProps): ReactNode {
+function LogLines({ log, node, startsAtMs, onChosen }: LinesProps): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { drawn, selected, select } = log;
   const lines = useMemo(
-    () => drawn.map((line) => ({ id: line.id, text: lineText(line, startsAtMs), tone: tones[line.level] })),
+    () =>
+      drawn.map((line) => ({
+        id: line.id,
+        text: formatClusterLogLine(line, startsAtMs),
+        tone: tones[line.level],
+      })),
     [drawn, startsAtMs],
   );
   const choose = useCallback(
@@ -131,12 +136,12 @@ function Lines({ log, node, startsAtMs, onChosen }: LinesProps): ReactNode {
 }
 
 /** Banners that report filtered, overwritten or not yet rendered lines. */
-function Strips({ log }: { log: ClusterLogState }): ReactNode {
+function HiddenLineBanners({ log }: { log: ClusterLogState }): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { shown, drawn, overwritten, size, filter } = log;
   return (
     <>
-      {isFiltering(filter) ? (
+      {isFilterActive(filter) ? (
         <div className="k-strip">
           <span>{t('window.filtered', { shown: shown.length, all: size })}</span>
           <Button onPress={() => log.setFilter(noFilter)}>{t('window.clear')}</Button>
@@ -156,9 +161,9 @@ function Strips({ log }: { log: ClusterLogState }): ReactNode {
 }
 
 /** Selects the next match and returns its text, or null if there is none. */
-function findNext(log: ClusterLogState, search: Search, startsAtMs: number): string | null {
-  const textOf = (line: Parameters<typeof lineText>[0]) => lineText(line, startsAtMs);
-  const found = findIn(log.shown, log.selected?.id ?? null, search, textOf);
+function findNext(log: ClusterLogState, search: SearchQuery, startsAtMs: number): string | null {
+  const textOf = (line: Parameters<typeof formatClusterLogLine>[0]) => formatClusterLogLine(line, startsAtMs);
+  const found = findNextMatch(log.shown, log.selected?.id ?? null, search, textOf);
   if (found === null) return null;
   log.select(found.id);
   return textOf(found);

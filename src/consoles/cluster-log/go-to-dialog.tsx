@@ -8,10 +8,10 @@ export function GoToDialog({ log, onClose }: { log: ClusterLogState; onClose: ()
   const { t } = useTranslation(['cluster-log', 'ui']);
   const { shown, selected, select } = log;
   const [number, setNumber] = useState(selected === null ? shown.length : shown.indexOf(selected) + 1);
-  const wanted = shown[number - 1];
+  const targetLine = shown[number - 1];
   const go = () => {
-    if (wanted === undefined) return;
-    select(wanted.id);
+    if (targetLine === undefined) return;
+    select(targetLine.id);
     onClose();
   };
   return (
@@ -22,7 +22,7 @@ export function GoToDialog({ log, onClose }: { log: ClusterLogState; onClose: ()
       onSubmit={go}
       buttons={
         <>
-          <Button type="submit" isDefault isDisabled={wanted === undefined}>
+          <Button type="submit" isDefault isDisabled={targetLine === undefined}>
             {t('goTo.go')}
           </Button>
           <Button onPress={onClose}>{t('ui:button.cancel')}</Button>

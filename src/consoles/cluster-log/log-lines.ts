@@ -1,9 +1,9 @@
-import { clusterLogComponentKey, clusterLogLevelKey, clusterLogMeaning } from '#content';
+import { clusterLogComponentKey, clusterLogLevelKey, explainClusterLogLine } from '#content';
 import type { ClusterLogComponent, ClusterLogLine } from '#domain/selectors';
 import { translate } from '#i18n';
 
 /** The Cluster service components, in menu order. */
-export const components = [
+export const logComponents = [
   'INIT',
   'JOIN',
   'NM',
@@ -28,23 +28,26 @@ export interface LogFilter {
 export const noFilter: LogFilter = { component: null, problemsOnly: false };
 
 /** Returns an explanation of the line, including its supporting fact. */
-export function meaning({ type }: ClusterLogLine): string {
-  return translate('cluster-log:window.about', { ...clusterLogMeaning(type, translate) });
+export function explainLogLine({ type }: ClusterLogLine): string {
+  return translate('cluster-log:window.about', { ...explainClusterLogLine(type, translate) });
 }
 
 /** Returns a description of the line's component and severity. */
-export function explanation(line: ClusterLogLine): string {
+export function describeComponentAndSeverity(line: ClusterLogLine): string {
   return [clusterLogComponentKey(line.component), clusterLogLevelKey(line.level)]
     .map((key) => translate(key, {}))
     .join(' ');
 }
 
-export function isFiltering({ component, problemsOnly }: LogFilter): boolean {
+export function isFilterActive({ component, problemsOnly }: LogFilter): boolean {
   return component !== null || problemsOnly;
 }
 
-export function filtered(lines: readonly ClusterLogLine[], filter: LogFilter): readonly ClusterLogLine[] {
-  if (!isFiltering(filter)) return lines;
+export function filterLogLines(
+  lines: readonly ClusterLogLine[],
+  filter: LogFilter,
+): readonly ClusterLogLine[] {
+  if (!isFilterActive(filter)) return lines;
   const { component, problemsOnly } = filter;
   return lines.filter(
     (line) =>

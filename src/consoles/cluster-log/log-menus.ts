@@ -1,13 +1,13 @@
 import type { TFunction } from 'i18next';
-import type { MenuEntry, MenuItem, WindowKeys } from '#ui';
-import type { Direction } from '../shared/find-in.ts';
-import { components } from './log-lines.ts';
+import type { MenuEntry, MenuItem, WindowShortcuts } from '#ui';
+import type { Direction } from '../shared/find-next-match.ts';
+import { logComponents } from './log-lines.ts';
 import type { ClusterLogState } from './use-cluster-log.ts';
 
-export type LogText = TFunction<'cluster-log'>;
+export type LogTranslator = TFunction<'cluster-log'>;
 
 /** The state and actions available to menu items and keyboard shortcuts. */
-export interface LogDeeds {
+export interface LogActions {
   readonly log: ClusterLogState;
   readonly close: () => void;
   readonly openFind: () => void;
@@ -19,20 +19,20 @@ export interface LogDeeds {
 }
 
 /** Builds the File, Edit and View menus. */
-export function logMenus(t: LogText, deeds: LogDeeds): readonly MenuItem[] {
+export function logMenus(t: LogTranslator, actions: LogActions): readonly MenuItem[] {
   const menu = (id: 'file' | 'edit' | 'view', children: readonly MenuEntry[]): MenuItem => {
     const label = t(`window.${id}`);
     return { id, label, accessKey: label.charAt(0), children };
   };
   return [
-    menu('file', [{ id: 'exit', label: t('window.exit'), onAction: deeds.close }]),
-    menu('edit', editItems(t, deeds)),
-    menu('view', viewItems(t, deeds.log)),
+    menu('file', [{ id: 'exit', label: t('window.exit'), onAction: actions.close }]),
+    menu('edit', editItems(t, actions)),
+    menu('view', viewItems(t, actions.log)),
   ];
 }
 
 /** Returns the keyboard shortcuts that apply to the whole window. */
-export function logKeys({ log, openFind, openGoTo, findAgain, copy }: LogDeeds): WindowKeys {
+export function logShortcuts({ log, openFind, openGoTo, findAgain, copy }: LogActions): WindowShortcuts {
   return [
     { key: 'Control+f', onPress: openFind },
     { key: 'F3', onPress: () => findAgain('next') },
@@ -42,11 +42,20 @@ export function logKeys({ log, openFind, openGoTo, findAgain, copy }: LogDeeds):
   ];
 }
 
-function editItems(t: LogText, { log, openFind, openGoTo, findAgain, copy }: LogDeeds): readonly MenuEntry[] {
-  const nowhere = log.shown.length === 0 ? { isDisabled: true, reason: t('window.noLines') } : {};
-  const noLine = log.selected === null ? { isDisabled: true, reason: t('window.noLine') } : {};
+function editItems(
+  t: LogTranslator,
+  { log, openFind, openGoTo, findAgain, copy }: LogActions,
+): readonly MenuEntry[] {
+  const disabledIfEmpty = log.shown.length === 0 ? { isDisabled: true, reason: t('window.noLines') } : {};
+  const disabledIfUnselected = log.selected === null ? { isDisabled: true, reason: t('window.noLine') } : {};
   return [
-    { id: 'copy', label: t('window.copy'), shortcut: t('window.keyCopy'), ...noLine, onAction: copy },
+    {
+      id: 'copy',
+      label: t('window.copy'),
+      shortcut: t('window.keyCopy'),
+      ...disabledIfUnselected,
+      onAction: copy,
+    },
     { id: 'line', kind: 'separator' },
     { id: 'find', label: t('window.find'), shortcut: t('window.keyFind'), onAction: openFind },
     {
@@ -59,15 +68,15 @@ function editItems(t: LogText, { log, openFind, openGoTo, findAgain, copy }: Log
       id: 'goTo',
       label: t('window.goTo'),
       shortcut: t('window.keyGoTo'),
-      ...nowhere,
+      ...disabledIfEmpty,
       onAction: openGoTo,
     },
   ];
 }
 
-function viewItems(t: LogText, log: ClusterLogState): readonly MenuEntry[] {
+function viewItems(t: LogTranslator, log: ClusterLogState): readonly MenuEntry[] {
   const { filter, setFilter } = log;
-  const only = (component: (typeof components)[number] | null): MenuEntry => ({
+  const componentItem = (component: (typeof logComponents)[number] | null): MenuEntry => ({
     id: component ?? 'all',
     label: component === null ? t('window.all') : t(`componentName.${component}`),
     isChecked: filter.component === component,
@@ -90,7 +99,11 @@ function viewItems(t: LogText, log: ClusterLogState): readonly MenuEntry[] {
     {
       id: 'component',
       label: t('window.component'),
-      children: [only(null), { id: 'line2', kind: 'separator' }, ...components.map(only)],
+      children: [
+        componentItem(null),
+        { id: 'line2', kind: 'separator' },
+        ...logComponents.map(componentItem),
+      ],
     },
   ];
 }

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react';
 import type { World } from '#domain';
-import { byOwnClock, type ClusterLogLine, clusterLog } from '#domain/selectors';
-import { filtered, type LogFilter, noFilter } from './log-lines.ts';
+import { type ClusterLogLine, clusterLog, withLocalTimestamps } from '#domain/selectors';
+import { filterLogLines, type LogFilter, noFilter } from './log-lines.ts';
 
 /** Lines are rendered in batches of this size to keep long logs responsive. */
-const PAGE_LINES = 200;
+const LINES_PER_PAGE = 200;
 
 /** The log window's view settings and the lines derived from them. */
 export interface ClusterLogState {
@@ -29,17 +29,17 @@ export function useClusterLog(world: World, node: string): ClusterLogState {
   const [filter, setFilter] = useState(noFilter);
   const [wraps, setWraps] = useState(true);
   const [selectedId, select] = useState<string | null>(null);
-  const [wantedLines, setLines] = useState(PAGE_LINES);
+  const [requestedLines, setLines] = useState(LINES_PER_PAGE);
   // The log is derived from events, so other state changes do not require recomputing it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   const log = useMemo(() => {
     const { lines, overwritten } = clusterLog(world, node);
-    return { lines: byOwnClock(world, node, lines), overwritten };
+    return { lines: withLocalTimestamps(world, node, lines), overwritten };
   }, [world.events, world.entities.nic, node]);
-  const shown = useMemo(() => filtered(log.lines, filter), [log, filter]);
+  const shown = useMemo(() => filterLogLines(log.lines, filter), [log, filter]);
   const at = shown.findIndex((line) => line.id === selectedId);
-  const fromEnd = at < 0 ? 0 : Math.ceil((shown.length - at) / PAGE_LINES) * PAGE_LINES;
-  const count = Math.max(wantedLines, fromEnd);
+  const fromEnd = at < 0 ? 0 : Math.ceil((shown.length - at) / LINES_PER_PAGE) * LINES_PER_PAGE;
+  const count = Math.max(requestedLines, fromEnd);
   const drawn = useMemo(() => shown.slice(-count), [shown, count]);
   return {
     filter,
@@ -52,6 +52,6 @@ export function useClusterLog(world: World, node: string): ClusterLogState {
     overwritten: log.overwritten,
     shown,
     drawn,
-    drawMore: () => setLines(count + PAGE_LINES),
+    drawMore: () => setLines(count + LINES_PER_PAGE),
   };
 }

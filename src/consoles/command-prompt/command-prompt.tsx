@@ -10,14 +10,20 @@ import {
   useState,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { withOwnNames } from '#content';
+import { localizeAdminGroupNames } from '#content';
 import { translate } from '#i18n';
-import { type PromptLine, type PromptTexts, promptText, renderOutput } from '#prompt';
+import { formatPromptString, type PromptLine, type PromptTranslator, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { textOfReason } from '../shared/reason-text.ts';
-import { complete, type EditedLine, edited, emptyLine, recall } from './line-editor.ts';
-import type { Entry } from './terminal.ts';
+import { translateReason } from '../shared/reason-text.ts';
+import {
+  createLineState,
+  cycleCompletion,
+  emptyLine,
+  type LineEditorState,
+  navigateHistory,
+} from './line-editor.ts';
+import type { ScrollbackEntry } from './terminal.ts';
 import { type TerminalControl, useTerminal } from './use-terminal.ts';
 import './command-prompt.css';
 
@@ -26,7 +32,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   const { t } = useTranslation('consoles-prompt');
   const control = useTerminal(session, node);
   const { terminal, waiting, isOver } = control.turn;
-  const [line, setLine] = useState<EditedLine>(emptyLine);
+  const [line, setLine] = useState<LineEditorState>(emptyLine);
   const close = useCloseWindow();
   const screen = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
@@ -42,7 +48,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
     openedBefore.current = backupsOpened;
     if (hasBackup) openConsole('backup');
   }, [backupsOpened, hasBackup, openConsole]);
-  useFirstFocus(input);
+  useInitialFocus(input);
   useLayoutEffect(() => {
     const last = terminal.nextId;
     if (last > 0 && screen.current !== null) screen.current.scrollTop = screen.current.scrollHeight;
@@ -64,7 +70,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
       <div className="prompt-line">
         <label htmlFor={`${ids}line`}>
           <VisuallyHidden>{t('window.input', { node })} </VisuallyHidden>
-          {isWaiting ? '' : promptText(terminal.place)}
+          {isWaiting ? '' : formatPromptString(terminal.place)}
         </label>
         <input
           ref={input}
@@ -77,7 +83,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
           autoComplete="off"
           autoCapitalize="off"
           spellCheck={false}
-          onChange={(event) => setLine(edited(event.target.value))}
+          onChange={(event) => setLine(createLineState(event.target.value))}
           onKeyDown={keys.onKeyDown}
           onPaste={keys.onPaste}
         />
@@ -93,18 +99,18 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
 }
 
 /** Renders a scrollback entry. Output is translated at render time so that it follows language changes. */
-function EntryView({ entry }: { entry: Entry }): ReactNode {
+function EntryView({ entry }: { entry: ScrollbackEntry }): ReactNode {
   const { t } = useTranslation('consoles-prompt');
   if (entry.kind === 'greeting') return <div className="prompt-entry">{t('window.banner')}</div>;
   if (entry.kind === 'typed')
     return <div className="prompt-entry is-typed">{`${entry.prompt}${entry.line}`}</div>;
-  const texts: PromptTexts = {
-    text: (key, params) => t(`line.${key}`, withOwnNames(params, translate)),
-    reason: (reason, params) => textOfReason({ reason, params }),
+  const texts: PromptTranslator = {
+    text: (key, params) => t(`line.${key}`, localizeAdminGroupNames(params, translate)),
+    reason: (reason, params) => translateReason({ reason, params }),
   };
   return (
     <div className="prompt-entry">
-      {pieces(entry.output, texts).map(({ id, text, isTable }) => (
+      {toTextBlocks(entry.output, texts).map(({ id, text, isTable }) => (
         <div key={id} className={isTable ? 'prompt-piece prompt-table' : 'prompt-piece'}>
           {`${text}\n`}
         </div>
@@ -114,7 +120,7 @@ function EntryView({ entry }: { entry: Entry }): ReactNode {
 }
 
 /** Renders output lines to text blocks. They are never reordered, so the index is a stable key. */
-function pieces(output: readonly PromptLine[], texts: PromptTexts) {
+function toTextBlocks(output: readonly PromptLine[], texts: PromptTranslator) {
   return output.map((line, id) => ({
     id,
     text: renderOutput([line], texts).join('\n'),
@@ -123,20 +129,20 @@ function pieces(output: readonly PromptLine[], texts: PromptTexts) {
 }
 
 /** Focuses the input when the window opens, unless an element outside the window has the focus. */
-function useFirstFocus(input: RefObject<HTMLInputElement | null>): void {
+function useInitialFocus(input: RefObject<HTMLInputElement | null>): void {
   useEffect(() => {
     const element = input.current;
-    const own = element?.closest('[role="dialog"]') ?? null;
+    const ownWindow = element?.closest('[role="dialog"]') ?? null;
     const { activeElement } = document;
-    if (activeElement === document.body || own?.contains(activeElement) === true) element?.focus();
+    if (activeElement === document.body || ownWindow?.contains(activeElement) === true) element?.focus();
   }, [input]);
 }
 
 interface LineKeys {
   readonly control: TerminalControl;
-  readonly line: EditedLine;
-  readonly setLine: (line: EditedLine) => void;
-  readonly world: () => Parameters<typeof complete>[1];
+  readonly line: LineEditorState;
+  readonly setLine: (line: LineEditorState) => void;
+  readonly world: () => Parameters<typeof cycleCompletion>[1];
 }
 
 /** Handles the line editor's keys. Shift+Tab is not intercepted, which avoids a keyboard trap. */
@@ -152,9 +158,9 @@ function useLineKeys({ control, line, setLine, world }: LineKeys) {
         enter([line.text]);
       },
     ],
-    ['ArrowUp', () => setLine(recall(line, history, 'up'))],
-    ['ArrowDown', () => setLine(recall(line, history, 'down'))],
-    ['Tab', () => setLine(complete(line, world()))],
+    ['ArrowUp', () => setLine(navigateHistory(line, history, 'up'))],
+    ['ArrowDown', () => setLine(navigateHistory(line, history, 'down'))],
+    ['Tab', () => setLine(cycleCompletion(line, world()))],
     ['Escape', () => setLine(emptyLine)],
   ]);
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
@@ -164,10 +170,10 @@ function useLineKeys({ control, line, setLine, world }: LineKeys) {
       setLine(emptyLine);
       interrupt(line.text);
     } else {
-      const leaves = (key === 'Tab' || key === 'Escape') && line.text === '';
+      const passesThrough = (key === 'Tab' || key === 'Escape') && line.text === '';
       const action = actions.get(key);
       const modified = event.ctrlKey || event.altKey || event.metaKey || (event.shiftKey && key === 'Tab');
-      if (action === undefined || isWaiting || modified || leaves) return;
+      if (action === undefined || isWaiting || modified || passesThrough) return;
       action();
     }
     event.preventDefault();
@@ -179,14 +185,15 @@ function useLineKeys({ control, line, setLine, world }: LineKeys) {
     event.preventDefault();
     const [first = '', ...more] = text.split(/\r?\n/);
     const { selectionStart, selectionEnd, value } = event.currentTarget;
-    const begun = `${value.slice(0, selectionStart ?? 0)}${first}${value.slice(selectionEnd ?? 0)}`;
-    setLine(edited(more.pop() ?? ''));
-    enter([begun, ...more]);
+    const firstLine = `${value.slice(0, selectionStart ?? 0)}${first}${value.slice(selectionEnd ?? 0)}`;
+    setLine(createLineState(more.pop() ?? ''));
+    enter([firstLine, ...more]);
   };
   return { onKeyDown, onPaste };
 }
 
 function hasSelection(input: HTMLInputElement): boolean {
-  const marked = document.getSelection()?.isCollapsed === false && document.getSelection()?.toString() !== '';
-  return input.selectionStart !== input.selectionEnd || marked;
+  const hasPageSelection =
+    document.getSelection()?.isCollapsed === false && document.getSelection()?.toString() !== '';
+  return input.selectionStart !== input.selectionEnd || hasPageSelection;
 }

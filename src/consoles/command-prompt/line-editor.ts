@@ -2,7 +2,7 @@ import type { World } from '#domain';
 import { type Completion, completeLine } from '#prompt';
 
 /** The input line, with its history navigation and tab completion state. */
-export interface EditedLine {
+export interface LineEditorState {
   readonly text: string;
   /** The index of the recalled history entry, or null for a new line. */
   readonly recalled: number | null;
@@ -12,15 +12,19 @@ export interface EditedLine {
   readonly completion: (Completion & { readonly at: number }) | null;
 }
 
-export const emptyLine: EditedLine = { text: '', recalled: null, draft: '', completion: null };
+export const emptyLine: LineEditorState = { text: '', recalled: null, draft: '', completion: null };
 
 /** Returns the state after the user types, which resets history navigation and completion. */
-export function edited(text: string): EditedLine {
+export function createLineState(text: string): LineEditorState {
   return { ...emptyLine, text };
 }
 
 /** Moves up or down through the history. Moving past the newest entry restores the unfinished input. */
-export function recall(line: EditedLine, history: readonly string[], direction: 'up' | 'down'): EditedLine {
+export function navigateHistory(
+  line: LineEditorState,
+  history: readonly string[],
+  direction: 'up' | 'down',
+): LineEditorState {
   const from = line.recalled ?? history.length;
   const to = direction === 'up' ? Math.max(0, from - 1) : Math.min(history.length, from + 1);
   const draft = line.recalled === null ? line.text : line.draft;
@@ -31,9 +35,9 @@ export function recall(line: EditedLine, history: readonly string[], direction: 
 }
 
 /** Applies the next tab completion. Returns the line unchanged if nothing matches. */
-export function complete(line: EditedLine, world: World): EditedLine {
-  const going = line.completion;
-  const completion = going ?? { ...completeLine(world, line.text), at: -1 };
+export function cycleCompletion(line: LineEditorState, world: World): LineEditorState {
+  const active = line.completion;
+  const completion = active ?? { ...completeLine(world, line.text), at: -1 };
   const { before, choices } = completion;
   if (choices.length === 0) return line;
   const at = (completion.at + 1) % choices.length;

@@ -1,17 +1,18 @@
-import { withOwnNames } from '#content';
+import { localizeAdminGroupNames } from '#content';
 import { translate } from '#i18n';
-import type { PromptReader } from '#prompt';
-import { lineText } from '../shared/cluster-log-line.ts';
-import { textOfReason } from '../shared/reason-text.ts';
+import type { PromptFormatter } from '#prompt';
+import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
+import { translateReason } from '../shared/reason-text.ts';
 
 /**
  * Provides the text that commands read: piped output in the current language, and cluster log lines in the
  * log window's format.
  */
-export function promptReader(startsAtMs: number): PromptReader {
+export function promptReader(startsAtMs: number): PromptFormatter {
   return {
-    text: (key, params) => translate(`consoles-prompt:line.${key}`, withOwnNames(params, translate)),
-    reason: (reason, params) => textOfReason({ reason, params }),
-    logLine: (line) => lineText(line, startsAtMs),
+    text: (key, params) =>
+      translate(`consoles-prompt:line.${key}`, localizeAdminGroupNames(params, translate)),
+    reason: (reason, params) => translateReason({ reason, params }),
+    logLine: (line) => formatClusterLogLine(line, startsAtMs),
   };
 }

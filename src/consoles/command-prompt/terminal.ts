@@ -1,18 +1,25 @@
 import type { Verdict, World } from '#domain';
-import { homeOf, type PromptLine, type PromptPlace, type PromptRun, promptText, runLine } from '#prompt';
+import {
+  type CommandLinePlan,
+  formatPromptString,
+  initialShellState,
+  interpretCommandLine,
+  type PromptLine,
+  type ShellState,
+} from '#prompt';
 import type { Session } from '#session';
 import { promptReader } from './prompt-reader.ts';
 
 /** A scrollback entry: the banner, a typed command or its output. */
-export type Entry =
+export type ScrollbackEntry =
   | { readonly id: number; readonly kind: 'greeting' }
   | { readonly id: number; readonly kind: 'typed'; readonly prompt: string; readonly line: string }
   | { readonly id: number; readonly kind: 'output'; readonly output: readonly PromptLine[] };
 
 /** The state of a Command Prompt window. */
 export interface Terminal {
-  readonly place: PromptPlace;
-  readonly entries: readonly Entry[];
+  readonly place: ShellState;
+  readonly entries: readonly ScrollbackEntry[];
   readonly nextId: number;
   /** Previously entered commands, newest last. */
   readonly history: readonly string[];
@@ -21,8 +28,8 @@ export interface Terminal {
 }
 
 /** A command that is waiting for the cluster, and any pasted lines queued behind it. */
-export interface Waiting {
-  readonly run: PromptRun;
+export interface PendingCommand {
+  readonly run: CommandLinePlan;
   readonly verdicts: readonly Verdict[];
   /** The simulated time in ms at which the wait times out, or null for no timeout. */
   readonly untilMs: number | null;
@@ -30,21 +37,21 @@ export interface Waiting {
 }
 
 /** The terminal's state after running a command. */
-export interface Turn {
+export interface TerminalResult {
   readonly terminal: Terminal;
-  readonly waiting: Waiting | null;
+  readonly waiting: PendingCommand | null;
   /** Whether the user entered `exit`. */
   readonly isOver: boolean;
 }
 
 export type PromptSession = Pick<Session, 'frame' | 'submit'>;
 
-const mostEntries = 400;
-const mostHistory = 50;
+const MAX_SCROLLBACK_ENTRIES = 400;
+const MAX_HISTORY_LINES = 50;
 
-export function newTerminal(node: string): Terminal {
+export function createTerminal(node: string): Terminal {
   return {
-    place: homeOf(node),
+    place: initialShellState(node),
     entries: [{ id: 0, kind: 'greeting' }],
     nextId: 1,
     history: [],
@@ -57,7 +64,7 @@ type NewEntry =
   | { readonly kind: 'output'; readonly output: readonly PromptLine[] };
 
 function add(terminal: Terminal, entry: NewEntry): Terminal {
-  const entries = [...terminal.entries, { ...entry, id: terminal.nextId }].slice(-mostEntries);
+  const entries = [...terminal.entries, { ...entry, id: terminal.nextId }].slice(-MAX_SCROLLBACK_ENTRIES);
   return { ...terminal, entries, nextId: terminal.nextId + 1 };
 }
 
@@ -66,23 +73,27 @@ function print(terminal: Terminal, output: readonly PromptLine[]): Terminal {
 }
 
 /** Adds a line to the history, skipping blank lines and consecutive duplicates. */
-function remember(terminal: Terminal, line: string): Terminal {
+function addToHistory(terminal: Terminal, line: string): Terminal {
   if (line.trim() === '' || terminal.history.at(-1) === line) return terminal;
-  return { ...terminal, history: [...terminal.history, line].slice(-mostHistory) };
+  return { ...terminal, history: [...terminal.history, line].slice(-MAX_HISTORY_LINES) };
 }
 
 /** Echoes a line followed by `^C` without running it. */
-export function abandon(terminal: Terminal, line: string): Terminal {
-  return add(terminal, { kind: 'typed', prompt: promptText(terminal.place), line: `${line}^C` });
+export function cancelInputLine(terminal: Terminal, line: string): Terminal {
+  return add(terminal, { kind: 'typed', prompt: formatPromptString(terminal.place), line: `${line}^C` });
 }
 
 /** Runs lines in order, stopping at the first command that has to wait. */
-export function typeLines(session: PromptSession, terminal: Terminal, lines: readonly string[]): Turn {
+export function runTerminalLines(
+  session: PromptSession,
+  terminal: Terminal,
+  lines: readonly string[],
+): TerminalResult {
   let next = terminal;
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
-    const run = runLine(before, next.place, line, promptReader(before.startsAtMs));
-    next = remember(add(next, { kind: 'typed', prompt: promptText(next.place), line }), line);
+    const run = interpretCommandLine(before, next.place, line, promptReader(before.startsAtMs));
+    next = addToHistory(add(next, { kind: 'typed', prompt: formatPromptString(next.place), line }), line);
     if (run.effect === 'exit') return { terminal: next, waiting: null, isOver: true };
     if (run.effect === 'openBackup') next = { ...next, backupsOpened: next.backupsOpened + 1 };
     if (run.effect === 'clear') next = { ...next, entries: [] };
@@ -108,25 +119,30 @@ export function typeLines(session: PromptSession, terminal: Terminal, lines: rea
   return { terminal: next, waiting: null, isOver: false };
 }
 
-function finish(terminal: Terminal, run: PromptRun, verdicts: readonly Verdict[], world: World): Terminal {
+function finish(
+  terminal: Terminal,
+  run: CommandLinePlan,
+  verdicts: readonly Verdict[],
+  world: World,
+): Terminal {
   const { output, exitCode } = run.outcome(verdicts, world);
   return { ...print(terminal, output), place: { ...run.place, errorLevel: exitCode } };
 }
 
 /** Whether the command has completed, its wait has timed out or the run has ended. */
-export function isDue({ run, untilMs }: Waiting, world: World): boolean {
+export function isWaitOver({ run, untilMs }: PendingCommand, world: World): boolean {
   if (run.waitFor?.done(world) !== false || world.goal.outcome !== 'running') return true;
   return untilMs !== null && world.now >= untilMs;
 }
 
 /** Prints the result of a finished wait and runs any queued lines. */
-export function endWait(session: PromptSession, terminal: Terminal, waiting: Waiting): Turn {
+export function endWait(session: PromptSession, terminal: Terminal, waiting: PendingCommand): TerminalResult {
   const ended = finish(terminal, waiting.run, waiting.verdicts, session.frame().world);
-  return typeLines(session, ended, waiting.rest);
+  return runTerminalLines(session, ended, waiting.rest);
 }
 
 /** Handles Ctrl+C during a wait. The prompt returns, but the cluster operation continues. */
-export function breakWait(terminal: Terminal, { run }: Waiting): Turn {
-  const broken = print(terminal, [{ kind: 'raw', text: '^C' }]);
-  return { terminal: { ...broken, place: run.place }, waiting: null, isOver: false };
+export function interruptWait(terminal: Terminal, { run }: PendingCommand): TerminalResult {
+  const interrupted = print(terminal, [{ kind: 'raw', text: '^C' }]);
+  return { terminal: { ...interrupted, place: run.place }, waiting: null, isOver: false };
 }

@@ -1,10 +1,18 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Session } from '#session';
-import { abandon, breakWait, endWait, isDue, newTerminal, type Turn, typeLines } from './terminal.ts';
+import {
+  cancelInputLine,
+  createTerminal,
+  endWait,
+  interruptWait,
+  isWaitOver,
+  runTerminalLines,
+  type TerminalResult,
+} from './terminal.ts';
 
 /** A terminal's state and input handlers. */
 export interface TerminalControl {
-  readonly turn: Turn;
+  readonly turn: TerminalResult;
   /** Runs one typed line or several pasted lines. */
   readonly enter: (lines: readonly string[]) => void;
   /** Handles Ctrl+C by interrupting the wait or discarding the input line. */
@@ -13,23 +21,23 @@ export interface TerminalControl {
 
 /** Manages a window's terminal and completes pending commands as the simulation advances. */
 export function useTerminal(session: Session, node: string): TerminalControl {
-  const [turn, setTurn] = useState<Turn>(() => ({
-    terminal: newTerminal(node),
+  const [turn, setTurn] = useState<TerminalResult>(() => ({
+    terminal: createTerminal(node),
     waiting: null,
     isOver: false,
   }));
   const { terminal, waiting } = turn;
   useEffect(() => {
     if (waiting === null) return;
-    const look = () => {
-      if (isDue(waiting, session.frame().world)) setTurn(endWait(session, terminal, waiting));
+    const checkPending = () => {
+      if (isWaitOver(waiting, session.frame().world)) setTurn(endWait(session, terminal, waiting));
     };
-    look();
-    return session.subscribe(look);
+    checkPending();
+    return session.subscribe(checkPending);
   }, [session, terminal, waiting]);
   const enter = useCallback(
     (lines: readonly string[]) => {
-      if (waiting === null) setTurn(typeLines(session, terminal, lines));
+      if (waiting === null) setTurn(runTerminalLines(session, terminal, lines));
     },
     [session, terminal, waiting],
   );
@@ -37,8 +45,8 @@ export function useTerminal(session: Session, node: string): TerminalControl {
     (line: string) =>
       setTurn(
         waiting === null
-          ? { terminal: abandon(terminal, line), waiting, isOver: false }
-          : breakWait(terminal, waiting),
+          ? { terminal: cancelInputLine(terminal, line), waiting, isOver: false }
+          : interruptWait(terminal, waiting),
       ),
     [terminal, waiting],
   );

@@ -1,20 +1,20 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ownName } from '#content';
+import { localizeBuiltInName } from '#content';
 import type { ComputerNode, World } from '#domain';
 import { localAdministrators, localAdministratorsGroup } from '#domain/selectors';
 import { translate } from '#i18n';
 import { Icon, PropertySheet } from '#ui';
-import { memberChanges, sendChanges } from '../shared/member-changes.ts';
+import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
-import { domainPrincipals, shownPrincipal, typedPrincipal } from '../shared/principals.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { administratorsCommand } from './local-groups.ts';
+import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { localAdminMembershipCommand } from './local-groups.ts';
 
 export interface AdministratorsSheetProps {
   readonly world: World;
   readonly computer: ComputerNode;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -28,12 +28,12 @@ export function AdministratorsSheet({
   const { t } = useTranslation('consoles-windows');
   const before = localAdministrators(world, computer);
   const [members, setMembers] = useState(before);
-  const commandOf = administratorsCommand(computer.name);
-  const changes = memberChanges(before, members, commandOf);
-  const apply = () => sendChanges(commands, changes);
+  const commandOf = localAdminMembershipCommand(computer.name);
+  const changes = buildMembershipCommands(before, members, commandOf);
+  const apply = () => submitChanges(commands, changes);
   return (
     <PropertySheet
-      title={t('properties.of', { name: ownName(localAdministratorsGroup, translate) })}
+      title={t('properties.of', { name: localizeBuiltInName(localAdministratorsGroup, translate) })}
       icon={<Icon name="users" />}
       onOk={() => apply() && onClose()}
       onApply={apply}
@@ -50,8 +50,8 @@ export function AdministratorsSheet({
               members={members}
               onChange={setMembers}
               choices={domainPrincipals(world)}
-              nameOf={(typed) => typedPrincipal(world, typed)}
-              shown={(name) => shownPrincipal(world, name)}
+              normalizeName={(typed) => parsePrincipal(world, typed)}
+              formatName={(name) => formatPrincipal(world, name)}
               commandOf={commandOf}
               commands={commands}
             />

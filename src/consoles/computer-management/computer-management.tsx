@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ownName } from '#content';
-import { nodeNamed } from '#domain/selectors';
+import { localizeBuiltInName } from '#content';
+import { findNodeByName } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { ListColumn, TreeNode } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -11,7 +11,7 @@ import { AdministratorsSheet } from './administrators-sheet.tsx';
 import { localGroupNames, localGroups, localUsers } from './local-groups.ts';
 import '../shared/windows-consoles.css';
 
-type Place = 'root' | 'local' | 'users' | 'groups';
+type TreeLocation = 'root' | 'local' | 'users' | 'groups';
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 
 interface ListRow {
@@ -19,16 +19,16 @@ interface ListRow {
   readonly name: string;
   readonly description: string;
   readonly icon: 'folder' | 'user' | 'users';
-  readonly opens: Place | null;
+  readonly opens: TreeLocation | null;
 }
 
 /** The Computer Management console, which shows a server's local users and groups (L-47). */
 export function ComputerManagement({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);
-  const [place, setPlace] = useState<Place>('groups');
+  const [place, setPlace] = useState<TreeLocation>('groups');
   const [isOpen, setOpen] = useState(false);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   const rows = listRows(place, t);
   const open = (id: string) => {
     const to = rows.find((row) => row.id === id)?.opens ?? null;
@@ -42,7 +42,7 @@ export function ComputerManagement({ session, node, world }: ConsoleProps): Reac
       openIds={['root', 'local']}
       place={place}
       placeLabel={t(`management.place.${place}`)}
-      onPlace={(id) => setPlace(id as Place)}
+      onPlace={(id) => setPlace(id as TreeLocation)}
       listLabel={t('management.list', { place: t(`management.place.${place}`), node })}
       rows={rows}
       columns={columnsOf(t)}
@@ -92,8 +92,8 @@ function treeNodes(t: Translate): readonly TreeNode[] {
   ];
 }
 
-function listRows(place: Place, t: Translate): readonly ListRow[] {
-  const folder = (id: Exclude<Place, 'root'>): ListRow => ({
+function listRows(place: TreeLocation, t: Translate): readonly ListRow[] {
+  const folder = (id: Exclude<TreeLocation, 'root'>): ListRow => ({
     id,
     name: t(`management.place.${id}`),
     description: '',
@@ -105,14 +105,14 @@ function listRows(place: Place, t: Translate): readonly ListRow[] {
   if (place === 'users')
     return localUsers.map((name) => ({
       id: name,
-      name: ownName(name, translate),
+      name: localizeBuiltInName(name, translate),
       description: t(`management.user.${name}`),
       icon: 'user',
       opens: null,
     }));
   return localGroups.map((id) => ({
     id,
-    name: ownName(localGroupNames[id], translate),
+    name: localizeBuiltInName(localGroupNames[id], translate),
     description: t(`management.group.${id}.description`),
     icon: 'users',
     opens: null,

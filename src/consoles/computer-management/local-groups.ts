@@ -27,10 +27,10 @@ export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
 export const localUsers = ['Administrator', 'Guest'] as const;
 
 /** Returns a factory for commands that add or remove a member of the local Administrators group (L-47). */
-export const administratorsCommand =
+export const localAdminMembershipCommand =
   (node: string) =>
-  (account: string, isIn: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
-    type: isIn ? 'addToGroup' : 'removeFromGroup',
+  (account: string, isMember: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
+    type: isMember ? 'addToGroup' : 'removeFromGroup',
     group: localAdministratorsGroup,
     account,
     node,

@@ -1,19 +1,19 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, ComputerNode, World } from '#domain';
-import { clockOffset, nodeNamed, secondsAhead, secondsOfDay } from '#domain/selectors';
+import { clockOffset, findNodeByName, parseTimeOfDaySeconds, secondsAheadOfDomain } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import { Button, TextField, useCloseWindow } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { reasonText, warningTexts } from '../shared/reason-text.ts';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import '../shared/windows-consoles.css';
 
 /** Formats the time on a computer's system clock. */
-function shownBy({ startsAtMs, now }: World, node: ComputerNode | undefined): string {
+function formatSystemTime({ startsAtMs, now }: World, node: ComputerNode | undefined): string {
   return formatClock(startsAtMs + now + (node === undefined ? 0 : clockOffset(node)));
 }
 
@@ -25,22 +25,22 @@ export function DateAndTime({ session, node }: ConsoleProps): ReactNode {
   const { t, i18n } = useTranslation(['consoles-windows', 'ui']);
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const shown = useWorldValue(session, (world) => shownBy(world, nodeNamed(world, node)));
+  const shown = useWorldValue(session, (world) => formatSystemTime(world, findNodeByName(world, node)));
   const [typed, setTyped] = useState<string | null>(null);
   const { world } = session.frame();
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
-  const seconds = typed === null ? null : secondsOfDay(typed);
-  const ahead = seconds === null ? null : secondsAhead(world, seconds);
+  const seconds = typed === null ? null : parseTimeOfDaySeconds(typed);
+  const ahead = seconds === null ? null : secondsAheadOfDomain(world, seconds);
   const command: CommandOf<'setClock'> | null =
     ahead === null ? null : { type: 'setClock', node, aheadSeconds: ahead };
   const verdict = command === null ? null : commands.query(command);
-  const isWrong = typed !== null && ahead === null;
-  const blocked = isWrong
+  const isInvalid = typed !== null && ahead === null;
+  const blocked = isInvalid
     ? t('clock.invalid')
     : verdict === null
       ? undefined
-      : reasonText(verdict) || undefined;
+      : getRejectionMessage(verdict) || undefined;
   const apply = () => {
     if (command !== null && !commands.submit(command).ok) return false;
     setTyped(null);

@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
 import { consoles } from '../consoles.ts';
-import { RefusalHost } from '../shared/use-commands.tsx';
+import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
 import { TextModeSetup } from '../text-mode-setup/text-mode-setup.tsx';
 import { LogonScreen } from './logon-screen.tsx';
-import { isLoggedOn, type ScreenState, screenState } from './screen-state.ts';
+import { type BlankScreenState, getScreenState, isLoggedOn } from './screen-state.ts';
 import { WindowsDesktop } from './windows-desktop.tsx';
 
 /**
@@ -22,9 +22,9 @@ export function KvmScreen({
   node: string;
   tools: readonly ConsoleId[];
 }): ReactNode {
-  const state = useWorldValue(session, (world) => screenState(world, node));
-  const isSomebodyThere = useWorldValue(session, (world) => isLoggedOn(world, node));
-  if (state === 'running' && !isSomebodyThere) return <LogonScreen session={session} node={node} />;
+  const state = useWorldValue(session, (world) => getScreenState(world, node));
+  const hasLoggedOnUser = useWorldValue(session, (world) => isLoggedOn(world, node));
+  if (state === 'running' && !hasLoggedOnUser) return <LogonScreen session={session} node={node} />;
   if (state === 'running') return <WindowsDesktop session={session} node={node} tools={tools} />;
   if (state === 'noSystem' || state === 'recovery') return <TextModeSetup session={session} node={node} />;
   if (state === 'setup') return <SetupScreen session={session} node={node} />;
@@ -39,16 +39,16 @@ function SetupScreen({ session, node }: { session: Session; node: string }): Rea
   const title = t('desktop.console.windows-setup');
   return (
     <section className="kvm-setup classic" aria-label={title}>
-      <RefusalHost title={title}>
+      <CommandErrorHost title={title}>
         <Suspense fallback={<p className="console-notice">{t('desktop.loading')}</p>}>
           <Setup session={session} node={node} world={world} openConsole={() => {}} />
         </Suspense>
-      </RefusalHost>
+      </CommandErrorHost>
     </section>
   );
 }
 
-function BlankScreen({ state, node }: { state: ScreenState; node: string }): ReactNode {
+function BlankScreen({ state, node }: { state: BlankScreenState; node: string }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const isBusy = state === 'starting' || state === 'shuttingDown';
   return (

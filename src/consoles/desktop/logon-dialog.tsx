@@ -1,12 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import type { Session } from '#session';
 import { Button, Dialog, MessageBox, PasswordField, Select, TextField } from '#ui';
-import { textOfReason } from '../shared/reason-text.ts';
+import { translateReason } from '../shared/reason-text.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
-import { emptyLogon, type LogOnTo, type LogonForm, logonCommand, notedPassword } from './logon-form.ts';
+import {
+  getAdministratorPassword,
+  initialLogonForm,
+  type LogonForm,
+  type LogonScope,
+  logonCommand,
+} from './logon-form.ts';
 
 export interface LogonDialogProps {
   readonly session: Session;
@@ -22,7 +28,7 @@ export function LogonDialog({ session, node, onClose, onShutDown }: LogonDialogP
   const { t } = useTranslation(['consoles-cluadmin', 'ui']);
   const { query, submit } = useCommands(session);
   const { world } = session.frame();
-  const [form, setForm] = useState<LogonForm>(() => emptyLogon(world, node));
+  const [form, setForm] = useState<LogonForm>(() => initialLogonForm(world, node));
   const [step, setStep] = useState<Step>('form');
   const change = (patch: Partial<LogonForm>) => setForm({ ...form, ...patch });
   const send = () => {
@@ -53,7 +59,7 @@ export function LogonDialog({ session, node, onClose, onShutDown }: LogonDialogP
       </Dialog>
       {step === 'mustChange' ? (
         <MessageBox kind="warning" title={t('desktop.logon.message')} onAnswer={() => setStep('change')}>
-          {textOfReason({ reason: 'logon.mustChangePassword', params: { account: form.user.trim() } })}
+          {translateReason({ reason: 'logon.mustChangePassword', params: { account: form.user.trim() } })}
         </MessageBox>
       ) : null}
       {step === 'change' ? (
@@ -79,9 +85,9 @@ interface FieldsProps {
 function LogonFields({ session, node, form, change }: FieldsProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const netbiosName = useWorldValue(session, (world) => world.directory.netbiosName);
-  const isInDomain = useWorldValue(session, (world) => nodeNamed(world, node)?.domain !== null);
-  const password = useWorldValue(session, (world) => notedPassword(world, node));
-  const places = [
+  const isInDomain = useWorldValue(session, (world) => findNodeByName(world, node)?.domain !== null);
+  const password = useWorldValue(session, (world) => getAdministratorPassword(world, node));
+  const logOnTargets = [
     ...(isInDomain ? [{ id: 'domain', label: netbiosName }] : []),
     { id: 'computer', label: t('desktop.logon.thisComputer', { node }) },
   ];
@@ -104,8 +110,8 @@ function LogonFields({ session, node, form, change }: FieldsProps): ReactNode {
         label={t('desktop.logon.logOnTo')}
         labelPlacement="side"
         value={form.logOnTo}
-        onChange={(id) => change({ logOnTo: id as LogOnTo })}
-        options={places}
+        onChange={(id) => change({ logOnTo: id as LogonScope })}
+        options={logOnTargets}
       />
       <p className="kvm-logon-note">{t('desktop.logon.note', { password })}</p>
     </div>
@@ -122,7 +128,7 @@ function ChangePassword({ user, onClose, send }: ChangePasswordProps): ReactNode
   const { t } = useTranslation(['consoles-cluadmin', 'consoles-windows', 'ui']);
   const [password, setPassword] = useState('');
   const [confirmation, setConfirmation] = useState('');
-  const [differ, setDiffer] = useState(false);
+  const [isMismatch, setMismatch] = useState(false);
   const title = t('desktop.logon.changeTitle');
   return (
     <>
@@ -130,7 +136,7 @@ function ChangePassword({ user, onClose, send }: ChangePasswordProps): ReactNode
         title={title}
         width={26}
         onClose={onClose}
-        onSubmit={() => (password === confirmation ? send(password) : setDiffer(true))}
+        onSubmit={() => (password === confirmation ? send(password) : setMismatch(true))}
         buttons={
           <>
             <Button type="submit" isDefault>
@@ -153,8 +159,8 @@ function ChangePassword({ user, onClose, send }: ChangePasswordProps): ReactNode
           onChange={setConfirmation}
         />
       </Dialog>
-      {differ ? (
-        <MessageBox kind="warning" title={title} onAnswer={() => setDiffer(false)}>
+      {isMismatch ? (
+        <MessageBox kind="warning" title={title} onAnswer={() => setMismatch(false)}>
           {t('consoles-windows:users.problem.passwordsDiffer')}
         </MessageBox>
       ) : null}

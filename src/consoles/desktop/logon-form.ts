@@ -1,21 +1,26 @@
 import type { CommandOf, World } from '#domain';
-import { accountNamed, givenPassword, localAdministrator, nodeNamed } from '#domain/selectors';
+import {
+  DEFAULT_ADMIN_PASSWORD,
+  findAccountByName,
+  findNodeByName,
+  localAdministratorName,
+} from '#domain/selectors';
 
 /** Whether to log on with a domain account or a local account. */
-export type LogOnTo = 'domain' | 'computer';
+export type LogonScope = 'domain' | 'computer';
 
 export interface LogonForm {
   readonly user: string;
   readonly password: string;
-  readonly logOnTo: LogOnTo;
+  readonly logOnTo: LogonScope;
 }
 
 /** Returns the dialog's initial values. A computer outside a domain accepts only local accounts. */
-export function emptyLogon(world: World, node: string): LogonForm {
+export function initialLogonForm(world: World, node: string): LogonForm {
   return {
     user: 'Administrator',
     password: '',
-    logOnTo: nodeNamed(world, node)?.domain === null ? 'computer' : 'domain',
+    logOnTo: findNodeByName(world, node)?.domain === null ? 'computer' : 'domain',
   };
 }
 
@@ -33,9 +38,9 @@ export function logonCommand(node: string, form: LogonForm, newPassword?: string
 }
 
 /** Returns the domain or local Administrator password, which is shown as a note on the logon screen. */
-export function notedPassword(world: World, node: string): string {
-  const row = nodeNamed(world, node);
-  const isOutside = row !== undefined && row.domain === null;
-  const name = isOutside ? localAdministrator(row) : 'Administrator';
-  return accountNamed(world, name)?.password ?? givenPassword;
+export function getAdministratorPassword(world: World, node: string): string {
+  const row = findNodeByName(world, node);
+  const isStandalone = row !== undefined && row.domain === null;
+  const name = isStandalone ? localAdministratorName(row) : 'Administrator';
+  return findAccountByName(world, name)?.password ?? DEFAULT_ADMIN_PASSWORD;
 }

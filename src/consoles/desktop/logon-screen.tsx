@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Session } from '#session';
 import { Button, Icon } from '#ui';
-import { RefusalHost } from '../shared/use-commands.tsx';
+import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { LogonDialog } from './logon-dialog.tsx';
 import { ShutDownDialog } from './shut-down-dialog.tsx';
 
@@ -30,7 +30,7 @@ export function LogonScreen({ session, node }: { session: Session; node: string 
         </Button>
         <p className="kvm-logon-hint">{t('desktop.logon.pressHint')}</p>
       </section>
-      <RefusalHost title={t('desktop.logon.message')}>
+      <CommandErrorHost title={t('desktop.logon.message')}>
         {step === 'logon' ? (
           <LogonDialog
             session={session}
@@ -42,7 +42,7 @@ export function LogonScreen({ session, node }: { session: Session; node: string 
         {step === 'shutDown' ? (
           <ShutDownDialog session={session} node={node} onClose={() => setStep('welcome')} />
         ) : null}
-      </RefusalHost>
+      </CommandErrorHost>
     </div>
   );
 }

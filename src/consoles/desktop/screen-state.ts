@@ -1,14 +1,14 @@
 import type { World } from '#domain';
-import { computerState, deviceStatus, loggedOnUser, nodeNamed } from '#domain/selectors';
+import { computerState, deviceStatus, findNodeByName, loggedOnUser } from '#domain/selectors';
 
 /** The states in which a server shows only a status message. Each is also a translation key. */
-export type ScreenState = 'noSuchComputer' | 'off' | 'noPower' | 'starting' | 'shuttingDown' | 'hung';
+export type BlankScreenState = 'noSuchComputer' | 'off' | 'noPower' | 'starting' | 'shuttingDown' | 'hung';
 
 /** The states in which Windows or Setup controls the screen, including while Setup waits for its CD. */
-export type ScreenOwner = 'running' | 'noSystem' | 'recovery' | 'setup';
+export type ActiveScreenState = 'running' | 'noSystem' | 'recovery' | 'setup';
 
-export function screenState(world: World, name: string): ScreenState | ScreenOwner {
-  const node = nodeNamed(world, name);
+export function getScreenState(world: World, name: string): BlankScreenState | ActiveScreenState {
+  const node = findNodeByName(world, name);
   if (node === undefined) return 'noSuchComputer';
   const state = computerState(world, node.id);
   // ASR or text-mode Setup is writing to a replacement system disk.
@@ -19,6 +19,6 @@ export function screenState(world: World, name: string): ScreenState | ScreenOwn
 
 /** Whether a user is logged on to the computer. */
 export function isLoggedOn(world: World, name: string): boolean {
-  const node = nodeNamed(world, name);
+  const node = findNodeByName(world, name);
   return node !== undefined && loggedOnUser(node) !== null;
 }

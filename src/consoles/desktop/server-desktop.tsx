@@ -3,7 +3,7 @@ import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
 import { HelpContext, type HelpTopic } from '../shared/help.ts';
 import { KvmScreen } from './kvm-screen.tsx';
-import { useServerKeys } from './use-server-keys.ts';
+import { useFunctionKeyCapture } from './use-function-key-capture.ts';
 import './desktop.css';
 
 export interface ServerDesktopProps {
@@ -28,7 +28,7 @@ interface Visited {
 export function ServerDesktop({ session, node, tools, onHelp }: ServerDesktopProps): ReactNode {
   const [visited, setVisited] = useState<Visited>({ session, nodes: node === null ? [] : [node] });
   const screen = useRef<HTMLDivElement>(null);
-  useServerKeys(screen, node !== null);
+  useFunctionKeyCapture(screen, node !== null);
   let known = visited.session === session ? visited.nodes : [];
   if (node !== null && !known.includes(node)) known = [...known, node];
   if (visited.session !== session || known.length !== visited.nodes.length) {

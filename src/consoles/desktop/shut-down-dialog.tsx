@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import type { Session } from '#session';
 import { Button, Dialog, Select } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 
 type Choice = 'shutDown' | 'restart';
@@ -36,7 +36,7 @@ export function ShutDownDialog({
       onSubmit={() => verdict.ok && onOk()}
       buttons={
         <>
-          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={reasonText(verdict)}>
+          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
             {t('button.ok')}
           </Button>
           <Button onPress={onClose}>{t('button.cancel')}</Button>

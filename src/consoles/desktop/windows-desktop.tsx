@@ -1,7 +1,7 @@
 import { type ReactNode, Suspense, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { clockOffset, loggedOnUser, nodeNamed } from '#domain/selectors';
+import { clockOffset, findNodeByName, loggedOnUser } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
@@ -17,12 +17,12 @@ import {
   type WindowDefinition,
 } from '#ui';
 import { consoles, type StartMenuFolder } from '../consoles.ts';
-import { HelpContext, type HelpTopic, TopicsContext } from '../shared/help.ts';
-import { RefusalHost } from '../shared/use-commands.tsx';
+import { HelpContext, type HelpTopic, HelpTopicsContext } from '../shared/help.ts';
+import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
-import { installedConsoles, startFolders } from './desktop-menu.ts';
-import { rememberedWindows, rememberWindows } from './desktop-store.ts';
-import { LogOffQuestion } from './log-off-question.tsx';
+import { groupByStartMenuFolder, installedConsoles } from './desktop-menu.ts';
+import { getSavedWindows, saveWindows } from './desktop-store.ts';
+import { LogOffDialog } from './log-off-dialog.tsx';
 import { ShutDownDialog } from './shut-down-dialog.tsx';
 
 export interface WindowsDesktopProps {
@@ -38,12 +38,12 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
   const { topics, helpOf } = useHelp();
-  const [initial] = useState(() => rememberedWindows(session, node));
+  const [initial] = useState(() => getSavedWindows(session, node));
   const manager = useWindowManager(initial);
   const { state, actions } = manager;
-  const [leaving, setLeaving] = useState<Leaving | null>(null);
-  const user = useWorldValue(session, (world) => userAt(world, node));
-  useEffect(() => rememberWindows(session, node, state), [session, node, state]);
+  const [exitAction, setExitAction] = useState<ExitAction | null>(null);
+  const user = useWorldValue(session, (world) => getLoggedOnUserName(world, node));
+  useEffect(() => saveWindows(session, node, state), [session, node, state]);
 
   const openConsole = useCallback(
     (id: ConsoleId) => {
@@ -52,7 +52,7 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
     },
     [actions],
   );
-  const startMenu = useStartMenu(ids, user, openConsole, setLeaving);
+  const startMenu = useStartMenu(ids, user, openConsole, setExitAction);
   const icons: readonly DesktopIcon[] = ids
     .filter((id) => consoles[id].onDesktop)
     .map((id) => ({
@@ -73,7 +73,7 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
     ),
   }));
   return (
-    <TopicsContext value={topics}>
+    <HelpTopicsContext value={topics}>
       <Desktop
         manager={manager}
         label={node}
@@ -82,17 +82,17 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
         icons={icons}
         clock={<Clock session={session} node={node} />}
       />
-      {leaving === 'shutDown' ? (
-        <RefusalHost title={t('desktop.shutDown.title')}>
-          <ShutDownDialog session={session} node={node} onClose={() => setLeaving(null)} />
-        </RefusalHost>
+      {exitAction === 'shutDown' ? (
+        <CommandErrorHost title={t('desktop.shutDown.title')}>
+          <ShutDownDialog session={session} node={node} onClose={() => setExitAction(null)} />
+        </CommandErrorHost>
       ) : null}
-      <RefusalHost title={t('desktop.logon.logOffTitle')}>
-        {leaving === 'logOff' ? (
-          <LogOffQuestion session={session} node={node} user={user} onClose={() => setLeaving(null)} />
+      <CommandErrorHost title={t('desktop.logon.logOffTitle')}>
+        {exitAction === 'logOff' ? (
+          <LogOffDialog session={session} node={node} user={user} onClose={() => setExitAction(null)} />
         ) : null}
-      </RefusalHost>
-    </TopicsContext>
+      </CommandErrorHost>
+    </HelpTopicsContext>
   );
 }
 
@@ -112,11 +112,11 @@ function useHelp() {
   return { topics, helpOf };
 }
 
-type Leaving = 'shutDown' | 'logOff';
+type ExitAction = 'shutDown' | 'logOff';
 
 /** Returns the logged-on user's name without the computer prefix. */
-function userAt(world: World, name: string): string {
-  const node = nodeNamed(world, name);
+function getLoggedOnUserName(world: World, name: string): string {
+  const node = findNodeByName(world, name);
   const user = node === undefined ? null : loggedOnUser(node);
   return user?.split('\\').at(-1) ?? '';
 }
@@ -141,7 +141,7 @@ function RunningConsole({
 /** Shows the computer's system clock, which may be skewed (F-31). */
 function Clock({ session, node }: { session: Session; node: string }): ReactNode {
   return useWorldValue(session, (world) => {
-    const computer = nodeNamed(world, node);
+    const computer = findNodeByName(world, node);
     return formatClock(world.startsAtMs + world.now + (computer === undefined ? 0 : clockOffset(computer)));
   });
 }
@@ -149,7 +149,7 @@ function Clock({ session, node }: { session: Session; node: string }): ReactNode
 function ConsoleWindow({ title, children }: { title: string; children: ReactNode }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
-    <RefusalHost title={title}>
+    <CommandErrorHost title={title}>
       <CrashBoundary
         fallback={(retry) => (
           <div className="console-notice" role="alert">
@@ -160,27 +160,27 @@ function ConsoleWindow({ title, children }: { title: string; children: ReactNode
       >
         <Suspense fallback={<p className="console-notice">{t('desktop.loading')}</p>}>{children}</Suspense>
       </CrashBoundary>
-    </RefusalHost>
+    </CommandErrorHost>
   );
 }
 
 /**
  * Nests the Start menu folders as Windows does: some under All Programs, and System Tools under Accessories.
  */
-function arranged(
+function nestStartMenuFolders(
   folders: readonly MenuItem[],
   labelOf: (folder: 'allPrograms' | 'accessories') => string,
 ): readonly MenuItem[] {
-  const called = (...ids: readonly StartMenuFolder[]) =>
+  const pickFolders = (...ids: readonly StartMenuFolder[]) =>
     ids.flatMap((id) => folders.filter((one) => one.id === id));
   const folder = (id: 'allPrograms' | 'accessories', children: readonly MenuEntry[]): readonly MenuItem[] =>
     children.length === 0 ? [] : [{ id, label: labelOf(id), icon: <Icon name="folder" />, children }];
-  const accessories = called('accessories').flatMap(({ children = [] }) => children);
+  const accessories = pickFolders('accessories').flatMap(({ children = [] }) => children);
   return [
-    ...called('administrativeTools', 'controlPanel', 'windowsCd', 'exchangeCd'),
+    ...pickFolders('administrativeTools', 'controlPanel', 'windowsCd', 'exchangeCd'),
     ...folder('allPrograms', [
-      ...folder('accessories', [...called('systemTools'), ...accessories]),
-      ...called('administrativeTools', 'microsoftExchange', 'goexchange'),
+      ...folder('accessories', [...pickFolders('systemTools'), ...accessories]),
+      ...pickFolders('administrativeTools', 'microsoftExchange', 'goexchange'),
     ]),
   ];
 }
@@ -195,12 +195,12 @@ function useStartMenu(
   consoleIds: readonly ConsoleId[],
   user: string,
   openConsole: (id: ConsoleId) => void,
-  onLeave: (leaving: Leaving) => void,
+  onLeave: (exitAction: ExitAction) => void,
 ): readonly MenuEntry[] {
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
   return useMemo(() => {
-    const folders = startFolders(consoleIds).map(({ folder, ids }) => ({
+    const folders = groupByStartMenuFolder(consoleIds).map(({ folder, ids }) => ({
       id: folder,
       label: t(`desktop.folder.${folder}`),
       icon: <Icon name="folder" />,
@@ -212,7 +212,7 @@ function useStartMenu(
       })),
     }));
     return [
-      ...arranged(folders, (folder) => t(`desktop.folder.${folder}`)),
+      ...nestStartMenuFolders(folders, (folder) => t(`desktop.folder.${folder}`)),
       { id: 'line', kind: 'separator' as const },
       {
         id: 'logOff',

@@ -1,20 +1,20 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, StatusBar } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type Commands, useCommands } from '../shared/use-commands.tsx';
-import { ChangeLetter } from './change-letter.tsx';
-import { type DiskRow, diskMap, disksToInitialise } from './disk-map.ts';
-import { diskMenu, type OpenDialog } from './disk-menu.ts';
-import { DiskPicture } from './disk-picture.tsx';
-import { type DiskQuestion, DiskQuestionBox } from './disk-question.tsx';
-import { type DiskTexts, percent, useDiskTexts } from './disk-texts.ts';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { ChangeDriveLetterDialog } from './change-drive-letter-dialog.tsx';
+import { DiskConfirmationBox, type DiskConfirmationKind } from './disk-confirmation-box.tsx';
+import { type DiskFormatters, formatWholePercent, useDiskFormatters } from './disk-formatters.ts';
+import { DiskGraphicalView } from './disk-graphical-view.tsx';
+import { type DiskDialogRequest, diskMenu } from './disk-menu.ts';
+import { type DiskRow, listDiskRows, listUninitializedDisks } from './disk-rows.ts';
 import { FormatDialog } from './format-dialog.tsx';
-import { InitialiseWizard } from './initialise-wizard.tsx';
+import { InitializeDiskWizard } from './initialize-disk-wizard.tsx';
 import { PartitionWizard } from './partition-wizard.tsx';
-import { formatFields } from './partition-wizard-model.ts';
+import { volumeToPartitionFields } from './partition-wizard-model.ts';
 import '../shared/windows-consoles.css';
 
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
@@ -22,19 +22,19 @@ type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 /** The Disk Management console, with a volume list above a graphical view of the disks (L-31 to L-44). */
 export function DiskManagement({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const texts = useDiskTexts();
+  const texts = useDiskFormatters();
   const commands = useCommands(session);
-  const computer = nodeNamed(world, node);
-  const rows = computer === undefined ? [] : diskMap(world, computer);
-  const fresh = disksToInitialise(rows);
-  const offer = (): OpenDialog | null =>
-    fresh.length === 0 ? null : { kind: 'initialise', first: fresh.map((row) => row.number) };
-  const [dialog, setDialog] = useState<OpenDialog | null>(offer);
+  const computer = findNodeByName(world, node);
+  const rows = computer === undefined ? [] : listDiskRows(world, computer);
+  const uninitialized = listUninitializedDisks(rows);
+  const offerInitialization = (): DiskDialogRequest | null =>
+    uninitialized.length === 0 ? null : { kind: 'initialise', first: uninitialized.map((row) => row.number) };
+  const [dialog, setDialog] = useState<DiskDialogRequest | null>(offerInitialization);
   const [selected, setSelected] = useState<number | null>(null);
   const [message, setMessage] = useState('');
   const rescan = () => {
     setMessage(t('disk.rescanned', { count: rows.length }));
-    setDialog(offer());
+    setDialog(offerInitialization());
   };
   const menuFor = (number: number | null): readonly MenuEntry[] => {
     const row = rows.find((each) => each.number === number);
@@ -80,7 +80,7 @@ export function DiskManagement({ session, node, world }: ConsoleProps): ReactNod
             contextMenu={(id) => menuFor(id === null ? null : Number(id))}
           />
         </div>
-        <DiskPicture
+        <DiskGraphicalView
           label={t('disk.disks', { node })}
           rows={rows}
           selected={selected}
@@ -95,19 +95,25 @@ export function DiskManagement({ session, node, world }: ConsoleProps): ReactNod
 }
 
 interface DialogsProps {
-  readonly dialog: OpenDialog | null;
+  readonly dialog: DiskDialogRequest | null;
   readonly rows: readonly DiskRow[];
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 function Dialogs({ dialog, rows, node, commands, onClose }: DialogsProps): ReactNode {
   if (dialog === null) return null;
   if (dialog.kind === 'initialise') {
-    const fresh = disksToInitialise(rows);
+    const uninitialized = listUninitializedDisks(rows);
     return (
-      <InitialiseWizard node={node} rows={fresh} first={dialog.first} commands={commands} onClose={onClose} />
+      <InitializeDiskWizard
+        node={node}
+        rows={uninitialized}
+        first={dialog.first}
+        commands={commands}
+        onClose={onClose}
+      />
     );
   }
   const row = rows.find((each) => each.number === dialog.disk);
@@ -124,23 +130,32 @@ function Dialogs({ dialog, rows, node, commands, onClose }: DialogsProps): React
       />
     );
   }
-  if (isQuestion(dialog.kind)) {
+  if (isConfirmation(dialog.kind)) {
     return (
-      <DiskQuestionBox question={dialog.kind} row={row} node={node} commands={commands} onClose={onClose} />
+      <DiskConfirmationBox action={dialog.kind} row={row} node={node} commands={commands} onClose={onClose} />
     );
   }
   if (row.bar.kind !== 'partition') return null;
   if (dialog.kind === 'format') {
-    const volume = formatFields(node, row.number, row.bar);
+    const volume = volumeToPartitionFields(node, row.number, row.bar);
     return <FormatDialog volume={volume} place={row.bar.place} commands={commands} onClose={onClose} />;
   }
-  return <ChangeLetter node={node} disk={row.number} bar={row.bar} commands={commands} onClose={onClose} />;
+  return (
+    <ChangeDriveLetterDialog
+      node={node}
+      disk={row.number}
+      bar={row.bar}
+      commands={commands}
+      onClose={onClose}
+    />
+  );
 }
 
-const questions: readonly string[] = ['delete', 'basic', 'dynamic', 'mbr'];
-const isQuestion = (kind: OpenDialog['kind']): kind is DiskQuestion => questions.includes(kind);
+const confirmationKinds: readonly string[] = ['delete', 'basic', 'dynamic', 'mbr'];
+const isConfirmation = (kind: DiskDialogRequest['kind']): kind is DiskConfirmationKind =>
+  confirmationKinds.includes(kind);
 
-function volumeColumns(t: Translate, texts: DiskTexts): readonly ListColumn<DiskRow>[] {
+function volumeColumns(t: Translate, texts: DiskFormatters): readonly ListColumn<DiskRow>[] {
   return [
     { id: 'volume', label: t('disk.column.volume'), text: texts.volume, width: 150 },
     { id: 'layout', label: t('disk.column.layout'), text: texts.layout, width: 80 },
@@ -171,7 +186,7 @@ function volumeColumns(t: Translate, texts: DiskTexts): readonly ListColumn<Disk
     {
       id: 'freeShare',
       label: t('disk.column.freeShare'),
-      text: (row) => percent(row.freeMb / row.sizeMb),
+      text: (row) => formatWholePercent(row.freeMb / row.sizeMb),
       sortBy: (row) => row.freeMb / row.sizeMb,
       align: 'end',
     },

@@ -1,81 +1,102 @@
 import type { useTranslation } from 'react-i18next';
 import type { Command, Verdict } from '#domain';
 import type { MenuItem } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import type { DiskRow } from './disk-map.ts';
-import type { DiskQuestion } from './disk-question.tsx';
-import { offeredLetters } from './drive-letters.ts';
-import { formatCommand, formatFields } from './partition-wizard-model.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { DiskConfirmationKind } from './disk-confirmation-box.tsx';
+import type { DiskRow } from './disk-rows.ts';
+import { listAvailableDriveLetters } from './drive-letters.ts';
+import { buildFormatVolumeCommand, volumeToPartitionFields } from './partition-wizard-model.ts';
 
 /** Identifies the dialog that a disk menu item opens. */
-export type OpenDialog =
+export type DiskDialogRequest =
   | { readonly kind: 'initialise'; readonly first: readonly number[] }
-  | { readonly kind: 'partition' | 'format' | 'letter' | DiskQuestion; readonly disk: number };
+  | { readonly kind: 'partition' | 'format' | 'letter' | DiskConfirmationKind; readonly disk: number };
 
-export interface MenuNeeds {
+export interface DiskMenuContext {
   readonly row: DiskRow;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly t: ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
-  readonly open: (dialog: OpenDialog) => void;
+  readonly open: (dialog: DiskDialogRequest) => void;
 }
 
 /** Builds a disk's context menu. Commands that the engine would reject are disabled. */
-export function diskMenu(needs: MenuNeeds): readonly MenuItem[] {
-  const { row, node, commands, t } = needs;
+export function diskMenu(context: DiskMenuContext): readonly MenuItem[] {
+  const { row, node, commands, t } = context;
   const disk = row.number;
-  const initialise = commands.query({ type: 'initialiseDisk', node, disk });
+  const initialize = commands.query({ type: 'initialiseDisk', node, disk });
   const fields = { node, disk, fileSystem: 'NTFS', label: '' } as const;
-  const partition = bestVerdict(commands, (letter) => formatCommand({ ...fields, letter }));
-  const letter = bestVerdict(commands, (wanted) => ({
+  const partition = queryWithFreeLetter(commands, (letter) =>
+    buildFormatVolumeCommand({ ...fields, letter }),
+  );
+  const letter = queryWithFreeLetter(commands, (candidate) => ({
     type: 'changeDriveLetter',
     node,
     disk,
-    letter: wanted,
+    letter: candidate,
   }));
   const format =
-    row.bar.kind === 'partition' ? commands.query(formatCommand(formatFields(node, disk, row.bar))) : null;
+    row.bar.kind === 'partition'
+      ? commands.query(buildFormatVolumeCommand(volumeToPartitionFields(node, disk, row.bar)))
+      : null;
   const deletion = commands.query({ type: 'deleteVolume', node, disk });
   const kind = row.isDynamic ? 'dynamic' : 'basic';
   const opposite = row.isDynamic ? 'basic' : 'dynamic';
   const conversion = commands.query({ type: 'convertDisk', node, disk, to: opposite });
   const toMbr = commands.query({ type: 'convertDisk', node, disk, to: 'mbr' });
-  const noSpace = format === null ? reasonText(partition) : t('disk.menu.noSpace');
+  const noSpace = format === null ? getRejectionMessage(partition) : t('disk.menu.noSpace');
   return [
-    item(needs, 'initialise', t('disk.menu.initialise'), reasonText(initialise), {
+    item(context, 'initialise', t('disk.menu.initialise'), getRejectionMessage(initialize), {
       kind: 'initialise',
       first: [disk],
     }),
-    item(needs, 'newPartition', t(`disk.menu.new.${kind}`), noSpace, { kind: 'partition', disk }),
+    item(context, 'newPartition', t(`disk.menu.new.${kind}`), noSpace, { kind: 'partition', disk }),
     ...(format === null
       ? []
-      : [item(needs, 'format', t('disk.menu.format'), reasonText(format), { kind: 'format', disk })]),
-    item(needs, 'changeLetter', t('disk.menu.changeLetter'), reasonText(letter), { kind: 'letter', disk }),
-    item(needs, 'delete', t(`disk.menu.delete.${kind}`), reasonText(deletion), { kind: 'delete', disk }),
-    item(needs, 'convert', t(`disk.menu.convertTo.${opposite}`), reasonText(conversion), {
+      : [
+          item(context, 'format', t('disk.menu.format'), getRejectionMessage(format), {
+            kind: 'format',
+            disk,
+          }),
+        ]),
+    item(context, 'changeLetter', t('disk.menu.changeLetter'), getRejectionMessage(letter), {
+      kind: 'letter',
+      disk,
+    }),
+    item(context, 'delete', t(`disk.menu.delete.${kind}`), getRejectionMessage(deletion), {
+      kind: 'delete',
+      disk,
+    }),
+    item(context, 'convert', t(`disk.menu.convertTo.${opposite}`), getRejectionMessage(conversion), {
       kind: opposite,
       disk,
     }),
     ...(row.isGpt
-      ? [item(needs, 'toMbr', t('disk.menu.toMbr'), reasonText(toMbr), { kind: 'mbr', disk })]
+      ? [item(context, 'toMbr', t('disk.menu.toMbr'), getRejectionMessage(toMbr), { kind: 'mbr', disk })]
       : []),
   ];
 }
 
 function item(
-  { row, t, open }: MenuNeeds,
+  { row, t, open }: DiskMenuContext,
   id: string,
   label: string,
   reason: string,
-  dialog: OpenDialog,
+  dialog: DiskDialogRequest,
 ): MenuItem {
-  const why = row.disk === null ? t('disk.menu.systemDisk') : reason;
-  return { id, label, isDisabled: why !== '', reason: why, onAction: () => open(dialog) };
+  const disabledReason = row.disk === null ? t('disk.menu.systemDisk') : reason;
+  return {
+    id,
+    label,
+    isDisabled: disabledReason !== '',
+    reason: disabledReason,
+    onAction: () => open(dialog),
+  };
 }
 
 /** Validates a command using the first free drive letter. */
-function bestVerdict(commands: Commands, commandFor: (letter: string) => Command): Verdict {
-  const free = offeredLetters((letter) => commands.query(commandFor(letter)))[0] ?? 'Z';
+function queryWithFreeLetter(commands: CommandRunner, commandFor: (letter: string) => Command): Verdict {
+  const free = listAvailableDriveLetters((letter) => commands.query(commandFor(letter)))[0] ?? 'Z';
   return commands.query(commandFor(free));
 }

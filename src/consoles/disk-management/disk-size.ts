@@ -8,18 +8,18 @@ export interface DiskSize {
 }
 
 /** Scales a size to MB or GB for display. */
-export function diskSize(sizeMb: number): DiskSize {
+export function toDisplaySize(sizeMb: number): DiskSize {
   if (sizeMb < GIGABYTE_MB) return { value: sizeMb, unit: 'mb', digits: 0 };
   return { value: sizeMb / GIGABYTE_MB, unit: 'gb', digits: 2 };
 }
 
-const NARROWEST = 0.45;
+const MIN_BAR_WIDTH = 0.45;
 
 /**
  * Returns a bar's width relative to the widest bar, from 0.45 to 1. As in Windows, larger disks get wider
  * bars. The scale is compressed so that the text still fits in a small quorum disk's bar.
  */
-export function barShare(sizeMb: number, largestMb: number): number {
+export function getRelativeBarWidth(sizeMb: number, largestMb: number): number {
   if (largestMb <= 0) return 1;
-  return Math.max(NARROWEST, Math.min(1, sizeMb / largestMb) ** 0.25);
+  return Math.max(MIN_BAR_WIDTH, Math.min(1, sizeMb / largestMb) ** 0.25);
 }

@@ -4,7 +4,7 @@ const FIRST = 'D'.charCodeAt(0);
 const LAST = 'Z'.charCodeAt(0);
 
 /** Lists the drive letters from D to Z for which `tryLetter` reports no drive letter error. */
-export function offeredLetters(tryLetter: (letter: string) => Verdict): readonly string[] {
+export function listAvailableDriveLetters(tryLetter: (letter: string) => Verdict): readonly string[] {
   const letters: string[] = [];
   for (let code = FIRST; code <= LAST; code += 1) {
     const letter = String.fromCharCode(code);

@@ -1,18 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, Dialog, MessageBox } from '#ui';
-import { reasonText, warningTexts } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
 import { FormatPage } from './format-page.tsx';
-import { formatCommand, type PartitionFields } from './partition-wizard-model.ts';
+import { buildFormatVolumeCommand, type PartitionFields } from './partition-wizard-model.ts';
 
 export interface FormatDialogProps {
   /** The volume's current settings. Formatting does not change the letter or disk. */
   readonly volume: PartitionFields;
   /** The drive letter (such as `S:`) or mount point path. */
   readonly place: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -20,8 +20,8 @@ export interface FormatDialogProps {
 export function FormatDialog({ volume, place, commands, onClose }: FormatDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [fields, setFields] = useState(volume);
-  const [isAsking, setAsking] = useState(false);
-  const verdict = commands.query(formatCommand(fields));
+  const [isConfirming, setConfirming] = useState(false);
+  const verdict = commands.query(buildFormatVolumeCommand(fields));
   const title = t('disk.formatDialog.title', { volume: place });
   return (
     <>
@@ -29,10 +29,10 @@ export function FormatDialog({ volume, place, commands, onClose }: FormatDialogP
         title={title}
         width={26}
         onClose={onClose}
-        onSubmit={() => verdict.ok && setAsking(true)}
+        onSubmit={() => verdict.ok && setConfirming(true)}
         buttons={
           <>
-            <Button type="submit" isDefault isDisabled={!verdict.ok} reason={reasonText(verdict)}>
+            <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
               {t('ui:button.ok')}
             </Button>
             <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
@@ -42,15 +42,15 @@ export function FormatDialog({ volume, place, commands, onClose }: FormatDialogP
         <FormatPage fields={fields} change={(patch) => setFields({ ...fields, ...patch })} />
         <WarningList texts={warningTexts(verdict)} />
       </Dialog>
-      {isAsking ? (
+      {isConfirming ? (
         <MessageBox
           kind="warning"
           title={title}
           buttons={['ok', 'cancel']}
           defaultButton="cancel"
           onAnswer={(answer) => {
-            setAsking(false);
-            if (answer === 'ok' && commands.submit(formatCommand(fields)).ok) onClose();
+            setConfirming(false);
+            if (answer === 'ok' && commands.submit(buildFormatVolumeCommand(fields)).ok) onClose();
           }}
         >
           {t('disk.formatDialog.question')}

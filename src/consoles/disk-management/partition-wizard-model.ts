@@ -1,6 +1,6 @@
 import type { CommandOf, ReasonCode } from '#domain';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
-import type { DiskBar } from './disk-map.ts';
+import type { DiskBar } from './disk-rows.ts';
 
 /** The New Partition Wizard's pages, in order. */
 export const partitionPages = ['welcome', 'type', 'size', 'letter', 'format', 'completing'] as const;
@@ -38,21 +38,21 @@ const formatCodes: readonly ReasonCode[] = [
 ];
 
 /** Defines the New Partition Wizard, which submits `formatVolume`. */
-export const partitionWizard: WizardSpec<PartitionFields, PartitionPage> = {
-  pagesOf: () => partitionPages,
-  commandOf: formatCommand,
-  pageOf: (reason) => {
+export const partitionWizardSpec: WizardSpec<PartitionFields, PartitionPage> = {
+  getPages: () => partitionPages,
+  buildCommand: buildFormatVolumeCommand,
+  findErrorPage: (reason) => {
     if (letterCodes.includes(reason)) return 'letter';
     return formatCodes.includes(reason) ? 'format' : 'welcome';
   },
-  missingOn: (page, { letter, mountPath }) =>
+  findMissingInput: (page, { letter, mountPath }) =>
     page === 'letter' && letter === '' && mountPath === undefined
       ? { reason: 'letter.invalid', params: { letter: '' } }
       : null,
 };
 
 /** Returns the initial wizard state. `letter` is the first free drive letter. */
-export function newPartition(
+export function initialPartitionWizardState(
   node: string,
   disk: number,
   letter: string,
@@ -61,7 +61,7 @@ export function newPartition(
   return { page: 'welcome', fields: { node, disk, letter, fileSystem: 'NTFS', label } };
 }
 
-export function formatCommand(fields: PartitionFields): CommandOf<'formatVolume'> {
+export function buildFormatVolumeCommand(fields: PartitionFields): CommandOf<'formatVolume'> {
   const { node, disk, fileSystem, label, letter, mountPath } = fields;
   const volume = { node, disk, fileSystem, label: label.trim() } as const;
   return mountPath === undefined
@@ -70,7 +70,7 @@ export function formatCommand(fields: PartitionFields): CommandOf<'formatVolume'
 }
 
 /** Returns the Format dialog's initial values for a volume. A RAW volume defaults to NTFS. */
-export function formatFields(
+export function volumeToPartitionFields(
   node: string,
   disk: number,
   { letter, label, fileSystem }: Extract<DiskBar, { kind: 'partition' }>,

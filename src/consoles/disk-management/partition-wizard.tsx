@@ -1,23 +1,23 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import { RadioGroup, TextField, Wizard, WizardNote, type WizardPage } from '#ui';
+import { RadioGroup, TextField, Wizard, WizardError, type WizardPage } from '#ui';
 import { warningTexts } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import { WarningList } from '../shared/warning-list.tsx';
-import { useDiskTexts } from './disk-texts.ts';
-import { offeredLetters } from './drive-letters.ts';
+import { useDiskFormatters } from './disk-formatters.ts';
+import { DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
+import { listAvailableDriveLetters } from './drive-letters.ts';
 import { FormatPage } from './format-page.tsx';
 import {
-  formatCommand,
-  newPartition,
+  buildFormatVolumeCommand,
+  initialPartitionWizardState,
   type PartitionFields,
   type PartitionPage,
   partitionPages,
-  partitionWizard,
+  partitionWizardSpec,
 } from './partition-wizard-model.ts';
-import { PlaceFields } from './place-fields.tsx';
 
 export interface PartitionWizardProps {
   readonly node: string;
@@ -25,7 +25,7 @@ export interface PartitionWizardProps {
   /** A dynamic disk gets a simple volume instead of a primary partition. */
   readonly isDynamic: boolean;
   readonly sizeMb: number;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -41,24 +41,24 @@ export function PartitionWizard({
   onClose,
 }: PartitionWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const words = isDynamic ? 'disk.volumeWizard' : 'disk.partitionWizard';
+  const keyPrefix = isDynamic ? 'disk.volumeWizard' : 'disk.partitionWizard';
   const label = t('disk.partitionWizard.defaultLabel');
   const wizard = useWizardMachine(
-    partitionWizard,
-    () => newPartition(node, disk, firstLetter(node, disk, commands), label),
+    partitionWizardSpec,
+    () => initialPartitionWizardState(node, disk, firstLetter(node, disk, commands), label),
     () => 'format',
     commands.query,
   );
   const { fields, change } = wizard;
-  const letters = offeredLetters((letter) =>
-    commands.query(formatCommand({ ...fields, letter, mountPath: undefined })),
+  const letters = listAvailableDriveLetters((letter) =>
+    commands.query(buildFormatVolumeCommand({ ...fields, letter, mountPath: undefined })),
   );
   const content: Readonly<Record<PartitionPage, ReactNode>> = {
-    welcome: <p>{t(`${words}.welcomeText`)}</p>,
+    welcome: <p>{t(`${keyPrefix}.welcomeText`)}</p>,
     type: isDynamic ? <VolumeTypePage /> : <TypePage />,
-    size: <SizePage sizeMb={sizeMb} words={words} />,
+    size: <SizePage sizeMb={sizeMb} words={keyPrefix} />,
     letter: (
-      <PlaceFields
+      <DriveLetterOrPathFields
         kinds={['letter', 'folder']}
         kind={fields.mountPath === undefined ? 'letter' : 'folder'}
         onKind={(kind) => change({ mountPath: kind === 'folder' ? '' : undefined })}
@@ -72,20 +72,20 @@ export function PartitionWizard({
     format: <FormatPage fields={fields} change={change} />,
     completing: (
       <>
-        <Summary fields={fields} sizeMb={sizeMb} words={words} />
-        <WarningList texts={warningTexts(commands.query(formatCommand(fields)))} />
+        <Summary fields={fields} sizeMb={sizeMb} words={keyPrefix} />
+        <WarningList texts={warningTexts(commands.query(buildFormatVolumeCommand(fields)))} />
       </>
     ),
   };
-  const pages = partitionPages.map((id) => pageOf(id, words, content[id], wizard.gate(id), t));
+  const pages = partitionPages.map((id) => buildPage(id, keyPrefix, content[id], wizard.gate(id), t));
   return (
     <Wizard
-      title={t(`${words}.title`)}
+      title={t(`${keyPrefix}.title`)}
       pages={pages}
       pageId={wizard.page}
       onPageChange={(page) => wizard.goTo(page as PartitionPage)}
       onFinish={() => {
-        if (commands.submit(formatCommand(fields)).ok) onClose();
+        if (commands.submit(buildFormatVolumeCommand(fields)).ok) onClose();
       }}
       onCancel={onClose}
     />
@@ -95,39 +95,43 @@ export function PartitionWizard({
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 
 /** The translation key prefix for each version of the wizard. */
-type Words = 'disk.partitionWizard' | 'disk.volumeWizard';
+type KeyPrefix = 'disk.partitionWizard' | 'disk.volumeWizard';
 
 /** Builds a wizard page that displays its own validation error. */
-function pageOf(
+function buildPage(
   id: PartitionPage,
-  words: Words,
+  keyPrefix: KeyPrefix,
   content: ReactNode,
   gate: { readonly canNext: boolean; readonly nextDisabledReason: string | undefined },
   t: Translate,
 ): WizardPage {
   return {
     id,
-    title: t(`${words}.${id}`),
-    ...subtitleOf(id, words, t),
+    title: t(`${keyPrefix}.${id}`),
+    ...subtitleOf(id, keyPrefix, t),
     kind: id === 'welcome' ? 'welcome' : id === 'completing' ? 'finish' : 'interior',
     content: (
       <>
         {content}
-        <WizardNote reason={gate.nextDisabledReason} />
+        <WizardError reason={gate.nextDisabledReason} />
       </>
     ),
     ...gate,
   };
 }
 
-function subtitleOf(id: PartitionPage, words: Words, t: Translate): { readonly subtitle?: string } {
+function subtitleOf(id: PartitionPage, keyPrefix: KeyPrefix, t: Translate): { readonly subtitle?: string } {
   if (id === 'welcome' || id === 'completing') return {};
-  return { subtitle: t(`${words}.${id}Sub`) };
+  return { subtitle: t(`${keyPrefix}.${id}Sub`) };
 }
 
-function firstLetter(node: string, disk: number, commands: Commands): string {
+function firstLetter(node: string, disk: number, commands: CommandRunner): string {
   const fields: PartitionFields = { node, disk, letter: '', fileSystem: 'NTFS', label: '' };
-  return offeredLetters((letter) => commands.query(formatCommand({ ...fields, letter })))[0] ?? '';
+  return (
+    listAvailableDriveLetters((letter) =>
+      commands.query(buildFormatVolumeCommand({ ...fields, letter })),
+    )[0] ?? ''
+  );
 }
 
 function TypePage(): ReactNode {
@@ -171,7 +175,7 @@ function VolumeTypePage(): ReactNode {
   );
 }
 
-function SizePage({ sizeMb, words }: { sizeMb: number; words: Words }): ReactNode {
+function SizePage({ sizeMb, words: keyPrefix }: { sizeMb: number; words: KeyPrefix }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const size = formatNumber(sizeMb);
   return (
@@ -189,7 +193,7 @@ function SizePage({ sizeMb, words }: { sizeMb: number; words: Words }): ReactNod
         isReadOnly
       />
       <TextField
-        label={t(`${words}.sizeValue`)}
+        label={t(`${keyPrefix}.sizeValue`)}
         labelPlacement="side"
         value={size}
         isReadOnly
@@ -202,19 +206,19 @@ function SizePage({ sizeMb, words }: { sizeMb: number; words: Words }): ReactNod
 interface SummaryProps {
   readonly fields: PartitionFields;
   readonly sizeMb: number;
-  readonly words: Words;
+  readonly words: KeyPrefix;
 }
 
-function Summary({ fields, sizeMb, words }: SummaryProps): ReactNode {
+function Summary({ fields, sizeMb, words: keyPrefix }: SummaryProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const texts = useDiskTexts();
+  const texts = useDiskFormatters();
   return (
     <div className="k-stack">
       <p>{t('disk.partitionWizard.completingText')}</p>
       <ul className="k-summary">
-        <li>{t(`${words}.summaryType`)}</li>
+        <li>{t(`${keyPrefix}.summaryType`)}</li>
         <li>{t('disk.partitionWizard.summaryDisk', { number: fields.disk })}</li>
-        <li>{t(`${words}.summarySize`, { size: texts.size(sizeMb) })}</li>
+        <li>{t(`${keyPrefix}.summarySize`, { size: texts.size(sizeMb) })}</li>
         <li>
           {fields.mountPath === undefined
             ? t('disk.partitionWizard.summaryLetter', { letter: fields.letter })

@@ -5,10 +5,10 @@ import type { ListColumn } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 
 /** The translation function for the Windows consoles' namespace. */
-export type WindowsText = TFunction<'consoles-windows'>;
+export type WindowsTranslator = TFunction<'consoles-windows'>;
 
 export function eventColumns(
-  t: WindowsText,
+  t: WindowsTranslator,
   startsAtMs: number,
   node: string,
   domain: string,
@@ -25,18 +25,23 @@ export function eventColumns(
       id: 'date',
       label: t('viewer.column.date'),
       text: (event) => formatDate(startsAtMs, event.at, tag),
-      sortBy: orderOf,
+      sortBy: getEventSortKey,
       width: 76,
     },
     {
       id: 'time',
       label: t('viewer.column.time'),
       text: (event) => formatClock(startsAtMs + event.at),
-      sortBy: orderOf,
+      sortBy: getEventSortKey,
       width: 70,
     },
     { id: 'source', label: t('viewer.column.source'), text: (event) => event.source, width: 110 },
-    { id: 'category', label: t('viewer.column.category'), text: (event) => categoryOf(t, event), width: 78 },
+    {
+      id: 'category',
+      label: t('viewer.column.category'),
+      text: (event) => formatEventCategory(t, event),
+      width: 78,
+    },
     {
       id: 'event',
       label: t('viewer.column.event'),
@@ -44,7 +49,12 @@ export function eventColumns(
       sortBy: (event) => event.eventId,
       width: 60,
     },
-    { id: 'user', label: t('viewer.column.user'), text: (event) => userOf(t, event, domain), width: 100 },
+    {
+      id: 'user',
+      label: t('viewer.column.user'),
+      text: (event) => formatEventUser(t, event, domain),
+      width: 100,
+    },
     { id: 'computer', label: t('viewer.column.computer'), text: () => node },
   ];
 }
@@ -52,21 +62,21 @@ export function eventColumns(
 /**
  * Formats the User column, which only Security events fill in. Local accounts already have a computer prefix.
  */
-export function userOf(t: WindowsText, { log, params }: WindowsEvent, domain: string): string {
+export function formatEventUser(t: WindowsTranslator, { log, params }: WindowsEvent, domain: string): string {
   const account = log === 'Security' ? String(params['account'] ?? '') : '';
   if (account === '') return t('viewer.noUser');
   return account.includes('\\') ? account : `${domain}\\${account}`;
 }
 
 /** Formats the Category column, which only Security events fill in. */
-export function categoryOf(t: WindowsText, { log }: WindowsEvent): string {
+export function formatEventCategory(t: WindowsTranslator, { log }: WindowsEvent): string {
   return t(log === 'Security' ? 'viewer.logonCategory' : 'viewer.noCategory');
 }
 
 /** An upper bound on the event sequence numbers in a run. */
-const MOST_EVENTS = 1_000_000;
+const MAX_EVENTS = 1_000_000;
 
 /** Returns a key that sorts events by time, using the sequence number to break ties. */
-export function orderOf({ at, id }: Pick<WindowsEvent, 'at' | 'id'>): number {
-  return at + Number.parseInt(id, 10) / MOST_EVENTS;
+export function getEventSortKey({ at, id }: Pick<WindowsEvent, 'at' | 'id'>): number {
+  return at + Number.parseInt(id, 10) / MAX_EVENTS;
 }

@@ -1,16 +1,16 @@
 import { type ReactNode, use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { referenceIdOf } from '#content';
+import { findEventReferenceId } from '#content';
 import type { WindowsEvent } from '#domain/selectors';
 import { currentLanguage, formatClock } from '#i18n';
 import { Button, Dialog, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
-import { type FactLines, FactList } from '../shared/facts.tsx';
-import type { Direction } from '../shared/find-in.ts';
+import type { Direction } from '../shared/find-next-match.ts';
 import { HelpContext, type HelpTopic, useHelpTopic } from '../shared/help.ts';
-import { categoryOf, userOf } from './event-columns.ts';
+import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
+import { formatEventCategory, formatEventUser } from './event-columns.ts';
 import { EventReference } from './event-reference.tsx';
-import { neighbour } from './event-rows.ts';
+import { findAdjacentEvent } from './event-rows.ts';
 import { adviceText, descriptionText, meaningText } from './event-text.ts';
 
 export interface EventDetailsProps {
@@ -32,7 +32,7 @@ export function EventDetails(props: EventDetailsProps): ReactNode {
   const { event, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [isReference, setReference] = useState(false);
-  const reference = referenceIdOf(event.source, event.eventId);
+  const reference = findEventReferenceId(event.source, event.eventId);
   const advice = adviceText(event);
   const meaning = meaningText(event);
   return (
@@ -52,7 +52,7 @@ export function EventDetails(props: EventDetailsProps): ReactNode {
     >
       <div className="k-stack">
         <div className="k-event">
-          <EventFacts {...props} />
+          <EventProperties {...props} />
           <div className="k-arrows">
             <Arrow {...props} direction="previous" />
             <Arrow {...props} direction="next" />
@@ -98,22 +98,22 @@ function EventHelp({ event }: { readonly event: WindowsEvent }): ReactNode {
   return open && <Button onPress={() => open(topic)}>{t('viewer.details.help')}</Button>;
 }
 
-function EventFacts({ event, node, domain, startsAtMs }: EventDetailsProps): ReactNode {
+function EventProperties({ event, node, domain, startsAtMs }: EventDetailsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const facts: FactLines = [
+  const facts: LabelValuePairs = [
     [t('viewer.column.date'), formatDate(startsAtMs, event.at, currentLanguage().tag)],
     [t('viewer.column.source'), event.source],
     [t('viewer.column.time'), formatClock(startsAtMs + event.at)],
-    [t('viewer.column.category'), categoryOf(t, event)],
+    [t('viewer.column.category'), formatEventCategory(t, event)],
     [t('viewer.column.type'), t(`viewer.level.${event.level}`)],
     [t('viewer.column.event'), String(event.eventId)],
-    [t('viewer.column.user'), userOf(t, event, domain)],
+    [t('viewer.column.user'), formatEventUser(t, event, domain)],
     [t('viewer.column.computer'), node],
   ];
-  return <FactList className="k-facts" facts={facts} />;
+  return <PropertyList className="k-facts" facts={facts} />;
 }
 
-const signs = { previous: '▲', next: '▼' } as const;
+const arrowSymbols = { previous: '▲', next: '▼' } as const;
 
 function Arrow({
   event,
@@ -122,15 +122,15 @@ function Arrow({
   direction,
 }: EventDetailsProps & { direction: Direction }): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const there = neighbour(events, event.id, direction);
+  const adjacent = findAdjacentEvent(events, event.id, direction);
   return (
     <Button
       label={t(`viewer.details.${direction}`)}
-      isDisabled={there === null}
+      isDisabled={adjacent === null}
       keepsFocus
-      onPress={() => there !== null && onShow(there)}
+      onPress={() => adjacent !== null && onShow(adjacent)}
     >
-      {signs[direction]}
+      {arrowSymbols[direction]}
     </Button>
   );
 }

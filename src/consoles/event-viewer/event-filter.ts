@@ -1,7 +1,7 @@
 import type { WindowsEvent, WindowsEventLevel } from '#domain/selectors';
 
 /** The event types, in the order of the filter's check boxes. */
-export const levels = [
+export const eventLevels = [
   'information',
   'warning',
   'error',
@@ -19,7 +19,13 @@ export interface EventFilter {
 }
 
 /** Shows every event. */
-export const noFilter: EventFilter = { levels, source: null, eventId: null, from: null, to: null };
+export const noFilter: EventFilter = {
+  levels: eventLevels,
+  source: null,
+  eventId: null,
+  from: null,
+  to: null,
+};
 
 /** The unparsed input of the Filter dialog. */
 export interface FilterForm {
@@ -27,12 +33,12 @@ export interface FilterForm {
   /** An empty string matches all sources. */
   readonly source: string;
   readonly eventId: string;
-  readonly from: FilterEnd;
-  readonly to: FilterEnd;
+  readonly from: TimeRangeBound;
+  readonly to: TimeRangeBound;
 }
 
 /** The start or end of the time range. The range is open-ended unless `isSet` is true. */
-export interface FilterEnd {
+export interface TimeRangeBound {
   readonly isSet: boolean;
   /** Days since the start of the level's first day. */
   readonly day: number;
@@ -46,14 +52,14 @@ export type FilterProblem = 'eventId' | 'from' | 'to' | 'order' | 'levels';
 const DAY_MS = 86_400_000;
 const SECOND_MS = 1000;
 
-export function isFiltering(filter: EventFilter): boolean {
+export function isFilterActive(filter: EventFilter): boolean {
   const { source, eventId, from, to } = filter;
-  const asksMore = [source, eventId, from, to].some((value) => value !== null);
-  return asksMore || filter.levels.length < levels.length;
+  const hasCriteria = [source, eventId, from, to].some((value) => value !== null);
+  return hasCriteria || filter.levels.length < eventLevels.length;
 }
 
 /** Whether an event passes the filter. The end time includes the whole of its last second. */
-export function matches(filter: EventFilter, event: WindowsEvent): boolean {
+export function matchesFilter(filter: EventFilter, event: WindowsEvent): boolean {
   return (
     filter.levels.includes(event.level) &&
     (filter.source === null || event.source === filter.source) &&
@@ -64,17 +70,21 @@ export function matches(filter: EventFilter, event: WindowsEvent): boolean {
 }
 
 /** Lists the distinct event sources in alphabetical order. */
-export function sourcesOf(events: readonly WindowsEvent[]): readonly string[] {
+export function listEventSources(events: readonly WindowsEvent[]): readonly string[] {
   return [...new Set(events.map((event) => event.source))].toSorted((a, b) => (a < b ? -1 : 1));
 }
 
 /** Lists the days that have events, counted from the level's first day. */
-export function daysOf(events: readonly WindowsEvent[], startsAtMs: number): readonly number[] {
+export function listEventDays(events: readonly WindowsEvent[], startsAtMs: number): readonly number[] {
   return [...new Set(events.map((event) => dayOf(startsAtMs + event.at)))].toSorted((a, b) => a - b);
 }
 
 /** Converts a filter to form values. Unset bounds default to the times of the first and last events. */
-export function formOf(filter: EventFilter, events: readonly WindowsEvent[], startsAtMs: number): FilterForm {
+export function filterToForm(
+  filter: EventFilter,
+  events: readonly WindowsEvent[],
+  startsAtMs: number,
+): FilterForm {
   const times = events.map((event) => event.at as number);
   const first = times.length === 0 ? 0 : Math.min(...times);
   const last = times.length === 0 ? 0 : Math.max(...times);
@@ -82,32 +92,32 @@ export function formOf(filter: EventFilter, events: readonly WindowsEvent[], sta
     levels: filter.levels,
     source: filter.source ?? '',
     eventId: filter.eventId === null ? '' : String(filter.eventId),
-    from: endOf(filter.from, first, startsAtMs),
-    to: endOf(filter.to, last, startsAtMs),
+    from: toBound(filter.from, first, startsAtMs),
+    to: toBound(filter.to, last, startsAtMs),
   };
 }
 
 /** Returns the form's validation errors in field order. */
-export function problemsOf(form: FilterForm, startsAtMs: number): readonly FilterProblem[] {
+export function validateFilterForm(form: FilterForm, startsAtMs: number): readonly FilterProblem[] {
   const problems: FilterProblem[] = [];
   if (form.levels.length === 0) problems.push('levels');
   if (form.eventId.trim() !== '' && !/^\d{1,5}$/.test(form.eventId.trim())) problems.push('eventId');
   for (const end of ['from', 'to'] as const)
-    if (form[end].isSet && timeOf(form[end], startsAtMs) === null) problems.push(end);
-  const { from, to } = filterOf(form, startsAtMs);
+    if (form[end].isSet && parseBoundTime(form[end], startsAtMs) === null) problems.push(end);
+  const { from, to } = formToFilter(form, startsAtMs);
   if (from !== null && to !== null && from > to) problems.push('order');
   return problems;
 }
 
 /** Converts a valid form to a filter. */
-export function filterOf(form: FilterForm, startsAtMs: number): EventFilter {
+export function formToFilter(form: FilterForm, startsAtMs: number): EventFilter {
   const eventId = form.eventId.trim();
   return {
-    levels: levels.filter((level) => form.levels.includes(level)),
+    levels: eventLevels.filter((level) => form.levels.includes(level)),
     source: form.source === '' ? null : form.source,
     eventId: eventId === '' ? null : Number(eventId),
-    from: form.from.isSet ? timeOf(form.from, startsAtMs) : null,
-    to: form.to.isSet ? timeOf(form.to, startsAtMs) : null,
+    from: form.from.isSet ? parseBoundTime(form.from, startsAtMs) : null,
+    to: form.to.isSet ? parseBoundTime(form.to, startsAtMs) : null,
   };
 }
 
@@ -115,15 +125,15 @@ function dayOf(clockMs: number): number {
   return Math.floor(clockMs / DAY_MS);
 }
 
-function endOf(at: number | null, proposal: number, startsAtMs: number): FilterEnd {
-  const clock = startsAtMs + (at ?? proposal);
+function toBound(at: number | null, defaultTime: number, startsAtMs: number): TimeRangeBound {
+  const clock = startsAtMs + (at ?? defaultTime);
   const seconds = Math.floor((clock % DAY_MS) / SECOND_MS);
   const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   const time = parts.map((part) => String(part).padStart(2, '0')).join(':');
   return { isSet: at !== null, day: dayOf(clock), time };
 }
 
-function timeOf(end: FilterEnd, startsAtMs: number): number | null {
+function parseBoundTime(end: TimeRangeBound, startsAtMs: number): number | null {
   const found = /^(\d{1,2}):([0-5]\d)(?::([0-5]\d))?$/.exec(end.time.trim());
   if (found === null || Number(found[1]) > 23) return null;
   const [hours, minutes, seconds] = [found[1], found[2], found[3] ?? '0'].map(Number);

@@ -17,7 +17,7 @@ export interface EventListProps {
   readonly emptyText: string;
 }
 
-const iconOf = {
+const iconsByLevel = {
   information: 'event-info',
   warning: 'event-warning',
   error: 'event-error',
@@ -26,11 +26,11 @@ const iconOf = {
 
 /** The list of events. It is memoized because a long list is expensive to render. */
 export const EventList = memo(function EventList(props: EventListProps): ReactNode {
-  return <ListView<WindowsEvent> {...props} icon={(event) => ({ name: iconOf[event.level] })} />;
+  return <ListView<WindowsEvent> {...props} icon={(event) => ({ name: iconsByLevel[event.level] })} />;
 });
 
 /** A banner above the list that indicates an active filter and lets the user clear it. */
-export function FilterStrip({
+export function ActiveFilterBanner({
   shown,
   all,
   onClear,
@@ -49,7 +49,7 @@ export function FilterStrip({
 }
 
 /** A banner below the list that lets the user load more events. */
-export function MoreStrip({
+export function LoadMoreBanner({
   drawn,
   shown,
   onMore,

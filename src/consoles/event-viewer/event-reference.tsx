@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ReferenceId, referencedEvents } from '#content';
+import { type EventReferenceId, listReferencedEvents } from '#content';
 import { Button, Dialog } from '#ui';
 import { adviceText, meaningText, titleText } from './event-text.ts';
 
 export interface EventReferenceProps {
-  readonly id: ReferenceId;
+  readonly id: EventReferenceId;
   readonly onClose: () => void;
 }
 
@@ -30,7 +30,7 @@ export function EventReference({ id, onClose }: EventReferenceProps): ReactNode 
         tabIndex={0}
         aria-label={t('viewer.reference.title', { id })}
       >
-        {referencedEvents(id).map((event) => (
+        {listReferencedEvents(id).map((event) => (
           <section key={event.key}>
             <p className="k-reference-title">
               {t('viewer.reference.event', { id: event.eventId, source: event.source })}

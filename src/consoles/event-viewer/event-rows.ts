@@ -1,29 +1,29 @@
 import type { World } from '#domain';
-import { byOwnClock, type WindowsEvent, windowsEvents } from '#domain/selectors';
-import type { Direction } from '../shared/find-in.ts';
+import { type WindowsEvent, windowsEvents, withLocalTimestamps } from '#domain/selectors';
+import type { Direction } from '../shared/find-next-match.ts';
 
 /** The event logs, in tree order. */
-export const logs = ['Application', 'Security', 'System'] as const;
+export const logNames = ['Application', 'Security', 'System'] as const;
 
-export type LogName = (typeof logs)[number];
+export type LogName = (typeof logNames)[number];
 
 /** Events are rendered in batches of this size to keep long logs responsive. */
-export const PAGE_LINES = 200;
+export const EVENTS_PER_PAGE = 200;
 
 /** Returns the events in one of a server's logs, newest first. */
-export function eventsOf(world: World, node: string, log: LogName): readonly WindowsEvent[] {
-  return logOf(byOwnClock(world, node, windowsEvents(world, node)), log);
+export function readEventLog(world: World, node: string, log: LogName): readonly WindowsEvent[] {
+  return filterEventsByLog(withLocalTimestamps(world, node, windowsEvents(world, node)), log);
 }
 
 /** Filters a server's events to one log and orders them newest first. */
-export function logOf(events: readonly WindowsEvent[], log: LogName): readonly WindowsEvent[] {
+export function filterEventsByLog(events: readonly WindowsEvent[], log: LogName): readonly WindowsEvent[] {
   return events.filter((event) => event.log === log).toReversed();
 }
 
 /**
  * Returns the event above (`previous`) or below (`next`) the given one, or null at either end of the list.
  */
-export function neighbour(
+export function findAdjacentEvent(
   events: readonly WindowsEvent[],
   id: string,
   direction: Direction,

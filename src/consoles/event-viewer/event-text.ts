@@ -1,4 +1,4 @@
-import { describeWindowsEvent, eventMeaning } from '#content';
+import { describeWindowsEvent, explainWindowsEvent } from '#content';
 import type { WindowsEvent } from '#domain/selectors';
 import { t, translate } from '#i18n';
 
@@ -16,7 +16,7 @@ export function adviceText(event: Pick<WindowsEvent, 'source' | 'eventId' | 'par
 
 /** Returns an explanation of the event and its causes. */
 export function meaningText(event: Pick<WindowsEvent, 'source' | 'eventId'>): string {
-  return eventMeaning(event.source, event.eventId, translate);
+  return explainWindowsEvent(event.source, event.eventId, translate);
 }
 
 /** Returns an event's short title, as listed in the event reference. */
@@ -25,6 +25,6 @@ export function titleText(event: Pick<WindowsEvent, 'source' | 'eventId' | 'para
 }
 
 /** Returns the text that the Find command searches. */
-export function searchText(event: WindowsEvent): string {
+export function getSearchableText(event: WindowsEvent): string {
   return [event.source, event.eventId, titleText(event), descriptionText(event)].join(' ');
 }

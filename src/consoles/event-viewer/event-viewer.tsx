@@ -9,20 +9,20 @@ import {
   TreeView,
   useCloseWindow,
   useRefresh,
-  useWindowKeys,
+  useWindowShortcuts,
 } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
-import { findIn, type Search } from '../shared/find-in.ts';
+import { findNextMatch, type SearchQuery } from '../shared/find-next-match.ts';
 import { eventColumns } from './event-columns.ts';
 import { EventDetails } from './event-details.tsx';
-import { isFiltering } from './event-filter.ts';
-import { logs } from './event-rows.ts';
-import { searchText, titleText } from './event-text.ts';
+import { isFilterActive } from './event-filter.ts';
+import { logNames } from './event-rows.ts';
+import { getSearchableText, titleText } from './event-text.ts';
 import { FilterDialog } from './filter-dialog.tsx';
 import { LogPane } from './log-pane.tsx';
-import { type EventLogState, type LogPlace, useEventLog } from './use-event-log.ts';
-import { type ViewerDialog, viewerKeys, viewerMenus, viewerTools } from './viewer-menus.ts';
+import { type EventLogState, type LogTreeSelection, useEventLog } from './use-event-log.ts';
+import { type ViewerDialogId, viewerMenus, viewerShortcuts, viewerToolbarItems } from './viewer-menus.ts';
 import '../shared/windows-consoles.css';
 
 /**
@@ -34,8 +34,8 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
   const domain = world.directory.netbiosName;
   const columns = useMemo(() => eventColumns(t, startsAtMs, node, domain), [t, startsAtMs, node, domain]);
   const log = useEventLog(world, node, columns);
-  const [dialog, setDialog] = useState<ViewerDialog | null>(null);
-  const [search, setSearch] = useState<Search>({ wanted: '', direction: 'next' });
+  const [dialog, setDialog] = useState<ViewerDialogId | null>(null);
+  const [search, setSearch] = useState<SearchQuery>({ wanted: '', direction: 'next' });
   const openEvent = useCallback(
     (id: string) => {
       log.select(id);
@@ -43,21 +43,21 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
     },
     [log.select],
   );
-  const deeds = {
+  const actions = {
     log,
     close: useCloseWindow(),
     refresh: useRefresh(),
     open: setDialog,
-    findAgain: (direction: Search['direction']) =>
+    findAgain: (direction: SearchQuery['direction']) =>
       search.wanted === '' ? setDialog('find') : void findNext(log, { ...search, direction }),
   };
-  useWindowKeys(dialog === null ? viewerKeys(deeds) : []);
+  useWindowShortcuts(dialog === null ? viewerShortcuts(actions) : []);
   const selected = log.shown.find((event) => event.id === log.selected) ?? null;
   const close = () => setDialog(null);
   return (
     <ConsoleFrame
-      menuBar={<MenuBar menus={viewerMenus(t, deeds)} />}
-      toolBar={<ToolBar label={t('viewer.title')} items={viewerTools(t, deeds)} />}
+      menuBar={<MenuBar menus={viewerMenus(t, actions)} />}
+      toolBar={<ToolBar label={t('viewer.title')} items={viewerToolbarItems(t, actions)} />}
       statusBar={<StatusBar parts={[<Count key="count" log={log} />]} />}
     >
       <SplitPane
@@ -65,7 +65,7 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
         initialShare={0.24}
         secondLabel={log.place === 'root' ? t('viewer.title') : t(`viewer.log.${log.place}`)}
         first={<LogTree node={node} log={log} />}
-        second={<LogPane node={node} log={log} columns={columns} deeds={deeds} onOpen={openEvent} />}
+        second={<LogPane node={node} log={log} columns={columns} actions={actions} onOpen={openEvent} />}
       />
       {dialog === 'filter' ? (
         <FilterDialog
@@ -96,8 +96,8 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
 
 function FindEvent(props: {
   readonly log: EventLogState;
-  readonly search: Search;
-  readonly onSearch: (search: Search) => void;
+  readonly search: SearchQuery;
+  readonly onSearch: (search: SearchQuery) => void;
   readonly onClose: () => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-windows');
@@ -106,7 +106,7 @@ function FindEvent(props: {
     <FindDialog
       title={t('viewer.find.title')}
       help={t('viewer.find.help')}
-      nothing={t('viewer.find.nothing')}
+      notFoundText={t('viewer.find.nothing')}
       onFind={(wanted) => findNext(log, wanted)}
       {...dialog}
     />
@@ -114,8 +114,8 @@ function FindEvent(props: {
 }
 
 /** Selects the next match and returns its label, or null if there is none. */
-function findNext(log: EventLogState, search: Search): string | null {
-  const found = findIn(log.shown, log.selected, search, searchText);
+function findNext(log: EventLogState, search: SearchQuery): string | null {
+  const found = findNextMatch(log.shown, log.selected, search, getSearchableText);
   if (found === null) return null;
   log.select(found.id);
   return `${found.eventId} ${titleText(found)}`;
@@ -131,12 +131,12 @@ function LogTree({ node, log }: { node: string; log: EventLogState }): ReactNode
           id: 'root',
           label: t('viewer.root', { node }),
           icon: 'events',
-          children: logs.map((id) => ({ id, label: t(`viewer.log.${id}`), icon: 'book' as const })),
+          children: logNames.map((id) => ({ id, label: t(`viewer.log.${id}`), icon: 'book' as const })),
         },
       ]}
       defaultExpandedIds={['root']}
       selectedId={log.place}
-      onSelect={(id) => log.go(id as LogPlace)}
+      onSelect={(id) => log.selectLog(id as LogTreeSelection)}
     />
   );
 }
@@ -144,7 +144,8 @@ function LogTree({ node, log }: { node: string; log: EventLogState }): ReactNode
 function Count({ log }: { log: EventLogState }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   if (log.place === 'root')
-    return t('viewer.events', { count: logs.reduce((sum, id) => sum + log.countOf(id), 0) });
-  if (isFiltering(log.filter)) return t('viewer.filter.on', { shown: log.shown.length, all: log.all.length });
+    return t('viewer.events', { count: logNames.reduce((sum, id) => sum + log.countOf(id), 0) });
+  if (isFilterActive(log.filter))
+    return t('viewer.filter.on', { shown: log.shown.length, all: log.all.length });
   return t('viewer.events', { count: log.all.length });
 }

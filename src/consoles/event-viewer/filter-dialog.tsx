@@ -5,17 +5,17 @@ import { currentLanguage } from '#i18n';
 import { Button, CheckBox, Dialog, GroupBox, Select, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import {
-  daysOf,
   type EventFilter,
-  type FilterEnd,
+  eventLevels,
   type FilterForm,
   type FilterProblem,
-  filterOf,
-  formOf,
-  levels,
+  filterToForm,
+  formToFilter,
+  listEventDays,
+  listEventSources,
   noFilter,
-  problemsOf,
-  sourcesOf,
+  type TimeRangeBound,
+  validateFilterForm,
 } from './event-filter.ts';
 
 export interface FilterDialogProps {
@@ -34,16 +34,16 @@ const ALL = 'all';
 export function FilterDialog(props: FilterDialogProps): ReactNode {
   const { events, startsAtMs, onFilter, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
-  const [form, setForm] = useState<FilterForm>(() => formOf(props.filter, events, startsAtMs));
+  const [form, setForm] = useState<FilterForm>(() => filterToForm(props.filter, events, startsAtMs));
   const change = (part: Partial<FilterForm>) => setForm((before) => ({ ...before, ...part }));
-  const problems = problemsOf(form, startsAtMs);
-  const problemText = (...mine: readonly FilterProblem[]) => {
-    const found = mine.find((problem) => problems.includes(problem));
+  const problems = validateFilterForm(form, startsAtMs);
+  const problemText = (...candidates: readonly FilterProblem[]) => {
+    const found = candidates.find((problem) => problems.includes(problem));
     return found === undefined ? undefined : t(`viewer.filter.problem.${found}`);
   };
   const ok = () => {
     if (problems.length > 0) return;
-    onFilter(filterOf(form, startsAtMs));
+    onFilter(formToFilter(form, startsAtMs));
     onClose();
   };
   return (
@@ -54,7 +54,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
       onSubmit={ok}
       buttons={
         <>
-          <Button onPress={() => setForm(formOf(noFilter, events, startsAtMs))}>
+          <Button onPress={() => setForm(filterToForm(noFilter, events, startsAtMs))}>
             {t('viewer.filter.restore')}
           </Button>
           <Button type="submit" isDefault isDisabled={problems.length > 0}>
@@ -65,7 +65,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
       }
     >
       <div className="k-stack">
-        <TypeBoxes form={form} onChange={change} error={problemText('levels')} />
+        <EventTypeCheckBoxes form={form} onChange={change} error={problemText('levels')} />
         <SourceSelect events={events} value={form.source} onChange={(source) => change({ source })} />
         <TextField
           label={t('viewer.filter.eventId')}
@@ -74,7 +74,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
           onChange={(eventId) => change({ eventId })}
           error={problemText('eventId')}
         />
-        <SpanEnd
+        <TimeBoundFields
           which="from"
           form={form}
           onChange={change}
@@ -82,7 +82,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
           events={events}
           startsAtMs={startsAtMs}
         />
-        <SpanEnd
+        <TimeBoundFields
           which="to"
           form={form}
           onChange={change}
@@ -110,7 +110,7 @@ function SourceSelect({ events, value, onChange }: SourceSelectProps): ReactNode
       labelPlacement="side"
       options={[
         { id: ALL, label: t('viewer.filter.allSources') },
-        ...sourcesOf(events).map((source) => ({ id: source, label: source })),
+        ...listEventSources(events).map((source) => ({ id: source, label: source })),
       ]}
       value={value === '' ? ALL : value}
       onChange={(source) => onChange(source === ALL ? '' : source)}
@@ -118,7 +118,7 @@ function SourceSelect({ events, value, onChange }: SourceSelectProps): ReactNode
   );
 }
 
-function TypeBoxes({
+function EventTypeCheckBoxes({
   form,
   onChange,
   error,
@@ -130,12 +130,14 @@ function TypeBoxes({
   const { t } = useTranslation('consoles-windows');
   return (
     <GroupBox label={t('viewer.filter.types')}>
-      {levels.map((level) => (
+      {eventLevels.map((level) => (
         <CheckBox
           key={level}
           isChecked={form.levels.includes(level)}
           onChange={(isOn) =>
-            onChange({ levels: levels.filter((one) => (one === level ? isOn : form.levels.includes(one))) })
+            onChange({
+              levels: eventLevels.filter((one) => (one === level ? isOn : form.levels.includes(one))),
+            })
           }
         >
           {t(`viewer.level.${level}`)}
@@ -148,7 +150,7 @@ function TypeBoxes({
   );
 }
 
-function SpanEnd(props: {
+function TimeBoundFields(props: {
   which: 'from' | 'to';
   form: FilterForm;
   onChange: (part: Partial<FilterForm>) => void;
@@ -159,7 +161,7 @@ function SpanEnd(props: {
   const { which, form, events, startsAtMs } = props;
   const { t } = useTranslation('consoles-windows');
   const end = form[which];
-  const change = (part: Partial<FilterEnd>) => props.onChange({ [which]: { ...end, ...part } });
+  const change = (part: Partial<TimeRangeBound>) => props.onChange({ [which]: { ...end, ...part } });
   const { tag } = currentLanguage();
   return (
     <GroupBox label={t(`viewer.filter.${which}`)}>
@@ -177,7 +179,7 @@ function SpanEnd(props: {
         <Select
           label={t('viewer.filter.day')}
           labelPlacement="hidden"
-          options={daysOf(events, startsAtMs).map((day) => ({
+          options={listEventDays(events, startsAtMs).map((day) => ({
             id: String(day),
             label: formatDate(day * DAY_MS, 0, tag),
           }))}

@@ -2,36 +2,40 @@ import { type ReactNode, useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
 import { type ListColumn, ListView } from '#ui';
-import type { WindowsText } from './event-columns.ts';
-import { isFiltering, noFilter } from './event-filter.ts';
-import { EventList, FilterStrip, MoreStrip } from './event-list.tsx';
-import { type LogName, logs } from './event-rows.ts';
+import type { WindowsTranslator } from './event-columns.ts';
+import { isFilterActive, noFilter } from './event-filter.ts';
+import { ActiveFilterBanner, EventList, LoadMoreBanner } from './event-list.tsx';
+import { type LogName, logNames } from './event-rows.ts';
 import type { EventLogState } from './use-event-log.ts';
-import { propertiesItem, type ViewerDeeds } from './viewer-menus.ts';
+import { propertiesItem, type ViewerActions } from './viewer-menus.ts';
 
 export interface LogPaneProps {
   readonly node: string;
   readonly log: EventLogState;
   readonly columns: readonly ListColumn<WindowsEvent>[];
-  readonly deeds: ViewerDeeds;
+  readonly actions: ViewerActions;
   readonly onOpen: (id: string) => void;
 }
 
 /** The details pane, which shows either the list of logs or the selected log's events. */
-export function LogPane({ node, log, columns, deeds, onOpen }: LogPaneProps): ReactNode {
+export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const { open } = deeds;
+  const { open } = actions;
   const contextMenu = useCallback(
     (id: string | null) => (id === null ? [] : [propertiesItem(t, true, () => open('details'))]),
     [t, open],
   );
   const { place } = log;
   if (place === 'root') return <LogOverview log={log} />;
-  const isFiltered = isFiltering(log.filter);
+  const isFiltered = isFilterActive(log.filter);
   return (
     <div className="k-log">
       {isFiltered ? (
-        <FilterStrip shown={log.shown.length} all={log.all.length} onClear={() => log.setFilter(noFilter)} />
+        <ActiveFilterBanner
+          shown={log.shown.length}
+          all={log.all.length}
+          onClear={() => log.setFilter(noFilter)}
+        />
       ) : null}
       <EventList
         label={t('viewer.list', { log: t(`viewer.log.${place}`), node })}
@@ -46,13 +50,13 @@ export function LogPane({ node, log, columns, deeds, onOpen }: LogPaneProps): Re
         emptyText={emptyText(t, log)}
       />
       {log.drawn.length < log.shown.length ? (
-        <MoreStrip drawn={log.drawn.length} shown={log.shown.length} onMore={log.drawMore} />
+        <LoadMoreBanner drawn={log.drawn.length} shown={log.shown.length} onMore={log.drawMore} />
       ) : null}
     </div>
   );
 }
 
-function emptyText(t: WindowsText, log: EventLogState): string {
+function emptyText(t: WindowsTranslator, log: EventLogState): string {
   return log.all.length > 0 ? t('viewer.emptyFilter') : t('viewer.empty');
 }
 
@@ -63,7 +67,7 @@ function LogOverview({ log }: { log: EventLogState }): ReactNode {
   return (
     <ListView<LogRow>
       label={t('viewer.title')}
-      rows={logs.map((id) => ({ id }))}
+      rows={logNames.map((id) => ({ id }))}
       columns={[
         { id: 'name', label: t('viewer.column.name'), text: ({ id }) => t(`viewer.log.${id}`), width: 130 },
         {
@@ -81,7 +85,7 @@ function LogOverview({ log }: { log: EventLogState }): ReactNode {
         },
       ]}
       icon={() => ({ name: 'book' })}
-      onOpen={(id) => log.go(id as LogName)}
+      onOpen={(id) => log.selectLog(id as LogName)}
     />
   );
 }

@@ -1,17 +1,17 @@
 import { useCallback, useMemo, useState } from 'react';
 import type { World } from '#domain';
-import { byOwnClock, type WindowsEvent, windowsEvents } from '#domain/selectors';
+import { type WindowsEvent, windowsEvents, withLocalTimestamps } from '#domain/selectors';
 import { currentLanguage } from '#i18n';
 import { type ListColumn, type ListSort, sortRows } from '#ui';
-import { type EventFilter, isFiltering, matches, noFilter } from './event-filter.ts';
-import { type LogName, logOf, PAGE_LINES } from './event-rows.ts';
+import { type EventFilter, isFilterActive, matchesFilter, noFilter } from './event-filter.ts';
+import { EVENTS_PER_PAGE, filterEventsByLog, type LogName } from './event-rows.ts';
 
-export type LogPlace = 'root' | LogName;
+export type LogTreeSelection = 'root' | LogName;
 
 /** Event Viewer's view settings and the event lists derived from them. */
 export interface EventLogState {
-  readonly place: LogPlace;
-  readonly go: (place: LogPlace) => void;
+  readonly place: LogTreeSelection;
+  readonly selectLog: (place: LogTreeSelection) => void;
   readonly filter: EventFilter;
   readonly setFilter: (filter: EventFilter) => void;
   readonly sort: ListSort;
@@ -50,22 +50,22 @@ export function useEventLog(
   node: string,
   columns: readonly ListColumn<WindowsEvent>[],
 ): EventLogState {
-  const [place, go] = useState<LogPlace>('System');
+  const [place, go] = useState<LogTreeSelection>('System');
   const [filters, setFilters] = useState(noFilters);
   const [chosen, setChosen] = useState(nothingSelected);
   const [sort, setSort] = useState<ListSort>(NEWEST_FIRST);
-  const [lines, setLines] = useState(PAGE_LINES);
+  const [lines, setLines] = useState(EVENTS_PER_PAGE);
   // The log depends only on events and adapters, so other changes do not require recomputing it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   const events = useMemo(
-    () => byOwnClock(world, node, windowsEvents(world, node)),
+    () => withLocalTimestamps(world, node, windowsEvents(world, node)),
     [world.events, world.entities.nic, node],
   );
-  const all = useMemo(() => (place === 'root' ? [] : logOf(events, place)), [events, place]);
+  const all = useMemo(() => (place === 'root' ? [] : filterEventsByLog(events, place)), [events, place]);
   const filter = place === 'root' ? noFilter : filters[place];
   const { tag } = currentLanguage();
   const shown = useMemo(() => {
-    const passed = isFiltering(filter) ? all.filter((event) => matches(filter, event)) : all;
+    const passed = isFilterActive(filter) ? all.filter((event) => matchesFilter(filter, event)) : all;
     return sortRows(passed, columns, sort, tag);
   }, [all, filter, columns, sort, tag]);
   const drawn = useMemo(() => shown.slice(0, lines), [shown, lines]);
@@ -74,13 +74,13 @@ export function useEventLog(
       if (place === 'root') return;
       setChosen((before) => ({ ...before, [place]: id }));
       const at = shown.findIndex((event) => event.id === id);
-      setLines((before) => Math.max(before, Math.ceil((at + 1) / PAGE_LINES) * PAGE_LINES));
+      setLines((before) => Math.max(before, Math.ceil((at + 1) / EVENTS_PER_PAGE) * EVENTS_PER_PAGE));
     },
     [place, shown],
   );
   return {
     place,
-    go,
+    selectLog: go,
     filter,
     setFilter: (next) => place !== 'root' && setFilters((before) => ({ ...before, [place]: next })),
     sort,
@@ -90,7 +90,7 @@ export function useEventLog(
     all,
     shown,
     drawn,
-    drawMore: () => setLines((before) => before + PAGE_LINES),
+    drawMore: () => setLines((before) => before + EVENTS_PER_PAGE),
     countOf: (log) => events.filter((event) => event.log === log).length,
   };
 }

@@ -1,25 +1,25 @@
-import type { MenuEntry, MenuItem, ToolBarItem, WindowKeys } from '#ui';
-import { accessKeys } from '../shared/access-keys.ts';
-import type { Direction } from '../shared/find-in.ts';
-import type { WindowsText } from './event-columns.ts';
-import { isFiltering, noFilter } from './event-filter.ts';
-import { neighbour } from './event-rows.ts';
+import type { MenuEntry, MenuItem, ToolBarItem, WindowShortcuts } from '#ui';
+import { assignMenuAccessKeys } from '../shared/access-keys.ts';
+import type { Direction } from '../shared/find-next-match.ts';
+import type { WindowsTranslator } from './event-columns.ts';
+import { isFilterActive, noFilter } from './event-filter.ts';
+import { findAdjacentEvent } from './event-rows.ts';
 import { type EventLogState, NEWEST_FIRST, OLDEST_FIRST } from './use-event-log.ts';
 
-export type ViewerDialog = 'filter' | 'find' | 'details';
+export type ViewerDialogId = 'filter' | 'find' | 'details';
 
 /** The state and actions available to menu items, toolbar buttons and keyboard shortcuts. */
-export interface ViewerDeeds {
+export interface ViewerActions {
   readonly log: EventLogState;
   readonly close: () => void;
   readonly refresh: () => void;
-  readonly open: (dialog: ViewerDialog) => void;
+  readonly open: (dialog: ViewerDialogId) => void;
   /** Repeats the last search, or opens the Find dialog if there has been none. */
   readonly findAgain: (direction: Direction) => void;
 }
 
 /** Builds the Properties menu item, which opens the selected event. */
-export function propertiesItem(t: WindowsText, canOpen: boolean, onAction: () => void): MenuEntry {
+export function propertiesItem(t: WindowsTranslator, canOpen: boolean, onAction: () => void): MenuEntry {
   return {
     id: 'properties',
     label: t('viewer.menu.properties'),
@@ -31,9 +31,9 @@ export function propertiesItem(t: WindowsText, canOpen: boolean, onAction: () =>
 }
 
 /** Builds the Action and View menus. */
-export function viewerMenus(t: WindowsText, deeds: ViewerDeeds): readonly MenuItem[] {
-  const { log, open, close, refresh } = deeds;
-  const [action, view] = accessKeys([t('common.action'), t('common.view')]);
+export function viewerMenus(t: WindowsTranslator, actions: ViewerActions): readonly MenuItem[] {
+  const { log, open, close, refresh } = actions;
+  const [action, view] = assignMenuAccessKeys([t('common.action'), t('common.view')]);
   return [
     {
       id: 'action',
@@ -51,22 +51,22 @@ export function viewerMenus(t: WindowsText, deeds: ViewerDeeds): readonly MenuIt
       id: 'view',
       label: t('common.view'),
       accessKey: view ?? '',
-      children: viewItems(t, deeds),
+      children: viewItems(t, actions),
     },
   ];
 }
 
 /** Builds toolbar buttons for the most common commands. */
-export function viewerTools(t: WindowsText, deeds: ViewerDeeds): readonly ToolBarItem[] {
-  const { log, open } = deeds;
-  const reason = inLog(t, log);
+export function viewerToolbarItems(t: WindowsTranslator, actions: ViewerActions): readonly ToolBarItem[] {
+  const { log, open } = actions;
+  const reason = getNoLogReason(t, log);
   const isDisabled = reason !== undefined;
   const step = (direction: Direction): ToolBarItem => ({
     id: direction,
     label: t(`viewer.details.${direction}`),
     icon: direction === 'previous' ? 'raise' : 'down',
-    isDisabled: log.selected === null || neighbour(log.shown, log.selected, direction) === null,
-    onPress: () => walk(log, direction),
+    isDisabled: log.selected === null || findAdjacentEvent(log.shown, log.selected, direction) === null,
+    onPress: () => selectAdjacent(log, direction),
   });
   return [
     {
@@ -101,8 +101,8 @@ export function viewerTools(t: WindowsText, deeds: ViewerDeeds): readonly ToolBa
 }
 
 /** Returns the keyboard shortcuts that apply to the whole window. */
-export function viewerKeys(deeds: ViewerDeeds): WindowKeys {
-  const { log, open, findAgain } = deeds;
+export function viewerShortcuts(actions: ViewerActions): WindowShortcuts {
+  const { log, open, findAgain } = actions;
   if (log.place === 'root') return [];
   return [
     { key: 'Control+f', onPress: () => open('find') },
@@ -112,11 +112,11 @@ export function viewerKeys(deeds: ViewerDeeds): WindowKeys {
   ];
 }
 
-function viewItems(t: WindowsText, deeds: ViewerDeeds): readonly MenuEntry[] {
-  const { log, open, findAgain } = deeds;
-  const reason = inLog(t, log);
-  const grey = reason === undefined ? {} : { isDisabled: true, reason };
-  const clear = isFiltering(log.filter) ? {} : { isDisabled: true, reason: t('viewer.menu.noFilter') };
+function viewItems(t: WindowsTranslator, actions: ViewerActions): readonly MenuEntry[] {
+  const { log, open, findAgain } = actions;
+  const reason = getNoLogReason(t, log);
+  const disabled = reason === undefined ? {} : { isDisabled: true, reason };
+  const clear = isFilterActive(log.filter) ? {} : { isDisabled: true, reason: t('viewer.menu.noFilter') };
   const order = (id: 'newest' | 'oldest', sort: typeof NEWEST_FIRST): MenuEntry => ({
     id,
     label: t(`viewer.menu.${id}`),
@@ -128,7 +128,7 @@ function viewItems(t: WindowsText, deeds: ViewerDeeds): readonly MenuEntry[] {
       id: 'filter',
       label: t('viewer.menu.filter'),
       shortcut: t('viewer.key.filter'),
-      ...grey,
+      ...disabled,
       onAction: () => open('filter'),
     },
     { id: 'clear', label: t('viewer.filter.clear'), ...clear, onAction: () => log.setFilter(noFilter) },
@@ -140,28 +140,28 @@ function viewItems(t: WindowsText, deeds: ViewerDeeds): readonly MenuEntry[] {
       id: 'find',
       label: t('viewer.menu.find'),
       shortcut: t('viewer.key.find'),
-      ...grey,
+      ...disabled,
       onAction: () => open('find'),
     },
     {
       id: 'findNext',
       label: t('viewer.menu.findNext'),
       shortcut: 'F3',
-      ...grey,
+      ...disabled,
       onAction: () => findAgain('next'),
     },
     {
       id: 'findPrevious',
       label: t('viewer.menu.findPrevious'),
       shortcut: t('viewer.key.findPrevious'),
-      ...grey,
+      ...disabled,
       onAction: () => findAgain('previous'),
     },
   ];
 }
 
 /** Returns the reason to disable a command if no log is selected. */
-function inLog(t: WindowsText, log: EventLogState): string | undefined {
+function getNoLogReason(t: WindowsTranslator, log: EventLogState): string | undefined {
   return log.place === 'root' ? t('viewer.menu.selectLog') : undefined;
 }
 
@@ -169,7 +169,7 @@ function canOpen(log: EventLogState): boolean {
   return log.shown.some((event) => event.id === log.selected);
 }
 
-function walk(log: EventLogState, direction: Direction): void {
-  const there = log.selected === null ? null : neighbour(log.shown, log.selected, direction);
-  if (there !== null) log.select(there.id);
+function selectAdjacent(log: EventLogState, direction: Direction): void {
+  const adjacent = log.selected === null ? null : findAdjacentEvent(log.shown, log.selected, direction);
+  if (adjacent !== null) log.select(adjacent.id);
 }

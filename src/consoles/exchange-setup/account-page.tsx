@@ -1,14 +1,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ownPath } from '#content';
+import { localizeWindowsPath } from '#content';
 import type { World } from '#domain';
-import { loggedOnUser, nodeNamed, qualifiedName } from '#domain/selectors';
+import { findNodeByName, loggedOnUser, qualifiedUserName } from '#domain/selectors';
 import { translate } from '#i18n';
 import { ComboBox } from '#ui';
-import { domainPrincipals, shownPrincipal, typedPrincipal } from '../shared/principals.ts';
+import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
 import type { WizardState } from '../shared/wizard-machine.ts';
 import type { SetupForm } from './setup-form.ts';
-import { asksForAccount, newSetup, type SetupPage } from './setup-wizard-model.ts';
+import { defaultSetupWizardState, needsAccountPage, type SetupPage } from './setup-wizard-model.ts';
 
 export interface AccountPageProps {
   readonly world: World;
@@ -17,22 +17,26 @@ export interface AccountPageProps {
 }
 
 /** Returns Setup's initial state, with the logged-on user proposed as the Exchange administrator. */
-export function setupAt(world: World, node: string): WizardState<SetupForm, SetupPage> {
-  const computer = nodeNamed(world, node);
+export function createSetupWizardState(world: World, node: string): WizardState<SetupForm, SetupPage> {
+  const computer = findNodeByName(world, node);
   const user = computer === undefined ? null : loggedOnUser(computer);
-  const administrator = user === null ? '' : qualifiedName(world, user);
+  const administrator = user === null ? '' : qualifiedUserName(world, user);
   return {
-    ...newSetup,
-    fields: { ...newSetup.fields, administrator, path: ownPath(newSetup.fields.path, translate) },
+    ...defaultSetupWizardState,
+    fields: {
+      ...defaultSetupWizardState.fields,
+      administrator,
+      path: localizeWindowsPath(defaultSetupWizardState.fields.path, translate),
+    },
   };
 }
 
 /**
  * Returns the account that ForestPrep will make Exchange Full Administrator, or null if there is none (E-35).
  */
-export function firstAdministrator(world: World, form: SetupForm): string | null {
-  if (!asksForAccount(form) || world.directory.forestPrepared) return null;
-  return shownPrincipal(world, typedPrincipal(world, form.administrator));
+export function getForestPrepAdministrator(world: World, form: SetupForm): string | null {
+  if (!needsAccountPage(form) || world.directory.forestPrepared) return null;
+  return formatPrincipal(world, parsePrincipal(world, form.administrator));
 }
 
 /** The page for choosing the account that ForestPrep makes the first Exchange Full Administrator (E-35). */
@@ -43,7 +47,7 @@ export function AccountPage({ world, form, onChange }: AccountPageProps): ReactN
       <p>{t('setup.accountText')}</p>
       <ComboBox
         label={t('setup.accountName')}
-        options={domainPrincipals(world).map((name) => ({ id: name, label: shownPrincipal(world, name) }))}
+        options={domainPrincipals(world).map((name) => ({ id: name, label: formatPrincipal(world, name) }))}
         value={form.administrator}
         onChange={(administrator) => onChange({ administrator })}
       />

@@ -2,16 +2,22 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { type Task, TaskList } from '#ui';
-import { textOfReason } from '../shared/reason-text.ts';
-import { type PrerequisiteResult, prerequisiteResults, prerequisitesOf } from './prerequisites.ts';
+import { translateReason } from '../shared/reason-text.ts';
+import { listPrerequisitesForAction, type PrerequisiteResult, prerequisiteResults } from './prerequisites.ts';
 import type { SetupAction } from './setup-form.ts';
 
 const taskStatus = { ok: 'ok', warning: 'warning', error: 'error', notChecked: 'waiting' } as const;
 
 /** Shows the prerequisite check results. The list updates as soon as a problem is fixed. */
-export function CheckPage({ verdict, action }: { verdict: Verdict; action: SetupAction }): ReactNode {
+export function PrerequisiteCheckPage({
+  verdict,
+  action,
+}: {
+  verdict: Verdict;
+  action: SetupAction;
+}): ReactNode {
   const { t } = useTranslation('consoles-exchange');
-  const tasks = prerequisiteResults(verdict, prerequisitesOf(action)).map(
+  const tasks = prerequisiteResults(verdict, listPrerequisitesForAction(action)).map(
     (result): Task => ({
       id: result.id,
       label: labelOf(result),
@@ -37,8 +43,8 @@ export function CheckPage({ verdict, action }: { verdict: Verdict; action: Setup
   function detailOf({ id, status, reason, params }: PrerequisiteResult): { readonly detail?: string } {
     if (reason === null) return {};
     // A warning needs no remedy.
-    if (status === 'warning') return { detail: textOfReason({ reason, params }) };
+    if (status === 'warning') return { detail: translateReason({ reason, params }) };
     const remedy = t('setup.remedyLabel', { remedy: t(`setup.remedy.${id}`) });
-    return { detail: `${textOfReason({ reason, params })} ${remedy}` };
+    return { detail: `${translateReason({ reason, params })} ${remedy}` };
   }
 }

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, ExchangeComponent, Reason } from '#domain';
-import { Select, TextField, WizardNote } from '#ui';
-import { textOfReason } from '../shared/reason-text.ts';
+import { Select, TextField, WizardError } from '#ui';
+import { translateReason } from '../shared/reason-text.ts';
 import {
   actionLabel,
-  chosenLabel,
-  isInstalling,
+  getInstallLabelKey,
+  isInstallAction,
   type SetupAction,
   type SetupForm,
   setAction,
@@ -19,21 +19,21 @@ export interface ComponentPageProps {
   readonly form: SetupForm;
   readonly onChange: (form: SetupForm) => void;
   /** The page's validation error, if any. A path error is shown next to the path field. */
-  readonly refusal: Reason | null;
+  readonly rejection: Reason | null;
   readonly computer: ComputerNode | undefined;
 }
 
 /** Returns the action that Setup will take for a component. */
 function componentAction(form: SetupForm, component: ExchangeComponent): 'install' | 'remove' | 'none' {
   if (form.action === 'remove') return 'remove';
-  return isInstalling(form) && form.chosen.includes(component) ? 'install' : 'none';
+  return isInstallAction(form) && form.chosen.includes(component) ? 'install' : 'none';
 }
 
 /** The Component Selection page, which sets each component's action and the installation path (E-3). */
-export function ComponentPage({ form, onChange, refusal, computer }: ComponentPageProps): ReactNode {
+export function ComponentPage({ form, onChange, rejection, computer }: ComponentPageProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
-  const isAboutPath = refusal?.reason === 'exchange.pathNotLocal';
-  const why = refusal === null ? undefined : textOfReason(refusal);
+  const isPathError = rejection?.reason === 'exchange.pathNotLocal';
+  const errorText = rejection === null ? undefined : translateReason(rejection);
   return (
     <div className="k-stack">
       <table className="k-components">
@@ -70,7 +70,7 @@ export function ComponentPage({ form, onChange, refusal, computer }: ComponentPa
                   value={componentAction(form, component)}
                   onChange={(action) => onChange(setComponent(form, component, action === 'install'))}
                   options={[
-                    { id: 'install', label: t(`setup.action.${chosenLabel(computer)}`) },
+                    { id: 'install', label: t(`setup.action.${getInstallLabelKey(computer)}`) },
                     { id: 'none', label: t('setup.action.none') },
                     ...(form.action === 'remove' ? [{ id: 'remove', label: t('setup.action.remove') }] : []),
                   ]}
@@ -81,7 +81,7 @@ export function ComponentPage({ form, onChange, refusal, computer }: ComponentPa
           ))}
         </tbody>
       </table>
-      {isInstalling(form) ? null : (
+      {isInstallAction(form) ? null : (
         <p className="k-note">
           {t(`setup.actionNote.${form.action as 'remove' | 'forestPrep' | 'domainPrep'}`)}
         </p>
@@ -90,11 +90,11 @@ export function ComponentPage({ form, onChange, refusal, computer }: ComponentPa
         label={t('setup.path')}
         value={form.path}
         onChange={(path) => onChange({ ...form, path })}
-        error={isAboutPath ? why : undefined}
+        error={isPathError ? errorText : undefined}
         isMono
-        isDisabled={!isInstalling(form)}
+        isDisabled={!isInstallAction(form)}
       />
-      <WizardNote reason={isAboutPath ? undefined : why} />
+      <WizardError reason={isPathError ? undefined : errorText} />
     </div>
   );
 }

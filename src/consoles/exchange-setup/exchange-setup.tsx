@@ -1,25 +1,25 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Job, Verdict, World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
-import { MessageBox, RadioGroup, useCloseWindow, Wizard, WizardNote, type WizardPage } from '#ui';
+import { findNodeByName } from '#domain/selectors';
+import { MessageBox, RadioGroup, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { newestRun } from '../shared/run-progress.ts';
+import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWizardMachine, type WizardMachine } from '../shared/use-wizard-machine.ts';
-import { AccountPage, firstAdministrator, setupAt } from './account-page.tsx';
-import { CheckPage } from './check-page.tsx';
+import { AccountPage, createSetupWizardState, getForestPrepAdministrator } from './account-page.tsx';
+import { PrerequisiteCheckPage } from './check-page.tsx';
 import { ComponentPage } from './component-page.tsx';
 import { ProgressPage } from './progress-page.tsx';
 import {
-  afterSetup,
-  chosenLabel,
-  isInstalling,
+  getInstallLabelKey,
+  getNextStepMessageKey,
+  isInstallAction,
   type SetupForm,
   setupCommand,
-  setupKinds,
+  setupJobKinds,
 } from './setup-form.ts';
-import { type SetupPage, setupPages, setupWizard, shownPage } from './setup-wizard-model.ts';
+import { createSetupWizardSpec, getVisiblePage, type SetupPage, setupPages } from './setup-wizard-model.ts';
 import '../shared/windows-consoles.css';
 
 /** The Exchange Setup wizard (E-33 to E-39). Closing the window does not stop an installation. */
@@ -27,22 +27,22 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   const { t } = useTranslation('consoles-exchange');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const spec = useMemo(() => setupWizard(node), [node]);
+  const spec = useMemo(() => createSetupWizardSpec(node), [node]);
   const wizard = useWizardMachine(
     spec,
-    () => setupAt(world, node),
+    () => createSetupWizardState(world, node),
     () => 'checks',
     commands.query,
   );
-  const [isTold, setTold] = useState<'not' | 'asking'>('not');
+  const [clusterNotice, setClusterNotice] = useState<'not' | 'asking'>('not');
   const { fields, goTo } = wizard;
-  const computer = nodeNamed(world, node);
-  const job = computer === undefined ? null : newestRun(world, computer, setupKinds);
+  const computer = findNodeByName(world, node);
+  const job = computer === undefined ? null : findLatestJob(world, computer, setupJobKinds);
   const isRunning = job?.state === 'running';
   useEffect(() => {
     if (isRunning) goTo('progress');
   }, [isRunning, goTo]);
-  const content = contentsOf({
+  const content = renderPageContents({
     world,
     node,
     wizard,
@@ -51,8 +51,8 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   });
   const onNext: Partial<Record<SetupPage, () => boolean>> = {
     checks: () => {
-      if (world.cluster === null || !isInstalling(fields)) return true;
-      setTold('asking');
+      if (world.cluster === null || !isInstallAction(fields)) return true;
+      setClusterNotice('asking');
       return false;
     },
     summary: () => commands.submit(setupCommand(fields, node)).ok,
@@ -60,10 +60,10 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   const pages = setupPages.map((id): WizardPage => {
     const next = onNext[id];
     return {
-      ...frameOf(id, job?.state === 'failed', t),
+      ...getPageOptions(id, job?.state === 'failed', t),
       content: content[id],
-      isSkipped: id === 'account' && firstAdministrator(world, fields) === null,
-      ...gateOf(id, fields, wizard.gate, t),
+      isSkipped: id === 'account' && getForestPrepAdministrator(world, fields) === null,
+      ...getNextButtonState(id, fields, wizard.gate, t),
       ...(next === undefined ? {} : { onNext: next }),
     };
   });
@@ -73,17 +73,17 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
         title={t('setup.title')}
         presentation="window"
         pages={pages}
-        pageId={shownPage(wizard.page, isRunning)}
+        pageId={getVisiblePage(wizard.page, isRunning)}
         onPageChange={(page) => goTo(page as SetupPage)}
         onFinish={close}
         onCancel={close}
       />
-      {isTold === 'asking' && world.cluster !== null ? (
+      {clusterNotice === 'asking' && world.cluster !== null ? (
         <MessageBox
           kind="info"
           title={t('setup.clusterAware.title')}
           onAnswer={() => {
-            setTold('not');
+            setClusterNotice('not');
             goTo('summary');
           }}
         >
@@ -97,7 +97,7 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
 type Translate = ReturnType<typeof useTranslation<'consoles-exchange'>>['t'];
 type SetupMachine = WizardMachine<SetupForm, SetupPage>;
 
-function contentsOf(props: {
+function renderPageContents(props: {
   readonly world: World;
   readonly node: string;
   readonly wizard: SetupMachine;
@@ -106,20 +106,20 @@ function contentsOf(props: {
 }): Readonly<Record<SetupPage, ReactNode>> {
   const { world, node, wizard, job, verdict } = props;
   const { fields, change } = wizard;
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   return {
     welcome: <WelcomePage node={node} installed={computer?.exchange ?? null} />,
-    licence: <LicencePage agreed={fields.agreed} onChange={(agreed) => change({ agreed })} />,
+    licence: <LicensePage agreed={fields.agreed} onChange={(agreed) => change({ agreed })} />,
     components: (
       <ComponentPage
         form={fields}
         onChange={change}
-        refusal={wizard.refusalOn('components')}
+        rejection={wizard.validatePage('components')}
         computer={computer}
       />
     ),
     account: <AccountPage world={world} form={fields} onChange={change} />,
-    checks: <CheckPage verdict={verdict} action={fields.action} />,
+    checks: <PrerequisiteCheckPage verdict={verdict} action={fields.action} />,
     summary: <SummaryPage form={fields} world={world} computer={computer} />,
     progress: job === null ? null : <ProgressPage node={node} job={job} now={world.now} />,
     completion: <CompletionPage node={node} job={job} world={world} />,
@@ -127,7 +127,7 @@ function contentsOf(props: {
 }
 
 /** Returns a page's title and kind, and whether Back and Cancel are enabled. */
-function frameOf(id: SetupPage, isFailed: boolean, t: Translate) {
+function getPageOptions(id: SetupPage, isFailed: boolean, t: Translate) {
   const isOver = id === 'progress' || id === 'completion';
   return {
     id,
@@ -140,11 +140,14 @@ function frameOf(id: SetupPage, isFailed: boolean, t: Translate) {
 }
 
 /** Returns whether Next is enabled on a page and, if not, why. */
-function gateOf(id: SetupPage, fields: SetupForm, gate: SetupMachine['gate'], t: Translate) {
-  const own = { licence: fields.agreed ? undefined : t('setup.mustAgree'), progress: t('setup.working') };
+function getNextButtonState(id: SetupPage, fields: SetupForm, gate: SetupMachine['gate'], t: Translate) {
+  const localReasons = {
+    licence: fields.agreed ? undefined : t('setup.mustAgree'),
+    progress: t('setup.working'),
+  };
   if (id === 'completion') return { canNext: true };
   if (id !== 'licence' && id !== 'progress') return gate(id);
-  return { canNext: own[id] === undefined, nextDisabledReason: own[id] };
+  return { canNext: localReasons[id] === undefined, nextDisabledReason: localReasons[id] };
 }
 
 function WelcomePage({ node, installed }: { node: string; installed: ComputerNode['exchange'] }): ReactNode {
@@ -158,7 +161,7 @@ function WelcomePage({ node, installed }: { node: string; installed: ComputerNod
   );
 }
 
-function LicencePage({
+function LicensePage({
   agreed,
   onChange,
 }: {
@@ -179,7 +182,7 @@ function LicencePage({
           { id: 'disagree', label: t('setup.disagree') },
         ]}
       />
-      <WizardNote reason={agreed ? undefined : t('setup.mustAgree')} />
+      <WizardError reason={agreed ? undefined : t('setup.mustAgree')} />
     </div>
   );
 }
@@ -195,8 +198,8 @@ function SummaryPage({
 }): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const cluster = world.cluster?.name ?? null;
-  const administrator = firstAdministrator(world, form);
-  if (!isInstalling(form)) {
+  const administrator = getForestPrepAdministrator(world, form);
+  if (!isInstallAction(form)) {
     return (
       <div className="k-stack">
         <h3 className="k-heading">{t('setup.summaryActions')}</h3>
@@ -215,7 +218,7 @@ function SummaryPage({
       <ul className="k-summary">
         {form.chosen.map((component) => (
           <li key={component}>
-            {t(`setup.action.${chosenLabel(computer)}`)}: {t(`setup.component.${component}`)}
+            {t(`setup.action.${getInstallLabelKey(computer)}`)}: {t(`setup.component.${component}`)}
           </li>
         ))}
         <li>{t('setup.summaryPath', { path: form.path.trim() })}</li>
@@ -241,7 +244,7 @@ function CompletionPage(props: { node: string; job: Job | null; world: World }):
   return (
     <div className="k-stack">
       <p>{t('setup.completionText', { node })}</p>
-      <p>{t(`setup.${afterSetup(world)}`)}</p>
+      <p>{t(`setup.${getNextStepMessageKey(world)}`)}</p>
     </div>
   );
 }

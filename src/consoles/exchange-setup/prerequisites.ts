@@ -50,7 +50,7 @@ export interface PrerequisiteResult {
 }
 
 /** Lists the checks for a Setup action. ForestPrep and DomainPrep affect only Active Directory (E-39b). */
-export function prerequisitesOf(action: SetupAction): readonly PrerequisiteId[] {
+export function listPrerequisitesForAction(action: SetupAction): readonly PrerequisiteId[] {
   if (action === 'forestPrep') return ['computer', 'directory', 'permissions', 'oneAtATime'];
   if (action === 'domainPrep') return ['computer', 'directory', 'permissions', 'preparation', 'oneAtATime'];
   if (action === 'remove') return ['computer', 'directory', 'clusterService', 'virtualServers', 'oneAtATime'];
@@ -64,28 +64,28 @@ export function prerequisiteResults(
 ): readonly PrerequisiteResult[] {
   if (verdict.ok) {
     const warned = verdict.warnings.map((warning) => ({
-      id: prerequisiteOf(warning.reason),
+      id: findPrerequisiteByReason(warning.reason),
       status: 'warning' as const,
       reason: warning.reason,
       params: warning.params,
     }));
-    const silent = shown.filter((id) => !warned.some((warning) => warning.id === id));
-    const good = silent.map((id) => ({ id, status: 'ok' as const, reason: null, params: {} }));
-    return inOrder([...warned, ...good]);
+    const passedIds = shown.filter((id) => !warned.some((warning) => warning.id === id));
+    const passed = passedIds.map((id) => ({ id, status: 'ok' as const, reason: null, params: {} }));
+    return inOrder([...warned, ...passed]);
   }
-  const failed = prerequisiteOf(verdict.reason);
+  const failed = findPrerequisiteByReason(verdict.reason);
   const error = { id: failed, status: 'error' as const, reason: verdict.reason, params: verdict.params };
   const others = shown.filter((id) => id !== failed);
-  const open = others.map((id) => ({ id, status: 'notChecked' as const, reason: null, params: {} }));
-  return inOrder([error, ...open]);
+  const skipped = others.map((id) => ({ id, status: 'notChecked' as const, reason: null, params: {} }));
+  return inOrder([error, ...skipped]);
 }
 
 /** Maps a reason code to its prerequisite check. */
-export function prerequisiteOf(reason: ReasonCode): PrerequisiteId | 'other' {
+export function findPrerequisiteByReason(reason: ReasonCode): PrerequisiteId | 'other' {
   return prerequisites.find(({ codes }) => (codes as readonly ReasonCode[]).includes(reason))?.id ?? 'other';
 }
 
 function inOrder(results: readonly PrerequisiteResult[]): readonly PrerequisiteResult[] {
-  const place = (id: string) => prerequisites.findIndex((each) => each.id === id);
-  return results.toSorted((a, b) => place(a.id) - place(b.id));
+  const position = (id: string) => prerequisites.findIndex((each) => each.id === id);
+  return results.toSorted((a, b) => position(a.id) - position(b.id));
 }

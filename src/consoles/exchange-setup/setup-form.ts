@@ -1,6 +1,6 @@
-import { keptName, keptPath } from '#content';
+import { toCanonicalAccountName, toCanonicalWindowsPath } from '#content';
 import type { CommandOf, ComputerNode, ExchangeComponent, Job, World } from '#domain';
-import { builtServers } from '#domain/selectors';
+import { listEvssWithResources } from '#domain/selectors';
 import { translate } from '#i18n';
 
 /** The two components that the simulated Setup offers, in display order. */
@@ -14,8 +14,8 @@ export type SetupAction = 'typical' | 'custom' | 'remove' | 'forestPrep' | 'doma
 
 /** Lists the available actions in display order. Remove is offered only if Exchange is installed (E-71). */
 export function setupActions(computer: ComputerNode | undefined): readonly SetupAction[] {
-  const isThere = computer !== undefined && computer.exchange !== null;
-  return ['typical', 'custom', ...(isThere ? (['remove'] as const) : []), 'forestPrep', 'domainPrep'];
+  const isInstalled = computer !== undefined && computer.exchange !== null;
+  return ['typical', 'custom', ...(isInstalled ? (['remove'] as const) : []), 'forestPrep', 'domainPrep'];
 }
 
 /** Returns an action's label key. On an Exchange 2000 server, Typical is labeled Upgrade (E-77). */
@@ -29,7 +29,7 @@ export function actionLabel(
 /**
  * Returns the action label key for a selected component: Upgrade on Exchange 2000, otherwise Install (E-77).
  */
-export function chosenLabel(computer: ComputerNode | undefined): 'install' | 'upgrade' {
+export function getInstallLabelKey(computer: ComputerNode | undefined): 'install' | 'upgrade' {
   return computer?.exchange?.version === '2000' ? 'upgrade' : 'install';
 }
 
@@ -37,14 +37,16 @@ export function chosenLabel(computer: ComputerNode | undefined): 'install' | 'up
  * Returns the message key for the next step after Setup: create virtual servers, upgrade them (E-77) or do
  * nothing.
  */
-export function afterSetup(world: World): 'completionNext' | 'completionUpgrade' | 'completionCarries' {
-  const servers = builtServers(world);
+export function getNextStepMessageKey(
+  world: World,
+): 'completionNext' | 'completionUpgrade' | 'completionCarries' {
+  const servers = listEvssWithResources(world);
   if (servers.length === 0) return 'completionNext';
   return servers.some(({ version }) => version === '2000') ? 'completionUpgrade' : 'completionCarries';
 }
 
 /** Whether the action copies program files to this computer. */
-export function isInstalling({ action }: SetupForm): boolean {
+export function isInstallAction({ action }: SetupForm): boolean {
   return action === 'typical' || action === 'custom';
 }
 
@@ -86,7 +88,7 @@ export type SetupCommand = CommandOf<
   'installExchange' | 'removeExchange' | 'prepareForest' | 'prepareDomain'
 >;
 
-export const setupKinds: readonly Job['jobKind'][] = [
+export const setupJobKinds: readonly Job['jobKind'][] = [
   'installExchange',
   'removeExchange',
   'prepareForest',
@@ -95,7 +97,7 @@ export const setupKinds: readonly Job['jobKind'][] = [
 
 /** Builds the command for the selected top-level action. */
 export function setupCommand(form: SetupForm, node: string): SetupCommand {
-  const administrator = keptName(form.administrator.trim(), translate);
+  const administrator = toCanonicalAccountName(form.administrator.trim(), translate);
   if (form.action === 'forestPrep')
     return { type: 'prepareForest', node, ...(administrator === '' ? {} : { administrator }) };
   if (form.action === 'domainPrep') return { type: 'prepareDomain', node };
@@ -104,6 +106,6 @@ export function setupCommand(form: SetupForm, node: string): SetupCommand {
     type: 'installExchange',
     node,
     components: [...form.chosen],
-    path: keptPath(form.path.trim(), translate),
+    path: toCanonicalWindowsPath(form.path.trim(), translate),
   };
 }

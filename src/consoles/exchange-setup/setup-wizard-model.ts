@@ -1,5 +1,5 @@
 import type { ReasonCode } from '#domain';
-import { required, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
+import { requireNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
 import { emptySetupForm, type SetupForm, setupCommand } from './setup-form.ts';
 
 /** Exchange Setup's pages, in order. */
@@ -23,25 +23,29 @@ const componentCodes: readonly ReasonCode[] = [
 ];
 
 /** Only ForestPrep prompts for the first Exchange administrator (E-35). */
-export const asksForAccount = ({ action }: SetupForm): boolean => action === 'forestPrep';
+export const needsAccountPage = ({ action }: SetupForm): boolean => action === 'forestPrep';
 
 /** Defines the Exchange Setup wizard for a server. */
-export function setupWizard(node: string): WizardSpec<SetupForm, SetupPage> {
+export function createSetupWizardSpec(node: string): WizardSpec<SetupForm, SetupPage> {
   return {
-    pagesOf: (form) => (asksForAccount(form) ? setupPages : setupPages.filter((page) => page !== 'account')),
-    commandOf: (form) => setupCommand(form, node),
-    pageOf: (reason) => {
+    getPages: (form) =>
+      needsAccountPage(form) ? setupPages : setupPages.filter((page) => page !== 'account'),
+    buildCommand: (form) => setupCommand(form, node),
+    findErrorPage: (reason) => {
       if (reason === 'account.unknown') return 'account';
       return componentCodes.includes(reason) ? 'components' : 'checks';
     },
-    missingOn: (page, form) => (page === 'account' ? required(form.administrator) : null),
+    findMissingInput: (page, form) => (page === 'account' ? requireNames(form.administrator) : null),
   };
 }
 
-export const newSetup: WizardState<SetupForm, SetupPage> = { page: 'welcome', fields: emptySetupForm };
+export const defaultSetupWizardState: WizardState<SetupForm, SetupPage> = {
+  page: 'welcome',
+  fields: emptySetupForm,
+};
 
 /** Returns the page to display. A running job forces the progress page, followed by the completion page. */
-export function shownPage(page: SetupPage, isRunning: boolean): SetupPage {
+export function getVisiblePage(page: SetupPage, isRunning: boolean): SetupPage {
   if (isRunning) return 'progress';
   return page === 'progress' ? 'completion' : page;
 }

@@ -3,14 +3,14 @@ import { useTranslation } from 'react-i18next';
 import type { Command, ExchangeVirtualServer, World } from '#domain';
 import { nodesWithoutCertificate, possibleOwnersOf, rows } from '#domain/selectors';
 import { Button, CheckBox, GroupBox, MessageBox } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 
 export interface AccessPageProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly requiresSsl: boolean;
   readonly onChange: (requiresSsl: boolean) => void;
   readonly children: ReactNode;
@@ -23,11 +23,11 @@ export interface AccessPageProps {
 export function AccessPage(props: AccessPageProps): ReactNode {
   const { evs, world, node, commands, requiresSsl, onChange, children } = props;
   const { t } = useTranslation('consoles-esm');
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const command: Command = { type: 'installCertificate', node };
-  const reason = reasonText(commands.query(command));
-  const answered = (isYes: boolean) => {
-    setAsking(false);
+  const reason = getRejectionMessage(commands.query(command));
+  const handleAnswer = (isYes: boolean) => {
+    setConfirming(false);
     if (isYes) commands.submit(command);
   };
   return (
@@ -40,14 +40,14 @@ export function AccessPage(props: AccessPageProps): ReactNode {
       <GroupBox label={t('protocolSheet.certificates')}>
         <div className="k-stack">
           <ul className="k-summary">
-            {nodeLines(world, evs).map(({ name, isMissing }) => (
+            {listCertificateStatuses(world, evs).map(({ name, isMissing }) => (
               <li key={name}>
                 {t(isMissing ? 'protocolSheet.hasNone' : 'protocolSheet.has', { node: name })}
               </li>
             ))}
           </ul>
           <div className="k-row">
-            <Button isDisabled={reason !== ''} reason={reason} onPress={() => setAsking(true)}>
+            <Button isDisabled={reason !== ''} reason={reason} onPress={() => setConfirming(true)}>
               {t('protocolSheet.install', { node })}
             </Button>
           </div>
@@ -55,13 +55,13 @@ export function AccessPage(props: AccessPageProps): ReactNode {
         </div>
       </GroupBox>
       {children}
-      {isAsking ? (
+      {isConfirming ? (
         <MessageBox
           kind="question"
           title={t('title')}
           buttons={['yes', 'no']}
           defaultButton="yes"
-          onAnswer={(answer) => answered(answer === 'yes')}
+          onAnswer={(answer) => handleAnswer(answer === 'yes')}
         >
           {t('protocolSheet.ask', { node, domain: world.directory.domain })}
         </MessageBox>
@@ -71,7 +71,7 @@ export function AccessPage(props: AccessPageProps): ReactNode {
 }
 
 /** Lists the server's possible owners and whether each is missing a Web site certificate. */
-function nodeLines(world: World, evs: ExchangeVirtualServer) {
+function listCertificateStatuses(world: World, evs: ExchangeVirtualServer) {
   const group = world.entities.group[evs.group];
   const owners = group === undefined ? [] : possibleOwnersOf(world, group);
   const missing = nodesWithoutCertificate(world, evs);

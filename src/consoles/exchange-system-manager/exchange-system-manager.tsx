@@ -1,19 +1,19 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { nodeNamed, reachesDirectory } from '#domain/selectors';
+import { canReachDomainController, findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, ListView, type MenuEntry, SplitPane, StatusBar, TreeView } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { MailboxesPage } from './mailboxes-page.tsx';
 import { ManagerDialog } from './manager-dialog.tsx';
+import { createManagerLabels } from './manager-labels.ts';
 import { detailColumn, type ManagerRow, managerRows } from './manager-list.ts';
-import { managerMenu, type OpenDialog } from './manager-menu.ts';
-import { textsOf } from './manager-texts.ts';
-import { managerTree, openAtFirst } from './manager-tree.ts';
+import { type ManagerDialogRequest, managerMenu } from './manager-menu.ts';
+import { getInitiallyExpandedIds, managerTree } from './manager-tree.ts';
 import { OrganizationSheet } from './organization-sheet.tsx';
-import { idOf, type Place, placeOf, placeWithId } from './places.ts';
+import { createTreeLocation, parseTreeNodeId, type TreeLocation, toTreeNodeId } from './tree-location.ts';
 import '../shared/windows-consoles.css';
 
 /**
@@ -23,8 +23,9 @@ import '../shared/windows-consoles.css';
 export function ExchangeSystemManager(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { world, node } = props;
-  const computer = nodeNamed(world, node);
-  if (computer !== undefined && reachesDirectory(world, computer.id)) return <Organization {...props} />;
+  const computer = findNodeByName(world, node);
+  if (computer !== undefined && canReachDomainController(world, computer.id))
+    return <Organization {...props} />;
   return (
     <ConsoleFrame statusBar={<StatusBar parts={['']} />}>
       <p className="k-hint" role="status">
@@ -39,17 +40,17 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
   const commands = useCommands(session);
   const { place, showsAdminGroups, expanded, selected, setExpanded, setSelected, navigate, showAdminGroups } =
     useNavigation();
-  const [dialog, setDialog] = useState<OpenDialog | null>(null);
+  const [dialog, setDialog] = useState<ManagerDialogRequest | null>(null);
   const close = () => setDialog(null);
-  const texts = textsOf(t);
+  const texts = createManagerLabels(t);
   const tree = managerTree(world, showsAdminGroups, texts);
   const rows = managerRows(world, place, tree, texts, t('binding.all'));
-  const menuOf = (at: Place) => managerMenu({ place: at, world, node, commands, t, open: setDialog });
-  const about = selected === null ? place : placeWithId(selected);
+  const menuOf = (at: TreeLocation) => managerMenu({ place: at, world, node, commands, t, open: setDialog });
+  const menuTarget = selected === null ? place : parseTreeNodeId(selected);
   const count = place.kind === 'mailboxes' ? '' : t('objects', { count: rows.length });
   return (
     <ConsoleFrame
-      menuBar={<ManagerMenuBar entries={menuOf(about)} />}
+      menuBar={<ManagerMenuBar entries={menuOf(menuTarget)} />}
       statusBar={<StatusBar parts={[count]} />}
     >
       <SplitPane
@@ -60,15 +61,15 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
           <TreeView
             label={t('tree')}
             nodes={tree}
-            expandedIds={expanded ?? openAtFirst(tree)}
+            expandedIds={expanded ?? getInitiallyExpandedIds(tree)}
             onExpandedChange={setExpanded}
-            selectedId={idOf(place)}
+            selectedId={toTreeNodeId(place)}
             onSelect={navigate}
-            contextMenu={(id) => menuOf(placeWithId(id))}
+            contextMenu={(id) => menuOf(parseTreeNodeId(id))}
           />
         }
         second={
-          <PlacePane
+          <DetailsPane
             world={world}
             place={place}
             rows={rows}
@@ -99,18 +100,18 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
 
 /** Tracks the selection in both panes and the layout of the tree. */
 function useNavigation() {
-  const [place, setPlace] = useState<Place>(placeOf('servers'));
+  const [place, setPlace] = useState<TreeLocation>(createTreeLocation('servers'));
   const [showsAdminGroups, setShowsAdminGroups] = useState(false);
   const [expanded, setExpanded] = useState<readonly string[] | null>(null);
   const [selected, setSelected] = useState<string | null>(null);
   const navigate = (id: string) => {
-    setPlace(placeWithId(id));
+    setPlace(parseTreeNodeId(id));
     setSelected(null);
   };
   const showAdminGroups = (isShown: boolean) => {
     setShowsAdminGroups(isShown);
     setExpanded(null);
-    navigate(idOf(placeOf('root')));
+    navigate(toTreeNodeId(createTreeLocation('root')));
   };
   return { place, showsAdminGroups, expanded, selected, setExpanded, setSelected, navigate, showAdminGroups };
 }
@@ -120,39 +121,39 @@ function ManagerMenuBar({ entries }: { entries: readonly MenuEntry[] }): ReactNo
   return <ActionMenuBar id="action" label={t('menu.action')} exitLabel={t('menu.exit')} entries={entries} />;
 }
 
-interface PlacePaneProps {
+interface DetailsPaneProps {
   readonly world: World;
-  readonly open: (dialog: OpenDialog) => void;
-  readonly place: Place;
+  readonly open: (dialog: ManagerDialogRequest) => void;
+  readonly place: TreeLocation;
   readonly rows: readonly ManagerRow[];
   readonly selected: string | null;
   readonly onSelect: (id: string | null) => void;
   readonly onOpen: (id: string) => void;
-  readonly menuOf: (place: Place) => readonly MenuEntry[];
+  readonly menuOf: (place: TreeLocation) => readonly MenuEntry[];
 }
 
-function PlacePane(props: PlacePaneProps): ReactNode {
+function DetailsPane(props: DetailsPaneProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { world, place, open, rows, selected, onSelect, onOpen, menuOf } = props;
   if (place.kind === 'mailboxes') return <MailboxesPage world={world} place={place} open={open} />;
   return (
     <ListView
       key={detailColumn(place)}
-      label={t('list', { place: textsOf(t).place(place) })}
+      label={t('list', { place: createManagerLabels(t).place(place) })}
       rows={rows}
       columns={columnsOf(place, t)}
       icon={(row) => ({ name: row.icon, state: row.mark })}
       selectedId={selected}
       onSelect={onSelect}
       onOpen={onOpen}
-      contextMenu={(id) => menuOf(id === null ? place : placeWithId(id))}
+      contextMenu={(id) => menuOf(id === null ? place : parseTreeNodeId(id))}
     />
   );
 }
 
 type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
 
-function columnsOf(place: Place, t: Translate) {
+function columnsOf(place: TreeLocation, t: Translate) {
   const detail = detailColumn(place);
   const isCount = detail === 'mailboxes';
   // Leave room for the list of stopped services.

@@ -1,32 +1,32 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExchangeVirtualServer, JobOf, World } from '#domain';
-import { evsNamed, hasRole, jobsOf, storeNamed, storesOf } from '#domain/selectors';
+import { findEvsByName, findStoreByName, hasRole, listJobsByKind, storesOf } from '#domain/selectors';
 import { formatDuration, formatNumber } from '#i18n';
 import { Button, GroupBox, ProgressBar } from '#ui';
-import type { OpenDialog } from './manager-menu.ts';
-import type { Place } from './places.ts';
+import type { ManagerDialogRequest } from './manager-menu.ts';
+import type { TreeLocation } from './tree-location.ts';
 
 export interface MailboxesPageProps {
   readonly world: World;
-  readonly place: Place;
-  readonly open: (dialog: OpenDialog) => void;
+  readonly place: TreeLocation;
+  readonly open: (dialog: ManagerDialogRequest) => void;
 }
 
 /** Shows a store's mailbox count and the progress of its latest outgoing move. */
 export function MailboxesPage({ world, place, open }: MailboxesPageProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const evs = evsNamed(world, place.server);
-  const store = evs === undefined ? undefined : storeNamed(evs, place.storageGroup, place.store)?.store;
-  const move = lastMove(world, place);
-  const there = store?.mailboxes ?? 0;
+  const evs = findEvsByName(world, place.server);
+  const store = evs === undefined ? undefined : findStoreByName(evs, place.storageGroup, place.store)?.store;
+  const move = findLatestMailboxMove(world, place);
+  const mailboxCount = store?.mailboxes ?? 0;
   const hasPostmaster = evs !== undefined && isFirstStore(evs, place) && hasRole(world, evs, 'postmaster');
   return (
     <div className="k-stack k-hint">
-      <p>{t('mailboxes.count', { count: there, shown: formatNumber(there) })}</p>
+      <p>{t('mailboxes.count', { count: mailboxCount, shown: formatNumber(mailboxCount) })}</p>
       <div className="k-row">
         <Button
-          isDisabled={there === 0}
+          isDisabled={mailboxCount === 0}
           reason={t('mailboxes.none')}
           onPress={() => open({ kind: 'move', place })}
         >
@@ -43,7 +43,7 @@ export function MailboxesPage({ world, place, open }: MailboxesPageProps): React
 }
 
 /** Whether this is the server's first mailbox store, which is where the postmaster mailbox appears. */
-function isFirstStore(evs: ExchangeVirtualServer, { storageGroup, store }: Place): boolean {
+function isFirstStore(evs: ExchangeVirtualServer, { storageGroup, store }: TreeLocation): boolean {
   const first = storesOf(evs).find((placed) => placed.store.storeKind === 'mailbox');
   return first?.group.name === storageGroup && first.store.name === store;
 }
@@ -51,8 +51,11 @@ function isFirstStore(evs: ExchangeVirtualServer, { storageGroup, store }: Place
 type MailboxMove = JobOf<'moveMailboxes'>;
 
 /** Returns the latest mailbox move from a store, whether or not it has finished. */
-export function lastMove(world: World, { server, storageGroup, store }: Place): MailboxMove | undefined {
-  return jobsOf(world, 'moveMailboxes').findLast(
+export function findLatestMailboxMove(
+  world: World,
+  { server, storageGroup, store }: TreeLocation,
+): MailboxMove | undefined {
+  return listJobsByKind(world, 'moveMailboxes').findLast(
     ({ payload }) =>
       payload.server === server && payload.storageGroup === storageGroup && payload.store === store,
   );

@@ -1,13 +1,13 @@
 import type { World } from '#domain';
-import type { Commands } from '../shared/use-commands.tsx';
-import type { OpenDialog } from './manager-menu.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { ManagerDialogRequest } from './manager-menu.ts';
 
 /** Props shared by all System Manager dialogs. */
 export interface ManagerDialogProps {
-  readonly dialog: OpenDialog;
+  readonly dialog: ManagerDialogRequest;
   readonly world: World;
   readonly node: string;
-  readonly commands: Commands;
-  readonly open: (dialog: OpenDialog) => void;
+  readonly commands: CommandRunner;
+  readonly open: (dialog: ManagerDialogRequest) => void;
   readonly onClose: () => void;
 }

@@ -1,21 +1,21 @@
 import type { ExchangeVirtualServer, World } from '#domain';
 import {
-  addressOf,
-  evsNamed,
   exchangeServers,
+  findEvsByName,
+  findStorageGroupByName,
+  findStoreByName,
+  getDismountReason,
+  getEvsIpAddress,
   protocolResource,
   protocolSettings,
   resourceState,
   roleHolder,
   serverStatus,
-  storageGroupNamed,
-  storeNamed,
-  storeProblem,
 } from '#domain/selectors';
-import { findNode, type TreeNode } from '#ui';
-import type { Texts } from './manager-texts.ts';
-import { iconOf, serverMark } from './manager-tree.ts';
-import { idOf, type Place, placeOf, placeWithId } from './places.ts';
+import { findTreeNode, type TreeNode } from '#ui';
+import type { ManagerLabels } from './manager-labels.ts';
+import { getLocationIcon, getServerStatusBadge } from './manager-tree.ts';
+import { createTreeLocation, parseTreeNodeId, type TreeLocation, toTreeNodeId } from './tree-location.ts';
 
 /** A row in the details pane. Its ID is that of the tree location that it opens. */
 export interface ManagerRow {
@@ -30,7 +30,7 @@ export interface ManagerRow {
 /** The content of the list's third column. */
 export type DetailColumn = 'none' | 'mailboxes' | 'address' | 'path' | 'server' | 'stopped';
 
-export function detailColumn({ kind }: Place): DetailColumn {
+export function detailColumn({ kind }: TreeLocation): DetailColumn {
   if (kind === 'servers' || kind === 'storageGroup') return 'mailboxes';
   if (kind === 'protocolFolder') return 'address';
   if (kind === 'server') return 'path';
@@ -41,87 +41,92 @@ export function detailColumn({ kind }: Place): DetailColumn {
 /** Builds the list rows for the children of a tree location. */
 export function managerRows(
   world: World,
-  place: Place,
+  place: TreeLocation,
   tree: readonly TreeNode[],
-  texts: Texts,
+  texts: ManagerLabels,
   allUnassigned: string,
 ): readonly ManagerRow[] {
   if (place.kind === 'status')
     return exchangeServers(world).map((evs) => serverRow(world, evs, place, texts));
-  const children = findNode(tree, idOf(place))?.children ?? [];
+  const children = findTreeNode(tree, toTreeNodeId(place))?.children ?? [];
   return children.map((node): ManagerRow => {
-    const child = placeWithId(node.id);
-    const evs = evsNamed(world, child.server);
+    const child = parseTreeNodeId(node.id);
+    const evs = findEvsByName(world, child.server);
     if (child.kind === 'member') return memberRow(world, child, texts);
-    if (evs === undefined) return { ...bareRow(child, texts), detail: holderOf(world, child) };
+    if (evs === undefined) return { ...baseRow(child, texts), detail: getRoleHolderName(world, child) };
     if (child.kind === 'server') return serverRow(world, evs, place, texts);
     return {
-      ...bareRow(child, texts),
-      ...factsOf(world, evs, child, texts, allUnassigned),
+      ...baseRow(child, texts),
+      ...getRowDetails(world, evs, child, texts, allUnassigned),
       mark: node.state,
     };
   });
 }
 
-function bareRow(place: Place, texts: Texts): ManagerRow {
+function baseRow(place: TreeLocation, texts: ManagerLabels): ManagerRow {
   return {
-    id: idOf(place),
+    id: toTreeNodeId(place),
     name: texts.place(place),
     state: '',
     detail: '',
-    icon: iconOf(place.kind),
+    icon: getLocationIcon(place.kind),
     mark: undefined,
   };
 }
 
 /** Builds a row that identifies a routing group member as master or member (E-68). */
-function memberRow(world: World, place: Place, texts: Texts): ManagerRow {
+function memberRow(world: World, place: TreeLocation, texts: ManagerLabels): ManagerRow {
   const isMaster = roleHolder(world, 'routingGroupMaster', place.routingGroup)?.name === place.server;
-  return { ...bareRow(place, texts), state: texts.member(isMaster ? 'master' : 'member') };
+  return { ...baseRow(place, texts), state: texts.member(isMaster ? 'master' : 'member') };
 }
 
 /**
  * Returns the name of the server that hosts the Recipient Update Service or acts as a connector's bridgehead.
  */
-function holderOf(world: World, { kind, routingGroup }: Place): string {
+function getRoleHolderName(world: World, { kind, routingGroup }: TreeLocation): string {
   if (kind === 'recipientUpdate') return roleHolder(world, 'recipientUpdate')?.name ?? '';
   return kind === 'connector' ? (roleHolder(world, 'bridgehead', routingGroup)?.name ?? '') : '';
 }
 
-function serverRow(world: World, evs: ExchangeVirtualServer, at: Place, texts: Texts): ManagerRow {
+function serverRow(
+  world: World,
+  evs: ExchangeVirtualServer,
+  at: TreeLocation,
+  texts: ManagerLabels,
+): ManagerRow {
   const { state, stopped } = serverStatus(world, evs);
   return {
-    ...bareRow(placeOf('server', { server: evs.name }), texts),
+    ...baseRow(createTreeLocation('server', { server: evs.name }), texts),
     state: texts.serverState(state),
     detail: at.kind === 'status' ? stopped.map(texts.service).join(', ') : String(evs.users),
-    mark: serverMark(world, evs),
+    mark: getServerStatusBadge(world, evs),
   };
 }
 
-function factsOf(
+function getRowDetails(
   world: World,
   evs: ExchangeVirtualServer,
-  place: Place,
-  texts: Texts,
+  place: TreeLocation,
+  texts: ManagerLabels,
   allUnassigned: string,
 ): Pick<ManagerRow, 'state' | 'detail'> {
   const none = { state: '', detail: '' };
   if (place.kind === 'protocol') {
     const resource = protocolResource(world, evs, place.protocol);
     const runs = resource !== undefined && resourceState(world, resource.id) === 'Online';
-    const isEverywhere = protocolSettings(evs, place.protocol).unassigned === true;
+    const isUnassigned = protocolSettings(evs, place.protocol).unassigned === true;
     return {
       state: texts.serverState(runs ? 'available' : 'unreachable'),
-      detail: isEverywhere ? allUnassigned : addressOf(world, evs),
+      detail: isUnassigned ? allUnassigned : getEvsIpAddress(world, evs),
     };
   }
   if (place.kind === 'storageGroup')
-    return { state: '', detail: storageGroupNamed(evs, place.storageGroup)?.logPath ?? '' };
-  const placed = storeNamed(evs, place.storageGroup, place.store);
+    return { state: '', detail: findStorageGroupByName(evs, place.storageGroup)?.logPath ?? '' };
+  const placed = findStoreByName(evs, place.storageGroup, place.store);
   if (placed === undefined || place.kind !== 'store') return none;
   const { storeKind, mailboxes } = placed.store;
   return {
-    state: texts.storeState(storeProblem(world, evs, placed)),
+    state: texts.storeState(getDismountReason(world, evs, placed)),
     detail: storeKind === 'mailbox' ? String(mailboxes) : '',
   };
 }

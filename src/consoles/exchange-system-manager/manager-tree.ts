@@ -1,20 +1,25 @@
 import type { ExchangeVirtualServer, World } from '#domain';
 import {
   exchangeServers,
+  getDismountReason,
   hasConnector,
   mailProtocols,
   protocolResource,
   routingGroupMembers,
   serverStatus,
-  storeProblem,
 } from '#domain/selectors';
 import type { IconState, TreeNode } from '#ui';
-import type { Texts } from './manager-texts.ts';
-import { idOf, type Place, type PlaceKind, placeOf } from './places.ts';
+import type { ManagerLabels } from './manager-labels.ts';
+import {
+  createTreeLocation,
+  type TreeLocation,
+  type TreeLocationKind,
+  toTreeNodeId,
+} from './tree-location.ts';
 
-type Names = Partial<Omit<Place, 'kind'>>;
+type Names = Partial<Omit<TreeLocation, 'kind'>>;
 
-const icons: Readonly<Record<PlaceKind, NonNullable<TreeNode['icon']>>> = {
+const icons: Readonly<Record<TreeLocationKind, NonNullable<TreeNode['icon']>>> = {
   root: 'exchange',
   adminGroups: 'folder',
   adminGroup: 'folder',
@@ -40,12 +45,12 @@ const icons: Readonly<Record<PlaceKind, NonNullable<TreeNode['icon']>>> = {
   status: 'events',
 };
 
-export function iconOf(kind: PlaceKind): NonNullable<TreeNode['icon']> {
+export function getLocationIcon(kind: TreeLocationKind): NonNullable<TreeNode['icon']> {
   return icons[kind];
 }
 
 /** Returns the status badge for a server's icon, or undefined if the server is available. */
-export function serverMark(world: World, evs: ExchangeVirtualServer): IconState | undefined {
+export function getServerStatusBadge(world: World, evs: ExchangeVirtualServer): IconState | undefined {
   const { state } = serverStatus(world, evs);
   if (state === 'available') return undefined;
   return state === 'critical' ? 'warning' : 'error';
@@ -55,18 +60,22 @@ export function serverMark(world: World, evs: ExchangeVirtualServer): IconState 
  * Builds the organization tree, which lists virtual servers rather than nodes (E-5). Administrative groups
  * appear only if enabled in the organization's properties.
  */
-export function managerTree(world: World, showsAdminGroups: boolean, texts: Texts): readonly TreeNode[] {
-  const node = (kind: PlaceKind, names: Names, children: readonly TreeNode[] = []): TreeNode => {
-    const place = placeOf(kind, names);
-    const base = { id: idOf(place), label: texts.place(place), icon: iconOf(kind) };
+export function managerTree(
+  world: World,
+  showsAdminGroups: boolean,
+  texts: ManagerLabels,
+): readonly TreeNode[] {
+  const node = (kind: TreeLocationKind, names: Names, children: readonly TreeNode[] = []): TreeNode => {
+    const place = createTreeLocation(kind, names);
+    const base = { id: toTreeNodeId(place), label: texts.place(place), icon: getLocationIcon(kind) };
     return children.length === 0 ? base : { ...base, children };
   };
   const servers = exchangeServers(world);
-  const serversNode = (adminGroup: string, own: readonly ExchangeVirtualServer[]): TreeNode =>
+  const serversNode = (adminGroup: string, groupServers: readonly ExchangeVirtualServer[]): TreeNode =>
     node(
       'servers',
       { adminGroup },
-      own.map((evs) => serverNode(world, evs, node, texts)),
+      groupServers.map((evs) => serverNode(world, evs, node, texts)),
     );
   const groups = world.directory.administrativeGroups.map((adminGroup) =>
     node('adminGroup', { adminGroup }, [
@@ -87,7 +96,7 @@ export function managerTree(world: World, showsAdminGroups: boolean, texts: Text
   ];
 }
 
-type MakeNode = (kind: PlaceKind, names: Names, children?: readonly TreeNode[]) => TreeNode;
+type MakeNode = (kind: TreeLocationKind, names: Names, children?: readonly TreeNode[]) => TreeNode;
 
 /**
  * Builds the routing groups and their members. Each also has a connector if there are several groups (E-68).
@@ -105,14 +114,19 @@ function routingGroupNodes(world: World, node: MakeNode): readonly TreeNode[] {
   });
 }
 
-function serverNode(world: World, evs: ExchangeVirtualServer, node: MakeNode, texts: Texts): TreeNode {
+function serverNode(
+  world: World,
+  evs: ExchangeVirtualServer,
+  node: MakeNode,
+  texts: ManagerLabels,
+): TreeNode {
   const server = evs.name;
   const protocols = mailProtocols.toSorted().map((protocol) => {
-    const isThere = protocolResource(world, evs, protocol) !== undefined;
+    const hasResource = protocolResource(world, evs, protocol) !== undefined;
     return node(
       'protocolFolder',
       { server, protocol },
-      isThere ? [node('protocol', { server, protocol })] : [],
+      hasResource ? [node('protocol', { server, protocol })] : [],
     );
   });
   const groups = evs.storageGroups.map((group) => {
@@ -120,27 +134,32 @@ function serverNode(world: World, evs: ExchangeVirtualServer, node: MakeNode, te
     const stores = group.stores.map((one): TreeNode => {
       const names = { server, storageGroup, store: one.name };
       const inside = one.storeKind === 'mailbox' ? [node('mailboxes', names)] : [];
-      const problem = storeProblem(world, evs, { group, store: one });
+      const problem = getDismountReason(world, evs, { group, store: one });
       const mark =
         problem === null ? {} : { state: 'offline' as const, stateText: texts.storeState(problem) };
       return { ...node('store', names, inside), ...mark };
     });
     return node('storageGroup', { server, storageGroup }, stores);
   });
-  const mark = serverMark(world, evs);
+  const mark = getServerStatusBadge(world, evs);
   const base = node('server', { server }, [node('protocols', { server }, protocols), ...groups]);
   return mark === undefined
     ? base
     : { ...base, state: mark, stateText: texts.serverState(serverStatus(world, evs).state) };
 }
 
-const shutAtFirst: readonly PlaceKind[] = ['store', 'protocols', 'recipients', 'routingGroups'];
+const initiallyCollapsedKinds: readonly TreeLocationKind[] = [
+  'store',
+  'protocols',
+  'recipients',
+  'routingGroups',
+];
 
 /** Returns the IDs of the initially expanded branches, down to the storage groups. */
-export function openAtFirst(nodes: readonly TreeNode[]): readonly string[] {
+export function getInitiallyExpandedIds(nodes: readonly TreeNode[]): readonly string[] {
   return nodes.flatMap((one) =>
-    one.children === undefined || shutAtFirst.some((kind) => one.id.startsWith(`${kind}|`))
+    one.children === undefined || initiallyCollapsedKinds.some((kind) => one.id.startsWith(`${kind}|`))
       ? []
-      : [one.id, ...openAtFirst(one.children)],
+      : [one.id, ...getInitiallyExpandedIds(one.children)],
   );
 }

@@ -1,17 +1,17 @@
 import type { CommandOf, ReasonCode, World } from '#domain';
-import { exchangeServers, storageGroupNamed, storesOf } from '#domain/selectors';
+import { exchangeServers, findStorageGroupByName, storesOf } from '#domain/selectors';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
-import type { Place } from './places.ts';
+import type { TreeLocation } from './tree-location.ts';
 
 /** The Exchange Task Wizard's pages, in order. */
-export const movePages = ['welcome', 'task', 'target', 'corrupt', 'schedule', 'completing'] as const;
+export const mailboxMovePages = ['welcome', 'task', 'target', 'corrupt', 'schedule', 'completing'] as const;
 
-export type MovePage = (typeof movePages)[number];
+export type MailboxMovePage = (typeof mailboxMovePages)[number];
 
 /** The input fields for a mailbox move. */
-export interface MoveForm {
+export interface MailboxMoveForm {
   readonly node: string;
-  readonly place: Place;
+  readonly place: TreeLocation;
   /** The number of mailboxes to move. */
   readonly mailboxes: number;
   readonly toServer: string;
@@ -33,7 +33,7 @@ export interface MoveTarget {
 }
 
 /** Lists a server's mailbox stores, excluding the source store. */
-export function targetsOn(world: World, server: string, from: Place): readonly MoveTarget[] {
+export function listMoveTargets(world: World, server: string, from: TreeLocation): readonly MoveTarget[] {
   const evs = exchangeServers(world).find(({ name }) => name === server);
   if (evs === undefined) return [];
   return storesOf(evs)
@@ -50,14 +50,18 @@ export function targetsOn(world: World, server: string, from: Place): readonly M
 }
 
 /** Returns the initial wizard state, which moves all mailboxes to the first other server that has a store. */
-export function newMove(world: World, node: string, place: Place): WizardState<MoveForm, MovePage> {
+export function initialMoveWizardState(
+  world: World,
+  node: string,
+  place: TreeLocation,
+): WizardState<MailboxMoveForm, MailboxMovePage> {
   const servers = exchangeServers(world).map(({ name }) => name);
   const others = [...servers.filter((name) => name !== place.server), place.server];
-  const toServer = others.find((name) => targetsOn(world, name, place).length > 0) ?? place.server;
-  const [target] = targetsOn(world, toServer, place);
+  const toServer = others.find((name) => listMoveTargets(world, name, place).length > 0) ?? place.server;
+  const [target] = listMoveTargets(world, toServer, place);
   const evs = exchangeServers(world).find(({ name }) => name === place.server);
-  const group = evs === undefined ? undefined : storageGroupNamed(evs, place.storageGroup);
-  const fields: MoveForm = {
+  const group = evs === undefined ? undefined : findStorageGroupByName(evs, place.storageGroup);
+  const fields: MailboxMoveForm = {
     node,
     place,
     mailboxes: group?.stores.find(({ name }) => name === place.store)?.mailboxes ?? 0,
@@ -74,7 +78,7 @@ export function newMove(world: World, node: string, place: Place): WizardState<M
   return { page: 'welcome', fields };
 }
 
-export function moveCommand(form: MoveForm): CommandOf<'moveMailboxes'> {
+export function buildMoveMailboxesCommand(form: MailboxMoveForm): CommandOf<'moveMailboxes'> {
   const { server, storageGroup, store } = form.place;
   return {
     type: 'moveMailboxes',
@@ -100,14 +104,14 @@ const taskCodes: readonly ReasonCode[] = [
 ];
 
 /** Defines the Exchange Task Wizard, which submits `moveMailboxes`. */
-export const moveWizard: WizardSpec<MoveForm, MovePage> = {
-  pagesOf: () => movePages,
-  commandOf: moveCommand,
-  pageOf: (reason) => {
+export const mailboxMoveWizardSpec: WizardSpec<MailboxMoveForm, MailboxMovePage> = {
+  getPages: () => mailboxMovePages,
+  buildCommand: buildMoveMailboxesCommand,
+  findErrorPage: (reason) => {
     if (taskCodes.includes(reason)) return 'task';
     return reason === 'time.invalid' ? 'schedule' : 'target';
   },
-  missingOn: (page, { toStore, toServer }) =>
+  findMissingInput: (page, { toStore, toServer }) =>
     page === 'target' && toStore === ''
       ? { reason: 'store.unknown', params: { server: toServer, store: '' } }
       : null,

@@ -10,57 +10,64 @@ import {
   Select,
   TextField,
   Wizard,
-  WizardNote,
+  WizardError,
   type WizardPage,
 } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import {
-  type MoveForm,
-  type MovePage,
-  moveCommand,
-  movePages,
-  moveWizard,
-  newMove,
-  targetsOn,
+  buildMoveMailboxesCommand,
+  initialMoveWizardState,
+  listMoveTargets,
+  type MailboxMoveForm,
+  type MailboxMovePage,
+  mailboxMovePages,
+  mailboxMoveWizardSpec,
 } from './move-form.ts';
-import type { Place } from './places.ts';
+import type { TreeLocation } from './tree-location.ts';
 
-export interface MoveWizardProps {
-  readonly place: Place;
+export interface MoveMailboxWizardProps {
+  readonly place: TreeLocation;
   /** The number of mailboxes in the source store. */
   readonly mailboxes: number;
   readonly world: World;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 interface PageProps {
-  readonly form: MoveForm;
-  readonly change: (patch: Partial<MoveForm>) => void;
+  readonly form: MailboxMoveForm;
+  readonly change: (patch: Partial<MailboxMoveForm>) => void;
 }
 
 /** The Move Mailbox task of the Exchange Task Wizard. The move continues after the wizard closes. */
-export function MoveWizard({ place, mailboxes, world, node, commands, onClose }: MoveWizardProps): ReactNode {
+export function MoveMailboxWizard({
+  place,
+  mailboxes,
+  world,
+  node,
+  commands,
+  onClose,
+}: MoveMailboxWizardProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const wizard = useWizardMachine(
-    moveWizard,
-    () => newMove(world, node, place),
+    mailboxMoveWizardSpec,
+    () => initialMoveWizardState(world, node, place),
     () => 'schedule',
     commands.query,
   );
   const { fields: form, change } = wizard;
-  const verdict = commands.query(moveCommand(form));
-  const content: Readonly<Record<MovePage, ReactNode>> = {
+  const verdict = commands.query(buildMoveMailboxesCommand(form));
+  const content: Readonly<Record<MailboxMovePage, ReactNode>> = {
     welcome: <p>{t('move.welcomeText')}</p>,
     task: <TaskPage form={form} change={change} mailboxes={mailboxes} />,
     target: <TargetPage form={form} change={change} world={world} />,
-    corrupt: <CorruptPage form={form} change={change} />,
+    corrupt: <CorruptItemsPage form={form} change={change} />,
     schedule: <SchedulePage form={form} change={change} />,
     completing: <SummaryPage form={form} seconds={verdict.ok ? (verdict.simSeconds ?? 0) : 0} />,
   };
-  const pages = movePages.map((id): WizardPage => {
+  const pages = mailboxMovePages.map((id): WizardPage => {
     const gate = wizard.gate(id);
     return {
       id,
@@ -70,7 +77,7 @@ export function MoveWizard({ place, mailboxes, world, node, commands, onClose }:
       content: (
         <div className="k-stack">
           {content[id]}
-          <WizardNote reason={gate.nextDisabledReason} />
+          <WizardError reason={gate.nextDisabledReason} />
         </div>
       ),
       ...gate,
@@ -81,9 +88,9 @@ export function MoveWizard({ place, mailboxes, world, node, commands, onClose }:
       title={t('move.title')}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as MovePage)}
+      onPageChange={(page) => wizard.goTo(page as MailboxMovePage)}
       onFinish={() => {
-        if (commands.submit(moveCommand(form)).ok) onClose();
+        if (commands.submit(buildMoveMailboxesCommand(form)).ok) onClose();
       }}
       onCancel={onClose}
     />
@@ -116,9 +123,9 @@ function TaskPage({ form, change, mailboxes }: PageProps & { mailboxes: number }
 
 function TargetPage({ form, change, world }: PageProps & { world: World }): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const targets = targetsOn(world, form.toServer, form.place);
+  const targets = listMoveTargets(world, form.toServer, form.place);
   const choose = (toServer: string, id?: string) => {
-    const offered = targetsOn(world, toServer, form.place);
+    const offered = listMoveTargets(world, toServer, form.place);
     const target = offered.find((one) => one.id === id) ?? offered[0];
     change({ toServer, toStorageGroup: target?.storageGroup ?? '', toStore: target?.store ?? '' });
   };
@@ -142,7 +149,7 @@ function TargetPage({ form, change, world }: PageProps & { world: World }): Reac
   );
 }
 
-function CorruptPage({ form, change }: PageProps): ReactNode {
+function CorruptItemsPage({ form, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   return (
     <>
@@ -198,7 +205,7 @@ function SchedulePage({ form, change }: PageProps): ReactNode {
   );
 }
 
-function SummaryPage({ form, seconds }: { form: MoveForm; seconds: number }): ReactNode {
+function SummaryPage({ form, seconds }: { form: MailboxMoveForm; seconds: number }): ReactNode {
   const { t } = useTranslation('consoles-esm');
   return (
     <>

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CheckBox, PropertySheet } from '#ui';
-import { useTexts } from './manager-texts.ts';
-import { placeOf } from './places.ts';
+import { useManagerLabels } from './manager-labels.ts';
+import { createTreeLocation } from './tree-location.ts';
 
 export interface OrganizationSheetProps {
   readonly showsAdminGroups: boolean;
@@ -21,7 +21,7 @@ export function OrganizationSheet(props: OrganizationSheetProps): ReactNode {
   };
   return (
     <PropertySheet
-      title={t('properties', { name: useTexts().place(placeOf('root')) })}
+      title={t('properties', { name: useManagerLabels().place(createTreeLocation('root')) })}
       width={28}
       onOk={ok}
       onCancel={onClose}

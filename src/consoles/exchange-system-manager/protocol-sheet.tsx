@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, ExchangeVirtualServer, MailProtocol, World } from '#domain';
-import { addressOf, protocolSettings } from '#domain/selectors';
+import { getEvsIpAddress, protocolSettings } from '#domain/selectors';
 import { CheckBox, GroupBox, PropertySheet, Select, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { AccessPage } from './access-page.tsx';
-import { useTexts } from './manager-texts.ts';
+import { useManagerLabels } from './manager-labels.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
 export interface ProtocolSheetProps {
@@ -14,18 +14,18 @@ export interface ProtocolSheetProps {
   readonly protocol: MailProtocol;
   readonly world: World;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** The default log folder in Windows, which is on the node's local disk (E-73). */
-const localLogs = 'C:\\WINDOWS\\System32\\LogFiles';
+const DEFAULT_LOG_DIRECTORY = 'C:\\WINDOWS\\System32\\LogFiles';
 
 /** A protocol virtual server's property sheet, including its IP address and SMTP logging (E-73, E-74). */
 export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
   const { evs, protocol, world, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const texts = useTexts();
+  const texts = useManagerLabels();
   const form = useProtocolForm(props);
   const { command, isAddressChanged, isSslChanged, isLogChanged } = form;
   const isChanged = isAddressChanged || isLogChanged || isSslChanged;
@@ -56,7 +56,7 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
       onApply={apply}
       canApply={isChanged}
       canOk={!isChanged || verdict.ok}
-      blockedReason={reasonText(verdict)}
+      blockedReason={getRejectionMessage(verdict)}
       tabs={[
         {
           id: 'general',
@@ -83,13 +83,13 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
 
 /** Holds the sheet's unsaved values and builds a command that contains only the changed ones. */
 function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
-  const now = protocolSettings(evs, protocol);
-  const [unassigned, setUnassigned] = useState(now.unassigned === true);
-  const [requiresSsl, setRequiresSsl] = useState(now.requireSsl === true);
-  const [log, setLog] = useState<string | null>(now.logDirectory ?? null);
-  const isAddressChanged = unassigned !== (now.unassigned === true);
-  const isSslChanged = requiresSsl !== (now.requireSsl === true);
-  const isLogChanged = (log?.trim() ?? null) !== (now.logDirectory ?? null);
+  const saved = protocolSettings(evs, protocol);
+  const [unassigned, setUnassigned] = useState(saved.unassigned === true);
+  const [requiresSsl, setRequiresSsl] = useState(saved.requireSsl === true);
+  const [log, setLog] = useState<string | null>(saved.logDirectory ?? null);
+  const isAddressChanged = unassigned !== (saved.unassigned === true);
+  const isSslChanged = requiresSsl !== (saved.requireSsl === true);
+  const isLogChanged = (log?.trim() ?? null) !== (saved.logDirectory ?? null);
   const command: CommandOf<'setProtocolProperties'> = {
     type: 'setProtocolProperties',
     node,
@@ -133,13 +133,13 @@ function GeneralPage(props: GeneralPageProps): ReactNode {
         onChange={(id) => setUnassigned(id === 'all')}
         options={[
           { id: 'all', label: t('binding.all') },
-          { id: 'own', label: addressOf(world, evs) },
+          { id: 'own', label: getEvsIpAddress(world, evs) },
         ]}
       />
       {protocol === 'smtp' ? (
         <GroupBox label={t('protocolSheet.log')}>
           <div className="k-stack">
-            <CheckBox isChecked={log !== null} onChange={(on) => setLog(on ? localLogs : null)}>
+            <CheckBox isChecked={log !== null} onChange={(on) => setLog(on ? DEFAULT_LOG_DIRECTORY : null)}>
               {t('protocolSheet.enable')}
             </CheckBox>
             <TextField

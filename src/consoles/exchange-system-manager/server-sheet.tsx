@@ -1,18 +1,23 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, ExchangeVirtualServer, World } from '#domain';
-import { addressOf, serverStatus, serviceRuns, watchedServices } from '#domain/selectors';
+import {
+  defaultMonitoredServices,
+  getEvsIpAddress,
+  isMonitoredServiceRunning,
+  serverStatus,
+} from '#domain/selectors';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { useTexts } from './manager-texts.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { useManagerLabels } from './manager-labels.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
 export interface ServerSheetProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -33,7 +38,7 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
       onApply={apply}
       canApply={isChanged}
       canOk={!isChanged || verdict.ok}
-      blockedReason={reasonText(verdict)}
+      blockedReason={getRejectionMessage(verdict)}
       tabs={[
         { id: 'general', label: t('general'), content: <GeneralPage evs={evs} world={world} /> },
         {
@@ -41,7 +46,7 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
           label: t('server.monitoring'),
           content: (
             <div className="k-stack">
-              <WatchedList evs={evs} world={world} watchMta={watchMta} setWatchMta={setWatchMta} />
+              <MonitoredServiceList evs={evs} world={world} watchMta={watchMta} setWatchMta={setWatchMta} />
               <WarningNotes verdict={verdict} isShown={isChanged} />
             </div>
           ),
@@ -53,11 +58,11 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
 
 function GeneralPage({ evs, world }: Pick<ServerSheetProps, 'evs' | 'world'>): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const texts = useTexts();
+  const texts = useManagerLabels();
   const lines = [
     [t('server.name'), evs.name],
     [t('column.state'), texts.serverState(serverStatus(world, evs).state)],
-    [t('column.address'), addressOf(world, evs)],
+    [t('column.address'), getEvsIpAddress(world, evs)],
     [t('server.adminGroup'), evs.administrativeGroup],
     [t('server.routingGroup'), evs.routingGroup],
     [t('server.dataDirectory'), evs.dataDirectory],
@@ -71,7 +76,7 @@ function GeneralPage({ evs, world }: Pick<ServerSheetProps, 'evs' | 'world'>): R
   );
 }
 
-interface WatchedListProps extends Pick<ServerSheetProps, 'evs' | 'world'> {
+interface MonitoredServiceListProps extends Pick<ServerSheetProps, 'evs' | 'world'> {
   readonly watchMta: boolean;
   readonly setWatchMta: (watch: boolean) => void;
 }
@@ -80,11 +85,11 @@ interface WatchedListProps extends Pick<ServerSheetProps, 'evs' | 'world'> {
  * Lists the monitored services and their states. Only the MTA can be removed, because additional virtual
  * servers do not have one.
  */
-function WatchedList({ evs, world, watchMta, setWatchMta }: WatchedListProps): ReactNode {
+function MonitoredServiceList({ evs, world, watchMta, setWatchMta }: MonitoredServiceListProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const texts = useTexts();
+  const texts = useManagerLabels();
   const [chosen, setChosen] = useState<readonly string[]>([]);
-  const listed = watchedServices.filter((service) => service !== 'mta' || watchMta);
+  const listed = defaultMonitoredServices.filter((service) => service !== 'mta' || watchMta);
   const isMta = chosen.includes('mta') && watchMta;
   return (
     <>
@@ -96,7 +101,7 @@ function WatchedList({ evs, world, watchMta, setWatchMta }: WatchedListProps): R
           id: service,
           label: t('server.watchedLine', {
             service: texts.service(service),
-            state: t(serviceRuns(world, evs, service) ? 'server.running' : 'server.stopped'),
+            state: t(isMonitoredServiceRunning(world, evs, service) ? 'server.running' : 'server.stopped'),
           }),
         }))}
       />

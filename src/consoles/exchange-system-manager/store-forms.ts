@@ -1,5 +1,5 @@
 import type { CommandOf, ExchangeVirtualServer, StorageGroup, World } from '#domain';
-import { dataLettersOf } from '#domain/selectors';
+import { listDataDriveLetters } from '#domain/selectors';
 
 /** Returns the server's data folder on the given drive. Exchange creates new files there by default. */
 function folderOn(letter: string, evs: ExchangeVirtualServer): string {
@@ -8,13 +8,13 @@ function folderOn(letter: string, evs: ExchangeVirtualServer): string {
 }
 
 /** Builds the command for a new storage group, with default paths under the data directory. */
-export function newGroupCommand(
+export function buildCreateStorageGroupCommand(
   world: World,
   evs: ExchangeVirtualServer,
   node: string,
   name = `Storage Group ${evs.storageGroups.length + 1}`,
 ): CommandOf<'createStorageGroup'> {
-  const [first = 'C'] = dataLettersOf(world, evs);
+  const [first = 'C'] = listDataDriveLetters(world, evs);
   const path = `${evs.dataDirectory === '' ? folderOn(first, evs) : evs.dataDirectory}\\${name}`;
   return {
     type: 'createStorageGroup',
@@ -27,7 +27,7 @@ export function newGroupCommand(
 }
 
 /** Builds the command for a new mailbox store, with its database in the storage group's system path. */
-export function newStoreCommand(
+export function buildCreateMailboxStoreCommand(
   { name: server }: ExchangeVirtualServer,
   group: StorageGroup,
   node: string,
@@ -39,12 +39,12 @@ export function newStoreCommand(
     server,
     storageGroup: group.name,
     store: name,
-    database: databasePath(group, name),
+    database: defaultDatabasePath(group, name),
   };
 }
 
 /** Builds the command for a new public folder store, with default values. */
-export function newPublicStoreCommand(
+export function buildCreatePublicStoreCommand(
   { name: server }: ExchangeVirtualServer,
   group: StorageGroup,
   node: string,
@@ -56,12 +56,12 @@ export function newPublicStoreCommand(
     server,
     storageGroup: group.name,
     store: name,
-    database: databasePath(group, name),
+    database: defaultDatabasePath(group, name),
   };
 }
 
 /** Returns the default database path for a store name. */
-export function databasePath({ systemPath }: StorageGroup, name: string): string {
+export function defaultDatabasePath({ systemPath }: StorageGroup, name: string): string {
   return `${systemPath}\\${name.replaceAll(/["*?<>|/:\\]/g, '')}.edb`;
 }
 

@@ -1,5 +1,5 @@
 import type { ExchangeVirtualServer, MessageStore, StorageGroup, World } from '#domain';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 
 export interface StoreSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -9,8 +9,8 @@ export interface StoreSheetProps {
   readonly storeKind: MessageStore['storeKind'];
   readonly world: World;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   /** Called after a store is created. The store is not mounted yet. */
-  readonly onMade: (name: string) => void;
+  readonly onCreated: (name: string) => void;
   readonly onClose: () => void;
 }

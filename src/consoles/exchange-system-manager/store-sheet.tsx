@@ -1,25 +1,34 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { databaseMb, logsBesideData, storeProblem } from '#domain/selectors';
+import { databaseMb, getDismountReason, logsShareDatabaseDisk } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { PropertySheet, TextField } from '#ui';
-import { reasonText, warningTexts } from '../shared/reason-text.ts';
-import { lettersOf } from './group-sheet.tsx';
-import { useTexts } from './manager-texts.ts';
-import { MoveQuestion } from './move-question.tsx';
-import { type PublicChoice, PublicPart, usePublicServer } from './public-part.tsx';
-import { databasePath, newPublicStoreCommand, newStoreCommand, streamingPath } from './store-forms.ts';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import { useManagerLabels } from './manager-labels.ts';
+import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
+import {
+  PublicFolderField,
+  type PublicStoreSelection,
+  useDefaultPublicStore,
+} from './public-folder-field.tsx';
+import { formatDataDriveLetters } from './storage-group-sheet.tsx';
+import {
+  buildCreateMailboxStoreCommand,
+  buildCreatePublicStoreCommand,
+  defaultDatabasePath,
+  streamingPath,
+} from './store-forms.ts';
 import type { StoreSheetProps } from './store-sheet-props.ts';
 import { WarningNotes } from './warning-notes.tsx';
 
 /** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
-  const { evs, group, store, storeKind, node, commands, onMade, onClose } = props;
+  const { evs, group, store, storeKind, node, commands, onCreated, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const [fields, setFields] = useState(() => formOf(props));
-  const chosen = usePublicServer(props);
-  const [isAsking, setAsking] = useState(false);
+  const [fields, setFields] = useState(() => getInitialFields(props));
+  const chosen = useDefaultPublicStore(props);
+  const [isConfirming, setConfirming] = useState(false);
   const isPublic = storeKind === 'public';
   const names = { node, server: evs.name, storageGroup: group.name, store: fields.name.trim() };
   const database = fields.database.trim();
@@ -30,22 +39,22 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
   };
   const isChanged = store === null || store.database !== database;
   const verdict = commands.query(command);
-  const made = isPublic ? t('store.newPublic') : t('store.new');
-  const title = store === null ? made : t('properties', { name: store.name });
+  const newTitle = isPublic ? t('store.newPublic') : t('store.new');
+  const title = store === null ? newTitle : t('properties', { name: store.name });
   const send = () => {
     if (!chosen.apply() || !commands.submit(command).ok) return;
     onClose();
-    if (store === null) onMade(names.store);
+    if (store === null) onCreated(names.store);
   };
-  const answered = (isYes: boolean) => (isYes ? send() : setAsking(false));
+  const handleAnswer = (isYes: boolean) => (isYes ? send() : setConfirming(false));
   const ok = () => {
     if (!isChanged) chosen.apply() && onClose();
-    else if (store !== null && warningTexts(verdict).length > 0) setAsking(true);
+    else if (store !== null && warningTexts(verdict).length > 0) setConfirming(true);
     else send();
   };
   const rename = (name: string) => {
-    const isProposed = fields.database === databasePath(group, fields.name);
-    setFields({ name, database: isProposed ? databasePath(group, name) : fields.database });
+    const isProposed = fields.database === defaultDatabasePath(group, fields.name);
+    setFields({ name, database: isProposed ? defaultDatabasePath(group, name) : fields.database });
   };
   return (
     <>
@@ -55,7 +64,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
         onOk={ok}
         onCancel={onClose}
         canOk={!isChanged || verdict.ok}
-        blockedReason={reasonText(verdict)}
+        blockedReason={getRejectionMessage(verdict)}
         tabs={[
           {
             id: 'general',
@@ -71,7 +80,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
                 database={fields.database}
                 onChange={(path) => setFields({ ...fields, database: path })}
               >
-                {store !== null && logsBesideData(group) ? (
+                {store !== null && logsShareDatabaseDisk(group) ? (
                   <p className="k-note">{t('group.beside')}</p>
                 ) : null}
                 <WarningNotes verdict={verdict} isShown={isChanged} />
@@ -80,7 +89,9 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
           },
         ]}
       />
-      {isAsking ? <MoveQuestion title={title} verdict={verdict} onAnswer={answered} /> : null}
+      {isConfirming ? (
+        <MoveFilesConfirmation title={title} verdict={verdict} onAnswer={handleAnswer} />
+      ) : null}
     </>
   );
 }
@@ -88,7 +99,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
 interface GeneralPageProps extends StoreSheetProps {
   readonly name: string;
   readonly rename: (name: string) => void;
-  readonly chosen: PublicChoice;
+  readonly chosen: PublicStoreSelection;
 }
 
 function GeneralPage({ name, rename, chosen, ...props }: GeneralPageProps): ReactNode {
@@ -103,8 +114,8 @@ function GeneralPage({ name, rename, chosen, ...props }: GeneralPageProps): Reac
         isReadOnly={!isNew}
         shouldFocus={isNew}
       />
-      <StoreFacts {...props} />
-      <PublicPart {...props} chosen={chosen} />
+      <StoreDetails {...props} />
+      <PublicFolderField {...props} chosen={chosen} />
     </div>
   );
 }
@@ -121,25 +132,26 @@ function DatabasePage({ evs, world, database, onChange, children }: DatabasePage
     <div className="k-stack">
       <TextField label={t('store.databasePath')} value={database} onChange={onChange} />
       <TextField label={t('store.streamingPath')} value={streamingPath(database.trim())} isReadOnly />
-      <p className="k-note">{t('path.letters', { letters: lettersOf(world, evs) })}</p>
+      <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
       {children}
     </div>
   );
 }
 
-function formOf({ evs, group, store, storeKind, node }: StoreSheetProps) {
+function getInitialFields({ evs, group, store, storeKind, node }: StoreSheetProps) {
   if (store !== null) return { name: store.name, database: store.database };
-  const make = storeKind === 'public' ? newPublicStoreCommand : newStoreCommand;
-  const { store: name, database } = make(evs, group, node);
+  const buildCommand =
+    storeKind === 'public' ? buildCreatePublicStoreCommand : buildCreateMailboxStoreCommand;
+  const { store: name, database } = buildCommand(evs, group, node);
   return { name, database };
 }
 
-function StoreFacts({ world, evs, group, store }: StoreSheetProps): ReactNode {
+function StoreDetails({ world, evs, group, store }: StoreSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const texts = useTexts();
+  const texts = useManagerLabels();
   if (store === null) return <p className="k-note">{t('store.newNote')}</p>;
   const isMailbox = store.storeKind === 'mailbox';
-  const problem = storeProblem(world, evs, { group, store });
+  const problem = getDismountReason(world, evs, { group, store });
   return (
     <>
       <TextField

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { Icon } from '#ui';
-import { reasonText, warningTexts } from '../shared/reason-text.ts';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 
 /** Shows the engine's rejection reason or warnings for the current input, if any. */
 export function WarningNotes({
@@ -17,7 +17,7 @@ export function WarningNotes({
   if (!verdict.ok) {
     return (
       <p className="k-verdict" role="status">
-        {reasonText(verdict)}
+        {getRejectionMessage(verdict)}
       </p>
     );
   }

@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { licenceProblem, nodeNamed } from '#domain/selectors';
+import { findLicenseProblem, findNodeByName } from '#domain/selectors';
 import { useCloseWindow, Wizard, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { useLicencePage } from '../shared/licence-page.tsx';
+import { useLicensePage } from '../shared/license-page.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import '../shared/windows-consoles.css';
 
@@ -13,7 +13,7 @@ import '../shared/windows-consoles.css';
  * already installed, it uninstalls it.
  */
 export function GoExchangeSetup(props: ConsoleProps): ReactNode {
-  const computer = nodeNamed(props.world, props.node);
+  const computer = findNodeByName(props.world, props.node);
   return computer === undefined ? null : <Setup {...props} computer={computer} />;
 }
 
@@ -26,8 +26,8 @@ function Setup({
   const { t } = useTranslation('consoles-goexchange');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const [removes] = useState(computer.goexchange !== undefined);
-  const { page, command } = useLicencePage('installGoExchange', world, computer, commands);
+  const [isUninstall] = useState(computer.goexchange !== undefined);
+  const { page, command } = useLicensePage('installGoExchange', world, computer, commands);
   const names = { node, evs: computer.goexchange?.evs ?? '' };
   const removal: WizardPage = {
     id: 'remove',
@@ -35,15 +35,15 @@ function Setup({
     content: <p>{t('setup.removeText', names)}</p>,
     onNext: () => commands.submit({ type: 'uninstallGoExchange', node }).ok,
   };
-  const installed = licenceProblem(world, computer) === null ? 'setup.installed' : 'setup.demo';
+  const installed = findLicenseProblem(world, computer) === null ? 'setup.installed' : 'setup.demo';
   const pages: readonly WizardPage[] = [
     {
       id: 'welcome',
       kind: 'welcome',
       title: t('setup.welcome'),
-      content: <p>{t(removes ? 'setup.there' : 'setup.welcomeText', names)}</p>,
+      content: <p>{t(isUninstall ? 'setup.there' : 'setup.welcomeText', names)}</p>,
     },
-    removes ? removal : { ...page, onNext: () => commands.submit(command).ok },
+    isUninstall ? removal : { ...page, onNext: () => commands.submit(command).ok },
     {
       id: 'done',
       kind: 'finish',

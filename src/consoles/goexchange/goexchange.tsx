@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import {
-  branchIds,
   ConsoleFrame,
   ListView,
+  listBranchIds,
   type MenuEntry,
   SplitPane,
   StatusBar,
@@ -16,13 +16,13 @@ import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
-import { columnsOf, type Line, linesAt } from './lists.ts';
-import { menuAt, type OpenDialog } from './menus.ts';
-import { branches, consoleTree, type Place, placeOf } from './places.ts';
+import { consoleTree, fixedBranchIds, resolveTreeLocation, type TreeLocation } from './console-tree.ts';
+import { formatServerState } from './formatters.ts';
+import { type DetailsRow, getListColumns, listDetailsRows } from './lists.ts';
+import { buildActionMenu, type ServerDialogRequest } from './menus.ts';
 import { ServerDialog } from './server-dialog.tsx';
 import { ServerPage } from './server-page.tsx';
-import { serversSeenFrom } from './servers.ts';
-import { stateText } from './words.ts';
+import { listManagedServers } from './servers.ts';
 import '../shared/windows-consoles.css';
 import './goexchange.css';
 
@@ -40,33 +40,33 @@ export function GoExchange(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const commands = useCommands(props.session);
   const world = useWorldByMinute(props);
-  const [at, setAt] = useState<{ id: string; row: string | null }>({
-    id: branches.maintenance,
+  const [selection, setSelection] = useState<{ id: string; row: string | null }>({
+    id: fixedBranchIds.maintenance,
     row: props.node,
   });
-  const [dialog, open] = useState<OpenDialog | null>(null);
-  const servers = serversSeenFrom(world, props.node);
-  const place = placeOf(servers, at.id);
+  const [dialog, open] = useState<ServerDialogRequest | null>(null);
+  const servers = listManagedServers(world, props.node);
+  const place = resolveTreeLocation(servers, selection.id);
   const { server, view } = place;
-  const lines = linesAt(world, servers, place, t);
-  const chosen = lines.find(({ id }) => id === at.row)?.id ?? null;
+  const lines = listDetailsRows(world, servers, place, t);
+  const chosen = lines.find(({ id }) => id === selection.row)?.id ?? null;
   const tools = { commands, t, open };
-  const go = (id: string) => setAt({ id, row: null });
-  const menuOfBranch = (id: string) => menuAt(placeOf(servers, id), null, tools);
+  const navigate = (id: string) => setSelection({ id, row: null });
+  const menuOfBranch = (id: string) => buildActionMenu(resolveTreeLocation(servers, id), null, tools);
   const menuOf = (row: string | null) =>
-    server === undefined ? menuOfBranch(row ?? '') : menuAt(place, row, tools);
+    server === undefined ? menuOfBranch(row ?? '') : buildActionMenu(place, row, tools);
   const onOpen = (row: string) =>
     server === undefined
-      ? go(row)
+      ? navigate(row)
       : open({ kind: view === 'history' ? 'report' : 'plan', node: server.id, row });
-  const onSelect = (row: string | null) => setAt({ ...at, row });
+  const onSelect = (row: string | null) => setSelection({ ...selection, row });
   const onCreated = (row: string) => {
-    setAt({ id: `${dialog?.node}/jobs`, row });
+    setSelection({ id: `${dialog?.node}/jobs`, row });
     open(null);
   };
-  const computer = nodeNamed(world, dialog?.node ?? '');
+  const computer = findNodeByName(world, dialog?.node ?? '');
   const tree = consoleTree(world, servers, t);
-  const status = server === undefined ? '' : `${server.id}: ${stateText(world, server, t)}`;
+  const status = server === undefined ? '' : `${server.id}: ${formatServerState(world, server, t)}`;
   return (
     <ConsoleFrame
       menuBar={<GoExchangeMenuBar entries={menuOf(chosen)} />}
@@ -76,10 +76,10 @@ export function GoExchange(props: ConsoleProps): ReactNode {
         firstLabel={t('tree')}
         secondLabel={t('details')}
         initialShare={0.28}
-        first={<Tree nodes={tree} selectedId={at.id} onSelect={go} contextMenu={menuOfBranch} />}
+        first={<Tree nodes={tree} selectedId={selection.id} onSelect={navigate} contextMenu={menuOfBranch} />}
         second={
           <Details
-            id={at.id}
+            id={selection.id}
             world={world}
             place={place}
             lines={lines}
@@ -118,7 +118,7 @@ function Tree(props: {
 }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const [closed, setClosed] = useState<readonly string[]>([]);
-  const allBut = (ids: readonly string[]) => branchIds(props.nodes).filter((id) => !ids.includes(id));
+  const allBut = (ids: readonly string[]) => listBranchIds(props.nodes).filter((id) => !ids.includes(id));
   return (
     <TreeView
       {...props}
@@ -132,8 +132,8 @@ function Tree(props: {
 interface DetailsProps {
   readonly id: string;
   readonly world: World;
-  readonly place: Place;
-  readonly lines: readonly Line[];
+  readonly place: TreeLocation;
+  readonly lines: readonly DetailsRow[];
   readonly chosen: string | null;
   readonly menuOf: (row: string | null) => readonly MenuEntry[];
   readonly onOpen: (row: string) => void;
@@ -142,7 +142,7 @@ interface DetailsProps {
 
 function Details({ id, world, place: { server, view }, ...list }: DetailsProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  if (id === branches.recovery) return <p className="k-hint">{t('empty.recovery')}</p>;
+  if (id === fixedBranchIds.recovery) return <p className="k-hint">{t('empty.recovery')}</p>;
   if (server !== undefined && view === undefined) return <ServerPage world={world} server={server} />;
   const kind = view ?? 'maintenance';
   return (
@@ -150,7 +150,7 @@ function Details({ id, world, place: { server, view }, ...list }: DetailsProps):
       key={kind}
       label={t(`view.${kind}`)}
       rows={list.lines}
-      columns={columnsOf(kind, t)}
+      columns={getListColumns(kind, t)}
       fitsColumns
       icon={({ icon }) => icon}
       selectedId={list.chosen}

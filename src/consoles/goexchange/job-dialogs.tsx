@@ -1,21 +1,21 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, MaintenanceScript, Repetition } from '#domain';
+import type { Command, MaintenanceScript, RepeatInterval } from '#domain';
 import {
-  designatedServer,
-  maintenanceCost,
-  maintenanceJobNamed,
-  maintenancePlanOf,
+  buildMaintenanceSchedule,
+  estimateMaintenanceImpact,
+  findDesignatedEvs,
+  findMaintenanceJobByName,
+  listJobStoreNames,
   maintenanceScripts,
-  repetitions,
-  storesOfJob,
+  repeatIntervals,
 } from '#domain/selectors';
 import { formatDuration } from '#i18n';
 import { Button, Dialog, NumberField, RadioGroup, Select, TextField } from '#ui';
-import { VerdictNotes } from '../shared/licence-page.tsx';
-import { reasonText } from '../shared/reason-text.ts';
+import { ValidationMessages } from '../shared/license-page.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import { formatDateAndTime, formatTimeOfDay } from './formatters.ts';
 import type { ServerDialogProps } from './menus.ts';
-import { clockText, instantText } from './words.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -37,7 +37,7 @@ function CommandDialog({
   const verdict = commands.query(command);
   const buttons = (
     <>
-      <Button type="submit" isDefault isDisabled={!verdict.ok} reason={reasonText(verdict)}>
+      <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
         {t('button.ok')}
       </Button>
       <Button onPress={onClose}>{t('button.cancel')}</Button>
@@ -50,7 +50,7 @@ function CommandDialog({
     <Dialog title={title} width={30} onClose={onClose} onSubmit={send} buttons={buttons}>
       <div className="k-stack">
         {children}
-        <VerdictNotes verdict={verdict} />
+        <ValidationMessages verdict={verdict} />
       </div>
     </Dialog>
   );
@@ -67,14 +67,14 @@ export function NewJobDialog(
   );
   const [script, setScript] = useState<MaintenanceScript>('preventive');
   const [storeId, setStoreId] = useState('all');
-  const stores = storesOfJob(designatedServer(world, computer), { script }).map((only) => ({
+  const stores = listJobStoreNames(findDesignatedEvs(world, computer), { script }).map((only) => ({
     id: `${only.storageGroup}\\${only.store}`,
     label: only.store,
     only,
   }));
   const chosen = stores.find(({ id }) => id === storeId);
   const work = { script, ...(chosen === undefined ? {} : { only: chosen.only }) };
-  const { takesMs, users } = maintenanceCost(world, computer, work);
+  const { takesMs, users } = estimateMaintenanceImpact(world, computer, work);
   const job = name.trim();
   return (
     <CommandDialog
@@ -109,33 +109,33 @@ export function NewJobDialog(
 }
 
 /** Sets a job's start time, recurrence and deadline (GX-6). */
-export function PlanDialog(props: ServerDialogProps): ReactNode {
+export function ScheduleJobDialog(props: ServerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const { world, computer, row, commands } = props;
-  const job = maintenanceJobNamed(computer, row);
+  const job = findMaintenanceJobByName(computer, row);
   const old = job?.plan;
-  const [beginsAt, setBeginsAt] = useState(old === undefined ? '22:00' : clockText(world, old.nextAt));
+  const [beginsAt, setBeginsAt] = useState(old === undefined ? '22:00' : formatTimeOfDay(world, old.nextAt));
   const [daysLater, setDaysLater] = useState(
     old === undefined ? 0 : Math.ceil((old.nextAt - world.now) / DAY_MS) - 1,
   );
-  const [every, setEvery] = useState<Repetition | 'once'>(
+  const [every, setEvery] = useState<RepeatInterval | 'once'>(
     old === undefined ? 'month' : (old.every ?? 'once'),
   );
   const [endsAt, setEndsAt] = useState(
-    old?.limitMs === undefined ? '' : clockText(world, old.nextAt + old.limitMs),
+    old?.limitMs === undefined ? '' : formatTimeOfDay(world, old.nextAt + old.limitMs),
   );
   if (job === undefined) return null;
   const command = {
     type: 'planMaintenanceJob',
     node: computer.name,
     job: row,
-    beginsAt: asClock(beginsAt),
+    beginsAt: normalizeTime(beginsAt),
     daysLater,
     ...(every === 'once' ? {} : { every }),
-    ...(endsAt.trim() === '' ? {} : { endsAt: asClock(endsAt) }),
+    ...(endsAt.trim() === '' ? {} : { endsAt: normalizeTime(endsAt) }),
   } as const;
-  const { nextAt } = maintenancePlanOf(world, command);
-  const end = nextAt + maintenanceCost(world, computer, job).takesMs;
+  const { nextAt } = buildMaintenanceSchedule(world, command);
+  const end = nextAt + estimateMaintenanceImpact(world, computer, job).takesMs;
   return (
     <CommandDialog {...props} title={t('plan.title', { job: row })} command={command}>
       <TextField label={t('plan.beginsAt')} value={beginsAt} onChange={setBeginsAt} shouldFocus />
@@ -143,8 +143,8 @@ export function PlanDialog(props: ServerDialogProps): ReactNode {
       <Select
         label={t('plan.every')}
         value={every}
-        onChange={(id) => setEvery(id as Repetition | 'once')}
-        options={(['once', ...repetitions] as const).map((id) => ({ id, label: t(`every.${id}`) }))}
+        onChange={(id) => setEvery(id as RepeatInterval | 'once')}
+        options={(['once', ...repeatIntervals] as const).map((id) => ({ id, label: t(`every.${id}`) }))}
       />
       <TextField
         label={t('plan.endsAt')}
@@ -154,7 +154,7 @@ export function PlanDialog(props: ServerDialogProps): ReactNode {
       />
       <p className="k-status" role="status">
         {commands.query(command).ok
-          ? t('plan.first', { from: instantText(world, nextAt), to: instantText(world, end) })
+          ? t('plan.first', { from: formatDateAndTime(world, nextAt), to: formatDateAndTime(world, end) })
           : null}
       </p>
     </CommandDialog>
@@ -162,4 +162,4 @@ export function PlanDialog(props: ServerDialogProps): ReactNode {
 }
 
 /** Pads a time such as `6:00` to `06:00`. */
-const asClock = (typed: string): string => typed.trim().replace(/^\d:/, '0$&');
+const normalizeTime = (typed: string): string => typed.trim().replace(/^\d:/, '0$&');

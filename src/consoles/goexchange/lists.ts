@@ -1,16 +1,22 @@
 import type { ComputerNode, MaintenanceJob, World } from '#domain';
-import { maintenanceCost, prospect, runningMaintenance } from '#domain/selectors';
+import { estimateMaintenanceImpact, predictMaintenanceResult, runningMaintenance } from '#domain/selectors';
 import { formatDuration } from '#i18n';
 import type { IconName, IconState, ListColumn } from '#ui';
-import type { Place } from './places.ts';
-import { type Server, signs } from './servers.ts';
-import { clockText, instantText, resultText, stateText, type Words } from './words.ts';
+import type { TreeLocation } from './console-tree.ts';
+import {
+  formatDateAndTime,
+  formatMaintenanceResult,
+  formatServerState,
+  formatTimeOfDay,
+  type GoExchangeTranslator,
+} from './formatters.ts';
+import { type ManagedServer, serverStateBadges } from './servers.ts';
 
 /** A cell's text, optionally with a numeric sort key. */
 type Cell = string | { readonly text: string; readonly order: number };
 
 /** A row in the details pane. */
-export interface Line {
+export interface DetailsRow {
   readonly id: string;
   readonly icon: { readonly name: IconName; readonly state: IconState | undefined };
   readonly cells: readonly Cell[];
@@ -23,48 +29,58 @@ const headings = {
   history: ['job', 'started', 'result', 'duration'],
 } as const;
 
-const instant = (world: World, at: number): Cell => ({ text: instantText(world, at), order: at });
-const span = (ms: number): Cell => ({ text: formatDuration(ms), order: ms });
+const timeCell = (world: World, at: number): Cell => ({ text: formatDateAndTime(world, at), order: at });
+const durationCell = (ms: number): Cell => ({ text: formatDuration(ms), order: ms });
 
-function storesText({ script, only }: MaintenanceJob, t: Words): string {
+function storesText({ script, only }: MaintenanceJob, t: GoExchangeTranslator): string {
   if (script === 'mta') return '';
   return only === undefined ? t('job.allStores') : only.store;
 }
 
-function jobLine(world: World, computer: ComputerNode, job: MaintenanceJob, t: Words): Line {
-  const resting = job.plan === undefined ? signs.ready : signs.planned;
+function jobRow(
+  world: World,
+  computer: ComputerNode,
+  job: MaintenanceJob,
+  t: GoExchangeTranslator,
+): DetailsRow {
+  const idleBadge = job.plan === undefined ? serverStateBadges.ready : serverStateBadges.planned;
   return {
     id: job.name,
     icon: {
       name: 'settings',
-      state: runningMaintenance(computer)?.job === job.name ? signs.running : resting,
+      state: runningMaintenance(computer)?.job === job.name ? serverStateBadges.running : idleBadge,
     },
     cells: [
       job.name,
       t(`script.${job.script}`),
       storesText(job, t),
-      span(maintenanceCost(world, computer, job).takesMs),
+      durationCell(estimateMaintenanceImpact(world, computer, job).takesMs),
     ],
   };
 }
 
-function planLine(world: World, computer: ComputerNode, job: MaintenanceJob, t: Words): Line {
+function scheduleRow(
+  world: World,
+  computer: ComputerNode,
+  job: MaintenanceJob,
+  t: GoExchangeTranslator,
+): DetailsRow {
   const { name, plan, missedAt } = job;
-  const result = prospect(world, computer, job, plan?.limitMs);
-  const missed = missedAt === undefined ? '' : t('plan.missed', { time: instantText(world, missedAt) });
+  const result = predictMaintenanceResult(world, computer, job, plan?.limitMs);
+  const missed = missedAt === undefined ? '' : t('plan.missed', { time: formatDateAndTime(world, missedAt) });
   const note =
     result === 'completed' || plan === undefined
       ? missed
-      : t('plan.wouldFail', { reason: resultText(result) });
+      : t('plan.wouldFail', { reason: formatMaintenanceResult(result) });
   return {
     id: name,
     icon: { name: 'clock', state: note === '' ? undefined : 'warning' },
     cells: [
       name,
-      plan === undefined ? '' : instant(world, plan.nextAt),
+      plan === undefined ? '' : timeCell(world, plan.nextAt),
       note,
       t(`every.${plan?.every ?? 'once'}`),
-      plan?.limitMs === undefined ? '' : clockText(world, plan.nextAt + plan.limitMs),
+      plan?.limitMs === undefined ? '' : formatTimeOfDay(world, plan.nextAt + plan.limitMs),
     ],
   };
 }
@@ -72,44 +88,47 @@ function planLine(world: World, computer: ComputerNode, job: MaintenanceJob, t: 
 /**
  * Returns the rows for a tree location: servers, jobs, scheduled jobs or job history, newest first (GX-4).
  */
-export function linesAt(
+export function listDetailsRows(
   world: World,
-  servers: readonly Server[],
-  { server, view }: Place,
-  t: Words,
-): readonly Line[] {
+  servers: readonly ManagedServer[],
+  { server, view }: TreeLocation,
+  t: GoExchangeTranslator,
+): readonly DetailsRow[] {
   if (server === undefined)
     return servers.map((one) => ({
       id: one.id,
-      icon: { name: 'server', state: signs[one.state] },
-      cells: [one.id, stateText(world, one, t)],
+      icon: { name: 'server', state: serverStateBadges[one.state] },
+      cells: [one.id, formatServerState(world, one, t)],
     }));
   const { jobs = [], runs = [] } = server.computer.goexchange ?? {};
-  if (view === 'jobs') return jobs.map((job) => jobLine(world, server.computer, job, t));
+  if (view === 'jobs') return jobs.map((job) => jobRow(world, server.computer, job, t));
   if (view === 'plan')
     return jobs
       .filter(({ plan, missedAt }) => (plan ?? missedAt) !== undefined)
-      .map((job) => planLine(world, server.computer, job, t));
+      .map((job) => scheduleRow(world, server.computer, job, t));
   return runs
-    .map(({ job, startedAt, endedAt, result }, index): Line => {
+    .map(({ job, startedAt, endedAt, result }, index): DetailsRow => {
       const ended = result === 'completed' ? undefined : 'error';
       return {
         id: String(index),
-        icon: { name: 'document', state: result === 'running' ? signs.running : ended },
+        icon: { name: 'document', state: result === 'running' ? serverStateBadges.running : ended },
         cells: [
           job,
-          instant(world, startedAt),
-          resultText(result),
-          endedAt === undefined ? '' : span(endedAt - startedAt),
+          timeCell(world, startedAt),
+          formatMaintenanceResult(result),
+          endedAt === undefined ? '' : durationCell(endedAt - startedAt),
         ],
       };
     })
     .toReversed();
 }
 
-export function columnsOf(list: keyof typeof headings, t: Words): readonly ListColumn<Line>[] {
+export function getListColumns(
+  list: keyof typeof headings,
+  t: GoExchangeTranslator,
+): readonly ListColumn<DetailsRow>[] {
   return headings[list].map((id, index) => {
-    const cellOf = ({ cells }: Line) => {
+    const cellOf = ({ cells }: DetailsRow) => {
       const cell = cells[index] ?? '';
       return typeof cell === 'string' ? { text: cell, order: cell } : cell;
     };

@@ -1,14 +1,14 @@
 import type { Command, ComputerNode, World } from '#domain';
 import type { MenuEntry, MenuItem } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import type { Place } from './places.ts';
-import { answers, type Server } from './servers.ts';
-import type { Words } from './words.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { TreeLocation } from './console-tree.ts';
+import type { GoExchangeTranslator } from './formatters.ts';
+import { isAgentAvailable, type ManagedServer } from './servers.ts';
 
 /** Identifies the open dialog and its server. `row` identifies the job or history entry. */
-export interface OpenDialog {
-  readonly kind: 'newJob' | 'plan' | 'licence' | 'report' | Question;
+export interface ServerDialogRequest {
+  readonly kind: 'newJob' | 'plan' | 'licence' | 'report' | ConfirmationKind;
   readonly node: string;
   readonly row: string;
 }
@@ -18,12 +18,12 @@ export interface ServerDialogProps {
   readonly world: World;
   readonly computer: ComputerNode;
   readonly row: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** Builders for the commands that need confirmation. */
-export const questions = {
+export const confirmableCommands = {
   run: (node: string, job: string): Command => ({ type: 'runMaintenanceJob', node, job }),
   unplan: (node: string, job: string): Command => ({ type: 'unplanMaintenanceJob', node, job }),
   delete: (node: string, job: string): Command => ({ type: 'deleteMaintenanceJob', node, job }),
@@ -31,57 +31,57 @@ export const questions = {
   revoke: (node: string): Command => ({ type: 'revokeGoExchangeLicence', node }),
 };
 
-type Question = keyof typeof questions;
+type ConfirmationKind = keyof typeof confirmableCommands;
 
-interface MenuTools {
-  readonly commands: Commands;
-  readonly t: Words;
-  readonly open: (dialog: OpenDialog) => void;
+interface MenuContext {
+  readonly commands: CommandRunner;
+  readonly t: GoExchangeTranslator;
+  readonly open: (dialog: ServerDialogRequest) => void;
 }
 
 /** Returns why a server's agent is unavailable, or an empty string if it is available. */
-export function silence(server: Server, t: Words): string {
-  if (answers(server)) return '';
+export function getAgentUnavailableReason(server: ManagedServer, t: GoExchangeTranslator): string {
+  if (isAgentAvailable(server)) return '';
   return t(server.state === 'noAgent' ? 'server.noAgent' : 'server.unreachable', { node: server.id });
 }
 
 /** Builds the menu for a tree location and its selected row. */
-export function menuAt(
-  { server, view }: Place,
+export function buildActionMenu(
+  { server, view }: TreeLocation,
   chosen: string | null,
-  { commands, t, open }: MenuTools,
+  { commands, t, open }: MenuContext,
 ): readonly MenuEntry[] {
   if (server === undefined) return [];
   const node = server.id;
   const row = chosen ?? '';
-  const item = (kind: OpenDialog['kind'], reason: string): MenuItem => ({
+  const item = (kind: ServerDialogRequest['kind'], reason: string): MenuItem => ({
     id: kind,
     label: t(`menu.${kind}`),
     isDisabled: reason !== '',
     reason,
     onAction: () => open({ kind, node, row }),
   });
-  const asked = (kind: Question, reason: string) =>
-    item(kind, reason || reasonText(commands.query(questions[kind](node, row))));
-  const silent = silence(server, t);
-  const unchosen = chosen === null ? t('menu.chooseFirst') : '';
-  const line = { id: 'line', kind: 'separator' } as const;
-  if (view === 'history') return [item('report', unchosen), asked('stop', silent)];
+  const confirmItem = (kind: ConfirmationKind, reason: string) =>
+    item(kind, reason || getRejectionMessage(commands.query(confirmableCommands[kind](node, row))));
+  const unavailableReason = getAgentUnavailableReason(server, t);
+  const noSelectionReason = chosen === null ? t('menu.chooseFirst') : '';
+  const separator = { id: 'line', kind: 'separator' } as const;
+  if (view === 'history') return [item('report', noSelectionReason), confirmItem('stop', unavailableReason)];
   if (view === undefined)
     return [
-      item('newJob', silent),
-      asked('stop', silent),
-      line,
-      item('licence', silent),
-      asked('revoke', ''),
+      item('newJob', unavailableReason),
+      confirmItem('stop', unavailableReason),
+      separator,
+      item('licence', unavailableReason),
+      confirmItem('revoke', ''),
     ];
   return [
-    item('newJob', silent),
-    line,
-    item('plan', unchosen),
-    asked('unplan', unchosen),
-    asked('run', unchosen),
-    asked('stop', silent),
-    asked('delete', unchosen),
+    item('newJob', unavailableReason),
+    separator,
+    item('plan', noSelectionReason),
+    confirmItem('unplan', noSelectionReason),
+    confirmItem('run', noSelectionReason),
+    confirmItem('stop', unavailableReason),
+    confirmItem('delete', noSelectionReason),
   ];
 }

@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { StoreReport } from '#domain';
 import { formatDuration, formatNumber } from '#i18n';
 import { Button, Dialog, GroupBox } from '#ui';
-import { FactList } from '../shared/facts.tsx';
+import { PropertyList } from '../shared/property-list.tsx';
+import { formatDateAndTime, formatMaintenanceResult } from './formatters.ts';
 import type { ServerDialogProps } from './menus.ts';
-import { instantText, resultText } from './words.ts';
 
 const counts = ['errors', 'warnings', 'corrections'] as const;
 
@@ -15,7 +15,7 @@ export function ReportDialog({ world, computer, row, onClose }: ServerDialogProp
   const run = computer.goexchange?.runs[Number(row)];
   if (run === undefined) return null;
   const { result, script, ignored, startedAt, endedAt = world.now } = run;
-  const isWhole = result === 'completed';
+  const isCompleted = result === 'completed';
   return (
     <Dialog
       title={t('report.title', { job: run.job, node: computer.name })}
@@ -29,32 +29,32 @@ export function ReportDialog({ world, computer, row, onClose }: ServerDialogProp
     >
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll */}
       <section className="k-stack" tabIndex={0} aria-label={t('menu.report')}>
-        <FactList
+        <PropertyList
           className="gx-facts"
           facts={[
-            [t('column.result'), resultText(result)],
-            ...(isWhole ? [] : [[t('report.phase'), t(`phase.${run.phase}`)] as const]),
+            [t('column.result'), formatMaintenanceResult(result)],
+            ...(isCompleted ? [] : [[t('report.phase'), t(`phase.${run.phase}`)] as const]),
             [t('column.script'), t(`script.${script}`)],
-            [t('column.started'), instantText(world, startedAt)],
+            [t('column.started'), formatDateAndTime(world, startedAt)],
             [t('column.duration'), formatDuration(endedAt - startedAt)],
             [t('server.designated'), run.evs],
             ...(ignored.length === 0 ? [] : [[t('server.ignored'), ignored.join(', ')] as const]),
           ]}
         />
-        {isWhole || result === 'running' ? null : <p className="k-status">{t(`remedy.${result}`)}</p>}
+        {isCompleted || result === 'running' ? null : <p className="k-status">{t(`remedy.${result}`)}</p>}
         {run.stores.some(({ beforeMb, afterMb }) => afterMb < beforeMb) ||
-        (isWhole && script === 'preventive') ? (
+        (isCompleted && script === 'preventive') ? (
           <p className="k-status">{t('report.backUp')}</p>
         ) : null}
         {run.stores.map((store) => (
-          <StorePart key={`${store.storageGroup}\\${store.store}`} report={store} />
+          <StoreSection key={`${store.storageGroup}\\${store.store}`} report={store} />
         ))}
       </section>
     </Dialog>
   );
 }
 
-function StorePart({ report }: { readonly report: StoreReport }): ReactNode {
+function StoreSection({ report }: { readonly report: StoreReport }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const passes = report.passes.map((pass, index) => ({ ...pass, number: index + 1 }));
   const sizes = {

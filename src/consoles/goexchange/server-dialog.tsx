@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MessageBox, Wizard } from '#ui';
-import { useLicencePage } from '../shared/licence-page.tsx';
+import { useLicensePage } from '../shared/license-page.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
-import { NewJobDialog, PlanDialog } from './job-dialogs.tsx';
-import { type OpenDialog, questions, type ServerDialogProps } from './menus.ts';
+import { NewJobDialog, ScheduleJobDialog } from './job-dialogs.tsx';
+import { confirmableCommands, type ServerDialogProps, type ServerDialogRequest } from './menus.ts';
 import { ReportDialog } from './report-dialog.tsx';
 
 /** Renders the dialog for the selected menu command. */
@@ -12,21 +12,21 @@ export function ServerDialog({
   kind,
   ...props
 }: ServerDialogProps & {
-  readonly kind: OpenDialog['kind'];
+  readonly kind: ServerDialogRequest['kind'];
   readonly onCreated: (job: string) => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   if (kind === 'newJob') return <NewJobDialog {...props} />;
-  if (kind === 'plan') return <PlanDialog {...props} />;
+  if (kind === 'plan') return <ScheduleJobDialog {...props} />;
   if (kind === 'report') return <ReportDialog {...props} />;
-  if (kind === 'licence') return <LicenceWizard {...props} />;
+  if (kind === 'licence') return <LicenseWizard {...props} />;
   const {
     computer: { name: node },
     row: job,
     commands,
     onClose,
   } = props;
-  const command = questions[kind](node, job);
+  const command = confirmableCommands[kind](node, job);
   return (
     <MessageBox
       kind="warning"
@@ -43,9 +43,9 @@ export function ServerDialog({
   );
 }
 
-function LicenceWizard({ world, computer, commands, onClose }: ServerDialogProps): ReactNode {
+function LicenseWizard({ world, computer, commands, onClose }: ServerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  const { page, command } = useLicencePage('licenseGoExchange', world, computer, commands);
+  const { page, command } = useLicensePage('licenseGoExchange', world, computer, commands);
   const content = <p>{t('licence.summary', { node: computer.name, evs: command.evs ?? '' })}</p>;
   return (
     <Wizard

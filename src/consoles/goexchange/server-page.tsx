@@ -2,32 +2,39 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MaintenanceRun, World } from '#domain';
 import {
-  hasDesignatedServer,
-  ignoredServers,
-  licenceOf,
-  maintenanceEnd,
+  findNodeLicense,
+  hostsDesignatedEvs,
+  listIgnoredEvsNames,
+  maintenanceEndTime,
   runningMaintenance,
 } from '#domain/selectors';
 import { GroupBox, Icon, ProgressBar } from '#ui';
-import { type FactLines, FactList } from '../shared/facts.tsx';
-import { silence } from './menus.ts';
-import { answers, type Server } from './servers.ts';
-import { clockText, resultText, stateText, type Words } from './words.ts';
+import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
+import {
+  formatMaintenanceResult,
+  formatServerState,
+  formatTimeOfDay,
+  type GoExchangeTranslator,
+} from './formatters.ts';
+import { getAgentUnavailableReason } from './menus.ts';
+import { isAgentAvailable, type ManagedServer } from './servers.ts';
 
-function factsOf(world: World, server: Server, t: Words): FactLines {
+function listServerProperties(world: World, server: ManagedServer, t: GoExchangeTranslator): LabelValuePairs {
   const { computer } = server;
-  const licence = licenceOf(world, computer);
+  const license = findNodeLicense(world, computer);
   const evs = computer.goexchange?.evs ?? '';
-  const ignored = ignoredServers(world, computer);
+  const ignored = listIgnoredEvsNames(world, computer);
   return [
     [t('column.server'), computer.name],
-    [t('column.state'), stateText(world, server, t)],
+    [t('column.state'), formatServerState(world, server, t)],
     [
       t('server.licence'),
-      licence === undefined ? resultText('noLicence') : t('licence.mailboxes', { count: licence.mailboxes }),
+      license === undefined
+        ? formatMaintenanceResult('noLicence')
+        : t('licence.mailboxes', { count: license.mailboxes }),
     ],
-    ...(licence?.runs === undefined ? [] : [[t('server.runsLeft'), String(licence.runs)] as const]),
-    [t('server.designated'), hasDesignatedServer(world, computer) ? evs : t('server.away', { evs })],
+    ...(license?.runs === undefined ? [] : [[t('server.runsLeft'), String(license.runs)] as const]),
+    [t('server.designated'), hostsDesignatedEvs(world, computer) ? evs : t('server.away', { evs })],
     ...(ignored.length === 0 ? [] : [[t('server.ignored'), ignored.join(', ')] as const]),
   ];
 }
@@ -35,14 +42,20 @@ function factsOf(world: World, server: Server, t: Words): FactLines {
 /**
  * Shows a server's license, the virtual servers that it ignores (X-5) and the progress of its running job.
  */
-export function ServerPage({ world, server }: { readonly world: World; readonly server: Server }): ReactNode {
+export function ServerPage({
+  world,
+  server,
+}: {
+  readonly world: World;
+  readonly server: ManagedServer;
+}): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  if (!answers(server)) return <p className="k-hint">{silence(server, t)}</p>;
+  if (!isAgentAvailable(server)) return <p className="k-hint">{getAgentUnavailableReason(server, t)}</p>;
   const run = runningMaintenance(server.computer);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll
     <section className="gx-page" tabIndex={0} aria-label={t('server.page', { node: server.id })}>
-      <FactList className="gx-facts" facts={factsOf(world, server, t)} />
+      <PropertyList className="gx-facts" facts={listServerProperties(world, server, t)} />
       {run === undefined ? null : <Progress world={world} run={run} />}
     </section>
   );
@@ -50,20 +63,20 @@ export function ServerPage({ world, server }: { readonly world: World; readonly 
 
 function Progress({ world, run }: { readonly world: World; readonly run: MaintenanceRun }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  const end = maintenanceEnd(run);
-  const place = run.phases.findIndex(({ phase }) => phase === run.phase);
+  const end = maintenanceEndTime(run);
+  const currentIndex = run.phases.findIndex(({ phase }) => phase === run.phase);
   return (
     <GroupBox label={`${run.job}: ${t(`script.${run.script}`)}`}>
       <ProgressBar
-        label={t('server.left', { time: clockText(world, end) })}
+        label={t('server.left', { time: formatTimeOfDay(world, end) })}
         value={(world.now - run.startedAt) / (end - run.startedAt)}
       />
       <ol className="gx-phases">
         {run.phases.map(({ phase, endsAt }, index) => (
-          <li key={phase} aria-current={index === place ? 'step' : undefined}>
-            <span>{index > place ? null : <Icon name={index < place ? 'ok' : 'play'} />}</span>
+          <li key={phase} aria-current={index === currentIndex ? 'step' : undefined}>
+            <span>{index > currentIndex ? null : <Icon name={index < currentIndex ? 'ok' : 'play'} />}</span>
             <span>{t(`phase.${phase}`)}</span>
-            <span>{t('server.until', { time: clockText(world, endsAt) })}</span>
+            <span>{t('server.until', { time: formatTimeOfDay(world, endsAt) })}</span>
           </li>
         ))}
       </ol>

@@ -1,5 +1,11 @@
 import type { Command, ComputerNode, World } from '#domain';
-import { initiatorOf, iscsiPathCount, iscsiTarget, knownTargets, targetName } from '#domain/selectors';
+import {
+  findIscsiTarget,
+  initiatorOf,
+  iscsiPathCount,
+  listDiscoveredTargets,
+  targetIqn,
+} from '#domain/selectors';
 
 /** The status of the initiator's connection to a target. */
 export type TargetStatus = 'connected' | 'reconnecting' | 'inactive';
@@ -21,11 +27,11 @@ export interface PortalRow {
 
 /** Lists the targets that the computer's initiator has discovered (T-18). */
 export function targetRows(world: World, computer: ComputerNode): readonly TargetRow[] {
-  return knownTargets(world, computer).map((id) => {
+  return listDiscoveredTargets(world, computer).map((id) => {
     const array = world.entities.device[id]?.name ?? '';
-    const { loggedOn = false, persistent = false } = iscsiTarget(computer, id) ?? {};
+    const { loggedOn = false, persistent = false } = findIscsiTarget(computer, id) ?? {};
     const live = iscsiPathCount(world, computer.id, id) > 0 ? 'connected' : 'reconnecting';
-    return { id, array, name: targetName(array), status: loggedOn ? live : 'inactive', persistent };
+    return { id, array, name: targetIqn(array), status: loggedOn ? live : 'inactive', persistent };
   });
 }
 
@@ -34,7 +40,7 @@ export function portalRows(computer: ComputerNode): readonly PortalRow[] {
   return initiatorOf(computer).portals.map((address) => ({ id: address, address }));
 }
 
-export const logOnCommand = (node: string, target: string, persistent: boolean): Command => ({
+export const buildLogOnTargetCommand = (node: string, target: string, persistent: boolean): Command => ({
   type: 'logOnTarget',
   node,
   target,

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { initiatorName, nodeNamed } from '#domain/selectors';
+import { findNodeByName, initiatorIqn } from '#domain/selectors';
 import { Button, TabPages, TextField, useCloseWindow, useWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import type { PageProps } from './page-props.ts';
-import { PersistentPage } from './persistent-page.tsx';
+import { PersistentTargetsPage } from './persistent-page.tsx';
 import { PortalsPage } from './portals-page.tsx';
 import { TargetsPage } from './targets-page.tsx';
 import '../shared/windows-consoles.css';
@@ -17,7 +17,7 @@ export function IscsiInitiator({ session, node, world }: ConsoleProps): ReactNod
   useWindowTitle(t('iscsi.title'));
   const close = useCloseWindow();
   const commands = useCommands(session, node);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
   const page = { world, computer, commands };
   return (
@@ -29,7 +29,7 @@ export function IscsiInitiator({ session, node, world }: ConsoleProps): ReactNod
             { id: 'general', label: t('iscsi.general'), content: <GeneralPage {...page} /> },
             { id: 'portals', label: t('iscsi.portals'), content: <PortalsPage {...page} /> },
             { id: 'targets', label: t('iscsi.targets'), content: <TargetsPage {...page} /> },
-            { id: 'persistent', label: t('iscsi.persistent'), content: <PersistentPage {...page} /> },
+            { id: 'persistent', label: t('iscsi.persistent'), content: <PersistentTargetsPage {...page} /> },
           ]}
         />
       </div>
@@ -47,7 +47,7 @@ function GeneralPage({ computer }: PageProps): ReactNode {
   return (
     <div className="ii-page">
       <p>{t('iscsi.intro')}</p>
-      <TextField label={t('iscsi.nodeName')} value={initiatorName(computer)} isReadOnly />
+      <TextField label={t('iscsi.nodeName')} value={initiatorIqn(computer)} isReadOnly />
     </div>
   );
 }

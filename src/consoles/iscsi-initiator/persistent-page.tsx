@@ -5,7 +5,7 @@ import { type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
 /** Lists the targets that the computer logs on to automatically when Windows starts. */
-export function PersistentPage({ world, computer, commands }: PageProps): ReactNode {
+export function PersistentTargetsPage({ world, computer, commands }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [selected, setSelected] = useState<string | null>(null);
   const rows = targetRows(world, computer).filter(({ persistent }) => persistent);

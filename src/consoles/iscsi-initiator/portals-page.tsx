@@ -2,12 +2,12 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import { Button, Dialog, IpAddressField, ListView, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
 import { type PortalRow, portalRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
 /** The standard TCP port for target portals. */
-const socket = '3260';
+const ISCSI_PORT = '3260';
 
 /** The Target Portals tab, which lists the addresses used for target discovery. */
 export function PortalsPage(props: PageProps): ReactNode {
@@ -25,7 +25,7 @@ export function PortalsPage(props: PageProps): ReactNode {
           label={t('iscsi.portals')}
           columns={[
             { id: 'address', label: t('iscsi.address'), text: ({ address }) => address, width: 180 },
-            { id: 'socket', label: t('iscsi.socket'), text: () => socket, width: 80 },
+            { id: 'socket', label: t('iscsi.socket'), text: () => ISCSI_PORT, width: 80 },
           ]}
           rows={rows}
           icon={() => ({ name: 'network' })}
@@ -57,7 +57,7 @@ function AddPortal({ computer, commands, onClose }: PageProps & { readonly onClo
   const command: Command = { type: 'addTargetPortal', node: computer.name, address };
   const verdict = commands.query(command);
   // As in Windows, connection errors appear only after the user clicks OK.
-  const isWrong = !verdict.ok && verdict.reason === 'address.invalid';
+  const isInvalid = !verdict.ok && verdict.reason === 'address.invalid';
   return (
     <Dialog
       title={t('iscsi.addTitle')}
@@ -66,7 +66,7 @@ function AddPortal({ computer, commands, onClose }: PageProps & { readonly onClo
       onSubmit={() => commands.submit(command).ok && onClose()}
       buttons={
         <>
-          <Button type="submit" isDefault isDisabled={isWrong} reason={reasonText(verdict)}>
+          <Button type="submit" isDefault isDisabled={isInvalid} reason={getRejectionMessage(verdict)}>
             {t('ui:button.ok')}
           </Button>
           <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
@@ -76,7 +76,7 @@ function AddPortal({ computer, commands, onClose }: PageProps & { readonly onClo
       <div className="k-stack">
         <p>{t('iscsi.addText')}</p>
         <IpAddressField label={t('iscsi.address')} value={address} onChange={setAddress} />
-        <TextField label={t('iscsi.socket')} value={socket} isReadOnly />
+        <TextField label={t('iscsi.socket')} value={ISCSI_PORT} isReadOnly />
       </div>
     </Dialog>
   );

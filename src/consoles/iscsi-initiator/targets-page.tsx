@@ -2,8 +2,8 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import { Button, CheckBox, Dialog, ListView, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import { logOnCommand, type TargetRow, targetRows } from './initiator-model.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import { buildLogOnTargetCommand, type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
 /** The Available Targets tab, which lists discovered targets and their connection status. */
@@ -16,10 +16,10 @@ export function TargetsPage(props: PageProps): ReactNode {
   const chosen = rows.find(({ id }) => id === selected);
   const target = chosen?.array ?? '';
   const logOff: Command = { type: 'logOffTarget', node: computer.name, target };
-  const on = commands.query(logOnCommand(computer.name, target, false));
-  const off = commands.query(logOff);
-  const reasonOf = (verdict: typeof on) =>
-    chosen === undefined ? t('iscsi.chooseTarget') : reasonText(verdict);
+  const logOnVerdict = commands.query(buildLogOnTargetCommand(computer.name, target, false));
+  const logOffVerdict = commands.query(logOff);
+  const reasonOf = (verdict: typeof logOnVerdict) =>
+    chosen === undefined ? t('iscsi.chooseTarget') : getRejectionMessage(verdict);
   return (
     <div className="ii-page">
       <p>{rows.length === 0 ? t('iscsi.noTargets') : t('iscsi.targetsText')}</p>
@@ -42,10 +42,18 @@ export function TargetsPage(props: PageProps): ReactNode {
         />
       </div>
       <div className="k-row">
-        <Button isDisabled={!on.ok} reason={reasonOf(on)} onPress={() => setLoggingOn(true)}>
+        <Button
+          isDisabled={!logOnVerdict.ok}
+          reason={reasonOf(logOnVerdict)}
+          onPress={() => setLoggingOn(true)}
+        >
           {t('iscsi.logOn')}
         </Button>
-        <Button isDisabled={!off.ok} reason={reasonOf(off)} onPress={() => commands.submit(logOff)}>
+        <Button
+          isDisabled={!logOffVerdict.ok}
+          reason={reasonOf(logOffVerdict)}
+          onPress={() => commands.submit(logOff)}
+        >
           {t('iscsi.logOff')}
         </Button>
       </div>
@@ -69,7 +77,9 @@ function LogOnToTarget({
       title={t('iscsi.logOnTitle')}
       width={28}
       onClose={onClose}
-      onSubmit={() => commands.submit(logOnCommand(computer.name, target.array, persistent)).ok && onClose()}
+      onSubmit={() =>
+        commands.submit(buildLogOnTargetCommand(computer.name, target.array, persistent)).ok && onClose()
+      }
       buttons={
         <>
           <Button type="submit" isDefault>

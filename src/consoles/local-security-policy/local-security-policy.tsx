@@ -1,16 +1,16 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { type ListColumn, type TreeNode, useWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
-import { RightSheet } from './right-sheet.tsx';
-import { type RightRow, rightRows } from './user-rights.ts';
+import { UserRightSheet } from './user-right-sheet.tsx';
+import { listUserRightRows, type UserRightRow } from './user-rights.ts';
 import '../shared/windows-consoles.css';
 
-type Place = 'root' | 'local' | 'rights';
+type TreeLocation = 'root' | 'local' | 'rights';
 type Translate = ReturnType<typeof useTranslation<['consoles-windows', 'events']>>['t'];
 
 interface ListRow {
@@ -20,17 +20,17 @@ interface ListRow {
   readonly icon: 'folder' | 'key';
 }
 
-const folders: Readonly<Record<'root' | 'local', Place>> = { root: 'local', local: 'rights' };
+const folders: Readonly<Record<'root' | 'local', TreeLocation>> = { root: 'local', local: 'rights' };
 
 /** The Local Security Settings console, which manages a server's user rights assignments (L-48). */
 export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'events']);
   const commands = useCommands(session, node);
   useWindowTitle(t('policy.title'));
-  const [place, setPlace] = useState<Place>('rights');
+  const [place, setPlace] = useState<TreeLocation>('rights');
   const [shown, setShown] = useState<UserRight | null>(null);
-  const computer = nodeNamed(world, node);
-  const rights = computer === undefined ? [] : rightRows(world, computer);
+  const computer = findNodeByName(world, node);
+  const rights = computer === undefined ? [] : listUserRightRows(world, computer);
   const rows = place === 'rights' ? rights.map((row) => rightRow(row, t)) : [folderRow(folders[place], t)];
   const rightOf = (id: string | null): UserRight | null => rights.find((row) => row.id === id)?.id ?? null;
   return (
@@ -40,7 +40,7 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
       openIds={['root', 'local']}
       place={place}
       placeLabel={t(`policy.place.${place}`)}
-      onPlace={(id) => setPlace(id as Place)}
+      onPlace={(id) => setPlace(id as TreeLocation)}
       listLabel={t('policy.list', { node })}
       rows={rows}
       columns={columnsOf(t)}
@@ -56,7 +56,7 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
       share={0.32}
     >
       {shown === null || computer === undefined ? null : (
-        <RightSheet
+        <UserRightSheet
           key={shown}
           world={world}
           computer={computer}
@@ -69,11 +69,11 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
   );
 }
 
-function rightRow({ id, holders }: RightRow, t: Translate): ListRow {
+function rightRow({ id, holders }: UserRightRow, t: Translate): ListRow {
   return { id, name: t(`events:value.userRight.${id}`), setting: holders, icon: 'key' };
 }
 
-function folderRow(id: Place, t: Translate): ListRow {
+function folderRow(id: TreeLocation, t: Translate): ListRow {
   return { id, name: t(`policy.place.${id}`), setting: '', icon: 'folder' };
 }
 

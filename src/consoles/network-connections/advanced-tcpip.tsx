@@ -3,24 +3,30 @@ import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { CheckBox, ListBox, PropertySheet, RadioGroup } from '#ui';
 import { IpSettings } from './ip-settings.tsx';
-import { commandOf, type TcpipForm } from './tcpip-form.ts';
+import { buildConfigureConnectionCommand, type TcpipForm } from './tcpip-form.ts';
 import { WinsServers } from './wins-servers.tsx';
 
 export interface AdvancedTcpipProps {
   readonly form: TcpipForm;
   /** Returns the engine's verdict on the proposed settings. */
-  readonly judge: (form: TcpipForm) => Verdict;
+  readonly validate: (form: TcpipForm) => Verdict;
   /** Returns the engine's verdict on a proposed WINS server address. */
-  readonly judgeWins: (server: string) => Verdict;
+  readonly validateWins: (server: string) => Verdict;
   readonly onOk: (form: TcpipForm) => void;
   readonly onCancel: () => void;
 }
 
 /** The Advanced TCP/IP Settings dialog: IP addresses, DNS registration (W-32), WINS and NetBIOS (W-33). */
-export function AdvancedTcpip({ form, judge, judgeWins, onOk, onCancel }: AdvancedTcpipProps): ReactNode {
+export function AdvancedTcpip({
+  form,
+  validate,
+  validateWins,
+  onOk,
+  onCancel,
+}: AdvancedTcpipProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [draft, setDraft] = useState(form);
-  const servers = commandOf(draft, '', '').dns;
+  const servers = buildConfigureConnectionCommand(draft, '', '').dns;
   return (
     <PropertySheet
       title={t('network.advanced.title')}
@@ -30,7 +36,7 @@ export function AdvancedTcpip({ form, judge, judgeWins, onOk, onCancel }: Advanc
         {
           id: 'ip',
           label: t('network.ipSettings.tab'),
-          content: <IpSettings form={draft} judge={judge} onChange={setDraft} />,
+          content: <IpSettings form={draft} validate={validate} onChange={setDraft} />,
         },
         {
           id: 'dns',
@@ -63,7 +69,7 @@ export function AdvancedTcpip({ form, judge, judgeWins, onOk, onCancel }: Advanc
             <div className="k-stack">
               <WinsServers
                 servers={draft.wins}
-                judge={judgeWins}
+                validate={validateWins}
                 onChange={(wins) => setDraft({ ...draft, wins })}
               />
               <RadioGroup

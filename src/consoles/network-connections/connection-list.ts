@@ -1,5 +1,5 @@
 import type { ComputerNode, Nic, PortId, World } from '#domain';
-import { addressConflict, nicLinked, nicsOf, portsOfNic } from '#domain/selectors';
+import { findConflictingNic, nicHasLink, nicsOf, portsOfNic } from '#domain/selectors';
 
 /** A connection's status. `conflict` means that Windows disabled its duplicate IP address (V-54). */
 export type ConnectionStatus = 'connected' | 'disabled' | 'unplugged' | 'conflict';
@@ -20,27 +20,27 @@ export interface ConnectionRow {
 export function connectionRows(world: World, node: ComputerNode): readonly ConnectionRow[] {
   return nicsOf(world, node).map((nic) => ({
     nic,
-    adapter: adapterOf(nic.port),
+    adapter: getAdapterName(nic.port),
     status: statusOf(world, nic),
     portLabel: portsOfNic(nic)
-      .map((port) => world.entities.port[port]?.label ?? adapterOf(port))
+      .map((port) => world.entities.port[port]?.label ?? getAdapterName(port))
       .join(' + '),
     isTeam: nic.team !== undefined,
   }));
 }
 
 /** Counts the connections that have a link. */
-export function linkedCount(rows: readonly ConnectionRow[]): number {
+export function countLinkedConnections(rows: readonly ConnectionRow[]): number {
   return rows.filter((row) => row.status === 'connected' || row.status === 'conflict').length;
 }
 
 function statusOf(world: World, nic: Nic): ConnectionStatus {
   if (nic.disabled === true) return 'disabled';
-  if (!nicLinked(world, nic)) return 'unplugged';
-  return addressConflict(world, nic) === null ? 'connected' : 'conflict';
+  if (!nicHasLink(world, nic)) return 'unplugged';
+  return findConflictingNic(world, nic) === null ? 'connected' : 'conflict';
 }
 
 /** Extracts the port name from a port ID, such as `nic1` from `NODE1/nic1`. */
-export function adapterOf(port: PortId): string {
+export function getAdapterName(port: PortId): string {
   return port.slice(port.indexOf('/') + 1);
 }

@@ -1,19 +1,19 @@
 import type { useTranslation } from 'react-i18next';
 import type { CommandOf } from '#domain';
 import { isSeparator, type MenuEntry } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
-export type ConnectionDialog = 'status' | 'repair' | 'rename' | 'properties';
+export type ConnectionDialogKind = 'status' | 'repair' | 'rename' | 'properties';
 
-export interface ConnectionMenu {
+export interface ConnectionMenuContext {
   /** The selected connection. If it is null, all items are disabled. */
   readonly row: ConnectionRow | null;
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly t: ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
-  readonly open: (dialog: ConnectionDialog) => void;
+  readonly open: (dialog: ConnectionDialogKind) => void;
 }
 
 /** The double-click action for each connection status. */
@@ -25,13 +25,19 @@ const defaults = {
 } as const satisfies Record<ConnectionRow['status'], string>;
 
 /** Runs the menu's default item if it is enabled, as a double-click does. */
-export function doDefault(menu: readonly MenuEntry[]): void {
+export function runDefaultMenuItem(menu: readonly MenuEntry[]): void {
   for (const entry of menu)
     if (!isSeparator(entry) && entry.isDefault === true && entry.isDisabled !== true) entry.onAction?.();
 }
 
 /** Builds a connection's context menu. */
-export function connectionMenu({ row, node, commands, t, open }: ConnectionMenu): readonly MenuEntry[] {
+export function connectionMenu({
+  row,
+  node,
+  commands,
+  t,
+  open,
+}: ConnectionMenuContext): readonly MenuEntry[] {
   const isDisabled = row?.status === 'disabled';
   const adapter = row?.adapter ?? '';
   const command: CommandOf<'setConnectionEnabled'> = {
@@ -40,31 +46,31 @@ export function connectionMenu({ row, node, commands, t, open }: ConnectionMenu)
     adapter,
     enabled: isDisabled,
   };
-  const none = row === null ? t('network.menu.chooseFirst') : '';
+  const noSelectionReason = row === null ? t('network.menu.chooseFirst') : '';
   const isLinked = row?.status === 'connected' || row?.status === 'conflict';
-  const unlinked = none === '' && !isLinked ? t('network.menu.notConnected') : none;
+  const unlinked = noSelectionReason === '' && !isLinked ? t('network.menu.notConnected') : noSelectionReason;
   const byDefault = row === null ? 'properties' : defaults[row.status];
-  const entry = (id: ConnectionDialog, reason: string): MenuEntry => ({
+  const entry = (id: ConnectionDialogKind, reason: string): MenuEntry => ({
     id,
     label: t(`network.menu.${id}`),
     ...(reason === '' ? {} : { isDisabled: true, reason }),
     ...(id === byDefault ? { isDefault: true } : {}),
     onAction: () => open(id),
   });
-  const refusal = none || reasonText(commands.query(command));
+  const rejection = noSelectionReason || getRejectionMessage(commands.query(command));
   return [
     {
       id: 'enable',
       label: t(isDisabled ? 'network.menu.enable' : 'network.menu.disable'),
-      ...(refusal === '' ? {} : { isDisabled: true, reason: refusal }),
+      ...(rejection === '' ? {} : { isDisabled: true, reason: rejection }),
       ...(byDefault === 'enable' ? { isDefault: true } : {}),
       onAction: () => commands.submit(command),
     },
     entry('status', unlinked),
     entry('repair', unlinked),
     { id: 'line', kind: 'separator' },
-    entry('rename', none),
+    entry('rename', noSelectionReason),
     { id: 'line2', kind: 'separator' },
-    entry('properties', none),
+    entry('properties', noSelectionReason),
   ];
 }

@@ -1,15 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
-import { commandOf, formOf, isChanged, type TcpipForm } from './tcpip-form.ts';
+import { buildConfigureConnectionCommand, createTcpipForm, isChanged, type TcpipForm } from './tcpip-form.ts';
 import { TcpipProperties } from './tcpip-properties.tsx';
 
 export interface ConnectionPropertiesProps {
   readonly node: string;
   readonly row: ConnectionRow;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -19,10 +19,10 @@ const items = ['client', 'sharing', 'tcpip'] as const;
 export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNode {
   const { node, row, commands, onClose } = props;
   const { t } = useTranslation('consoles-windows');
-  const [form, setForm] = useState<TcpipForm>(() => formOf(row.nic));
+  const [form, setForm] = useState<TcpipForm>(() => createTcpipForm(row.nic));
   const [selected, setSelected] = useState<readonly string[]>(['tcpip']);
   const [isTcpip, setTcpip] = useState(false);
-  const commandFor = (settings: TcpipForm) => commandOf(settings, node, row.adapter);
+  const commandFor = (settings: TcpipForm) => buildConfigureConnectionCommand(settings, node, row.adapter);
   const ok = () => {
     if (!isChanged(form, row.nic)) return onClose();
     if (commands.submit(commandFor(form)).ok) onClose();
@@ -72,7 +72,7 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
       {isTcpip ? (
         <TcpipProperties
           form={form}
-          judge={(settings) => commands.query(commandFor(settings))}
+          validate={(settings) => commands.query(commandFor(settings))}
           onOk={(next) => {
             setForm(next);
             setTcpip(false);

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { connectionLoads, nodeNamed } from '#domain/selectors';
+import { connectionLoads, findNodeByName } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { Button, Dialog, TabPages } from '#ui';
-import { FactGroup, type FactLines } from '../shared/facts.tsx';
+import { type LabelValuePairs, PropertyGroup } from '../shared/property-list.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
 export interface ConnectionStatusProps {
@@ -22,17 +22,17 @@ export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode 
   const { world, node, row, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const { nic } = row;
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   const loads = computer === undefined ? [] : connectionLoads(world, computer);
   const speed = loads.find(({ id }) => id === nic.id)?.speedMbps ?? null;
-  const general: FactLines = [
+  const general: LabelValuePairs = [
     [t('network.state.status'), t(`network.status.${row.status}`)],
     [
       t('network.state.speed'),
       speed === null ? '-' : t('network.state.mbps', { speed: formatNumber(speed, 1) }),
     ],
   ];
-  const support: FactLines = [
+  const support: LabelValuePairs = [
     [t('network.state.type'), t(nic.address === '' ? 'network.state.dhcp' : 'network.state.manual')],
     [t('network.tcpip.address'), nic.address],
     [t('network.tcpip.mask'), nic.mask],
@@ -54,7 +54,7 @@ export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode 
             label: t('network.properties.tab'),
             content: (
               <div className="k-stack">
-                <FactGroup className="k-pairs" label={t('network.state.connection')} facts={general} />
+                <PropertyGroup className="k-pairs" label={t('network.state.connection')} facts={general} />
                 <div className="k-row">
                   <Button onPress={props.onProperties}>{t('network.menu.properties')}</Button>
                   <Button onPress={props.onDisable}>{t('network.menu.disable')}</Button>
@@ -67,7 +67,11 @@ export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode 
             label: t('network.state.support'),
             content: (
               <div className="k-stack">
-                <FactGroup className="k-pairs" label={t('network.state.internetProtocol')} facts={support} />
+                <PropertyGroup
+                  className="k-pairs"
+                  label={t('network.state.internetProtocol')}
+                  facts={support}
+                />
                 <div className="k-row">
                   <Button onPress={props.onRepair}>{t('network.menu.repair')}</Button>
                 </div>

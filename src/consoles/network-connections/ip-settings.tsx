@@ -8,12 +8,12 @@ import { addressList, type TcpipForm, withAddresses } from './tcpip-form.ts';
 export interface IpSettingsProps {
   readonly form: TcpipForm;
   /** Returns the engine's verdict on the proposed settings. */
-  readonly judge: (form: TcpipForm) => Verdict;
+  readonly validate: (form: TcpipForm) => Verdict;
   readonly onChange: (form: TcpipForm) => void;
 }
 
 /** The IP Settings tab, which edits all of a connection's addresses and its default gateway. */
-export function IpSettings({ form, judge, onChange }: IpSettingsProps): ReactNode {
+export function IpSettings({ form, validate, onChange }: IpSettingsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <div className="k-stack">
@@ -21,7 +21,7 @@ export function IpSettings({ form, judge, onChange }: IpSettingsProps): ReactNod
         <AddressList
           label={t('network.ipSettings.list')}
           addresses={addressList(form)}
-          judge={(addresses) => judge(withAddresses(form, addresses))}
+          validate={(addresses) => validate(withAddresses(form, addresses))}
           onChange={(addresses) => onChange(withAddresses(form, addresses))}
           blocked={form.isAutomatic ? t('network.ipSettings.automatic') : undefined}
         />

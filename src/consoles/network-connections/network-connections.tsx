@@ -1,25 +1,25 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, MessageBox, StatusBar } from '#ui';
-import { ActionMenuBar, type OtherMenu } from '../shared/action-menu-bar.tsx';
+import { ActionMenuBar, type AdditionalMenu } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type Commands, useCommands } from '../shared/use-commands.tsx';
-import { AdvancedSettings } from './advanced-settings.tsx';
-import { boundRows } from './binding-order.ts';
-import { type ConnectionRow, connectionRows, linkedCount } from './connection-list.ts';
-import { type ConnectionDialog, connectionMenu, doDefault } from './connection-menu.ts';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { listConnectionsInBindingOrder } from './binding-order.ts';
+import { BindingOrderDialog } from './binding-order-dialog.tsx';
+import { type ConnectionRow, connectionRows, countLinkedConnections } from './connection-list.ts';
+import { type ConnectionDialogKind, connectionMenu, runDefaultMenuItem } from './connection-menu.ts';
 import { ConnectionProperties } from './connection-properties.tsx';
 import { ConnectionStatusDialog } from './connection-status.tsx';
-import { RenameConnection } from './rename-connection.tsx';
-import { repairFailure } from './repair.ts';
-import { Teaming } from './teaming.tsx';
+import { RenameConnectionDialog } from './rename-connection.tsx';
+import { findFailedRepairStep } from './repair.ts';
+import { TeamingDialog } from './teaming.tsx';
 import '../shared/windows-consoles.css';
 
 type Row = ConnectionRow & { readonly id: string };
 type OpenDialog =
-  | { readonly kind: Exclude<ConnectionDialog, 'status'>; readonly id: string }
+  | { readonly kind: Exclude<ConnectionDialogKind, 'status'>; readonly id: string }
   | { readonly kind: 'bindings' | 'teaming' };
 
 /**
@@ -32,7 +32,7 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
   // The Status dialog has separate state because it stays open behind the dialogs that it opens.
   const [status, setStatus] = useState<string | null>(null);
   const [dialog, setDialog] = useState<OpenDialog | null>(null);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   const rows: readonly Row[] =
     computer === undefined ? [] : connectionRows(world, computer).map((row) => ({ ...row, id: row.nic.id }));
   const actionsFor = (id: string | null): readonly MenuEntry[] =>
@@ -63,10 +63,10 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
         columns={columnsOf(t)}
         rows={rows}
         fitsColumns
-        icon={(row) => ({ name: 'interface', state: marks[row.status] })}
+        icon={(row) => ({ name: 'interface', state: statusBadges[row.status] })}
         selectedId={selected}
         onSelect={setSelected}
-        onOpen={(id) => doDefault(actionsFor(id))}
+        onOpen={(id) => runDefaultMenuItem(actionsFor(id))}
         contextMenu={(id) => (id === null ? [] : actionsFor(id))}
         emptyText={t('network.empty')}
       />
@@ -83,7 +83,7 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
           world={world}
           dialog={dialog}
           rows={rows}
-          bound={boundRows(world, computer)}
+          bound={listConnectionsInBindingOrder(world, computer)}
           node={node}
           commands={commands}
           onClose={() => setDialog(null)}
@@ -99,14 +99,14 @@ function ConnectionsStatusBar({ rows }: { rows: readonly Row[] }): ReactNode {
     <StatusBar
       parts={[
         t('common.objects', { count: rows.length }),
-        t('network.statusBar.link', { connected: linkedCount(rows), total: rows.length }),
+        t('network.statusBar.link', { connected: countLinkedConnections(rows), total: rows.length }),
       ]}
     />
   );
 }
 
 /** The icon badge for each connection status. */
-const marks = {
+const statusBadges = {
   connected: undefined,
   disabled: 'paused',
   unplugged: 'offline',
@@ -119,7 +119,7 @@ function advancedMenu(
   t: Translate,
   isDisabled: boolean,
   open: (kind: 'bindings' | 'teaming') => void,
-): OtherMenu {
+): AdditionalMenu {
   const entry = (id: 'bindings' | 'teaming', label: string) => ({
     id,
     label,
@@ -138,7 +138,7 @@ function Status(props: {
   readonly world: World;
   readonly node: string;
   readonly row: Row | undefined;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly open: (dialog: OpenDialog) => void;
   readonly onClose: () => void;
 }): ReactNode {
@@ -167,7 +167,7 @@ interface DialogsProps {
   /** The connections in binding order. */
   readonly bound: readonly ConnectionRow[];
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -177,14 +177,14 @@ function Dialogs(props: DialogsProps): ReactNode {
   if (dialog === null) return null;
   if (!('id' in dialog))
     return dialog.kind === 'bindings' ? (
-      <AdvancedSettings node={node} rows={bound} commands={commands} onClose={onClose} />
+      <BindingOrderDialog node={node} rows={bound} commands={commands} onClose={onClose} />
     ) : (
-      <Teaming node={node} rows={rows} commands={commands} onClose={onClose} />
+      <TeamingDialog node={node} rows={rows} commands={commands} onClose={onClose} />
     );
   const row = rows.find(({ id }) => id === dialog.id);
   if (row === undefined) return null;
   if (dialog.kind === 'repair') {
-    const failure = repairFailure(world, row);
+    const failure = findFailedRepairStep(world, row);
     return (
       <MessageBox
         kind={failure === null ? 'info' : 'warning'}
@@ -195,8 +195,8 @@ function Dialogs(props: DialogsProps): ReactNode {
       </MessageBox>
     );
   }
-  const Shown = dialog.kind === 'properties' ? ConnectionProperties : RenameConnection;
-  return <Shown node={node} row={row} commands={commands} onClose={onClose} />;
+  const DialogComponent = dialog.kind === 'properties' ? ConnectionProperties : RenameConnectionDialog;
+  return <DialogComponent node={node} row={row} commands={commands} onClose={onClose} />;
 }
 
 function columnsOf(t: Translate): readonly ListColumn<Row>[] {

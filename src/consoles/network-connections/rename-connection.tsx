@@ -1,25 +1,30 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, Dialog, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
-import { commandOf, formOf } from './tcpip-form.ts';
+import { buildConfigureConnectionCommand, createTcpipForm } from './tcpip-form.ts';
 
-export interface RenameConnectionProps {
+export interface RenameConnectionDialogProps {
   readonly node: string;
   readonly row: ConnectionRow;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** Renames a connection without changing its settings. The name is validated as the user types. */
-export function RenameConnection({ node, row, commands, onClose }: RenameConnectionProps): ReactNode {
+export function RenameConnectionDialog({
+  node,
+  row,
+  commands,
+  onClose,
+}: RenameConnectionDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [name, setName] = useState(row.nic.name);
-  const command = commandOf({ ...formOf(row.nic), name }, node, row.adapter);
+  const command = buildConfigureConnectionCommand({ ...createTcpipForm(row.nic), name }, node, row.adapter);
   const verdict = commands.query(command);
-  const error = verdict.ok ? undefined : reasonText(verdict);
+  const error = verdict.ok ? undefined : getRejectionMessage(verdict);
   const ok = () => {
     if (name.trim() === row.nic.name || commands.submit(command).ok) onClose();
   };

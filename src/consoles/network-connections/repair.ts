@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { nicReachesDirectory } from '#domain/selectors';
+import { nicReachesDomainController } from '#domain/selectors';
 import type { ConnectionRow } from './connection-list.ts';
 
 /** The step at which Repair fails, or null if it succeeds. */
@@ -9,7 +9,7 @@ export type RepairFailure = 'renew' | 'register' | null;
  * Repair renews the DHCP lease, flushes the network caches and registers the computer's names. Returns the
  * first step whose server does not respond, or null.
  */
-export function repairFailure(world: World, { nic }: ConnectionRow): RepairFailure {
+export function findFailedRepairStep(world: World, { nic }: ConnectionRow): RepairFailure {
   if (nic.address === '') return 'renew';
-  return nic.registerInDns && !nicReachesDirectory(world, nic) ? 'register' : null;
+  return nic.registerInDns && !nicReachesDomainController(world, nic) ? 'register' : null;
 }

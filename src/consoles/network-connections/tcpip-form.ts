@@ -1,5 +1,5 @@
 import type { BoundAddress, CommandOf, Nic } from '#domain';
-import { classMask } from '../shared/class-mask.ts';
+import { defaultSubnetMask } from '../shared/default-subnet-mask.ts';
 
 /** The unsaved values on a connection's property sheets. */
 export interface TcpipForm {
@@ -22,7 +22,7 @@ export interface TcpipForm {
 }
 
 /** Creates a form from an adapter's current settings. */
-export function formOf(nic: Nic): TcpipForm {
+export function createTcpipForm(nic: Nic): TcpipForm {
   const isAutomatic = nic.address === '';
   return {
     name: nic.name,
@@ -41,19 +41,23 @@ export function formOf(nic: Nic): TcpipForm {
 }
 
 /** Applies a patch. As in Windows, a static IP address turns off automatic DNS configuration. */
-export function changeForm(form: TcpipForm, patch: Partial<TcpipForm>): TcpipForm {
+export function updateTcpipForm(form: TcpipForm, patch: Partial<TcpipForm>): TcpipForm {
   const next = { ...form, ...patch };
   return next.isAutomatic ? next : { ...next, isDnsAutomatic: false };
 }
 
 /** Fills an empty subnet mask with the default for the address's class. */
 export function prefillMask(form: TcpipForm): TcpipForm {
-  const mask = classMask(form.address);
+  const mask = defaultSubnetMask(form.address);
   return form.mask === '' && mask !== '' ? { ...form, mask } : form;
 }
 
 /** Builds the `configureConnection` command, ignoring disabled fields. */
-export function commandOf(form: TcpipForm, node: string, adapter: string): CommandOf<'configureConnection'> {
+export function buildConfigureConnectionCommand(
+  form: TcpipForm,
+  node: string,
+  adapter: string,
+): CommandOf<'configureConnection'> {
   const fixed = !form.isAutomatic;
   return {
     type: 'configureConnection',
@@ -87,5 +91,5 @@ export function withAddresses(
 
 /** Whether the form differs from the adapter's current settings. */
 export function isChanged(form: TcpipForm, nic: Nic): boolean {
-  return JSON.stringify(form) !== JSON.stringify(formOf(nic));
+  return JSON.stringify(form) !== JSON.stringify(createTcpipForm(nic));
 }

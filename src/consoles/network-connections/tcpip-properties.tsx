@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { Button, IpAddressField, MessageBox, PropertySheet, RadioGroup } from '#ui';
-import { reasonText, warningTexts } from '../shared/reason-text.ts';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { AdvancedTcpip } from './advanced-tcpip.tsx';
-import { changeForm, prefillMask, type TcpipForm } from './tcpip-form.ts';
+import { prefillMask, type TcpipForm, updateTcpipForm } from './tcpip-form.ts';
 
 export interface TcpipPropertiesProps {
   readonly form: TcpipForm;
   /** Returns the engine's verdict on the proposed settings. */
-  readonly judge: (form: TcpipForm) => Verdict;
+  readonly validate: (form: TcpipForm) => Verdict;
   readonly onOk: (form: TcpipForm) => void;
   readonly onCancel: () => void;
 }
@@ -18,17 +18,17 @@ export interface TcpipPropertiesProps {
  * The Internet Protocol (TCP/IP) Properties dialog. OK passes the settings to the connection's property
  * sheet.
  */
-export function TcpipProperties({ form, judge, onOk, onCancel }: TcpipPropertiesProps): ReactNode {
+export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [draft, setDraft] = useState(form);
   const [isAdvanced, setAdvanced] = useState(false);
   const [message, setMessage] = useState<{ kind: 'error' | 'warning'; text: string } | null>(null);
-  const change = (patch: Partial<TcpipForm>) => setDraft((before) => changeForm(before, patch));
-  const verdict = judge(draft);
+  const change = (patch: Partial<TcpipForm>) => setDraft((before) => updateTcpipForm(before, patch));
+  const verdict = validate(draft);
   const isTouched = JSON.stringify(draft) !== JSON.stringify(form);
   const ok = () => {
     const warnings = warningTexts(verdict);
-    if (!verdict.ok) setMessage({ kind: 'error', text: reasonText(verdict) });
+    if (!verdict.ok) setMessage({ kind: 'error', text: getRejectionMessage(verdict) });
     else if (warnings.length > 0 && isTouched) setMessage({ kind: 'warning', text: warnings.join('\n') });
     else onOk(draft);
   };
@@ -49,7 +49,7 @@ export function TcpipProperties({ form, judge, onOk, onCancel }: TcpipProperties
                   <Button onPress={() => setAdvanced(true)}>{t('network.tcpip.advanced')}</Button>
                 </div>
                 <p className="k-verdict" role="status">
-                  {isTouched && !verdict.ok ? reasonText(verdict) : ''}
+                  {isTouched && !verdict.ok ? getRejectionMessage(verdict) : ''}
                 </p>
               </div>
             ),
@@ -61,9 +61,9 @@ export function TcpipProperties({ form, judge, onOk, onCancel }: TcpipProperties
       {isAdvanced ? (
         <AdvancedTcpip
           form={draft}
-          judge={judge}
+          validate={validate}
           // Validate against the original form, because the draft may contain incomplete addresses.
-          judgeWins={(server) => judge({ ...form, wins: [server] })}
+          validateWins={(server) => validate({ ...form, wins: [server] })}
           onOk={(next) => {
             setDraft(next);
             setAdvanced(false);

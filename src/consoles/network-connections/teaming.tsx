@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import { Button, CheckBox, Dialog, GroupBox, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
-export interface TeamingProps {
+export interface TeamingDialogProps {
   readonly node: string;
   readonly rows: readonly ConnectionRow[];
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -17,7 +17,7 @@ export interface TeamingProps {
  * The adapter vendor's teaming utility, which combines adapters into one connection or dissolves a team
  * (W-36).
  */
-export function Teaming({ node, rows, commands, onClose }: TeamingProps): ReactNode {
+export function TeamingDialog({ node, rows, commands, onClose }: TeamingDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const teams = rows.filter(({ isTeam }) => isTeam);
   return (
@@ -48,7 +48,7 @@ export function Teaming({ node, rows, commands, onClose }: TeamingProps): ReactN
 }
 
 /** Creates a team from the selected standalone adapters. */
-function NewTeam({ node, rows, commands }: Omit<TeamingProps, 'onClose'>): ReactNode {
+function NewTeam({ node, rows, commands }: Omit<TeamingDialogProps, 'onClose'>): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const [name, setName] = useState<string>(t('network.teaming.proposed'));
@@ -74,7 +74,7 @@ function NewTeam({ node, rows, commands }: Omit<TeamingProps, 'onClose'>): React
         <div className="k-end">
           <Button
             isDisabled={!verdict.ok}
-            reason={reasonText(verdict)}
+            reason={getRejectionMessage(verdict)}
             onPress={() => commands.submit(command).ok && setChosen([])}
           >
             {t('network.teaming.form')}

@@ -2,21 +2,28 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { Button, Dialog, IpAddressField, ListBox } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import { canShift, shifted, type WinsList, withEdited, withoutSelected, withServer } from './wins-list.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import {
+  addWinsServer,
+  canMoveSelected,
+  moveSelectedServer,
+  removeSelectedServer,
+  replaceSelectedServer,
+  type WinsList,
+} from './wins-list.ts';
 
 export interface WinsServersProps {
   readonly servers: readonly string[];
   /** Returns the engine's verdict on a proposed server address. */
-  readonly judge: (server: string) => Verdict;
+  readonly validate: (server: string) => Verdict;
   readonly onChange: (servers: readonly string[]) => void;
 }
 
 /** Edits a connection's ordered list of WINS servers. */
-export function WinsServers({ servers, judge, onChange }: WinsServersProps): ReactNode {
+export function WinsServers({ servers, validate, onChange }: WinsServersProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [selected, setSelected] = useState<number | null>(servers.length === 0 ? null : 0);
-  const [asking, setAsking] = useState<'add' | 'edit' | null>(null);
+  const [mode, setMode] = useState<'add' | 'edit' | null>(null);
   const list: WinsList = { servers, selected };
   const change = (next: WinsList) => {
     setSelected(next.selected);
@@ -26,9 +33,9 @@ export function WinsServers({ servers, judge, onChange }: WinsServersProps): Rea
   const move = (step: -1 | 1) => (
     <Button
       keepsFocus
-      isDisabled={!canShift(list, step)}
+      isDisabled={!canMoveSelected(list, step)}
       reason={reason}
-      onPress={() => change(shifted(list, step))}
+      onPress={() => change(moveSelectedServer(list, step))}
     >
       <span aria-hidden="true">{step < 0 ? '▲ ' : '▼ '}</span>
       {t(step < 0 ? 'ui:dual.moveUp' : 'ui:dual.moveDown')}
@@ -43,21 +50,21 @@ export function WinsServers({ servers, judge, onChange }: WinsServersProps): Rea
         onSelect={([id]) => setSelected(id === undefined ? null : Number(id))}
         onOpen={(id) => {
           setSelected(Number(id));
-          setAsking('edit');
+          setMode('edit');
         }}
         emptyText={t('network.advanced.noWins')}
         rows={4}
       />
       <div className="k-row">
-        <Button onPress={() => setAsking('add')}>{t('network.advanced.add')}</Button>
-        <Button isDisabled={selected === null} reason={reason} onPress={() => setAsking('edit')}>
+        <Button onPress={() => setMode('add')}>{t('network.advanced.add')}</Button>
+        <Button isDisabled={selected === null} reason={reason} onPress={() => setMode('edit')}>
           {t('network.advanced.edit')}
         </Button>
         <Button
           keepsFocus
           isDisabled={selected === null}
           reason={reason}
-          onPress={() => change(withoutSelected(list))}
+          onPress={() => change(removeSelectedServer(list))}
         >
           {t('network.advanced.remove')}
         </Button>
@@ -66,16 +73,16 @@ export function WinsServers({ servers, judge, onChange }: WinsServersProps): Rea
         {move(-1)}
         {move(1)}
       </div>
-      {asking === null ? null : (
-        <WinsServer
-          server={asking === 'edit' && selected !== null ? (servers[selected] ?? '') : ''}
-          okText={t(asking === 'add' ? 'network.advanced.addWins' : 'ui:button.ok')}
-          judge={judge}
+      {mode === null ? null : (
+        <WinsServerDialog
+          server={mode === 'edit' && selected !== null ? (servers[selected] ?? '') : ''}
+          okText={t(mode === 'add' ? 'network.advanced.addWins' : 'ui:button.ok')}
+          validate={validate}
           onOk={(server) => {
-            change(asking === 'add' ? withServer(list, server) : withEdited(list, server));
-            setAsking(null);
+            change(mode === 'add' ? addWinsServer(list, server) : replaceSelectedServer(list, server));
+            setMode(null);
           }}
-          onClose={() => setAsking(null)}
+          onClose={() => setMode(null)}
         />
       )}
     </>
@@ -85,31 +92,31 @@ export function WinsServers({ servers, judge, onChange }: WinsServersProps): Rea
 interface WinsServerProps {
   readonly server: string;
   readonly okText: string;
-  readonly judge: (server: string) => Verdict;
+  readonly validate: (server: string) => Verdict;
   readonly onOk: (server: string) => void;
   readonly onClose: () => void;
 }
 
 /** The dialog for adding or editing a WINS server address. */
-function WinsServer({ server, okText, judge, onOk, onClose }: WinsServerProps): ReactNode {
+function WinsServerDialog({ server, okText, validate, onOk, onClose }: WinsServerProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [address, setAddress] = useState(server);
-  const verdict = judge(address);
+  const verdict = validate(address);
   // Show only WINS address errors here. The parent sheets report the others.
-  const isWrong = !verdict.ok && verdict.reason === 'wins.invalid';
+  const isInvalid = !verdict.ok && verdict.reason === 'wins.invalid';
   return (
     <Dialog
       title={t('network.advanced.winsTitle')}
       width={24}
       onClose={onClose}
-      onSubmit={() => !isWrong && onOk(address)}
+      onSubmit={() => !isInvalid && onOk(address)}
       buttons={
         <>
           <Button
             type="submit"
             isDefault
-            isDisabled={isWrong}
-            reason={isWrong ? reasonText(verdict) : undefined}
+            isDisabled={isInvalid}
+            reason={isInvalid ? getRejectionMessage(verdict) : undefined}
           >
             {okText}
           </Button>

@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BoundAddress, Command, NlbCluster, NlbPortRule } from '#domain';
 import { PropertySheet, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { AddressesPage } from './parameters-page.tsx';
 import { PortRules } from './port-rules.tsx';
 
 export interface ClusterSheetProps {
   readonly nlb: NlbCluster;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -20,23 +20,23 @@ export function ClusterSheet({ nlb, commands, onClose }: ClusterSheetProps): Rea
   const [rules, setRules] = useState<readonly NlbPortRule[]>(nlb.rules);
   const [moreAddresses, setMoreAddresses] = useState<readonly BoundAddress[]>(before);
   // Saving also overwrites any host's mismatched rules with the cluster's rules (B-20).
-  const hasRules = rules !== nlb.rules || nlb.hosts.some((host) => host.rules !== undefined);
+  const mustSaveRules = rules !== nlb.rules || nlb.hosts.some((host) => host.rules !== undefined);
   const addressesWith = (more: readonly BoundAddress[]): Command => ({
     type: 'setNlbAddresses',
     moreAddresses: [...more],
   });
   const changes: readonly Command[] = [
     ...(JSON.stringify(moreAddresses) === JSON.stringify(before) ? [] : [addressesWith(moreAddresses)]),
-    ...(hasRules ? [{ type: 'setNlbPortRules' as const, rules: [...rules] }] : []),
+    ...(mustSaveRules ? [{ type: 'setNlbPortRules' as const, rules: [...rules] }] : []),
   ];
-  const refusal = changes.map(commands.query).find(({ ok }) => !ok);
-  const why = refusal === undefined ? undefined : reasonText(refusal);
+  const rejection = changes.map(commands.query).find(({ ok }) => !ok);
+  const errorText = rejection === undefined ? undefined : getRejectionMessage(rejection);
   return (
     <PropertySheet
       title={t('properties.title', { nlb: nlb.name })}
       width={34}
-      canOk={refusal === undefined}
-      blockedReason={why}
+      canOk={rejection === undefined}
+      blockedReason={errorText}
       onOk={() => changes.every((command) => commands.submit(command).ok) && onClose()}
       onCancel={onClose}
       tabs={[
@@ -52,7 +52,7 @@ export function ClusterSheet({ nlb, commands, onClose }: ClusterSheetProps): Rea
             <AddressesPage
               first={{ address: nlb.address, mask: nlb.mask }}
               moreAddresses={moreAddresses}
-              judge={(more) => commands.query(addressesWith(more))}
+              validate={(more) => commands.query(addressesWith(more))}
               onChange={setMoreAddresses}
             />
           ),
@@ -64,7 +64,7 @@ export function ClusterSheet({ nlb, commands, onClose }: ClusterSheetProps): Rea
             <div className="k-stack">
               <PortRules rules={rules} onChange={setRules} />
               <p className="k-verdict" role="status">
-                {why}
+                {errorText}
               </p>
             </div>
           ),

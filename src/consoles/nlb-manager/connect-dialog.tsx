@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { nlbHostNamed } from '#domain/selectors';
+import { findNlbHostByName } from '#domain/selectors';
 import { Button, Dialog, TextField } from '#ui';
-import { connectTo } from './nlb-form.ts';
+import { resolveHostName } from './nlb-form.ts';
 
 export interface ConnectDialogProps {
   readonly world: World;
@@ -18,9 +18,9 @@ export function ConnectDialog({ world, onConnected, onClose }: ConnectDialogProp
   const [host, setHost] = useState('');
   const [problem, setProblem] = useState<'unknown' | 'noHost' | null>(null);
   const connect = () => {
-    const node = connectTo(world, host);
+    const node = resolveHostName(world, host);
     if (node === undefined) setProblem('unknown');
-    else if (nlbHostNamed(world, node) === undefined) setProblem('noHost');
+    else if (findNlbHostByName(world, node) === undefined) setProblem('noHost');
     else onConnected();
   };
   const isEmpty = host.trim() === '';

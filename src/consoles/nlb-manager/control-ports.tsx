@@ -3,11 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { NlbCluster, NlbHost } from '#domain';
 import { nlbPortActions } from '#domain/selectors';
 import { Button, Dialog, type ListColumn, ListView } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { commonRules, type PortsRow, portsCommand } from './host-share.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { buildControlPortsCommand, commonRules, type PortRuleStatusRow } from './host-port-rules.ts';
 
-export interface ControlPortsProps {
+export interface ControlPortsDialogProps {
   readonly nlb: NlbCluster;
   /** A single host or all hosts in the cluster. */
   readonly hosts: readonly NlbHost[];
@@ -15,12 +15,19 @@ export interface ControlPortsProps {
   readonly nodes: readonly string[];
   /** The host or cluster name for the dialog title. */
   readonly name: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** Enables, disables or drains one or all port rules on a host or on the whole cluster (B-26). */
-export function ControlPorts({ nlb, hosts, nodes, name, commands, onClose }: ControlPortsProps): ReactNode {
+export function ControlPortsDialog({
+  nlb,
+  hosts,
+  nodes,
+  name,
+  commands,
+  onClose,
+}: ControlPortsDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-nlb', 'ui']);
   const [selected, setSelected] = useState<string | null>(null);
   const rows = commonRules(nlb, hosts);
@@ -44,17 +51,19 @@ export function ControlPorts({ nlb, hosts, nodes, name, commands, onClose }: Con
         />
         <div className="k-row">
           {nlbPortActions.map((action) => {
-            const orders = nodes.map((node) => portsCommand(node, action, chosen));
-            const able = orders.filter((order) => commands.query(order).ok);
-            const [refused] = orders.map(commands.query).filter(({ ok }) => !ok);
+            const hostCommands = nodes.map((node) => buildControlPortsCommand(node, action, chosen));
+            const accepted = hostCommands.filter((command) => commands.query(command).ok);
+            const [rejection] = hostCommands.map(commands.query).filter(({ ok }) => !ok);
             return (
               <Button
                 key={action}
-                isDisabled={isUdp || able.length === 0}
-                reason={isUdp ? t('reason.udpRule') : refused === undefined ? '' : reasonText(refused)}
+                isDisabled={isUdp || accepted.length === 0}
+                reason={
+                  isUdp ? t('reason.udpRule') : rejection === undefined ? '' : getRejectionMessage(rejection)
+                }
                 keepsFocus
                 onPress={() => {
-                  for (const order of able) commands.submit(order);
+                  for (const command of accepted) commands.submit(command);
                 }}
               >
                 {t(`ports.${action}`)}
@@ -70,7 +79,7 @@ export function ControlPorts({ nlb, hosts, nodes, name, commands, onClose }: Con
 
 function columnsOf(
   t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
-): readonly ListColumn<PortsRow>[] {
+): readonly ListColumn<PortRuleStatusRow>[] {
   return [
     { id: 'from', label: t('rules.from'), text: ({ rule }) => String(rule.from), width: 70 },
     { id: 'to', label: t('rules.to'), text: ({ rule }) => String(rule.to), width: 70 },

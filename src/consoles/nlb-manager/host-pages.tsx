@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { Button, CheckBox, ListView, NumberField, Select, TextField } from '#ui';
-import { adaptersOf, connectTo, type ListedAdapter, type NlbFields } from './nlb-form.ts';
+import { type ListedAdapter, listHostAdapters, type NlbFields, resolveHostName } from './nlb-form.ts';
 import type { NlbPageProps } from './parameters-page.tsx';
 
 interface HostPageProps extends NlbPageProps {
@@ -14,9 +14,9 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
   const { t } = useTranslation('consoles-nlb');
   const [isUnknown, setUnknown] = useState(false);
   const connect = () => {
-    const node = connectTo(world, fields.host);
+    const node = resolveHostName(world, fields.host);
     setUnknown(node === undefined);
-    const [first] = node === undefined ? [] : adaptersOf(world, node);
+    const [first] = node === undefined ? [] : listHostAdapters(world, node);
     change({ node: node ?? '', adapter: first?.id ?? '' });
   };
   return (
@@ -37,7 +37,7 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
       <p>{t('connect.interfaces')}</p>
       <ListView
         label={t('connect.interfaces')}
-        rows={adaptersOf(world, fields.node)}
+        rows={listHostAdapters(world, fields.node)}
         columns={[
           { id: 'name', label: t('connect.interface'), text: (row: ListedAdapter) => row.name, width: 190 },
           {
@@ -62,7 +62,7 @@ const states = ['started', 'stopped', 'suspended'] as const;
 /** The Host Parameters page: unique priority (B-11), dedicated IP address and initial host state (B-19). */
 export function HostPage({ world, fields, change }: HostPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
-  const adapter = adaptersOf(world, fields.node).find(({ id }) => id === fields.adapter);
+  const adapter = listHostAdapters(world, fields.node).find(({ id }) => id === fields.adapter);
   return (
     <div className="k-stack">
       <NumberField

@@ -2,10 +2,16 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NlbCluster, NlbHost, World } from '#domain';
 import { Button, CheckBox, type ListColumn, ListView, NumberField, PropertySheet, TextField } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import {
+  buildHostRuleCommand,
+  getRuleReadOnlyReason,
+  type HostRule,
+  type HostRuleSettings,
+  hostRules,
+} from './host-port-rules.ts';
 import { HostRuleDialog } from './host-rule-dialog.tsx';
-import { type HostRule, type HostShare, hostRules, shareBarred, shareCommand } from './host-share.ts';
 import { ruleColumns } from './port-rules.tsx';
 
 export interface HostSheetProps {
@@ -14,21 +20,21 @@ export interface HostSheetProps {
   readonly host: NlbHost;
   /** The host's computer name. */
   readonly node: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
-type Shares = Readonly<Record<string, HostShare>>;
+type SettingsByRule = Readonly<Record<string, HostRuleSettings>>;
 
 /** The Host Properties sheet. Only the per-host port rule settings are editable (B-13, B-14). */
 export function HostSheet({ world, nlb, host, node, commands, onClose }: HostSheetProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
-  const [shares, setShares] = useState<Shares>({});
+  const [shares, setShares] = useState<SettingsByRule>({});
   const [editing, setEditing] = useState<HostRule | null>(null);
   const rules = hostRules(nlb, host);
   const shown = rules.map((row) => ({ ...row, share: shares[row.id] ?? row.share }));
-  const changes = rules.flatMap((row) => shareCommand(node, row, shares[row.id] ?? row.share) ?? []);
-  const refusal = changes.map(commands.query).find(({ ok }) => !ok);
+  const changes = rules.flatMap((row) => buildHostRuleCommand(node, row, shares[row.id] ?? row.share) ?? []);
+  const rejection = changes.map(commands.query).find(({ ok }) => !ok);
   const apply = () => changes.every((command) => commands.submit(command).ok);
   return (
     <>
@@ -38,8 +44,8 @@ export function HostSheet({ world, nlb, host, node, commands, onClose }: HostShe
         onOk={() => apply() && onClose()}
         onApply={apply}
         canApply={changes.length > 0}
-        canOk={refusal === undefined}
-        blockedReason={refusal === undefined ? undefined : reasonText(refusal)}
+        canOk={rejection === undefined}
+        blockedReason={rejection === undefined ? undefined : getRejectionMessage(rejection)}
         onCancel={onClose}
         tabs={[
           {
@@ -104,9 +110,9 @@ function HostRules(props: {
   const { host, rows, onEdit } = props;
   const [selected, setSelected] = useState<string | null>(null);
   const chosen = rows.find(({ id }) => id === selected);
-  const bar = chosen === undefined ? null : shareBarred(host, chosen);
-  const reason = bar === null ? t('rules.chooseFirst') : t(`reason.${bar}`);
-  const canEdit = chosen !== undefined && bar === null;
+  const readOnlyReason = chosen === undefined ? null : getRuleReadOnlyReason(host, chosen);
+  const reason = readOnlyReason === null ? t('rules.chooseFirst') : t(`reason.${readOnlyReason}`);
+  const canEdit = chosen !== undefined && readOnlyReason === null;
   return (
     <div className="k-stack">
       <ListView
@@ -124,7 +130,7 @@ function HostRules(props: {
           {t('rules.edit')}
         </Button>
       </div>
-      <p className="k-note">{bar === null ? t('share.note') : reason}</p>
+      <p className="k-note">{readOnlyReason === null ? t('share.note') : reason}</p>
     </div>
   );
 }

@@ -1,6 +1,11 @@
 import type { BoundAddress, CommandOf, NlbHost, NlbMode, NlbPortRule, Reason, World } from '#domain';
-import { defaultPortRule, nicsOf, nodeNamed, rows } from '#domain/selectors';
-import { required, requiredValue, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
+import { defaultPortRule, findNodeByName, nicsOf, rows } from '#domain/selectors';
+import {
+  requireNames,
+  requireParameter,
+  type WizardSpec,
+  type WizardState,
+} from '../shared/wizard-machine.ts';
 
 /** The input fields of the New Cluster and Add Host wizards. */
 export interface NlbFields {
@@ -29,14 +34,14 @@ export const hostPages = ['connect', 'host'] as const;
 export type NlbPage = (typeof clusterPages)[number];
 
 /** Returns the lowest unused host priority number. */
-export function freePriority(world: World): number {
+export function findUnusedPriority(world: World): number {
   const taken = (world.nlb?.hosts ?? []).map(({ priority }) => priority);
   let priority = 1;
   while (taken.includes(priority)) priority += 1;
   return priority;
 }
 
-export function newNlb(world: World, page: NlbPage): WizardState<NlbFields, NlbPage> {
+export function initialNlbWizardState(world: World, page: NlbPage): WizardState<NlbFields, NlbPage> {
   const fields: NlbFields = {
     address: '',
     mask: '',
@@ -47,7 +52,7 @@ export function newNlb(world: World, page: NlbPage): WizardState<NlbFields, NlbP
     host: '',
     node: '',
     adapter: '',
-    priority: freePriority(world),
+    priority: findUnusedPriority(world),
     initialState: 'started',
     retainSuspended: false,
   };
@@ -62,8 +67,8 @@ export interface ListedAdapter {
   readonly mask: string;
 }
 
-export function adaptersOf(world: World, name: string): readonly ListedAdapter[] {
-  const node = nodeNamed(world, name);
+export function listHostAdapters(world: World, name: string): readonly ListedAdapter[] {
+  const node = findNodeByName(world, name);
   return node === undefined
     ? []
     : nicsOf(world, node).map((nic) => ({
@@ -75,15 +80,16 @@ export function adaptersOf(world: World, name: string): readonly ListedAdapter[]
 }
 
 /** Resolves a name or IP address to a computer name, or returns undefined if no computer matches. */
-export function connectTo(world: World, typed: string): string | undefined {
+export function resolveHostName(world: World, typed: string): string | undefined {
   const byAddress = rows(world, 'nic').find(({ address }) => address !== '' && address === typed.trim());
-  const node = byAddress === undefined ? nodeNamed(world, typed.trim()) : world.entities.node[byAddress.node];
+  const node =
+    byAddress === undefined ? findNodeByName(world, typed.trim()) : world.entities.node[byAddress.node];
   return node?.name;
 }
 
-export function clusterCommand(fields: NlbFields): CommandOf<'createNlbCluster'> {
+export function buildCreateNlbClusterCommand(fields: NlbFields): CommandOf<'createNlbCluster'> {
   const { address, mask, moreAddresses, mode, rules } = fields;
-  const { type: _type, ...host } = hostCommand(fields);
+  const { type: _type, ...host } = buildAddNlbHostCommand(fields);
   return {
     type: 'createNlbCluster',
     name: fields.name.trim(),
@@ -96,50 +102,52 @@ export function clusterCommand(fields: NlbFields): CommandOf<'createNlbCluster'>
   };
 }
 
-export function hostCommand(fields: NlbFields): CommandOf<'addNlbHost'> {
+export function buildAddNlbHostCommand(fields: NlbFields): CommandOf<'addNlbHost'> {
   const { node, adapter, priority, initialState, retainSuspended } = fields;
   const host = { type: 'addNlbHost' as const, node, adapter, priority, initialState };
   return retainSuspended ? { ...host, retainSuspended } : host;
 }
 
-const onParameters: readonly string[] = [
+const parameterErrorCodes: readonly string[] = [
   'nlb.exists',
   'nlb.nameNotFull',
   'address.invalid',
   'address.taken',
   'mask.invalid',
 ];
-const onRules: readonly string[] = ['nlb.portRange', 'nlb.rulesOverlap', 'nlb.affinityForUdp'];
-const onHost: readonly string[] = ['nlb.priorityRange', 'nlb.priorityTaken'];
+const ruleErrorCodes: readonly string[] = ['nlb.portRange', 'nlb.rulesOverlap', 'nlb.affinityForUdp'];
+const hostErrorCodes: readonly string[] = ['nlb.priorityRange', 'nlb.priorityTaken'];
 
-function pageOf(reason: string): NlbPage {
-  if (onParameters.includes(reason)) return 'parameters';
-  if (onRules.includes(reason)) return 'rules';
-  return onHost.includes(reason) ? 'host' : 'connect';
+function findErrorPage(reason: string): NlbPage {
+  if (parameterErrorCodes.includes(reason)) return 'parameters';
+  if (ruleErrorCodes.includes(reason)) return 'rules';
+  return hostErrorCodes.includes(reason) ? 'host' : 'connect';
 }
 
 const notConnected: Reason = { reason: 'nlb.notConnected', params: {} };
 
-function missingOn(page: NlbPage, fields: NlbFields): Reason | null {
+function findMissingInput(page: NlbPage, fields: NlbFields): Reason | null {
   if (page === 'parameters')
     return (
-      requiredValue('address', fields.address) ?? requiredValue('mask', fields.mask) ?? required(fields.name)
+      requireParameter('address', fields.address) ??
+      requireParameter('mask', fields.mask) ??
+      requireNames(fields.name)
     );
   return page === 'connect' && (fields.node === '' || fields.adapter === '') ? notConnected : null;
 }
 
 /** Defines the New Cluster wizard, which submits `createNlbCluster`. */
-export const clusterWizard: WizardSpec<NlbFields, NlbPage> = {
-  pagesOf: () => clusterPages,
-  commandOf: clusterCommand,
-  pageOf,
-  missingOn,
+export const nlbClusterWizardSpec: WizardSpec<NlbFields, NlbPage> = {
+  getPages: () => clusterPages,
+  buildCommand: buildCreateNlbClusterCommand,
+  findErrorPage,
+  findMissingInput,
 };
 
 /** Defines the Add Host wizard, which submits `addNlbHost`. */
-export const hostWizard: WizardSpec<NlbFields, NlbPage> = {
-  pagesOf: () => hostPages,
-  commandOf: hostCommand,
-  pageOf,
-  missingOn,
+export const addHostWizardSpec: WizardSpec<NlbFields, NlbPage> = {
+  getPages: () => hostPages,
+  buildCommand: buildAddNlbHostCommand,
+  findErrorPage,
+  findMissingInput,
 };

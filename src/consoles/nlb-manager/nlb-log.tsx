@@ -7,7 +7,7 @@ import { type ListColumn, ListView } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 
 /** A host's response to the Query command. */
-export interface NlbAnswer {
+export interface NlbQueryResult {
   readonly at: number;
   readonly node: string;
   readonly status: NlbHostStatus;
@@ -16,25 +16,30 @@ export interface NlbAnswer {
 interface LogRow {
   readonly id: string;
   readonly at: number;
-  readonly about: DomainEvent | NlbAnswer;
+  readonly about: DomainEvent | NlbQueryResult;
 }
 
 /** Merges NLB events and Query results into one list, newest first. */
-export function nlbLog({ events }: World, answers: readonly NlbAnswer[]): readonly LogRow[] {
-  const told = events.flatMap((event, index): readonly LogRow[] =>
+export function buildNlbLogRows({ events }: World, answers: readonly NlbQueryResult[]): readonly LogRow[] {
+  const eventRows = events.flatMap((event, index): readonly LogRow[] =>
     event.type.startsWith('nlb.') ? [{ id: String(index + 1), at: event.at, about: event }] : [],
   );
-  const heard = answers.map((answer, index): LogRow => ({ id: `q${index}`, at: answer.at, about: answer }));
-  return [...told, ...heard].toSorted((a, b) => a.at - b.at).toReversed();
+  const queryRows = answers.map(
+    (answer, index): LogRow => ({ id: `q${index}`, at: answer.at, about: answer }),
+  );
+  return [...eventRows, ...queryRows].toSorted((a, b) => a.at - b.at).toReversed();
 }
 
 /** The log pane at the bottom of NLB Manager. */
-export function NlbLog(props: { readonly world: World; readonly answers: readonly NlbAnswer[] }): ReactNode {
+export function NlbLog(props: {
+  readonly world: World;
+  readonly answers: readonly NlbQueryResult[];
+}): ReactNode {
   const { world, answers } = props;
   const { t } = useTranslation('consoles-nlb');
   const { events, startsAtMs } = world;
   // biome-ignore lint/correctness/useExhaustiveDependencies: only events and query results affect the log
-  const rows = useMemo(() => nlbLog(world, answers), [events, answers]);
+  const rows = useMemo(() => buildNlbLogRows(world, answers), [events, answers]);
   const { tag } = currentLanguage();
   const columns: readonly ListColumn<LogRow>[] = [
     {

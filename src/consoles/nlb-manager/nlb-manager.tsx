@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, NlbCluster, NlbHost, World } from '#domain';
-import { nlbHostNamed, nlbStatus } from '#domain/selectors';
+import { findNlbHostByName, nlbHostStatus } from '#domain/selectors';
 import {
   ConsoleFrame,
   type ListColumn,
@@ -16,13 +16,13 @@ import {
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type Commands, useCommands } from '../shared/use-commands.tsx';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { ClusterSheet } from './cluster-sheet.tsx';
 import { ConnectDialog } from './connect-dialog.tsx';
-import { ControlPorts } from './control-ports.tsx';
+import { ControlPortsDialog } from './control-ports.tsx';
 import { HostSheet } from './host-sheet.tsx';
-import { type NlbAnswer, NlbLog } from './nlb-log.tsx';
-import { clusterEntries, hostEntries, hostNames, type NlbDeed } from './nlb-menu.ts';
+import { NlbLog, type NlbQueryResult } from './nlb-log.tsx';
+import { buildClusterMenu, buildHostMenu, hostNames, type NlbDialogRequest } from './nlb-menu.ts';
 import { NlbWizard } from './nlb-wizard.tsx';
 import '../shared/windows-consoles.css';
 
@@ -32,10 +32,10 @@ type Translate = ReturnType<typeof useTranslation<'consoles-nlb'>>['t'];
 export function NlbManager({ session, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const commands = useCommands(session);
-  const [dialog, setDeed] = useState<NlbDeed | null>(null);
+  const [dialog, setDialog] = useState<NlbDialogRequest | null>(null);
   const [selected, setSelected] = useState<string | null>(null);
   const [isRemoved, setRemoved] = useState(false);
-  const [answers, setAnswers] = useState<readonly NlbAnswer[]>([]);
+  const [answers, setAnswers] = useState<readonly NlbQueryResult[]>([]);
   const refresh = useRefresh();
   const nlb = isRemoved ? undefined : world.nlb;
   const hosts = (nlb?.hosts ?? []).map((host) => hostRow(world, host));
@@ -44,20 +44,20 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
     world,
     commands,
     t,
-    begin: setDeed,
+    openDialog: setDialog,
     isShown: nlb !== undefined,
     removeFromView: () => setRemoved(true),
-    ask: (nodes: readonly string[]) =>
-      setAnswers((before) => [...before, ...nodes.flatMap((node) => answerOf(world, node))]),
+    queryHosts: (nodes: readonly string[]) =>
+      setAnswers((before) => [...before, ...nodes.flatMap((node) => queryHost(world, node))]),
   };
-  const cluster = clusterEntries(menus);
-  const host = hostEntries(menus, chosen?.name ?? null);
-  const refreshed: readonly MenuEntry[] = [
+  const cluster = buildClusterMenu(menus);
+  const host = buildHostMenu(menus, chosen?.name ?? null);
+  const clusterContextMenu: readonly MenuEntry[] = [
     ...cluster,
     { id: 'line-refresh', kind: 'separator' },
     { id: 'refresh', label: t('menu.refresh'), onAction: refresh },
   ];
-  const isNowhere = world.nlb === undefined;
+  const hasNoCluster = world.nlb === undefined;
   return (
     <ConsoleFrame
       menuBar={
@@ -83,17 +83,17 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
             hosts={hosts}
             selected={chosen?.id ?? null}
             onSelect={setSelected}
-            menus={{ cluster: refreshed, host }}
-            emptyText={t(isNowhere ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts')}
+            menus={{ cluster: clusterContextMenu, host }}
+            emptyText={t(hasNoCluster ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts')}
           />
         }
       />
-      <Deed
+      <NlbDialogs
         dialog={dialog}
         world={world}
         commands={commands}
         onShow={() => setRemoved(false)}
-        onClose={() => setDeed(null)}
+        onClose={() => setDialog(null)}
       />
     </ConsoleFrame>
   );
@@ -148,22 +148,22 @@ interface HostRow {
   readonly id: string;
   readonly name: string;
   readonly host: NlbHost;
-  readonly status: ReturnType<typeof nlbStatus>;
+  readonly status: ReturnType<typeof nlbHostStatus>;
   readonly address: string;
 }
 
 function hostRow(world: World, host: NlbHost): HostRow {
   const name = world.entities.node[host.node]?.name ?? '';
   const address = world.entities.nic[host.nic]?.address ?? '';
-  const status = world.nlb === undefined ? 'stopped' : nlbStatus(world, world.nlb, host);
+  const status = world.nlb === undefined ? 'stopped' : nlbHostStatus(world, world.nlb, host);
   return { id: host.node, name, host, status, address };
 }
 
 /** Returns a host's current status, or an empty list if the computer is no longer a host. */
-function answerOf(world: World, node: string): readonly NlbAnswer[] {
-  const host = nlbHostNamed(world, node);
+function queryHost(world: World, node: string): readonly NlbQueryResult[] {
+  const host = findNlbHostByName(world, node);
   if (world.nlb === undefined || host === undefined) return [];
-  return [{ at: world.now, node, status: nlbStatus(world, world.nlb, host) }];
+  return [{ at: world.now, node, status: nlbHostStatus(world, world.nlb, host) }];
 }
 
 function treeOf(nlb: NlbCluster | undefined, hosts: readonly HostRow[], t: Translate): readonly TreeNode[] {
@@ -185,10 +185,10 @@ function columnsOf(t: Translate): readonly ListColumn<HostRow>[] {
   ];
 }
 
-function Deed(props: {
-  readonly dialog: NlbDeed | null;
+function NlbDialogs(props: {
+  readonly dialog: NlbDialogRequest | null;
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   /** Restores the cluster to the tree after Remove From View. */
   readonly onShow: () => void;
   readonly onClose: () => void;
@@ -208,10 +208,10 @@ function Deed(props: {
       />
     );
   if (dialog.kind === 'deleteCluster' || dialog.kind === 'deleteHost') {
-    const question = world.nlb?.hosts.length === 1 ? 'question.deleteLast' : 'question.delete';
+    const promptKey = world.nlb?.hosts.length === 1 ? 'question.deleteLast' : 'question.delete';
     const [text, command]: readonly [string, Command] =
       dialog.kind === 'deleteHost'
-        ? [t(question, { node: dialog.node }), { type: 'deleteNlbHost', node: dialog.node }]
+        ? [t(promptKey, { node: dialog.node }), { type: 'deleteNlbHost', node: dialog.node }]
         : [t('question.deleteCluster', { nlb: world.nlb?.name ?? '' }), { type: 'deleteNlbCluster' }];
     return (
       <MessageBox
@@ -229,12 +229,12 @@ function Deed(props: {
     );
   }
   if (dialog.kind === 'hostProperties' || dialog.kind === 'controlPorts') {
-    const host = nlbHostNamed(world, dialog.node);
+    const host = findNlbHostByName(world, dialog.node);
     if (world.nlb === undefined || host === undefined) return null;
     const { node } = dialog;
     const props = { nlb: world.nlb, commands, onClose };
     return dialog.kind === 'controlPorts' ? (
-      <ControlPorts {...props} hosts={[host]} nodes={[node]} name={node} />
+      <ControlPortsDialog {...props} hosts={[host]} nodes={[node]} name={node} />
     ) : (
       <HostSheet {...props} world={world} host={host} node={node} />
     );
@@ -258,7 +258,7 @@ function Deed(props: {
 /** The Control Ports dialog for all hosts. */
 function ClusterPorts(props: {
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }): ReactNode {
   const { world, commands, onClose } = props;
@@ -266,7 +266,7 @@ function ClusterPorts(props: {
   const { nlb } = world;
   const { hosts, name } = nlb;
   return (
-    <ControlPorts
+    <ControlPortsDialog
       nlb={nlb}
       hosts={hosts}
       name={name}

@@ -1,25 +1,25 @@
 import type { Command, NlbAction, World } from '#domain';
 import { nlbActions } from '#domain/selectors';
 import type { MenuEntry } from '#ui';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 
 /** Identifies the open dialog and, where relevant, its host. */
-export type NlbDeed =
+export type NlbDialogRequest =
   | { readonly kind: 'newCluster' | 'connect' | 'addHost' | 'deleteCluster' | 'properties' | 'clusterPorts' }
   | { readonly kind: 'deleteHost' | 'hostProperties' | 'controlPorts'; readonly node: string };
 
 /** The state and callbacks that the menus need. */
-export interface NlbMenus {
+export interface NlbMenuContext {
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly t: (key: MenuKey) => string;
-  readonly begin: (deed: NlbDeed) => void;
+  readonly openDialog: (dialog: NlbDialogRequest) => void;
   /** Whether this window's tree shows the cluster. */
   readonly isShown: boolean;
   readonly removeFromView: () => void;
   /** Queries the status of the given hosts. */
-  readonly ask: (nodes: readonly string[]) => void;
+  readonly queryHosts: (nodes: readonly string[]) => void;
 }
 
 type MenuKey =
@@ -30,43 +30,46 @@ type MenuKey =
   | 'reason.oneCluster'
   | 'reason.chooseHost';
 
-export function clusterEntries(menus: NlbMenus): readonly MenuEntry[] {
-  const { world, t, begin, isShown, removeFromView } = menus;
-  const isThere = world.nlb !== undefined;
-  const none = { isDisabled: !isShown, reason: t(isThere ? 'reason.notInView' : 'reason.noCluster') };
+export function buildClusterMenu(menus: NlbMenuContext): readonly MenuEntry[] {
+  const { world, t, openDialog, isShown, removeFromView } = menus;
+  const hasCluster = world.nlb !== undefined;
+  const availability = {
+    isDisabled: !isShown,
+    reason: t(hasCluster ? 'reason.notInView' : 'reason.noCluster'),
+  };
   const entry = (id: 'addHost' | 'deleteCluster' | 'properties'): MenuEntry => ({
     id,
     label: t(`menu.${id}`),
-    ...none,
-    onAction: () => begin({ kind: id }),
+    ...availability,
+    onAction: () => openDialog({ kind: id }),
   });
   return [
     {
       id: 'new',
       label: t('menu.new'),
-      isDisabled: isThere,
+      isDisabled: hasCluster,
       reason: t('reason.oneCluster'),
-      onAction: () => begin({ kind: 'newCluster' }),
+      onAction: () => openDialog({ kind: 'newCluster' }),
     },
-    { id: 'connect', label: t('menu.connect'), onAction: () => begin({ kind: 'connect' }) },
+    { id: 'connect', label: t('menu.connect'), onAction: () => openDialog({ kind: 'connect' }) },
     entry('addHost'),
     { id: 'line', kind: 'separator' },
     entry('deleteCluster'),
-    { id: 'removeFromView', label: t('menu.removeFromView'), ...none, onAction: removeFromView },
+    { id: 'removeFromView', label: t('menu.removeFromView'), ...availability, onAction: removeFromView },
     { id: 'line2', kind: 'separator' },
     entry('properties'),
     { id: 'line3', kind: 'separator' },
     {
       id: 'controlHosts',
       label: t('menu.controlHosts'),
-      ...none,
+      ...availability,
       children: controlEntries(menus, hostNames(world)),
     },
     {
       id: 'clusterPorts',
       label: t('menu.controlPorts'),
-      ...none,
-      onAction: () => begin({ kind: 'clusterPorts' }),
+      ...availability,
+      onAction: () => openDialog({ kind: 'clusterPorts' }),
     },
   ];
 }
@@ -76,18 +79,21 @@ export const hostNames = ({ nlb, entities }: World): readonly string[] =>
   (nlb?.hosts ?? []).map(({ node }) => entities.node[node]?.name ?? '');
 
 /** Builds the Control Host submenu. Each command is sent only to the hosts that would accept it. */
-function controlEntries({ commands, t, ask }: NlbMenus, nodes: readonly string[]): readonly MenuEntry[] {
-  const query = { id: 'query', label: t('control.query'), onAction: () => ask(nodes) };
+function controlEntries(
+  { commands, t, queryHosts }: NlbMenuContext,
+  nodes: readonly string[],
+): readonly MenuEntry[] {
+  const query = { id: 'query', label: t('control.query'), onAction: () => queryHosts(nodes) };
   const orders = nlbActions.map((action): MenuEntry => {
     const orders = nodes.map((node): Command => ({ type: 'controlNlbHost', node, action }));
-    const verdicts = orders.map((order) => commands.query(order));
+    const verdicts = orders.map((command) => commands.query(command));
     return {
       id: action,
       label: t(`control.${action}`),
       isDisabled: !verdicts.some(({ ok }) => ok),
-      reason: verdicts.map(reasonText).find((reason) => reason !== '') ?? '',
+      reason: verdicts.map(getRejectionMessage).find((reason) => reason !== '') ?? '',
       onAction: () => {
-        for (const order of orders) if (commands.query(order).ok) commands.submit(order);
+        for (const command of orders) if (commands.query(command).ok) commands.submit(command);
       },
     };
   });
@@ -95,17 +101,22 @@ function controlEntries({ commands, t, ask }: NlbMenus, nodes: readonly string[]
 }
 
 /** Builds the Host menu. Its items are disabled if no host is selected. */
-export function hostEntries(menus: NlbMenus, node: string | null): readonly MenuEntry[] {
-  const { t, begin } = menus;
-  const none = { isDisabled: node === null, reason: t('reason.chooseHost') };
+export function buildHostMenu(menus: NlbMenuContext, node: string | null): readonly MenuEntry[] {
+  const { t, openDialog } = menus;
+  const availability = { isDisabled: node === null, reason: t('reason.chooseHost') };
   const entry = (kind: 'controlPorts' | 'deleteHost' | 'hostProperties'): MenuEntry => ({
     id: kind,
     label: t(`menu.${kind}`),
-    ...none,
-    onAction: () => node !== null && begin({ kind, node }),
+    ...availability,
+    onAction: () => node !== null && openDialog({ kind, node }),
   });
   return [
-    { id: 'control', label: t('menu.control'), ...none, children: controlEntries(menus, [node ?? '']) },
+    {
+      id: 'control',
+      label: t('menu.control'),
+      ...availability,
+      children: controlEntries(menus, [node ?? '']),
+    },
     entry('controlPorts'),
     { id: 'line', kind: 'separator' },
     entry('deleteHost'),

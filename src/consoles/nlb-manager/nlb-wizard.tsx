@@ -1,11 +1,18 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { Wizard, WizardNote, type WizardPage } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
+import { Wizard, WizardError, type WizardPage } from '#ui';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import { ConnectPage, HostPage } from './host-pages.tsx';
-import { clusterCommand, clusterWizard, hostCommand, hostWizard, type NlbPage, newNlb } from './nlb-form.ts';
+import {
+  addHostWizardSpec,
+  buildAddNlbHostCommand,
+  buildCreateNlbClusterCommand,
+  initialNlbWizardState,
+  type NlbPage,
+  nlbClusterWizardSpec,
+} from './nlb-form.ts';
 import { AddressesPage, ParametersPage } from './parameters-page.tsx';
 import { PortRules } from './port-rules.tsx';
 
@@ -13,18 +20,18 @@ export interface NlbWizardProps {
   /** Whether to create a cluster with its first host or add a host to the existing cluster. */
   readonly kind: 'cluster' | 'host';
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** NLB Manager's New Cluster or Add Host wizard. */
 export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
-  const spec = kind === 'cluster' ? clusterWizard : hostWizard;
+  const spec = kind === 'cluster' ? nlbClusterWizardSpec : addHostWizardSpec;
   const first: NlbPage = kind === 'cluster' ? 'parameters' : 'connect';
   const wizard = useWizardMachine(
     spec,
-    () => newNlb(world, first),
+    () => initialNlbWizardState(world, first),
     () => 'host' as NlbPage,
     commands.query,
   );
@@ -35,7 +42,9 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
       <AddressesPage
         first={{ address: fields.address, mask: fields.mask }}
         moreAddresses={fields.moreAddresses}
-        judge={(moreAddresses) => commands.query(clusterCommand({ ...fields, moreAddresses }))}
+        validate={(moreAddresses) =>
+          commands.query(buildCreateNlbClusterCommand({ ...fields, moreAddresses }))
+        }
         onChange={(moreAddresses) => change({ moreAddresses })}
       />
     ),
@@ -43,7 +52,7 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
     connect: <ConnectPage world={world} fields={fields} change={change} />,
     host: <HostPage world={world} fields={fields} change={change} />,
   };
-  const pages = spec.pagesOf(fields).map(
+  const pages = spec.getPages(fields).map(
     (id): WizardPage => ({
       id,
       title: t(`page.${id}`),
@@ -51,14 +60,15 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
       content: (
         <>
           {contents[id]}
-          <WizardNote reason={gate(id).nextDisabledReason} />
+          <WizardError reason={gate(id).nextDisabledReason} />
         </>
       ),
       ...gate(id),
     }),
   );
   const finish = () => {
-    const command = kind === 'cluster' ? clusterCommand(fields) : hostCommand(fields);
+    const command =
+      kind === 'cluster' ? buildCreateNlbClusterCommand(fields) : buildAddNlbHostCommand(fields);
     if (commands.submit(command).ok) onClose();
   };
   return (

@@ -58,18 +58,18 @@ export interface AddressesPageProps {
   /** The primary cluster IP address, which is set on the Cluster Parameters page. */
   readonly first: BoundAddress;
   readonly moreAddresses: readonly BoundAddress[];
-  readonly judge: (moreAddresses: readonly BoundAddress[]) => Verdict;
+  readonly validate: (moreAddresses: readonly BoundAddress[]) => Verdict;
   readonly onChange: (moreAddresses: readonly BoundAddress[]) => void;
 }
 
 /** The Cluster IP Addresses page, which lists the addresses that all hosts share. */
-export function AddressesPage({ first, moreAddresses, judge, onChange }: AddressesPageProps): ReactNode {
+export function AddressesPage({ first, moreAddresses, validate, onChange }: AddressesPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (
     <AddressList
       label={t('addresses.intro')}
       addresses={[first, ...moreAddresses]}
-      judge={(addresses) => judge(addresses.slice(1))}
+      validate={(addresses) => validate(addresses.slice(1))}
       onChange={(addresses) => onChange(addresses.slice(1))}
       firstBlocked={t('addresses.first')}
     />

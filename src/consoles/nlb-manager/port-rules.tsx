@@ -67,7 +67,7 @@ export function PortRules({ rules, onChange }: PortRulesProps): ReactNode {
 }
 
 /** A port rule with a list row ID. */
-export interface ListedRule {
+export interface PortRuleRow {
   readonly id: string;
   readonly rule: NlbPortRule;
 }
@@ -75,8 +75,8 @@ export interface ListedRule {
 /** Returns the columns for cluster-wide rule settings. Callers rely on Affinity being last. */
 export function ruleColumns(
   t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
-): readonly ListColumn<ListedRule>[] {
-  const text = (value: (rule: NlbPortRule) => string) => (row: ListedRule) => value(row.rule);
+): readonly ListColumn<PortRuleRow>[] {
+  const text = (value: (rule: NlbPortRule) => string) => (row: PortRuleRow) => value(row.rule);
   return [
     { id: 'from', label: t('rules.from'), text: text(({ from }) => String(from)), width: 70 },
     { id: 'to', label: t('rules.to'), text: text(({ to }) => String(to)), width: 70 },

@@ -1,14 +1,14 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, ServicePack as Pack, Verdict, World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
-import { CheckBox, RadioGroup, useCloseWindow, Wizard, WizardNote, type WizardPage } from '#ui';
+import { findNodeByName } from '#domain/selectors';
+import { CheckBox, RadioGroup, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { reasonText, warningTexts } from '../shared/reason-text.ts';
-import { newestRun } from '../shared/run-progress.ts';
+import { InstallProgressPage } from '../shared/install-progress-page.tsx';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
-import { WindowsWorkPage } from '../shared/windows-work-page.tsx';
 import '../shared/windows-consoles.css';
 
 type Page = 'welcome' | 'select' | 'progress' | 'completing';
@@ -29,12 +29,12 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
   const [pack, setPack] = useState<Pack>(() => proposedPack(world));
   const [page, setPage] = useState<Page>('welcome');
   const [restarts, setRestarts] = useState(true);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
-  const job = newestRun(world, computer, ['installServicePack']);
+  const job = findLatestJob(world, computer, ['installServicePack']);
   const command: CommandOf<'installServicePack'> = { type: 'installServicePack', node, pack };
   const verdict = commands.query(command);
-  const blocked = verdict.ok ? undefined : reasonText(verdict);
+  const blocked = verdict.ok ? undefined : getRejectionMessage(verdict);
   const isDone = job?.state === 'done';
   const pages: readonly WizardPage[] = [
     {
@@ -59,7 +59,7 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
       id: 'progress',
       title: t('servicePack.updating'),
       subtitle: t('servicePack.updatingSub'),
-      content: job === null ? null : <WindowsWorkPage node={computer} job={job} now={world.now} />,
+      content: job === null ? null : <InstallProgressPage node={computer} job={job} now={world.now} />,
       canNext: false,
       nextDisabledReason: t('components.working'),
       canBack: false,
@@ -97,7 +97,7 @@ function ChoicePage(props: {
   readonly verdict: Verdict;
 }): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const blocked = props.verdict.ok ? undefined : reasonText(props.verdict);
+  const blocked = props.verdict.ok ? undefined : getRejectionMessage(props.verdict);
   return (
     <div className="k-stack">
       <RadioGroup
@@ -110,7 +110,7 @@ function ChoicePage(props: {
         }))}
       />
       <WarningList texts={warningTexts(props.verdict)} />
-      <WizardNote reason={blocked} />
+      <WizardError reason={blocked} />
     </div>
   );
 }

@@ -1,31 +1,31 @@
 import type { Command, Verdict } from '#domain';
-import { type ServiceRow, startCommand, stopCommand, type Untouchable } from './service-rows.ts';
+import { type ServiceReadOnlyReason, type ServiceRow, startCommand, stopCommand } from './service-rows.ts';
 
-export type ServiceDeed = 'start' | 'stop';
+export type ServiceAction = 'start' | 'stop';
 
 /** Whether a service action is available (`isOpen`). If not, holds the engine's verdict or a message key. */
-export type ServiceControl =
+export type ServiceActionAvailability =
   | { readonly isOpen: true; readonly command: Command }
   | { readonly isOpen: false; readonly verdict: Verdict }
   | { readonly isOpen: false; readonly key: `reason.${'alreadyStarted' | 'notStarted'}` }
-  | { readonly isOpen: false; readonly key: `untouchable.${Untouchable}` };
+  | { readonly isOpen: false; readonly key: `untouchable.${ServiceReadOnlyReason}` };
 
 /**
  * Checks whether a service can be started or stopped. The engine decides for the services that it simulates.
  */
-export function serviceControl(
+export function checkServiceAction(
   row: ServiceRow,
-  deed: ServiceDeed,
+  action: ServiceAction,
   node: string,
   parameters: string,
   query: (command: Command) => Verdict,
-): ServiceControl {
-  const command = deed === 'start' ? startCommand(row.id, node, parameters) : stopCommand(row.id, node);
+): ServiceActionAvailability {
+  const command = action === 'start' ? startCommand(row.id, node, parameters) : stopCommand(row.id, node);
   if (command !== null) {
     const verdict = query(command);
     return verdict.ok ? { isOpen: true, command } : { isOpen: false, verdict };
   }
-  if (deed === 'start' && row.status === 'started') return { isOpen: false, key: 'reason.alreadyStarted' };
-  if (deed === 'stop' && row.status === 'stopped') return { isOpen: false, key: 'reason.notStarted' };
+  if (action === 'start' && row.status === 'started') return { isOpen: false, key: 'reason.alreadyStarted' };
+  if (action === 'stop' && row.status === 'stopped') return { isOpen: false, key: 'reason.notStarted' };
   return { isOpen: false, key: `untouchable.${row.untouchable ?? 'notSimulated'}` };
 }

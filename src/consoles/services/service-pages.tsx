@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ListBox, RadioGroup, Select, TextField } from '#ui';
-import type { ServiceId } from './service-catalogue.ts';
+import type { ServiceId } from './service-catalog.ts';
 import type { ServiceRow } from './service-rows.ts';
 import { logOnText } from './service-texts.ts';
 

@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, Icon, PropertySheet, Select, TextField } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
-import type { StartType } from './service-catalogue.ts';
-import { type ServiceDeed, serviceControl } from './service-controls.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { StartType } from './service-catalog.ts';
+import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { DependenciesPage, LogOnPage, RecoveryPage } from './service-pages.tsx';
 import type { ServiceRow } from './service-rows.ts';
-import { controlReason } from './service-texts.ts';
+import { formatUnavailableReason } from './service-texts.ts';
 
 export interface ServicePropertiesProps {
   readonly row: ServiceRow;
@@ -15,7 +15,7 @@ export interface ServicePropertiesProps {
   readonly node: string;
   /** The delay in ms before Windows restarts a failed Cluster service (N-23). */
   readonly restartMs: number;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -68,20 +68,20 @@ interface GeneralPageProps extends ServicePropertiesProps {
 function GeneralPage({ row, node, commands, startType, onStartType }: GeneralPageProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const [parameters, setParameters] = useState('');
-  const button = (deed: ServiceDeed) => {
-    const control = serviceControl(row, deed, node, parameters, commands.query);
+  const button = (action: ServiceAction) => {
+    const control = checkServiceAction(row, action, node, parameters, commands.query);
     return (
       <Button
         isDisabled={!control.isOpen}
-        reason={controlReason(t, control)}
+        reason={formatUnavailableReason(t, control)}
         keepsFocus
         onPress={() => control.isOpen && commands.submit(control.command)}
       >
-        {t(`menu.${deed}`)}
+        {t(`menu.${action}`)}
       </Button>
     );
   };
-  const start = serviceControl(row, 'start', node, '', commands.query);
+  const start = checkServiceAction(row, 'start', node, '', commands.query);
   const canType = start.isOpen;
   return (
     <div className="k-stack">

@@ -1,28 +1,35 @@
 import type { Command, ComputerNode, ProtocolService, ResourceState, World } from '#domain';
-import { chartPath, isActive, protocolServices, resourceState, rows, startTypeOf } from '#domain/selectors';
 import {
-  entryOf,
+  chartStatePath,
+  isClusterServiceActive,
+  protocolServices,
+  resourceState,
+  rows,
+  startTypeOf,
+} from '#domain/selectors';
+import {
+  getServiceEntry,
   installedServices,
-  type LogOn,
   type ServiceEntry,
   type ServiceId,
+  type ServiceLogonAccount,
   type ServiceRule,
   type StartType,
-  serviceCatalogue,
-} from './service-catalogue.ts';
+  serviceCatalog,
+} from './service-catalog.ts';
 
 /** A value in the Status column. As in Windows, `stopped` is displayed as an empty cell. */
 export type ServiceStatus = 'started' | 'starting' | 'stopping' | 'stopped';
 
 /** The reason that a service cannot be started or stopped in this console, as a translation key. */
-export type Untouchable = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
+export type ServiceReadOnlyReason = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
 
 export interface ServiceRow {
   readonly id: ServiceId;
   readonly name: string;
   readonly status: ServiceStatus;
   readonly startType: StartType;
-  readonly logOn: Exclude<LogOn, 'cluster'> | { readonly account: string };
+  readonly logOn: Exclude<ServiceLogonAccount, 'cluster'> | { readonly account: string };
   readonly program: string;
   readonly dependsOn: readonly ServiceId[];
   /** The IDs of the installed services that depend on this one. */
@@ -30,16 +37,16 @@ export interface ServiceRow {
   /** The service name to pass to `setServiceStartType`, or null if the startup type is read-only. */
   readonly settable: ProtocolService | null;
   /** Null if the service can be started and stopped with engine commands. */
-  readonly untouchable: Untouchable | null;
+  readonly untouchable: ServiceReadOnlyReason | null;
 }
 
 type RuleKind = ServiceRule['kind'];
 type RuleOf<K extends RuleKind> = Extract<ServiceRule, { kind: K }>;
 
-interface Behaviour<K extends RuleKind> {
+interface Behavior<K extends RuleKind> {
   readonly status: (rule: RuleOf<K>, world: World, node: ComputerNode) => ServiceStatus;
   readonly startType: (rule: RuleOf<K>, node: ComputerNode, name: string) => StartType;
-  readonly untouchable: (rule: RuleOf<K>, node: ComputerNode, name: string) => Untouchable | null;
+  readonly untouchable: (rule: RuleOf<K>, node: ComputerNode, name: string) => ServiceReadOnlyReason | null;
 }
 
 const clusterStates: Readonly<Record<string, ServiceStatus>> = {
@@ -65,7 +72,7 @@ const alwaysOn = {
   startType: (): StartType => 'automatic',
 };
 
-const behaviours: { readonly [K in RuleKind]: Behaviour<K> } = {
+const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
   windows: { ...alwaysOn, untouchable: () => 'notSimulated' },
   vital: { ...alwaysOn, untouchable: () => 'vital' },
   domain: {
@@ -74,7 +81,7 @@ const behaviours: { readonly [K in RuleKind]: Behaviour<K> } = {
     untouchable: () => 'notSimulated',
   },
   cluster: {
-    status: (_rule, world, node) => clusterStates[chartPath(world, `clussvc:${node.id}`)] ?? 'stopped',
+    status: (_rule, world, node) => clusterStates[chartStatePath(world, `clussvc:${node.id}`)] ?? 'stopped',
     startType: (_rule, node) => clusterStartType(node),
     untouchable: () => null,
   },
@@ -117,14 +124,14 @@ export function serviceRows(world: World, node: ComputerNode): readonly ServiceR
  * Builds the start command with its start parameters (Q-40 to Q-43). Returns null for unsimulated services.
  */
 export function startCommand(id: ServiceId, node: string, parameters: string): Command | null {
-  if (entryOf(id).rule.kind !== 'cluster') return null;
+  if (getServiceEntry(id).rule.kind !== 'cluster') return null;
   const switches = parameters.trim();
   return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
 }
 
 /** Builds the stop command. Returns null for unsimulated services. */
 export function stopCommand(id: ServiceId, node: string): Command | null {
-  return entryOf(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
+  return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }
 
 function serviceRow(
@@ -133,17 +140,17 @@ function serviceRow(
   id: ServiceId,
   installed: readonly ServiceId[],
 ): ServiceRow {
-  const entry = entryOf(id);
+  const entry = getServiceEntry(id);
   return {
     id,
     name: entry.name,
-    ...behaviourOf(entry, world, node),
+    ...evaluateRule(entry, world, node),
     settable: isProtocolService(entry.name) ? entry.name : null,
     logOn: logOnOf(world, node, entry),
-    program: programOf(node, entry),
+    program: getExecutablePath(node, entry),
     dependsOn: installed.filter((other) => entry.dependsOn.includes(other)),
     neededBy: installed.filter((other) =>
-      (serviceCatalogue[other].dependsOn as readonly string[]).includes(id),
+      (serviceCatalog[other].dependsOn as readonly string[]).includes(id),
     ),
   };
 }
@@ -153,16 +160,16 @@ function isProtocolService(name: string): name is ProtocolService {
   return (protocolServices as readonly string[]).includes(name);
 }
 
-function behaviourOf<K extends RuleKind>(
+function evaluateRule<K extends RuleKind>(
   { name, rule }: ServiceEntry & { readonly rule: RuleOf<K> & { kind: K } },
   world: World,
   node: ComputerNode,
 ): Pick<ServiceRow, 'status' | 'startType' | 'untouchable'> {
-  const behaviour = behaviours[rule.kind] as Behaviour<K>;
+  const behavior = behaviors[rule.kind] as Behavior<K>;
   return {
-    status: behaviour.status(rule, world, node),
-    startType: behaviour.startType(rule, node, name),
-    untouchable: behaviour.untouchable(rule, node, name),
+    status: behavior.status(rule, world, node),
+    startType: behavior.startType(rule, node, name),
+    untouchable: behavior.untouchable(rule, node, name),
   };
 }
 
@@ -174,7 +181,7 @@ function isClustered(rule: RuleOf<'resource'>, node: ComputerNode): boolean {
 
 /** Returns the most active status among this node's resources of the given type. */
 function resourceStatusOn(world: World, node: ComputerNode, resourceType: string): ServiceStatus {
-  if (!isActive(world, node.id)) return 'stopped';
+  if (!isClusterServiceActive(world, node.id)) return 'stopped';
   const found = rows(world, 'resource')
     .filter((row) => row.resourceType === resourceType)
     .filter((row) => world.entities.group[row.group]?.owner === node.id)
@@ -195,7 +202,7 @@ function logOnOf(world: World, node: ComputerNode, entry: ServiceEntry): Service
   return { account: `${world.directory.netbiosName}\\${world.cluster.serviceAccount}` };
 }
 
-function programOf(node: ComputerNode, entry: ServiceEntry): string {
+function getExecutablePath(node: ComputerNode, entry: ServiceEntry): string {
   const isExchange = entry.needs === 'exchange' && !entry.program.includes('\\');
   return isExchange ? `${node.exchange?.path ?? ''}\\bin\\${entry.program}` : `C:\\WINDOWS\\${entry.program}`;
 }

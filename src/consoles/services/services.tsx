@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import {
   ConsoleFrame,
   type ListColumn,
@@ -12,11 +12,11 @@ import {
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type Commands, useCommands } from '../shared/use-commands.tsx';
-import { type ServiceDeed, serviceControl } from './service-controls.ts';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { ServiceProperties } from './service-properties.tsx';
 import { type ServiceRow, serviceRows } from './service-rows.ts';
-import { controlReason, logOnText, type ServiceText, statusText } from './service-texts.ts';
+import { formatUnavailableReason, logOnText, type ServicesTranslator, statusText } from './service-texts.ts';
 import '../shared/windows-consoles.css';
 
 /** The Services console, which shows each service's status, startup type and logon account (E-6). */
@@ -25,7 +25,7 @@ export function Services({ session, node, world }: ConsoleProps): ReactNode {
   const commands = useCommands(session);
   const [selected, setSelected] = useState<string | null>(null);
   const [openId, setOpenId] = useState<string | null>(null);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   const rows = computer === undefined ? [] : serviceRows(world, computer);
   const shown = rows.find((row) => row.id === openId);
   const menuOf = (id: string | null): readonly MenuEntry[] => {
@@ -42,7 +42,7 @@ export function Services({ session, node, world }: ConsoleProps): ReactNode {
           entries={menuOf(selected)}
         />
       }
-      toolBar={<ToolBar label={t('menu.action')} items={toolsOf(menuOf(selected))} />}
+      toolBar={<ToolBar label={t('menu.action')} items={toToolbarItems(menuOf(selected))} />}
       statusBar={<StatusBar parts={[t('count', { count: rows.length })]} />}
     >
       <ListView<ServiceRow>
@@ -73,22 +73,22 @@ export function Services({ session, node, world }: ConsoleProps): ReactNode {
   );
 }
 
-const deeds: readonly ServiceDeed[] = ['start', 'stop'];
+const serviceActions: readonly ServiceAction[] = ['start', 'stop'];
 
 function serviceMenu(
-  t: ServiceText,
+  t: ServicesTranslator,
   row: ServiceRow,
   node: string,
-  commands: Commands,
+  commands: CommandRunner,
   onProperties: () => void,
 ): readonly MenuEntry[] {
-  const startAndStop = deeds.map((deed): MenuEntry => {
-    const control = serviceControl(row, deed, node, '', commands.query);
+  const startAndStop = serviceActions.map((action): MenuEntry => {
+    const control = checkServiceAction(row, action, node, '', commands.query);
     return {
-      id: deed,
-      label: t(`menu.${deed}`),
+      id: action,
+      label: t(`menu.${action}`),
       isDisabled: !control.isOpen,
-      reason: controlReason(t, control),
+      reason: formatUnavailableReason(t, control),
       onAction: () => void (control.isOpen && commands.submit(control.command)),
     };
   });
@@ -103,27 +103,27 @@ function serviceMenu(
 }
 
 /** Returns the same items disabled, so that the menu layout does not change when nothing is selected. */
-function emptyMenu(t: ServiceText): readonly MenuEntry[] {
-  const grey = (id: ServiceDeed | 'pause' | 'resume' | 'restart' | 'properties'): MenuEntry => ({
+function emptyMenu(t: ServicesTranslator): readonly MenuEntry[] {
+  const disabledItem = (id: ServiceAction | 'pause' | 'resume' | 'restart' | 'properties'): MenuEntry => ({
     id,
     label: t(`menu.${id}`),
     isDisabled: true,
     reason: t('menu.noSelection'),
   });
   return [
-    ...deeds.map(grey),
-    grey('pause'),
-    grey('resume'),
-    grey('restart'),
+    ...serviceActions.map(disabledItem),
+    disabledItem('pause'),
+    disabledItem('resume'),
+    disabledItem('restart'),
     { id: 'line', kind: 'separator' },
-    grey('properties'),
+    disabledItem('properties'),
   ];
 }
 
 const toolIcons = { start: 'play', stop: 'halt', properties: 'properties' } as const;
 
 /** Builds the toolbar from the most common menu items. */
-function toolsOf(menu: readonly MenuEntry[]): readonly ToolBarItem[] {
+function toToolbarItems(menu: readonly MenuEntry[]): readonly ToolBarItem[] {
   return menu.flatMap((entry): readonly ToolBarItem[] => {
     if ('kind' in entry || !Object.hasOwn(toolIcons, entry.id)) return [];
     const { id, label, isDisabled, reason, onAction } = entry;
@@ -140,7 +140,7 @@ function toolsOf(menu: readonly MenuEntry[]): readonly ToolBarItem[] {
   });
 }
 
-function columnsOf(t: ServiceText): readonly ListColumn<ServiceRow>[] {
+function columnsOf(t: ServicesTranslator): readonly ListColumn<ServiceRow>[] {
   return [
     { id: 'name', label: t('column.name'), text: (row) => t(`service.${row.id}.name`), width: 230 },
     {

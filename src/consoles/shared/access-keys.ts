@@ -2,7 +2,7 @@
  * Assigns each menu the first letter of its label that no other menu uses. Initials can collide, as with the
  * German Aktion and Ansicht.
  */
-export function accessKeys(labels: readonly string[]): readonly string[] {
+export function assignMenuAccessKeys(labels: readonly string[]): readonly string[] {
   const initials = labels.map((label) => label.charAt(0).toLowerCase());
   const taken: string[] = [];
   return labels.map((label, index) => {

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MenuBar, type MenuEntry, useCloseWindow, useRefresh } from '#ui';
-import { accessKeys } from './access-keys.ts';
+import { assignMenuAccessKeys } from './access-keys.ts';
 
 export interface ActionMenuBarProps {
   readonly id: string;
@@ -10,10 +10,10 @@ export interface ActionMenuBarProps {
   /** The commands for the current selection. Refresh and Exit are appended after separators. */
   readonly entries: readonly MenuEntry[];
   /** Additional menus to the right of the Action menu. */
-  readonly others?: readonly OtherMenu[];
+  readonly others?: readonly AdditionalMenu[];
 }
 
-export interface OtherMenu {
+export interface AdditionalMenu {
   readonly id: string;
   readonly label: string;
   readonly entries: readonly MenuEntry[];
@@ -24,7 +24,7 @@ export function ActionMenuBar({ id, label, exitLabel, entries, others = [] }: Ac
   const { t } = useTranslation('consoles-windows');
   const close = useCloseWindow();
   const refresh = useRefresh();
-  const [key, ...otherKeys] = accessKeys([label, ...others.map((menu) => menu.label)]);
+  const [key, ...otherKeys] = assignMenuAccessKeys([label, ...others.map((menu) => menu.label)]);
   return (
     <MenuBar
       menus={[

@@ -2,14 +2,14 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BoundAddress, Verdict } from '#domain';
 import { Button, Dialog, IpAddressField, ListBox } from '#ui';
-import { classMask } from './class-mask.ts';
-import { reasonText } from './reason-text.ts';
+import { defaultSubnetMask } from './default-subnet-mask.ts';
+import { getRejectionMessage } from './reason-text.ts';
 
 export interface AddressListProps {
   readonly label: string;
   readonly addresses: readonly BoundAddress[];
   /** Returns the engine's verdict on a proposed address list. */
-  readonly judge: (addresses: readonly BoundAddress[]) => Verdict;
+  readonly validate: (addresses: readonly BoundAddress[]) => Verdict;
   readonly onChange: (addresses: readonly BoundAddress[]) => void;
   /** If set, the list is read-only and this text explains why. */
   readonly blocked?: string | undefined;
@@ -19,13 +19,13 @@ export interface AddressListProps {
 
 /** A list of IP addresses and subnet masks with Add, Edit and Remove buttons. */
 export function AddressList(props: AddressListProps): ReactNode {
-  const { label, addresses, judge, onChange, blocked } = props;
+  const { label, addresses, validate, onChange, blocked } = props;
   const { t } = useTranslation('consoles-windows');
   const [selected, setSelected] = useState(0);
   const [editing, setEditing] = useState<number | null>(null);
   const at = Math.min(selected, addresses.length - 1);
-  const nothing = addresses.length === 0 ? t('network.ipSettings.none') : undefined;
-  const reason = blocked ?? nothing ?? (at === 0 ? props.firstBlocked : undefined);
+  const emptyReason = addresses.length === 0 ? t('network.ipSettings.none') : undefined;
+  const reason = blocked ?? emptyReason ?? (at === 0 ? props.firstBlocked : undefined);
   const edited = (bound: BoundAddress) =>
     editing === addresses.length ? [...addresses, bound] : addresses.with(editing ?? 0, bound);
   return (
@@ -64,7 +64,7 @@ export function AddressList(props: AddressListProps): ReactNode {
       {editing === null ? null : (
         <AddressDialog
           before={addresses[editing]}
-          judge={(bound) => judge(edited(bound))}
+          validate={(bound) => validate(edited(bound))}
           onOk={(bound) => {
             onChange(edited(bound));
             setSelected(editing);
@@ -80,30 +80,30 @@ export function AddressList(props: AddressListProps): ReactNode {
 interface AddressDialogProps {
   /** The address being edited, or undefined when adding one. */
   readonly before: BoundAddress | undefined;
-  readonly judge: (bound: BoundAddress) => Verdict;
+  readonly validate: (bound: BoundAddress) => Verdict;
   readonly onOk: (bound: BoundAddress) => void;
   readonly onClose: () => void;
 }
 
 /** The TCP/IP Address dialog, which adds or edits an address and its subnet mask. */
-function AddressDialog({ before, judge, onOk, onClose }: AddressDialogProps): ReactNode {
+function AddressDialog({ before, validate, onOk, onClose }: AddressDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [bound, setBound] = useState<BoundAddress>(before ?? { address: '', mask: '' });
-  const verdict = judge(bound);
+  const verdict = validate(bound);
   // Show only address and mask errors here. The parent page reports the others.
-  const isWrong = !verdict.ok && /^(address|mask)\./.test(verdict.reason);
-  const why = isWrong ? reasonText(verdict) : undefined;
+  const isInvalid = !verdict.ok && /^(address|mask)\./.test(verdict.reason);
+  const errorText = isInvalid ? getRejectionMessage(verdict) : undefined;
   const isTouched = bound.address !== (before?.address ?? '');
-  const fillMask = () => bound.mask === '' && setBound({ ...bound, mask: classMask(bound.address) });
+  const fillMask = () => bound.mask === '' && setBound({ ...bound, mask: defaultSubnetMask(bound.address) });
   return (
     <Dialog
       title={t('network.ipSettings.dialog')}
       width={24}
       onClose={onClose}
-      onSubmit={() => !isWrong && onOk(bound)}
+      onSubmit={() => !isInvalid && onOk(bound)}
       buttons={
         <>
-          <Button type="submit" isDefault isDisabled={isWrong} reason={why}>
+          <Button type="submit" isDefault isDisabled={isInvalid} reason={errorText}>
             {t(before === undefined ? 'network.advanced.addWins' : 'ui:button.ok')}
           </Button>
           <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
@@ -127,7 +127,7 @@ function AddressDialog({ before, judge, onOk, onClose }: AddressDialogProps): Re
         </div>
       </div>
       <p className="k-verdict" role="status">
-        {isTouched ? why : ''}
+        {isTouched ? errorText : ''}
       </p>
     </Dialog>
   );

@@ -11,7 +11,7 @@ export function formatDate(startsAtMs: number, at: number, languageTag: string):
 }
 
 /** Formats a locale-independent log timestamp such as `2005/03/14-09:35:55.123`. Both arguments are in ms. */
-export function formatStamp(startsAtMs: number, at: number): string {
+export function formatLogTimestamp(startsAtMs: number, at: number): string {
   const iso = new Date(DAY_ZERO + startsAtMs + at).toISOString();
   return iso.slice(0, 23).replaceAll('-', '/').replace('T', '-');
 }

@@ -1,18 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, Dialog, RadioGroup, TextField } from '#ui';
-import type { Search } from './find-in.ts';
+import type { SearchQuery } from './find-next-match.ts';
 
 export interface FindDialogProps {
   readonly title: string;
   /** A hint that describes which text is searched. */
   readonly help: string;
   /** The message to show if there is no match. */
-  readonly nothing: string;
-  readonly search: Search;
-  readonly onSearch: (search: Search) => void;
+  readonly notFoundText: string;
+  readonly search: SearchQuery;
+  readonly onSearch: (search: SearchQuery) => void;
   /** Selects the next match and returns its label, or null if there is none. */
-  readonly onFind: (search: Search) => string | null;
+  readonly onFind: (search: SearchQuery) => string | null;
   readonly onClose: () => void;
 }
 
@@ -28,7 +28,7 @@ export function FindDialog(props: FindDialogProps): ReactNode {
   const find = () => {
     if (!canFind) return;
     const found = onFind(search);
-    setAnswer(found === null ? props.nothing : t('find.found', { name: found }));
+    setAnswer(found === null ? props.notFoundText : t('find.found', { name: found }));
   };
   return (
     <Dialog

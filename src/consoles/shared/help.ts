@@ -12,11 +12,11 @@ export type HelpTopic =
 export const HelpContext = createContext<((topic: HelpTopic) => void) | undefined>(undefined);
 
 /** The current help topic of each console on a desktop, if it is more specific than the console's own. */
-export const TopicsContext = createContext<Map<ConsoleId, HelpTopic> | null>(null);
+export const HelpTopicsContext = createContext<Map<ConsoleId, HelpTopic> | null>(null);
 
 /** Sets the topic that F1 opens in a console while the calling component is mounted. */
 export function useHelpTopic(id: ConsoleId, topic: HelpTopic): void {
-  const topics = use(TopicsContext);
+  const topics = use(HelpTopicsContext);
   useEffect(() => {
     topics?.set(id, topic);
     return () => {

@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, ComboBox, Dialog, Icon, ListBox, MessageBox } from '#ui';
-import type { MemberCommand } from './member-changes.ts';
-import { reasonText } from './reason-text.ts';
-import type { Commands } from './use-commands.tsx';
+import type { MembershipCommandFactory } from './member-changes.ts';
+import { getRejectionMessage } from './reason-text.ts';
+import type { CommandRunner } from './use-commands.tsx';
 
 export interface MemberEditorProps {
   readonly label: string;
@@ -15,31 +15,31 @@ export interface MemberEditorProps {
   /** Suggested names. The user can also type a different name. */
   readonly choices: readonly string[];
   /** Converts a typed name to its stored form. */
-  readonly nameOf: (typed: string) => string;
+  readonly normalizeName: (typed: string) => string;
   /** Formats a stored name for display. */
-  readonly shown: (name: string) => string;
-  readonly commandOf: MemberCommand;
-  readonly commands: Commands;
+  readonly formatName: (name: string) => string;
+  readonly commandOf: MembershipCommandFactory;
+  readonly commands: CommandRunner;
 }
 
 /** Edits a list of accounts and groups on a property sheet. Changes are submitted only on OK or Apply. */
 export function MemberEditor(props: MemberEditorProps): ReactNode {
-  const { label, before, members, onChange, shown, commandOf, commands } = props;
+  const { label, before, members, onChange, formatName, commandOf, commands } = props;
   const { t } = useTranslation('consoles-windows');
   const [selected, setSelected] = useState<string | null>(null);
   const [isAdding, setAdding] = useState(false);
   const chosen = selected !== null && members.includes(selected) ? selected : null;
-  const refusal =
+  const rejection =
     chosen === null
       ? t('members.chooseFirst')
       : before.includes(chosen)
-        ? reasonText(commands.query(commandOf(chosen, false)))
+        ? getRejectionMessage(commands.query(commandOf(chosen, false)))
         : '';
   return (
     <div className="k-stack">
       <ListBox
         label={label}
-        options={members.map((name) => ({ id: name, label: shown(name), icon: <Icon name="user" /> }))}
+        options={members.map((name) => ({ id: name, label: formatName(name), icon: <Icon name="user" /> }))}
         selectedIds={chosen === null ? [] : [chosen]}
         onSelect={([id]) => setSelected(id ?? null)}
         emptyText={t('members.none')}
@@ -48,8 +48,8 @@ export function MemberEditor(props: MemberEditorProps): ReactNode {
       <div className="k-row">
         <Button onPress={() => setAdding(true)}>{t('members.add')}</Button>
         <Button
-          isDisabled={refusal !== ''}
-          reason={refusal}
+          isDisabled={rejection !== ''}
+          reason={rejection}
           onPress={() => onChange(members.filter((name) => name !== chosen))}
         >
           {t('members.remove')}
@@ -77,18 +77,19 @@ interface SelectMemberProps extends MemberEditorProps {
 
 /** The Select Users or Groups dialog. It validates a single name when the user clicks OK. */
 function SelectMember(props: SelectMemberProps): ReactNode {
-  const { before, members, choices, nameOf, shown, commandOf, commands, onClose, onChoose } = props;
+  const { before, members, choices, normalizeName, formatName, commandOf, commands, onClose, onChoose } =
+    props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [typed, setTyped] = useState('');
   const [problem, setProblem] = useState('');
   const title = t('members.select');
   const send = () => {
-    const name = nameOf(typed);
+    const name = normalizeName(typed);
     // A member whose removal has not been saved can be added back without validation.
     const verdict = before.includes(name) ? null : commands.query(commandOf(name, true));
     if (typed.trim() === '') setProblem(t('members.nameMissing'));
-    else if (members.includes(name)) setProblem(t('members.already', { name: shown(name) }));
-    else if (verdict?.ok === false) setProblem(reasonText(verdict));
+    else if (members.includes(name)) setProblem(t('members.already', { name: formatName(name) }));
+    else if (verdict?.ok === false) setProblem(getRejectionMessage(verdict));
     else onChoose(name);
   };
   return (
@@ -109,7 +110,7 @@ function SelectMember(props: SelectMemberProps): ReactNode {
       >
         <ComboBox
           label={t('members.name')}
-          options={choices.map((name) => ({ id: name, label: shown(name) }))}
+          options={choices.map((name) => ({ id: name, label: formatName(name) }))}
           value={typed}
           onChange={setTyped}
           shouldFocus

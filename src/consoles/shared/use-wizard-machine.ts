@@ -1,9 +1,9 @@
 import { useCallback, useReducer } from 'react';
 import type { Command, Reason, Verdict } from '#domain';
-import { textOfReason } from './reason-text.ts';
+import { translateReason } from './reason-text.ts';
 import {
-  pageRefusal,
   reduceWizard,
+  validateWizardPage,
   type WizardEvent,
   type WizardSpec,
   type WizardState,
@@ -16,7 +16,7 @@ export interface WizardMachine<Fields, Page extends string> {
   readonly change: (fields: Partial<Fields>) => void;
   readonly goTo: (page: Page) => void;
   /** Returns why Next is disabled on a page, or null if it is enabled. */
-  readonly refusalOn: (page: Page) => Reason | null;
+  readonly validatePage: (page: Page) => Reason | null;
   /** Returns the validation result as `WizardPage` props. */
   readonly gate: (page: Page) => {
     readonly canNext: boolean;
@@ -43,20 +43,20 @@ export function useWizardMachine<Fields, Page extends string>(
   );
   const change = useCallback((fields: Partial<Fields>) => dispatch({ type: 'change', fields }), []);
   const goTo = useCallback((page: Page) => dispatch({ type: 'page', page }), []);
-  const refusalOn = (page: Page) =>
-    pageRefusal(spec, { page, fields: state.fields }, lastInputPage(state.fields), query);
+  const validatePage = (page: Page) =>
+    validateWizardPage(spec, { page, fields: state.fields }, lastInputPage(state.fields), query);
   return {
     page: state.page,
     fields: state.fields,
     change,
     goTo,
-    refusalOn,
+    validatePage,
     gate: (page) => {
       if (page !== state.page) return { canNext: false, nextDisabledReason: undefined };
-      const refusal = refusalOn(page);
+      const rejection = validatePage(page);
       return {
-        canNext: refusal === null,
-        nextDisabledReason: refusal === null ? undefined : textOfReason(refusal),
+        canNext: rejection === null,
+        nextDisabledReason: rejection === null ? undefined : translateReason(rejection),
       };
     },
   };

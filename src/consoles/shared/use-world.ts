@@ -24,13 +24,13 @@ export function useWorld(session: Session): World {
   const shown = useRef<World | null>(null);
   return useSyncExternalStore(subscribe, () => {
     const { world } = session.frame();
-    if (shown.current === null || looksDifferent(shown.current, world)) shown.current = world;
+    if (shown.current === null || hasVisibleChanges(shown.current, world)) shown.current = world;
     return shown.current;
   });
 }
 
 /** Whether consoles must re-render when the world changes from `before` to `after`. */
-export function looksDifferent(before: World, after: World): boolean {
+export function hasVisibleChanges(before: World, after: World): boolean {
   const same =
     before.entities === after.entities &&
     before.charts === after.charts &&

@@ -17,13 +17,13 @@ export type WizardEvent<Fields, Page extends string> =
 /** Defines a wizard's pages, validation and final command. */
 export interface WizardSpec<Fields, Page extends string> {
   /** Returns the pages in order. They can depend on earlier selections. */
-  readonly pagesOf: (fields: Fields) => readonly Page[];
+  readonly getPages: (fields: Fields) => readonly Page[];
   /** Builds the command that Finish submits. */
-  readonly commandOf: (fields: Fields) => Command;
+  readonly buildCommand: (fields: Fields) => Command;
   /** Returns the page on which the user can fix a rejection, or null to report it on the last input page. */
-  readonly pageOf: (reason: ReasonCode, fields: Fields, params: ReasonParams) => Page | null;
+  readonly findErrorPage: (reason: ReasonCode, fields: Fields, params: ReasonParams) => Page | null;
   /** Checks a page for empty required fields before the engine is queried. */
-  readonly missingOn: (page: Page, fields: Fields) => Reason | null;
+  readonly findMissingInput: (page: Page, fields: Fields) => Reason | null;
 }
 
 export function reduceWizard<Fields, Page extends string>(
@@ -38,29 +38,29 @@ export function reduceWizard<Fields, Page extends string>(
  * Returns why Next is disabled on the current page, or null. The engine validates the partially completed
  * command, and errors that belong to later pages are ignored. On the last input page, every error counts.
  */
-export function pageRefusal<Fields, Page extends string>(
+export function validateWizardPage<Fields, Page extends string>(
   spec: WizardSpec<Fields, Page>,
   state: WizardState<Fields, Page>,
   lastInputPage: Page,
   query: (command: Command) => Verdict,
 ): Reason | null {
-  const missing = spec.missingOn(state.page, state.fields);
+  const missing = spec.findMissingInput(state.page, state.fields);
   if (missing !== null) return missing;
-  const verdict = query(spec.commandOf(state.fields));
+  const verdict = query(spec.buildCommand(state.fields));
   if (verdict.ok) return null;
-  const pages = spec.pagesOf(state.fields);
-  const here = pages.indexOf(state.page);
-  const wrong = spec.pageOf(verdict.reason, state.fields, verdict.params);
-  const wrongAt = wrong === null ? pages.indexOf(lastInputPage) : pages.indexOf(wrong);
-  return wrongAt <= here ? { reason: verdict.reason, params: verdict.params } : null;
+  const pages = spec.getPages(state.fields);
+  const pageIndex = pages.indexOf(state.page);
+  const errorPage = spec.findErrorPage(verdict.reason, state.fields, verdict.params);
+  const errorIndex = errorPage === null ? pages.indexOf(lastInputPage) : pages.indexOf(errorPage);
+  return errorIndex <= pageIndex ? { reason: verdict.reason, params: verdict.params } : null;
 }
 
 /** Returns an error if any of the names is blank. */
-export function required(...names: readonly string[]): Reason | null {
+export function requireNames(...names: readonly string[]): Reason | null {
   return names.some((name) => name.trim() === '') ? { reason: 'name.empty', params: {} } : null;
 }
 
 /** Returns an error that identifies the parameter if its value is blank. */
-export function requiredValue(parameter: ParameterName, value: string): Reason | null {
+export function requireParameter(parameter: ParameterName, value: string): Reason | null {
   return value.trim() === '' ? { reason: 'parameter.missing', params: { parameter } } : null;
 }

@@ -11,14 +11,14 @@ export interface ComputerIdentity {
   readonly needsRestart: boolean;
 }
 
-export const workgroupName = 'WORKGROUP';
+export const DEFAULT_WORKGROUP = 'WORKGROUP';
 
 /** Returns a computer's identity. A newly joined domain appears immediately, with `needsRestart` set. */
-export function identityOf({
+export function getComputerIdentity({
   name,
   domain,
   domainAfterRestart,
-  workgroup = workgroupName,
+  workgroup = DEFAULT_WORKGROUP,
 }: ComputerNode): ComputerIdentity {
   const shown = domainAfterRestart ?? domain;
   const needsRestart = domainAfterRestart !== undefined;
@@ -26,12 +26,12 @@ export function identityOf({
   return { fullName: `${name}.${shown}`, kind: 'domain', memberOf: shown, needsRestart };
 }
 
-export function joinCommand(node: string, domain: string): CommandOf<'joinDomain'> {
+export function buildJoinDomainCommand(node: string, domain: string): CommandOf<'joinDomain'> {
   return { type: 'joinDomain', node, domain: domain.trim() };
 }
 
 /** The rejections that apply regardless of the domain name. They disable the Change button. */
-const hopeless: readonly Reason['reason'][] = [
+const blockingReasons: readonly Reason['reason'][] = [
   'node.unknown',
   'node.notRunning',
   'domain.alreadyMember',
@@ -39,7 +39,7 @@ const hopeless: readonly Reason['reason'][] = [
 ];
 
 /** Returns why the Change button is disabled, or null if it is enabled. */
-export function changeRefusal(verdict: Verdict): Reason | null {
-  if (verdict.ok || !hopeless.includes(verdict.reason)) return null;
+export function getChangeDisabledReason(verdict: Verdict): Reason | null {
+  if (verdict.ok || !blockingReasons.includes(verdict.reason)) return null;
   return { reason: verdict.reason, params: verdict.params };
 }

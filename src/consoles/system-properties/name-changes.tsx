@@ -1,21 +1,26 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, Dialog, GroupBox, MessageBox, RadioGroup, TextField } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
-import { joinCommand, workgroupName } from './computer-name.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { buildJoinDomainCommand, DEFAULT_WORKGROUP } from './computer-name.ts';
 
-export interface NameChangesProps {
+export interface ComputerNameChangesDialogProps {
   readonly node: string;
   /** The domain's full name, shown in the welcome message. */
   readonly domain: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 type Step = 'form' | 'welcome' | 'mustRestart';
 
 /** The Computer Name Changes dialog. It joins a domain (L-46), then shows welcome and restart messages. */
-export function NameChanges({ node, domain, commands, onClose }: NameChangesProps): ReactNode {
+export function ComputerNameChangesDialog({
+  node,
+  domain,
+  commands,
+  onClose,
+}: ComputerNameChangesDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [step, setStep] = useState<Step>('form');
   const [isDomain, setDomain] = useState(false);
@@ -25,7 +30,7 @@ export function NameChanges({ node, domain, commands, onClose }: NameChangesProp
   const ok = () => {
     if (missing !== undefined) return;
     if (!isDomain) onClose();
-    else if (commands.submit(joinCommand(node, name)).ok) setStep('welcome');
+    else if (commands.submit(buildJoinDomainCommand(node, name)).ok) setStep('welcome');
   };
   if (step === 'welcome')
     return (
@@ -94,7 +99,7 @@ function MemberFields({ isDomain, setDomain, name, setName }: MemberFieldsProps)
       {isDomain ? (
         <TextField label={t('system.changes.domainName')} value={name} onChange={setName} maxLength={255} />
       ) : (
-        <TextField label={t('system.changes.workgroupName')} value={workgroupName} isReadOnly />
+        <TextField label={t('system.changes.workgroupName')} value={DEFAULT_WORKGROUP} isReadOnly />
       )}
     </div>
   );

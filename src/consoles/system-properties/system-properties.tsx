@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { Button, Icon, MessageBox, TabPages, useCloseWindow, useWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { textOfReason } from '../shared/reason-text.ts';
+import { translateReason } from '../shared/reason-text.ts';
 import { useCommands } from '../shared/use-commands.tsx';
-import { changeRefusal, identityOf, joinCommand } from './computer-name.ts';
-import { NameChanges } from './name-changes.tsx';
+import { buildJoinDomainCommand, getChangeDisabledReason, getComputerIdentity } from './computer-name.ts';
+import { ComputerNameChangesDialog } from './name-changes.tsx';
 import '../shared/windows-consoles.css';
 import './system-properties.css';
 
@@ -21,11 +21,11 @@ export function SystemProperties({ session, node, world }: ConsoleProps): ReactN
   const close = useCloseWindow();
   const commands = useCommands(session);
   const [dialog, setDialog] = useState<'changes' | 'restart' | null>(null);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
-  const { needsRestart } = identityOf(computer);
+  const { needsRestart } = getComputerIdentity(computer);
   const { domain } = world.directory;
-  const refusal = changeRefusal(commands.query(joinCommand(node, domain)));
+  const rejection = getChangeDisabledReason(commands.query(buildJoinDomainCommand(node, domain)));
   return (
     <div className="c-console k-sheet">
       <div className="k-tabs">
@@ -39,7 +39,7 @@ export function SystemProperties({ session, node, world }: ConsoleProps): ReactN
               content: (
                 <NamePage
                   computer={computer}
-                  refusal={refusal === null ? undefined : textOfReason(refusal)}
+                  rejection={rejection === null ? undefined : translateReason(rejection)}
                   onChange={() => setDialog('changes')}
                 />
               ),
@@ -54,7 +54,12 @@ export function SystemProperties({ session, node, world }: ConsoleProps): ReactN
         <Button onPress={close}>{t('ui:button.cancel')}</Button>
       </div>
       {dialog === 'changes' ? (
-        <NameChanges node={node} domain={domain} commands={commands} onClose={() => setDialog(null)} />
+        <ComputerNameChangesDialog
+          node={node}
+          domain={domain}
+          commands={commands}
+          onClose={() => setDialog(null)}
+        />
       ) : null}
       {dialog === 'restart' ? (
         <MessageBox
@@ -79,12 +84,15 @@ function GeneralPage({ computer }: { computer: ComputerNode }): ReactNode {
   const device = computer.device.slice(computer.device.indexOf(':') + 1);
   return (
     <dl className="sp-facts">
-      <Fact name={t('system.system')} value={t(`system.edition.${computer.edition}`)} />
-      <Fact name={t('system.version')} value={version} />
+      <Property name={t('system.system')} value={t(`system.edition.${computer.edition}`)} />
+      <Property name={t('system.version')} value={version} />
       {computer.servicePack === undefined ? null : (
-        <Fact name={t('system.servicePack')} value={t('servicePack.name', { pack: computer.servicePack })} />
+        <Property
+          name={t('system.servicePack')}
+          value={t('servicePack.name', { pack: computer.servicePack })}
+        />
       )}
-      <Fact name={t('system.computer')} value={t('system.computerKind', { device })} />
+      <Property name={t('system.computer')} value={t('system.computerKind', { device })} />
     </dl>
   );
 }
@@ -92,23 +100,23 @@ function GeneralPage({ computer }: { computer: ComputerNode }): ReactNode {
 interface NamePageProps {
   readonly computer: ComputerNode;
   /** If set, the Change button is disabled and this text explains why. */
-  readonly refusal: string | undefined;
+  readonly rejection: string | undefined;
   readonly onChange: () => void;
 }
 
-function NamePage({ computer, refusal, onChange }: NamePageProps): ReactNode {
+function NamePage({ computer, rejection, onChange }: NamePageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const { fullName, kind, memberOf, needsRestart } = identityOf(computer);
+  const { fullName, kind, memberOf, needsRestart } = getComputerIdentity(computer);
   return (
     <div className="k-stack">
       <p>{t('system.intro')}</p>
       <dl className="sp-facts">
-        <Fact name={t('system.fullName')} value={fullName} />
-        <Fact name={t(`system.${kind}`)} value={memberOf} />
+        <Property name={t('system.fullName')} value={fullName} />
+        <Property name={t(`system.${kind}`)} value={memberOf} />
       </dl>
       {kind === 'workgroup' ? <p>{t('system.changeHelp')}</p> : null}
       <div className="k-row">
-        <Button isDisabled={refusal !== undefined} reason={refusal} onPress={onChange}>
+        <Button isDisabled={rejection !== undefined} reason={rejection} onPress={onChange}>
           {t('system.change')}
         </Button>
       </div>
@@ -122,7 +130,7 @@ function NamePage({ computer, refusal, onChange }: NamePageProps): ReactNode {
   );
 }
 
-function Fact({ name, value }: { name: string; value: string }): ReactNode {
+function Property({ name, value }: { name: string; value: string }): ReactNode {
   return (
     <div>
       <dt>{name}</dt>

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { GRAPH_HEIGHT, GRAPH_WIDTH, type GraphFrame, graphPath } from './graph-shape.ts';
+import { GRAPH_HEIGHT, GRAPH_WIDTH, type GraphViewport, graphPath } from './graph-shape.ts';
 import type { GraphPoint } from './load-history.ts';
 
 const COLUMNS = 10;
@@ -10,7 +10,7 @@ export interface LoadGraphProps {
   /** A description of the graph for screen readers. */
   readonly text: string;
   readonly points: readonly GraphPoint[];
-  readonly frame: GraphFrame;
+  readonly frame: GraphViewport;
 }
 
 /** A usage history graph. Each grid column covers one tenth of the time span. */
@@ -50,8 +50,8 @@ export function LoadMeter({ label, share, valueText }: LoadMeterProps): ReactNod
       aria-valuetext={valueText}
     >
       <svg viewBox="0 0 40 64" preserveAspectRatio="none" aria-hidden="true">
-        <path className="tm-lamp" d={lamps(lit, SEGMENTS)} />
-        <path className="tm-lamp is-lit" d={lamps(0, lit)} />
+        <path className="tm-lamp" d={segmentPath(lit, SEGMENTS)} />
+        <path className="tm-lamp is-lit" d={segmentPath(0, lit)} />
       </svg>
       <span>{valueText}</span>
     </div>
@@ -64,7 +64,7 @@ const grid = [
 ].join('');
 
 /** Builds the SVG path for a range of meter rows, counted from the bottom. Each row has two segments. */
-function lamps(from: number, to: number): string {
+function segmentPath(from: number, to: number): string {
   return Array.from({ length: to - from }, (_, i) => {
     const y = 64 - (from + i + 1) * 4 + 0.5;
     return `M0 ${y}h19v3h-19zM21 ${y}h19v3h-19z`;

@@ -1,7 +1,7 @@
 import type { World } from '#domain';
-import { computerLoad, computerState, connectionLoads, nodeNamed } from '#domain/selectors';
+import { computerLoad, computerState, connectionLoads, findNodeByName } from '#domain/selectors';
 import type { Session } from '#session';
-import { looksDifferent } from '../shared/use-world.ts';
+import { hasVisibleChanges } from '../shared/use-world.ts';
 
 /** How much simulated time the graphs show, in ms. */
 export const HISTORY_SPAN_MS = 5 * 60_000;
@@ -30,19 +30,19 @@ const stores = new WeakMap<Session, Histories>();
  * whenever the world changes, so the history is exact at any speed. Recording continues while the window is
  * closed and ends when Windows stops. The history is not saved, so reloading the page clears it.
  */
-export function loadHistory(session: Session, node: string): readonly LoadSample[] {
+export function getLoadHistory(session: Session, node: string): readonly LoadSample[] {
   const histories = historiesOf(session);
   const known = histories.get(node);
   if (known !== undefined) return known;
   const { world } = session.frame();
-  const first = sampleOf(world, node);
-  const begun = first === null ? [] : [first];
-  histories.set(node, begun);
-  return begun;
+  const first = takeLoadSample(world, node);
+  const initial = first === null ? [] : [first];
+  histories.set(node, initial);
+  return initial;
 }
 
 /** Appends a sample if the load changed, and drops samples that have scrolled off the graphs. */
-export function withSample(history: readonly LoadSample[], sample: LoadSample): readonly LoadSample[] {
+export function appendSample(history: readonly LoadSample[], sample: LoadSample): readonly LoadSample[] {
   const last = history.at(-1);
   if (last !== undefined && sameLoad(last, sample)) return history;
   const from = sample.at - HISTORY_SPAN_MS;
@@ -51,7 +51,7 @@ export function withSample(history: readonly LoadSample[], sample: LoadSample): 
 }
 
 /** Extracts one data series from the history. */
-export function pointsOf(
+export function toGraphPoints(
   history: readonly LoadSample[],
   valueIn: (sample: LoadSample) => number,
 ): readonly GraphPoint[] {
@@ -59,8 +59,8 @@ export function pointsOf(
 }
 
 /** Samples a server's current load, or returns null if Windows is not running. */
-export function sampleOf(world: World, node: string): LoadSample | null {
-  const computer = nodeNamed(world, node);
+export function takeLoadSample(world: World, node: string): LoadSample | null {
+  const computer = findNodeByName(world, node);
   if (computer === undefined || computerState(world, computer.id) !== 'running') return null;
   const { cpuPercent, memory } = computerLoad(world, computer);
   const network = Object.fromEntries(
@@ -74,14 +74,14 @@ function historiesOf(session: Session): Histories {
   if (known !== undefined) return known;
   const histories: Histories = new Map();
   stores.set(session, histories);
-  let seen = session.frame().world;
+  let previousWorld = session.frame().world;
   session.subscribe(({ world }) => {
-    if (!looksDifferent(seen, world)) return;
-    seen = world;
+    if (!hasVisibleChanges(previousWorld, world)) return;
+    previousWorld = world;
     for (const [node, history] of histories) {
-      const sample = sampleOf(world, node);
+      const sample = takeLoadSample(world, node);
       if (sample === null) histories.delete(node);
-      else histories.set(node, withSample(history, sample));
+      else histories.set(node, appendSample(history, sample));
     }
   });
   return histories;

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { ConnectionLoad } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { GroupBox, type ListColumn, ListView } from '#ui';
-import { highestShown, scaleFor } from './graph-shape.ts';
+import { describeGraph, formatUsagePercent, type TaskManagerTranslator } from './formatters.ts';
+import { getPercentAxisMax, maxVisibleValue } from './graph-shape.ts';
 import { LoadGraph } from './load-graph.tsx';
-import { HISTORY_SPAN_MS, type LoadSample, pointsOf } from './load-history.ts';
-import { graphText, percent, type TaskText } from './load-texts.ts';
+import { HISTORY_SPAN_MS, type LoadSample, toGraphPoints } from './load-history.ts';
 
 export interface NetworkingPageProps {
   readonly node: string;
@@ -47,16 +47,16 @@ function ConnectionGraph({
 }: Pick<NetworkingPageProps, 'history' | 'now'> & { connection: ConnectionLoad }): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const frame = { now, spanMs: HISTORY_SPAN_MS };
-  const points = pointsOf(history, ({ network }) => network[connection.id] ?? 0);
-  const top = scaleFor(highestShown(points, frame));
+  const points = toGraphPoints(history, ({ network }) => network[connection.id] ?? 0);
+  const top = getPercentAxisMax(maxVisibleValue(points, frame));
   return (
     <div className="tm-scaled">
       <span className="tm-scale" aria-hidden="true">
-        <span>{percent(top)}</span>
-        <span>{percent(0)}</span>
+        <span>{formatUsagePercent(top)}</span>
+        <span>{formatUsagePercent(0)}</span>
       </span>
       <LoadGraph
-        text={graphText(t, connection.name, points, frame, (value) => percent(value, 2))}
+        text={describeGraph(t, connection.name, points, frame, (value) => formatUsagePercent(value, 2))}
         points={points}
         frame={{ ...frame, top }}
       />
@@ -64,13 +64,13 @@ function ConnectionGraph({
   );
 }
 
-function columnsOf(t: TaskText): readonly ListColumn<ConnectionLoad>[] {
+function columnsOf(t: TaskManagerTranslator): readonly ListColumn<ConnectionLoad>[] {
   return [
     { id: 'name', label: t('column.adapter'), text: ({ name }) => name, width: 184 },
     {
       id: 'utilisation',
       label: t('column.utilisation'),
-      text: ({ utilisationPercent }) => percent(utilisationPercent, 2),
+      text: ({ utilisationPercent }) => formatUsagePercent(utilisationPercent, 2),
       sortBy: ({ utilisationPercent }) => utilisationPercent,
       align: 'end',
       width: 84,

@@ -3,10 +3,16 @@ import { useTranslation } from 'react-i18next';
 import type { ComputerLoad, ConnectedUsers, MemoryLoad } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { GroupBox } from '#ui';
-import { FactGroup } from '../shared/facts.tsx';
+import { PropertyGroup } from '../shared/property-list.tsx';
+import {
+  describeGraph,
+  formatAsMegabytes,
+  formatKilobytes,
+  formatUsagePercent,
+  type TaskManagerTranslator,
+} from './formatters.ts';
 import { LoadGraph, LoadMeter } from './load-graph.tsx';
-import { HISTORY_SPAN_MS, type LoadSample, pointsOf } from './load-history.ts';
-import { graphText, kilobytes, megabytes, percent, type TaskText } from './load-texts.ts';
+import { HISTORY_SPAN_MS, type LoadSample, toGraphPoints } from './load-history.ts';
 
 export interface PerformancePageProps {
   readonly load: ComputerLoad;
@@ -21,9 +27,9 @@ export function PerformancePage({ load, users, history, now }: PerformancePagePr
   const { t } = useTranslation('consoles-task-manager');
   const { memory } = load;
   const frame = { now, spanMs: HISTORY_SPAN_MS };
-  const cpu = pointsOf(history, ({ cpuPercent }) => cpuPercent);
-  const commit = pointsOf(history, ({ commitKb }) => commitKb);
-  const inMegabytes = (kb: number) => megabytes(t, kb);
+  const cpu = toGraphPoints(history, ({ cpuPercent }) => cpuPercent);
+  const commit = toGraphPoints(history, ({ commitKb }) => commitKb);
+  const inMegabytes = (kb: number) => formatAsMegabytes(t, kb);
   return (
     <div className="tm-page">
       <div className="tm-gauges">
@@ -31,12 +37,12 @@ export function PerformancePage({ load, users, history, now }: PerformancePagePr
           <LoadMeter
             label={t('performance.cpu')}
             share={load.cpuPercent / 100}
-            valueText={percent(load.cpuPercent)}
+            valueText={formatUsagePercent(load.cpuPercent)}
           />
         </GroupBox>
         <GroupBox label={t('performance.cpuHistory')}>
           <LoadGraph
-            text={graphText(t, t('performance.cpuHistory'), cpu, frame, percent)}
+            text={describeGraph(t, t('performance.cpuHistory'), cpu, frame, formatUsagePercent)}
             points={cpu}
             frame={{ ...frame, top: 100 }}
           />
@@ -50,7 +56,7 @@ export function PerformancePage({ load, users, history, now }: PerformancePagePr
         </GroupBox>
         <GroupBox label={t('performance.memoryHistory')}>
           <LoadGraph
-            text={graphText(t, t('performance.memoryHistory'), commit, frame, inMegabytes)}
+            text={describeGraph(t, t('performance.memoryHistory'), commit, frame, inMegabytes)}
             points={commit}
             frame={{ ...frame, top: memory.commitLimit }}
           />
@@ -81,23 +87,23 @@ function Users({ users }: { users: readonly ConnectedUsers[] }): ReactNode {
   );
 }
 
-function Totals({ memory, t }: { memory: MemoryLoad; t: TaskText }): ReactNode {
+function Totals({ memory, t }: { memory: MemoryLoad; t: TaskManagerTranslator }): ReactNode {
   return (
     <div className="tm-totals">
-      <FactGroup
+      <PropertyGroup
         className="tm-facts"
         label={t('totals.physical')}
         facts={[
-          [t('totals.total'), kilobytes(t, memory.physicalTotal)],
-          [t('totals.available'), kilobytes(t, memory.physicalAvailable)],
+          [t('totals.total'), formatKilobytes(t, memory.physicalTotal)],
+          [t('totals.available'), formatKilobytes(t, memory.physicalAvailable)],
         ]}
       />
-      <FactGroup
+      <PropertyGroup
         className="tm-facts"
         label={t('totals.commit')}
         facts={[
-          [t('totals.total'), kilobytes(t, memory.commitTotal)],
-          [t('totals.limit'), kilobytes(t, memory.commitLimit)],
+          [t('totals.total'), formatKilobytes(t, memory.commitTotal)],
+          [t('totals.limit'), formatKilobytes(t, memory.commitLimit)],
         ]}
       />
     </div>

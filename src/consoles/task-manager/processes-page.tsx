@@ -3,8 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { Process } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { Button, type ListColumn, ListView, type MenuEntry, MessageBox, useCloseWindow } from '#ui';
-import { unendable } from './end-process.ts';
-import { kilobytes, type TaskText } from './load-texts.ts';
+import { getEndProcessDisabledReason } from './end-process.ts';
+import { formatKilobytes, type TaskManagerTranslator } from './formatters.ts';
 
 export interface ProcessesPageProps {
   readonly node: string;
@@ -17,12 +17,12 @@ export interface ProcessesPageProps {
 export function ProcessesPage({ node, processes, account }: ProcessesPageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const [selected, setSelected] = useState<string | null>(null);
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const close = useCloseWindow();
   const item = endItem(
     t,
     processes.find(({ id }) => id === selected),
-    () => setAsking(true),
+    () => setConfirming(true),
   );
   return (
     <div className="tm-page">
@@ -33,10 +33,10 @@ export function ProcessesPage({ node, processes, account }: ProcessesPageProps):
         defaultSort={{ column: 'cpu', direction: 'descending' }}
         selectedId={selected}
         onSelect={setSelected}
-        onDelete={() => item.isDisabled || setAsking(true)}
+        onDelete={() => item.isDisabled || setConfirming(true)}
         contextMenu={(id) => {
           const process = processes.find((candidate) => candidate.id === id);
-          return process === undefined ? [] : [endItem(t, process, () => setAsking(true)) as MenuEntry];
+          return process === undefined ? [] : [endItem(t, process, () => setConfirming(true)) as MenuEntry];
         }}
       />
       <div className="k-end">
@@ -44,13 +44,13 @@ export function ProcessesPage({ node, processes, account }: ProcessesPageProps):
           {item.label}
         </Button>
       </div>
-      {isAsking ? (
+      {isConfirming ? (
         <MessageBox
           kind="warning"
           title={t('processes.warning')}
           buttons={['yes', 'no']}
           onAnswer={(answer) => {
-            setAsking(false);
+            setConfirming(false);
             if (answer === 'yes') close();
           }}
         >
@@ -69,17 +69,17 @@ interface EndItem {
   readonly onAction: () => void;
 }
 
-function endItem(t: TaskText, process: Process | undefined, onAction: () => void): EndItem {
+function endItem(t: TaskManagerTranslator, process: Process | undefined, onAction: () => void): EndItem {
   const label = t('processes.end');
-  const grey = (reason: string) => ({ id: 'end', label, isDisabled: true, reason, onAction });
-  if (process === undefined) return grey(t('processes.noSelection'));
-  const why = unendable(process);
-  return why === null
+  const disabledItem = (reason: string) => ({ id: 'end', label, isDisabled: true, reason, onAction });
+  if (process === undefined) return disabledItem(t('processes.noSelection'));
+  const disabledReason = getEndProcessDisabledReason(process);
+  return disabledReason === null
     ? { id: 'end', label, isDisabled: false, reason: '', onAction }
-    : grey(t(`unendable.${why}`));
+    : disabledItem(t(`unendable.${disabledReason}`));
 }
 
-function columnsOf(t: TaskText, account: string): readonly ListColumn<Process>[] {
+function columnsOf(t: TaskManagerTranslator, account: string): readonly ListColumn<Process>[] {
   return [
     { id: 'image', label: t('column.image'), text: ({ image }) => image, width: 138 },
     {
@@ -101,7 +101,7 @@ function columnsOf(t: TaskText, account: string): readonly ListColumn<Process>[]
     {
       id: 'memory',
       label: t('column.memory'),
-      text: ({ memoryKb }) => kilobytes(t, memoryKb),
+      text: ({ memoryKb }) => formatKilobytes(t, memoryKb),
       sortBy: ({ memoryKb }) => memoryKb,
       align: 'end',
       width: 90,

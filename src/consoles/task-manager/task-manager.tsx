@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { computerLoad, connectedHere, connectionLoads, nodeNamed } from '#domain/selectors';
+import { computerLoad, connectedUsersOnNode, connectionLoads, findNodeByName } from '#domain/selectors';
 import {
   ConsoleFrame,
   isMotionReduced,
@@ -13,8 +13,8 @@ import {
 } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useWorldValue } from '../shared/use-world.ts';
-import { loadHistory } from './load-history.ts';
-import { megabytes, percent, type TaskText } from './load-texts.ts';
+import { formatAsMegabytes, formatUsagePercent, type TaskManagerTranslator } from './formatters.ts';
+import { getLoadHistory } from './load-history.ts';
 import { NetworkingPage } from './networking-page.tsx';
 import { PerformancePage } from './performance-page.tsx';
 import { ProcessesPage } from './processes-page.tsx';
@@ -23,33 +23,43 @@ import './task-manager.css';
 
 /** The simulated time between graph updates. The interval is longer if the user prefers reduced motion. */
 const STEP_MS = 2_000;
-const CALM_STEP_MS = 30_000;
+const REDUCED_MOTION_STEP_MS = 30_000;
 
 const pages = ['processes', 'performance', 'networking'] as const;
 type Page = (typeof pages)[number];
 
 /** Windows Task Manager, which shows a server's processes and load. It does not affect the simulation. */
 export function TaskManager(props: ConsoleProps): ReactNode {
-  const computer = nodeNamed(props.world, props.node);
-  return computer === undefined ? null : <Loads {...props} computer={computer} />;
+  const computer = findNodeByName(props.world, props.node);
+  return computer === undefined ? null : <TaskManagerContent {...props} computer={computer} />;
 }
 
-function Loads({ session, node, world, computer }: ConsoleProps & { computer: ComputerNode }): ReactNode {
+function TaskManagerContent({
+  session,
+  node,
+  world,
+  computer,
+}: ConsoleProps & { computer: ComputerNode }): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const [page, setPage] = useState<Page>('processes');
   const close = useCloseWindow();
-  const stepMs = isMotionReduced() ? CALM_STEP_MS : STEP_MS;
+  const stepMs = isMotionReduced() ? REDUCED_MOTION_STEP_MS : STEP_MS;
   const step = useWorldValue(session, ({ now }) => Math.floor(now / stepMs));
   const now = Math.max(step * stepMs, world.now);
   const load = computerLoad(world, computer);
   const { processes, memory } = load;
-  const history = loadHistory(session, node);
+  const history = getLoadHistory(session, node);
   const contents: Readonly<Record<Page, ReactNode>> = {
     processes: (
       <ProcessesPage node={node} processes={processes} account={world.cluster?.serviceAccount ?? ''} />
     ),
     performance: (
-      <PerformancePage load={load} users={connectedHere(world, computer.id)} history={history} now={now} />
+      <PerformancePage
+        load={load}
+        users={connectedUsersOnNode(world, computer.id)}
+        history={history}
+        now={now}
+      />
     ),
     networking: (
       <NetworkingPage
@@ -67,10 +77,10 @@ function Loads({ session, node, world, computer }: ConsoleProps & { computer: Co
         <StatusBar
           parts={[
             t('status.processes', { count: processes.length }),
-            t('status.cpu', { usage: percent(load.cpuPercent) }),
+            t('status.cpu', { usage: formatUsagePercent(load.cpuPercent) }),
             t('status.commit', {
-              total: megabytes(t, memory.commitTotal),
-              limit: megabytes(t, memory.commitLimit),
+              total: formatAsMegabytes(t, memory.commitTotal),
+              limit: formatAsMegabytes(t, memory.commitLimit),
             }),
           ]}
         />
@@ -89,7 +99,7 @@ function Loads({ session, node, world, computer }: ConsoleProps & { computer: Co
 }
 
 function menusOf(
-  t: TaskText,
+  t: TaskManagerTranslator,
   page: Page,
   onPage: (page: Page) => void,
   onExit: () => void,

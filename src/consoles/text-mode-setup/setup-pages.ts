@@ -15,13 +15,13 @@ export interface SetupState {
 }
 
 /** The initial state, in which the server has found no operating system to boot. */
-export const beforeSetup: SetupState = { page: 'boot', floppy: null, media: null };
+export const initialSetupState: SetupState = { page: 'boot', floppy: null, media: null };
 
 /** The result of a key press: the next state, or `begin` to submit the page's command. */
-export type SetupAnswer = SetupState | 'begin';
+export type KeyPressResult = SetupState | 'begin';
 
 /** The keys that each page accepts, in the order shown at the bottom of the screen. */
-export const keysOf: Readonly<Record<SetupPage, readonly SetupKey[]>> = {
+export const keysByPage: Readonly<Record<SetupPage, readonly SetupKey[]>> = {
   boot: ['enter'],
   welcome: ['enter', 'f2', 'f3'],
   floppy: ['enter', 'f3'],
@@ -29,7 +29,7 @@ export const keysOf: Readonly<Record<SetupPage, readonly SetupKey[]>> = {
   install: ['enter', 'f3'],
 };
 
-const next: Readonly<Record<SetupPage, Readonly<Partial<Record<SetupKey, SetupPage | 'begin'>>>>> = {
+const transitions: Readonly<Record<SetupPage, Readonly<Partial<Record<SetupKey, SetupPage | 'begin'>>>>> = {
   boot: { enter: 'welcome' },
   welcome: { enter: 'install', f2: 'floppy', f3: 'boot' },
   floppy: { enter: 'media', f3: 'welcome' },
@@ -38,25 +38,25 @@ const next: Readonly<Record<SetupPage, Readonly<Partial<Record<SetupKey, SetupPa
 };
 
 /** Whether the user must select a floppy disk or backup media before pressing Enter. */
-export function lacksChoice({ page, floppy, media }: SetupState): boolean {
+export function isSelectionMissing({ page, floppy, media }: SetupState): boolean {
   return (page === 'floppy' && floppy === null) || (page === 'media' && media === null);
 }
 
 /** Handles a key press. Returns null if the page ignores the key or a selection is missing. */
-export function pressKey(state: SetupState, key: SetupKey): SetupAnswer | null {
-  const page = next[state.page][key];
+export function pressKey(state: SetupState, key: SetupKey): KeyPressResult | null {
+  const page = transitions[state.page][key];
   if (page === undefined) return null;
-  if (key === 'enter' && lacksChoice(state)) return null;
+  if (key === 'enter' && isSelectionMissing(state)) return null;
   return page === 'begin' ? 'begin' : { ...state, page };
 }
 
 /** Lists the ASR backup sets that have a floppy disk, newest first (A-1). */
-export function floppiesOf(node: ComputerNode): readonly BackupSet[] {
-  return setsOf(node).filter(({ floppy }) => floppy);
+export function listAsrSetsWithFloppy(node: ComputerNode): readonly BackupSet[] {
+  return listAsrBackupSets(node).filter(({ floppy }) => floppy);
 }
 
 /** Lists a computer's ASR backup sets, newest first. */
-export function setsOf(node: ComputerNode): readonly BackupSet[] {
+export function listAsrBackupSets(node: ComputerNode): readonly BackupSet[] {
   return backupsOf(node)
     .filter(({ backupKind }) => backupKind === 'asr')
     .toReversed();

@@ -1,45 +1,46 @@
 import { type ReactNode, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackupSet, Command, ComputerNode, World } from '#domain';
-import { computerState, nodeNamed } from '#domain/selectors';
+import { computerState, findNodeByName } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
 import { formatDate } from '../shared/calendar.ts';
-import { reasonText } from '../shared/reason-text.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
 import { useWorld } from '../shared/use-world.ts';
 import {
-  beforeSetup,
-  floppiesOf,
-  keysOf,
-  lacksChoice,
+  initialSetupState,
+  isSelectionMissing,
+  keysByPage,
+  listAsrBackupSets,
+  listAsrSetsWithFloppy,
   pressKey,
   type SetupKey,
   type SetupPage,
   type SetupState,
-  setsOf,
 } from './setup-pages.ts';
-import { SetupWork } from './setup-work.tsx';
+import { TextModeProgress } from './text-mode-progress.tsx';
 import { useSetupKeys } from './use-setup-keys.ts';
 import './text-mode-setup.css';
 
 /** The screen of a server with no operating system. It boots Setup from the CD, where F2 starts ASR (A-7). */
 export function TextModeSetup({ session, node }: { session: Session; node: string }): ReactNode {
   const world = useWorld(session);
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
-  if (computerState(world, computer.id) === 'setup') return <SetupWork world={world} computer={computer} />;
-  return <SetupQuestions session={session} world={world} computer={computer} />;
+  if (computerState(world, computer.id) === 'setup')
+    return <TextModeProgress world={world} computer={computer} />;
+  return <SetupPrompts session={session} world={world} computer={computer} />;
 }
 
-interface QuestionsProps {
+interface SetupPromptsProps {
   readonly session: Session;
   readonly world: World;
   readonly computer: ComputerNode;
 }
 
-function SetupQuestions({ session, world, computer }: QuestionsProps): ReactNode {
+function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
-  const [state, setState] = useState<SetupState>(beforeSetup);
+  const [state, setState] = useState<SetupState>(initialSetupState);
   const screen = useRef<HTMLElement>(null);
   const { page } = state;
   const titleId = useId();
@@ -47,11 +48,11 @@ function SetupQuestions({ session, world, computer }: QuestionsProps): ReactNode
   const [emptyAt, setEmptyAt] = useState<SetupPage | null>(null);
   const command = commandOf(computer.name, state);
   const verdict = command === null ? null : session.query(command);
-  const refusal = verdict === null ? '' : (reasonText(verdict) ?? '');
+  const rejection = verdict === null ? '' : (getRejectionMessage(verdict) ?? '');
   const press = (key: SetupKey) => {
     const answer = pressKey(state, key);
-    setEmptyAt(key === 'enter' && lacksChoice(state) ? page : null);
-    if (answer === null || (key !== 'f3' && refusal !== '')) return;
+    setEmptyAt(key === 'enter' && isSelectionMissing(state) ? page : null);
+    if (answer === null || (key !== 'f3' && rejection !== '')) return;
     if (answer !== 'begin') setState(answer);
     else if (command !== null) session.submit(command);
   };
@@ -65,22 +66,22 @@ function SetupQuestions({ session, world, computer }: QuestionsProps): ReactNode
       <div className="tm-body">
         <p>{isDead ? t('setup.boot.dead') : t(`setup.${page}.text`, { node: computer.name })}</p>
         {page === 'floppy' || page === 'media' ? (
-          <SetChoice world={world} computer={computer} state={state} page={page} onChange={setState} />
+          <BackupSetPicker world={world} computer={computer} state={state} page={page} onChange={setState} />
         ) : null}
         {page === 'boot' ? null : <p>{t(`setup.${page}.note`, { node: computer.name })}</p>}
-        {emptyAt === page && lacksChoice(state) && (page === 'floppy' || page === 'media') ? (
+        {emptyAt === page && isSelectionMissing(state) && (page === 'floppy' || page === 'media') ? (
           <p role="alert" className="tm-refusal">
             {t(`setup.${page}.choose`)}
           </p>
         ) : null}
-        {refusal === '' ? null : (
+        {rejection === '' ? null : (
           <p role="alert" className="tm-refusal">
-            {refusal}
+            {rejection}
           </p>
         )}
       </div>
       <div className="tm-keys">
-        {keysOf[page].map((key) => (
+        {keysByPage[page].map((key) => (
           <button type="button" key={key} className="tm-key" onClick={() => press(key)}>
             {t(`setup.${page}.${key}` as 'setup.welcome.enter')}
           </button>
@@ -98,7 +99,7 @@ function commandOf(node: string, { page, floppy, media }: SetupState): Command |
   return null;
 }
 
-interface ChoiceProps {
+interface BackupSetPickerProps {
   readonly world: World;
   readonly computer: ComputerNode;
   readonly state: SetupState;
@@ -107,10 +108,10 @@ interface ChoiceProps {
 }
 
 /** Lets the trainee select one of the available floppy disks or backup media by date. */
-function SetChoice({ world, computer, state, page, onChange }: ChoiceProps): ReactNode {
+function BackupSetPicker({ world, computer, state, page, onChange }: BackupSetPickerProps): ReactNode {
   const { t, i18n } = useTranslation('consoles-backup');
   const name = useId();
-  const sets = page === 'floppy' ? floppiesOf(computer) : setsOf(computer);
+  const sets = page === 'floppy' ? listAsrSetsWithFloppy(computer) : listAsrBackupSets(computer);
   if (sets.length === 0) return <p role="alert">{t(`setup.${page}.none`, { node: computer.name })}</p>;
   const label = ({ media, madeAt }: BackupSet) => {
     const clock = formatClock(world.startsAtMs + madeAt);

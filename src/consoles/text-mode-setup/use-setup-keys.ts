@@ -19,7 +19,7 @@ export function useSetupKeys(
   // biome-ignore lint/correctness/useExhaustiveDependencies: refocus whenever the page changes
   useEffect(() => {
     const { current } = screen;
-    if (current === null || !isFree(current)) return;
+    if (current === null || !canTakeFocus(current)) return;
     (current.querySelector<HTMLElement>('input:checked, input') ?? current).focus();
   }, [screen, page]);
   useEffect(() => {
@@ -39,8 +39,8 @@ export function useSetupKeys(
 }
 
 /** Whether nothing has the focus, or the focus is within the screen or its surrounding controls. */
-function isFree(screen: HTMLElement): boolean {
+function canTakeFocus(screen: HTMLElement): boolean {
   const { activeElement } = document;
-  const around = screen.closest('[data-window]') ?? screen;
-  return activeElement === null || activeElement.contains(screen) || around.contains(activeElement);
+  const container = screen.closest('[data-window]') ?? screen;
+  return activeElement === null || activeElement.contains(screen) || container.contains(activeElement);
 }

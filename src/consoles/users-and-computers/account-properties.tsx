@@ -1,22 +1,22 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ownName } from '#content';
+import { localizeBuiltInName } from '#content';
 import type { Account, CommandOf } from '#domain';
-import { domainGroups, groupsOf } from '#domain/selectors';
+import { domainGroups, domainGroupsOf } from '#domain/selectors';
 import { translate } from '#i18n';
 import { GroupBox, MessageBox, PropertySheet, TextField } from '#ui';
-import { memberChanges, sendChanges } from '../shared/member-changes.ts';
+import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { groupName, membershipCommand } from './memberships.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { membershipCommand, normalizeGroupName } from './memberships.ts';
 import { PasswordOptions } from './password-options.tsx';
-import { passwordProblem } from './user-form.ts';
+import { validatePasswordPage } from './user-form.ts';
 
 export interface AccountPropertiesProps {
   readonly account: Account;
   readonly domain: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -30,9 +30,9 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
   const [isProblem, setProblem] = useState(false);
   const change = (patch: Partial<Fields>) => setFields({ ...fields, ...patch });
   const command = { type: 'setUserProperties' as const, name: account.name, ...fields };
-  const before = groupsOf(account);
+  const before = domainGroupsOf(account);
   const [groups, setGroups] = useState<readonly string[]>(before);
-  const groupChanges = memberChanges(before, groups, membershipCommand(account.name));
+  const groupChanges = buildMembershipCommands(before, groups, membershipCommand(account.name));
   const isAccountChanged =
     fields.displayName !== displayName ||
     fields.mustChangePassword !== mustChangePassword ||
@@ -41,11 +41,11 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
   const verdict = commands.query(command);
   const title = t('users.properties.title', { name: displayName || account.name });
   const apply = (): boolean => {
-    if (isAccountChanged && passwordProblem(fields) !== null) {
+    if (isAccountChanged && validatePasswordPage(fields) !== null) {
       setProblem(true);
       return false;
     }
-    return sendChanges(commands, [...(isAccountChanged ? [command] : []), ...groupChanges]);
+    return submitChanges(commands, [...(isAccountChanged ? [command] : []), ...groupChanges]);
   };
   return (
     <>
@@ -56,7 +56,7 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
         onApply={apply}
         canApply={isChanged}
         canOk={verdict.ok || !isChanged}
-        blockedReason={reasonText(verdict)}
+        blockedReason={getRejectionMessage(verdict)}
         tabs={[
           {
             id: 'general',
@@ -114,7 +114,7 @@ interface MemberOfPageProps {
   readonly account: Account;
   readonly groups: readonly string[];
   readonly onChange: (groups: readonly string[]) => void;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
 }
 
 /** The Member Of tab, which edits the account's membership in administrative groups (E-35, E-39b). */
@@ -123,12 +123,12 @@ function MemberOfPage({ account, groups, onChange, commands }: MemberOfPageProps
   return (
     <MemberEditor
       label={t('users.properties.groups')}
-      before={groupsOf(account)}
+      before={domainGroupsOf(account)}
       members={groups}
       onChange={onChange}
       choices={domainGroups}
-      nameOf={groupName}
-      shown={(name) => ownName(name, translate)}
+      normalizeName={normalizeGroupName}
+      formatName={(name) => localizeBuiltInName(name, translate)}
       commandOf={membershipCommand(account.name)}
       commands={commands}
     />

@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, ExchangeRole, World } from '#domain';
 import { exchangeRoles } from '#domain/selectors';
 import { Button, ComboBox, Dialog, MessageBox, Select, TextField } from '#ui';
-import { domainPrincipals, shownPrincipal, typedPrincipal } from '../shared/principals.ts';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 
-export interface DelegateControlProps {
+export interface DelegateControlDialogProps {
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   /** The delegation being edited, or null when adding one. */
   readonly entry: ExchangeDelegation | null;
   readonly onClose: () => void;
@@ -17,24 +17,24 @@ export interface DelegateControlProps {
 }
 
 /** The Delegate Control dialog, which assigns an Exchange role to an account or group (E-35). */
-export function DelegateControl({
+export function DelegateControlDialog({
   world,
   commands,
   entry,
   onClose,
   onChoose,
-}: DelegateControlProps): ReactNode {
+}: DelegateControlDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'events', 'ui']);
   const [typed, setTyped] = useState('');
   const [role, setRole] = useState<ExchangeRole>(entry?.role ?? 'viewOnly');
   const [problem, setProblem] = useState('');
-  const shown = (name: string) => shownPrincipal(world, name);
+  const formatName = (name: string) => formatPrincipal(world, name);
   const send = () => {
-    const account = entry?.account ?? typedPrincipal(world, typed);
+    const account = entry?.account ?? parsePrincipal(world, typed);
     const verdict = commands.query({ type: 'delegateExchange', account, role });
     if (account === '') setProblem(t('delegation.nameMissing'));
     // The wizard page reports role errors, because the role can still change before Finish.
-    else if (!verdict.ok && verdict.reason === 'account.unknown') setProblem(reasonText(verdict));
+    else if (!verdict.ok && verdict.reason === 'account.unknown') setProblem(getRejectionMessage(verdict));
     else onChoose({ account, role });
   };
   const title = t('delegation.control');
@@ -58,13 +58,13 @@ export function DelegateControl({
           {entry === null ? (
             <ComboBox
               label={t('delegation.group')}
-              options={domainPrincipals(world).map((name) => ({ id: name, label: shown(name) }))}
+              options={domainPrincipals(world).map((name) => ({ id: name, label: formatName(name) }))}
               value={typed}
               onChange={setTyped}
               shouldFocus
             />
           ) : (
-            <TextField label={t('delegation.group')} value={shown(entry.account)} isReadOnly />
+            <TextField label={t('delegation.group')} value={formatName(entry.account)} isReadOnly />
           )}
           <Select
             label={t('delegation.role')}

@@ -3,16 +3,16 @@ import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, World } from '#domain';
 import { exchangeDelegations } from '#domain/selectors';
 import { Button, Icon, ListBox, Wizard, type WizardPage } from '#ui';
-import { sendChanges } from '../shared/member-changes.ts';
-import { shownPrincipal } from '../shared/principals.ts';
-import { reasonText } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
-import { DelegateControl } from './delegate-control.tsx';
-import { type DelegationPage, delegationChanges, withoutRole, withRole } from './delegation.ts';
+import { submitChanges } from '../shared/member-changes.ts';
+import { formatPrincipal } from '../shared/principals.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { DelegateControlDialog } from './delegate-control.tsx';
+import { buildDelegationCommands, type DelegationPage, withoutRole, withRole } from './delegation.ts';
 
 export interface DelegationWizardProps {
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -24,12 +24,12 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
   const [page, setPage] = useState<DelegationPage>('welcome');
   const before = exchangeDelegations(world);
   const [list, setList] = useState(before);
-  const changes = delegationChanges(before, list);
+  const changes = buildDelegationCommands(before, list);
   const [first] = changes;
-  const refusal = first === undefined ? '' : reasonText(commands.query(first));
-  const line = ({ account, role }: ExchangeDelegation) =>
+  const rejection = first === undefined ? '' : getRejectionMessage(commands.query(first));
+  const formatEntry = ({ account, role }: ExchangeDelegation) =>
     t('delegation.line', {
-      account: shownPrincipal(world, account),
+      account: formatPrincipal(world, account),
       role: t(`events:value.exchangeRole.${role}`),
     });
   const pages: readonly WizardPage[] = [
@@ -43,9 +43,17 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
       id: 'users',
       title: t('delegation.users'),
       subtitle: t('delegation.usersSub'),
-      content: <UsersPage world={world} commands={commands} list={list} setList={setList} line={line} />,
-      canNext: first !== undefined && refusal === '',
-      nextDisabledReason: first === undefined ? t('delegation.nothingToDo') : refusal,
+      content: (
+        <UsersPage
+          world={world}
+          commands={commands}
+          list={list}
+          setList={setList}
+          formatEntry={formatEntry}
+        />
+      ),
+      canNext: first !== undefined && rejection === '',
+      nextDisabledReason: first === undefined ? t('delegation.nothingToDo') : rejection,
     },
     {
       id: 'summary',
@@ -56,7 +64,7 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
           <p>{t('delegation.summaryText')}</p>
           <ul className="k-summary">
             {list.map((entry) => (
-              <li key={entry.account}>{line(entry)}</li>
+              <li key={entry.account}>{formatEntry(entry)}</li>
             ))}
           </ul>
         </div>
@@ -70,7 +78,7 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
       pageId={page}
       onPageChange={(id) => setPage(id as DelegationPage)}
       onFinish={() => {
-        if (sendChanges(commands, changes)) onClose();
+        if (submitChanges(commands, changes)) onClose();
       }}
       onCancel={onClose}
     />
@@ -79,13 +87,13 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
 
 interface UsersPageProps {
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly list: readonly ExchangeDelegation[];
   readonly setList: (list: readonly ExchangeDelegation[]) => void;
-  readonly line: (entry: ExchangeDelegation) => string;
+  readonly formatEntry: (entry: ExchangeDelegation) => string;
 }
 
-function UsersPage({ world, commands, list, setList, line }: UsersPageProps): ReactNode {
+function UsersPage({ world, commands, list, setList, formatEntry }: UsersPageProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const [selected, setSelected] = useState<string | null>(null);
   const [dialog, setDialog] = useState<'add' | 'edit' | null>(null);
@@ -98,7 +106,7 @@ function UsersPage({ world, commands, list, setList, line }: UsersPageProps): Re
         label={t('delegation.list')}
         options={list.map((entry) => ({
           id: entry.account,
-          label: line(entry),
+          label: formatEntry(entry),
           icon: <Icon name="user" />,
         }))}
         selectedIds={chosen === null ? [] : [chosen.account]}
@@ -119,7 +127,7 @@ function UsersPage({ world, commands, list, setList, line }: UsersPageProps): Re
         </Button>
       </div>
       {dialog === null ? null : (
-        <DelegateControl
+        <DelegateControlDialog
           world={world}
           commands={commands}
           entry={dialog === 'edit' ? chosen : null}

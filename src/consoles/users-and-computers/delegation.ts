@@ -27,7 +27,7 @@ export function withoutRole(
 }
 
 /** Returns one command for each changed delegation. Grants come before revocations (E-35). */
-export function delegationChanges(
+export function buildDelegationCommands(
   before: readonly ExchangeDelegation[],
   after: readonly ExchangeDelegation[],
 ): readonly Command[] {
@@ -38,9 +38,9 @@ export function delegationChanges(
     account,
     role: roleIn(after, account),
   });
-  const given = after.filter(({ account, role }) => roleIn(before, account) !== role);
-  const taken = before.filter(({ account }) => roleIn(after, account) === 'none');
-  return [...given, ...taken]
+  const granted = after.filter(({ account, role }) => roleIn(before, account) !== role);
+  const revoked = before.filter(({ account }) => roleIn(after, account) === 'none');
+  return [...granted, ...revoked]
     .toSorted((a, b) => weight(change(a.account)) - weight(change(b.account)))
     .map(({ account }) => change(account));
 }

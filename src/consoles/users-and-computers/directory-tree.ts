@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { accounts, rows } from '#domain/selectors';
+import { listDomainAccounts, rows } from '#domain/selectors';
 
 /** The default containers in a domain. */
 export const containers = ['builtin', 'computers', 'domainControllers', 'users'] as const;
@@ -44,7 +44,7 @@ const exchangeGroups = [
 ] as const;
 
 /** Lists the objects in a container, sorted by name. */
-export function objectsIn(world: World, container: Container): readonly DirectoryObject[] {
+export function listDirectoryObjects(world: World, container: Container): readonly DirectoryObject[] {
   return listers[container](world).toSorted((a, b) => compareNames(a.name, b.name));
 }
 
@@ -59,7 +59,7 @@ const listers: Readonly<Record<Container, (world: World) => readonly DirectoryOb
     return controller === undefined ? [] : [object(controller.name, 'computer')];
   },
   users: (world) => [
-    ...accounts(world).map((account) => ({
+    ...listDomainAccounts(world).map((account) => ({
       id: account.id,
       name: account.displayName || account.name,
       objectType: 'user' as const,

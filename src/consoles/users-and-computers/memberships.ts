@@ -1,11 +1,11 @@
-import { keptName } from '#content';
+import { toCanonicalAccountName } from '#content';
 import type { CommandOf, DomainGroup } from '#domain';
 import { domainGroups, sameName } from '#domain/selectors';
 import { translate } from '#i18n';
 
 /** Converts a typed group name to the form that commands use. Unknown names are only trimmed. */
-export function groupName(typed: string): string {
-  const name = keptName(typed.trim(), translate);
+export function normalizeGroupName(typed: string): string {
+  const name = toCanonicalAccountName(typed.trim(), translate);
   return domainGroups.find((group) => sameName(group, name)) ?? typed.trim();
 }
 
@@ -15,8 +15,8 @@ export function groupName(typed: string): string {
  */
 export const membershipCommand =
   (account: string) =>
-  (group: string, isIn: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
-    type: isIn ? 'addToGroup' : 'removeFromGroup',
+  (group: string, isMember: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
+    type: isMember ? 'addToGroup' : 'removeFromGroup',
     group: group as DomainGroup,
     account,
   });

@@ -2,21 +2,21 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Account, CommandOf } from '#domain';
 import { Button, CheckBox, Dialog, MessageBox, PasswordField } from '#ui';
-import type { Commands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 
-export interface ResetPasswordProps {
+export interface ResetPasswordDialogProps {
   readonly account: Account;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** Resets an account's password. Only Active Directory is updated, not the services that use it (F-25). */
-export function ResetPassword({ account, commands, onClose }: ResetPasswordProps): ReactNode {
+export function ResetPasswordDialog({ account, commands, onClose }: ResetPasswordDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [password, setPassword] = useState('');
   const [confirmation, setConfirmation] = useState('');
   const [mustChangePassword, setMustChange] = useState(account.mustChangePassword);
-  const [differ, setDiffer] = useState(false);
+  const [isMismatch, setMismatch] = useState(false);
   const command: CommandOf<'resetPassword'> = {
     type: 'resetPassword',
     name: account.name,
@@ -24,7 +24,7 @@ export function ResetPassword({ account, commands, onClose }: ResetPasswordProps
     mustChangePassword,
   };
   const send = () => {
-    if (password !== confirmation) setDiffer(true);
+    if (password !== confirmation) setMismatch(true);
     else if (commands.submit(command).ok) onClose();
   };
   const title = t('users.reset.title');
@@ -57,8 +57,8 @@ export function ResetPassword({ account, commands, onClose }: ResetPasswordProps
         </CheckBox>
         <p>{t('users.reset.services')}</p>
       </Dialog>
-      {differ ? (
-        <MessageBox kind="warning" title={title} onAnswer={() => setDiffer(false)}>
+      {isMismatch ? (
+        <MessageBox kind="warning" title={title} onAnswer={() => setMismatch(false)}>
           {t('users.problem.passwordsDiffer')}
         </MessageBox>
       ) : null}

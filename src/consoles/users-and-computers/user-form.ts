@@ -38,24 +38,24 @@ export type UserFormProblem =
 /** Applies a patch. The full name is derived from its parts unless the user has edited it. */
 export function changeUserForm(form: UserForm, patch: Partial<UserForm>): UserForm {
   const next = { ...form, ...patch };
-  if ('fullName' in patch || form.fullName !== composedName(form)) return next;
-  return { ...next, fullName: composedName(next) };
+  if ('fullName' in patch || form.fullName !== composeFullName(form)) return next;
+  return { ...next, fullName: composeFullName(next) };
 }
 
 /** Builds `First I. Last` from the parts that are filled in. */
-export function composedName(form: UserForm): string {
+export function composeFullName(form: UserForm): string {
   const initials = form.initials.trim();
   const parts = [form.firstName.trim(), initials === '' ? '' : `${initials}.`, form.lastName.trim()];
   return parts.filter((part) => part !== '').join(' ');
 }
 
 /** Returns the pre-Windows 2000 logon name, which is limited to 20 characters. */
-export function oldLogonName(form: UserForm): string {
+export function getPreWindows2000Name(form: UserForm): string {
   return form.logonName.trim().slice(0, 20);
 }
 
 /** Returns the validation error on the names page, or null. */
-export function nameProblem(form: UserForm): UserFormProblem | null {
+export function validateUserNames(form: UserForm): UserFormProblem | null {
   if (form.fullName.trim() === '') return 'fullNameMissing';
   return form.logonName.trim() === '' ? 'logonNameMissing' : null;
 }
@@ -64,7 +64,7 @@ export function nameProblem(form: UserForm): UserFormProblem | null {
  * Returns the validation error on the password page, or null. As in Windows, the two options are mutually
  * exclusive.
  */
-export function passwordProblem(
+export function validatePasswordPage(
   form: Pick<UserForm, 'mustChangePassword' | 'passwordNeverExpires'> &
     Partial<Pick<UserForm, 'password' | 'confirmation'>>,
 ): UserFormProblem | null {

@@ -10,11 +10,14 @@ export type UserPage = (typeof userPages)[number];
 const passwordCodes: readonly ReasonCode[] = ['password.tooShort', 'account.wrongPassword'];
 
 /** Defines the New User wizard, which submits `createUser`. */
-export const userWizard: WizardSpec<UserForm, UserPage> = {
-  pagesOf: () => userPages,
-  commandOf: createUserCommand,
-  pageOf: (reason) => (passwordCodes.includes(reason) ? 'password' : 'names'),
-  missingOn: () => null,
+export const newUserWizardSpec: WizardSpec<UserForm, UserPage> = {
+  getPages: () => userPages,
+  buildCommand: createUserCommand,
+  findErrorPage: (reason) => (passwordCodes.includes(reason) ? 'password' : 'names'),
+  findMissingInput: () => null,
 };
 
-export const newUser: WizardState<UserForm, UserPage> = { page: 'names', fields: emptyUserForm };
+export const initialUserWizardState: WizardState<UserForm, UserPage> = {
+  page: 'names',
+  fields: emptyUserForm,
+};

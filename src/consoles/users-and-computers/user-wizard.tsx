@@ -1,25 +1,25 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MessageBox, PasswordField, TextField, Wizard, type WizardPage } from '#ui';
-import { textOfReason } from '../shared/reason-text.ts';
-import type { Commands } from '../shared/use-commands.tsx';
+import { translateReason } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import { PasswordOptions } from './password-options.tsx';
 import {
   changeUserForm,
   createUserCommand,
-  nameProblem,
-  oldLogonName,
-  passwordProblem,
+  getPreWindows2000Name,
   type UserForm,
   type UserFormProblem,
+  validatePasswordPage,
+  validateUserNames,
 } from './user-form.ts';
-import { newUser, type UserPage, userWizard } from './user-wizard-model.ts';
+import { initialUserWizardState, newUserWizardSpec, type UserPage } from './user-wizard-model.ts';
 
 export interface UserWizardProps {
   readonly domain: string;
   readonly netbiosName: string;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
@@ -27,21 +27,21 @@ export interface UserWizardProps {
 export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const wizard = useWizardMachine(
-    userWizard,
-    () => newUser,
+    newUserWizardSpec,
+    () => initialUserWizardState,
     () => 'password',
     commands.query,
   );
   const [problem, setProblem] = useState<Problem | null>(null);
   const { fields } = wizard;
   const change = (patch: Partial<UserForm>) => wizard.change(changeUserForm(fields, patch));
-  const judge = (id: UserPage, formError: UserFormProblem | null) => () => {
-    const rejection = wizard.refusalOn(id);
+  const validateOnNext = (id: UserPage, formError: UserFormProblem | null) => () => {
+    const rejection = wizard.validatePage(id);
     if (formError !== null) setProblem({ formError });
     else if (rejection !== null) setProblem({ rejection });
     return formError === null && rejection === null;
   };
-  const names = nameProblem(fields);
+  const names = validateUserNames(fields);
   const pages: readonly WizardPage[] = [
     {
       id: 'names',
@@ -50,14 +50,14 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
       content: <NamesPage fields={fields} change={change} domain={domain} netbiosName={netbiosName} />,
       canNext: names === null,
       nextDisabledReason: names === null ? undefined : t(`users.problem.${names}`),
-      onNext: judge('names', null),
+      onNext: validateOnNext('names', null),
     },
     {
       id: 'password',
       title: t('users.wizard.passwordPage'),
       subtitle: t('users.wizard.createIn', { path: `${domain}/Users` }),
       content: <PasswordPage fields={fields} change={change} />,
-      onNext: judge('password', passwordProblem(fields)),
+      onNext: validateOnNext('password', validatePasswordPage(fields)),
     },
     {
       id: 'summary',
@@ -80,7 +80,9 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
       />
       {problem === null ? null : (
         <MessageBox kind="warning" title={t('users.title')} onAnswer={() => setProblem(null)}>
-          {'formError' in problem ? t(`users.problem.${problem.formError}`) : textOfReason(problem.rejection)}
+          {'formError' in problem
+            ? t(`users.problem.${problem.formError}`)
+            : translateReason(problem.rejection)}
         </MessageBox>
       )}
     </>
@@ -90,7 +92,7 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
 /** An error that blocks Next, from either form validation or the engine. */
 type Problem =
   | { readonly formError: UserFormProblem }
-  | { readonly rejection: Parameters<typeof textOfReason>[0] };
+  | { readonly rejection: Parameters<typeof translateReason>[0] };
 
 interface PageProps {
   readonly fields: UserForm;
@@ -142,7 +144,7 @@ function NamesPage({ fields, change, domain, netbiosName }: NamesPageProps): Rea
       </div>
       <TextField
         label={t('users.wizard.oldLogonName')}
-        value={`${netbiosName}\\${oldLogonName(fields)}`}
+        value={`${netbiosName}\\${getPreWindows2000Name(fields)}`}
         isReadOnly
       />
     </div>

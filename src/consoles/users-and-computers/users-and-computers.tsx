@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ownName } from '#content';
+import { localizeBuiltInName } from '#content';
 import type { World } from '#domain';
-import { nodeNamed, reachesDirectory } from '#domain/selectors';
+import { canReachDomainController, findNodeByName } from '#domain/selectors';
 import { translate } from '#i18n';
 import {
   ConsoleFrame,
@@ -18,12 +18,12 @@ import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { DelegationWizard } from './delegation-wizard.tsx';
-import { type Container, containers, type DirectoryObject, objectsIn } from './directory-tree.ts';
-import { useAccountDeeds } from './use-account-deeds.tsx';
+import { type Container, containers, type DirectoryObject, listDirectoryObjects } from './directory-tree.ts';
+import { useAccountActions } from './use-account-actions.tsx';
 import { UserWizard } from './user-wizard.tsx';
 import '../shared/windows-consoles.css';
 
-type Place = 'root' | 'domain' | Container;
+type TreeLocation = 'root' | 'domain' | Container;
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 interface ListRow {
   readonly id: string;
@@ -31,7 +31,7 @@ interface ListRow {
   readonly type: string;
   readonly description: string;
   readonly icon: 'domain' | 'folder' | 'user' | 'users' | 'computer';
-  readonly opens: Place | null;
+  readonly opens: TreeLocation | null;
   readonly account: string | null;
 }
 
@@ -39,16 +39,16 @@ interface ListRow {
 export function UsersAndComputers({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session, node);
-  const [place, setPlace] = useState<Place>('users');
+  const [place, setPlace] = useState<TreeLocation>('users');
   const [expanded, setExpanded] = useState<readonly string[]>(['root', 'domain']);
   const [selected, setSelected] = useState<string | null>(null);
   const [wizard, setWizard] = useState<'newUser' | 'delegation' | null>(null);
-  const deeds = useAccountDeeds(world, commands);
+  const actions = useAccountActions(world, commands);
   const { directory } = world;
-  const computer = nodeNamed(world, node);
-  const isReached = computer !== undefined && reachesDirectory(world, computer.id);
+  const computer = findNodeByName(world, node);
+  const isReachable = computer !== undefined && canReachDomainController(world, computer.id);
   const isMember = computer?.domain !== null;
-  if ((!isReached || !isMember) && wizard === null) {
+  if ((!isReachable || !isMember) && wizard === null) {
     return (
       <ConsoleFrame statusBar={<StatusBar parts={['']} />}>
         <p className="k-hint" role="status">
@@ -76,7 +76,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
   const open = (id: string) => {
     const row = list.find((each) => each.id === id);
     if (row?.opens) setPlace(row.opens);
-    else if (row?.account) deeds.begin('properties', row.account);
+    else if (row?.account) actions.begin('properties', row.account);
   };
   return (
     <ConsoleFrame
@@ -85,7 +85,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
           id="action"
           label={t('common.action')}
           exitLabel={t('common.exit')}
-          entries={[newUser, delegate, ...deeds.entriesFor(accountOf(selected))]}
+          entries={[newUser, delegate, ...actions.entriesFor(accountOf(selected))]}
         />
       }
       statusBar={<StatusBar parts={[t('common.objects', { count: list.length })]} />}
@@ -102,7 +102,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
             onExpandedChange={setExpanded}
             selectedId={place}
             onSelect={(id) => {
-              setPlace(id as Place);
+              setPlace(id as TreeLocation);
               setSelected(null);
             }}
             contextMenu={(id) => {
@@ -121,11 +121,11 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
             onSelect={setSelected}
             onOpen={open}
             contextMenu={(id) =>
-              id === null ? (place === 'users' ? [newUser] : []) : deeds.entriesFor(accountOf(id))
+              id === null ? (place === 'users' ? [newUser] : []) : actions.entriesFor(accountOf(id))
             }
             onDelete={(id) => {
               const account = accountOf(id);
-              if (account !== null) deeds.begin('delete', account);
+              if (account !== null) actions.begin('delete', account);
             }}
           />
         }
@@ -141,7 +141,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
       {wizard === 'delegation' ? (
         <DelegationWizard world={world} commands={commands} onClose={() => setWizard(null)} />
       ) : null}
-      {deeds.dialog}
+      {actions.dialog}
     </ConsoleFrame>
   );
 }
@@ -154,7 +154,7 @@ function treeNodes(world: World, t: Translate): readonly TreeNode[] {
   return [{ id: 'root', label: placeName('root', world, t), icon: 'users', children: [domain] }];
 }
 
-function placeName(place: Place, world: World, t: Translate): string {
+function placeName(place: TreeLocation, world: World, t: Translate): string {
   const { domain, controller } = world.directory;
   if (place === 'domain') return domain;
   if (place !== 'root') return t(`users.container.${place}`);
@@ -162,7 +162,7 @@ function placeName(place: Place, world: World, t: Translate): string {
   return t('users.root', { controller: name.toLowerCase(), domain });
 }
 
-function listRows(world: World, place: Place, t: Translate): readonly ListRow[] {
+function listRows(world: World, place: TreeLocation, t: Translate): readonly ListRow[] {
   if (place === 'root') {
     const { domain } = world.directory;
     const type = t('users.domainType');
@@ -181,18 +181,18 @@ function listRows(world: World, place: Place, t: Translate): readonly ListRow[] 
       account: null,
     }));
   }
-  return objectsIn(world, place).map((object) => ({
+  return listDirectoryObjects(world, place).map((object) => ({
     id: object.id,
-    name: object.account === null ? ownName(object.name, translate) : object.name,
+    name: object.account === null ? localizeBuiltInName(object.name, translate) : object.name,
     type: t(`users.type.${object.objectType}`),
     description: '',
-    icon: iconOf[object.objectType],
+    icon: iconsByType[object.objectType],
     opens: null,
     account: object.account,
   }));
 }
 
-const iconOf: Readonly<Record<DirectoryObject['objectType'], ListRow['icon']>> = {
+const iconsByType: Readonly<Record<DirectoryObject['objectType'], ListRow['icon']>> = {
   user: 'user',
   computer: 'computer',
   builtinGroup: 'users',

@@ -1,5 +1,5 @@
 import type { CommandOf, ComputerNode, WindowsComponent } from '#domain';
-import { componentsToInstall, windowsComponents, withNeededComponents } from '#domain/selectors';
+import { componentsToInstall, windowsComponents, withComponentDependencies } from '#domain/selectors';
 
 /** The components that the wizard offers, grouped by Windows feature. */
 export const componentGroups = [
@@ -11,13 +11,13 @@ export const componentGroups = [
  * Returns the updated selection. Selecting a component adds its prerequisites, and clearing it removes its
  * dependents.
  */
-export function changedChoice(
+export function toggleComponent(
   chosen: readonly WindowsComponent[],
   component: WindowsComponent,
-  isTicked: boolean,
+  isSelected: boolean,
 ): readonly WindowsComponent[] {
-  if (isTicked) return withNeededComponents([...chosen, component]);
-  return chosen.filter((each) => !withNeededComponents([each]).includes(component));
+  if (isSelected) return withComponentDependencies([...chosen, component]);
+  return chosen.filter((each) => !withComponentDependencies([each]).includes(component));
 }
 
 /** Whether all the offered components are installed. */
@@ -25,7 +25,7 @@ export function hasAllComponents(node: ComputerNode): boolean {
   return componentsToInstall(node, windowsComponents).length === 0;
 }
 
-export function componentsCommand(
+export function buildInstallComponentsCommand(
   node: string,
   chosen: readonly WindowsComponent[],
 ): CommandOf<'installWindowsComponents'> {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, WindowsComponent } from '#domain';
 import { CheckBox } from '#ui';
-import { changedChoice, componentGroups, hasAllComponents } from './component-choice.ts';
+import { componentGroups, hasAllComponents, toggleComponent } from './component-choice.ts';
 
 export interface SelectPageProps {
   readonly node: ComputerNode;
@@ -28,7 +28,7 @@ export function SelectPage({ node, chosen, onChange }: SelectPageProps): ReactNo
                 component={component}
                 isInstalled={node.windowsComponents.includes(component)}
                 isSelected={chosen.includes(component)}
-                onChange={(isSelected) => onChange(changedChoice(chosen, component, isSelected))}
+                onChange={(isSelected) => onChange(toggleComponent(chosen, component, isSelected))}
               />
             ))}
           </fieldset>

@@ -1,14 +1,14 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, WindowsComponent } from '#domain';
-import { nodeNamed } from '#domain/selectors';
-import { useCloseWindow, Wizard, WizardNote, type WizardPage } from '#ui';
+import { findNodeByName } from '#domain/selectors';
+import { useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { reasonText } from '../shared/reason-text.ts';
-import { newestRun } from '../shared/run-progress.ts';
+import { InstallProgressPage } from '../shared/install-progress-page.tsx';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
-import { WindowsWorkPage } from '../shared/windows-work-page.tsx';
-import { componentsCommand } from './component-choice.ts';
+import { buildInstallComponentsCommand } from './component-choice.ts';
 import { SelectPage } from './select-page.tsx';
 import '../shared/windows-consoles.css';
 
@@ -24,14 +24,14 @@ export function WindowsComponents({ session, node, world }: ConsoleProps): React
   const close = useCloseWindow();
   const [chosen, setChosen] = useState<readonly WindowsComponent[]>([]);
   const [page, setPage] = useState<Page>('select');
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
-  const job = newestRun(world, computer, ['installWindowsComponents']);
+  const job = findLatestJob(world, computer, ['installWindowsComponents']);
   const isRunning = job?.state === 'running';
-  const command = componentsCommand(node, chosen);
+  const command = buildInstallComponentsCommand(node, chosen);
   const verdict = commands.query(command);
-  const blocked = chosen.length === 0 ? t('components.nothing') : reasonText(verdict);
-  const begin = () => {
+  const blocked = chosen.length === 0 ? t('components.nothing') : getRejectionMessage(verdict);
+  const startInstall = () => {
     if (!commands.submit(command).ok) return false;
     setPage('progress');
     return false;
@@ -44,18 +44,18 @@ export function WindowsComponents({ session, node, world }: ConsoleProps): React
       content: (
         <div className="k-stack">
           <SelectPage node={computer} chosen={chosen} onChange={setChosen} />
-          <WizardNote reason={blocked === '' ? undefined : blocked} />
+          <WizardError reason={blocked === '' ? undefined : blocked} />
         </div>
       ),
       canNext: chosen.length > 0 && verdict.ok,
       nextDisabledReason: blocked === '' ? undefined : blocked,
-      onNext: begin,
+      onNext: startInstall,
     },
     {
       id: 'progress',
       title: t('components.configuring'),
       subtitle: t('components.configuringSub'),
-      content: job === null ? null : <WindowsWorkPage node={computer} job={job} now={world.now} />,
+      content: job === null ? null : <InstallProgressPage node={computer} job={job} now={world.now} />,
       canNext: false,
       nextDisabledReason: t('components.working'),
       canBack: false,

@@ -1,6 +1,6 @@
 import type { CommandOf, ReasonCode, WindowsEdition, World } from '#domain';
 import { windowsEditions } from '#domain/selectors';
-import { required, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
+import { requireNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
 
 /** The input fields of Windows Setup. */
 export interface SetupFields {
@@ -19,20 +19,20 @@ export type SetupPage = (typeof setupPages)[number];
 /**
  * Lists the available editions, cheapest first, so that the order does not reveal the right one (L-1 to L-4).
  */
-export function cdsOf({ windowsCds = [] }: World): readonly WindowsEdition[] {
+export function listAvailableEditions({ windowsCds = [] }: World): readonly WindowsEdition[] {
   return windowsEditions.filter((edition) => windowsCds.includes(edition));
 }
 
 /** Returns the initial wizard state: the first edition, the server's label and the default workgroup. */
-export function newSetup(world: World, node: string): WizardState<SetupFields, SetupPage> {
-  const edition = cdsOf(world)[0] ?? 'standard';
+export function initialWindowsSetupState(world: World, node: string): WizardState<SetupFields, SetupPage> {
+  const edition = listAvailableEditions(world)[0] ?? 'standard';
   return {
     page: 'cd',
     fields: { edition, name: node, password: '', confirmation: '', workgroup: 'WORKGROUP' },
   };
 }
 
-export function setupCommand(
+export function buildInstallWindowsCommand(
   node: string,
   { edition, name, password, workgroup }: SetupFields,
 ): CommandOf<'installWindows'> {
@@ -47,21 +47,21 @@ const nameCodes: readonly ReasonCode[] = [
 ];
 
 /** Defines the Windows Setup wizard, which submits `installWindows`. */
-export function windowsSetup(node: string): WizardSpec<SetupFields, SetupPage> {
+export function createWindowsSetupSpec(node: string): WizardSpec<SetupFields, SetupPage> {
   return {
-    pagesOf: () => setupPages,
-    commandOf: (fields) => setupCommand(node, fields),
-    pageOf: (reason, _fields, params) => {
+    getPages: () => setupPages,
+    buildCommand: (fields) => buildInstallWindowsCommand(node, fields),
+    findErrorPage: (reason, _fields, params) => {
       if (!nameCodes.includes(reason)) return 'cd';
       return params.field === 'workgroup' ? 'network' : 'identity';
     },
-    missingOn: (page, { name, workgroup }) => {
-      if (page === 'identity') return required(name);
-      return page === 'network' ? required(workgroup) : null;
+    findMissingInput: (page, { name, workgroup }) => {
+      if (page === 'identity') return requireNames(name);
+      return page === 'network' ? requireNames(workgroup) : null;
     },
   };
 }
 
-export function passwordsAgree({ password, confirmation }: SetupFields): boolean {
+export function passwordsMatch({ password, confirmation }: SetupFields): boolean {
   return password === confirmation;
 }

@@ -3,23 +3,23 @@ import { useTranslation } from 'react-i18next';
 import type { Job, JobStep } from '#domain';
 import { formatDuration, formatPercent } from '#i18n';
 import { ProgressBar } from '#ui';
-import { type RunProgress, runProgress } from '../shared/run-progress.ts';
+import { getSetupProgress, type SetupJobProgress } from '../shared/setup-progress.ts';
 
 /** The steps that run in text mode, before Setup's first restart. */
 const textSteps: readonly JobStep[] = ['windows.formatting', 'windows.copyFiles'];
 
 /** Shows the progress of Windows Setup, first in text mode and then in graphical mode. */
-export function SetupProgress({ job, now }: { job: Job; now: number }): ReactNode {
-  const progress = runProgress(job, now);
+export function WindowsSetupProgress({ job, now }: { job: Job; now: number }): ReactNode {
+  const progress = getSetupProgress(job, now);
   const step = progress.steps.find(({ status }) => status === 'running')?.code ?? 'windows.finishing';
   return textSteps.includes(step) ? (
     <TextMode step={step} progress={progress} />
   ) : (
-    <GraphicalPart progress={progress} />
+    <GraphicalMode progress={progress} />
   );
 }
 
-function TextMode({ step, progress }: { step: JobStep; progress: RunProgress }): ReactNode {
+function TextMode({ step, progress }: { step: JobStep; progress: SetupJobProgress }): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'consoles-cluadmin']);
   return (
     <div className="ws-text" data-stage="text">
@@ -43,7 +43,7 @@ function TextMode({ step, progress }: { step: JobStep; progress: RunProgress }):
   );
 }
 
-function GraphicalPart({ progress }: { progress: RunProgress }): ReactNode {
+function GraphicalMode({ progress }: { progress: SetupJobProgress }): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'consoles-cluadmin']);
   const steps = progress.steps.filter(({ code }) => !textSteps.includes(code));
   return (

@@ -1,24 +1,24 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { PasswordField, RadioGroup, TextField, useCloseWindow, Wizard, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { warningTexts } from '../shared/reason-text.ts';
-import { newestRun } from '../shared/run-progress.ts';
+import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import {
-  cdsOf,
-  newSetup,
-  passwordsAgree,
+  buildInstallWindowsCommand,
+  createWindowsSetupSpec,
+  initialWindowsSetupState,
+  listAvailableEditions,
+  passwordsMatch,
   type SetupFields,
   type SetupPage,
-  setupCommand,
   setupPages,
-  windowsSetup,
 } from './setup-form.ts';
-import { SetupProgress } from './setup-progress.tsx';
+import { WindowsSetupProgress } from './setup-progress.tsx';
 import '../shared/windows-consoles.css';
 import './windows-setup.css';
 
@@ -30,30 +30,35 @@ export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode 
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const spec = useMemo(() => windowsSetup(node), [node]);
+  const spec = useMemo(() => createWindowsSetupSpec(node), [node]);
   const wizard = useWizardMachine(
     spec,
-    () => newSetup(world, node),
+    () => initialWindowsSetupState(world, node),
     () => 'network',
     commands.query,
   );
-  const computer = nodeNamed(world, node);
+  const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
-  const job = newestRun(world, computer, ['installWindows']);
-  if (job?.state === 'running') return <SetupProgress job={job} now={world.now} />;
+  const job = findLatestJob(world, computer, ['installWindows']);
+  if (job?.state === 'running') return <WindowsSetupProgress job={job} now={world.now} />;
   const isBare = computer.edition === 'none';
   const { fields, change } = wizard;
-  const command = setupCommand(node, fields);
+  const command = buildInstallWindowsCommand(node, fields);
   const content: Readonly<Record<SetupPage, ReactNode>> = {
     cd: (
-      <CdPage fields={fields} change={change} cds={cdsOf(world)} wasInterrupted={job?.state === 'failed'} />
+      <CdPage
+        fields={fields}
+        change={change}
+        cds={listAvailableEditions(world)}
+        wasInterrupted={job?.state === 'failed'}
+      />
     ),
     identity: <IdentityPage fields={fields} change={change} />,
     network: <NetworkPage fields={fields} change={change} />,
     summary: <SummaryPage fields={fields} warnings={warningTexts(commands.query(command))} />,
   };
   const gate = (id: SetupPage) =>
-    id === 'identity' && !passwordsAgree(fields)
+    id === 'identity' && !passwordsMatch(fields)
       ? { canNext: false, nextDisabledReason: t('windowsSetup.passwordsDiffer') }
       : wizard.gate(id);
   const pages = setupPages.map(
@@ -130,7 +135,7 @@ function IdentityPage({ fields, change }: PageProps): ReactNode {
         label={t('windowsSetup.confirmation')}
         value={fields.confirmation}
         onChange={(confirmation) => change({ confirmation })}
-        error={passwordsAgree(fields) ? undefined : t('windowsSetup.passwordsDiffer')}
+        error={passwordsMatch(fields) ? undefined : t('windowsSetup.passwordsDiffer')}
       />
     </div>
   );

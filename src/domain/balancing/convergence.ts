@@ -1,36 +1,36 @@
 import type { QueuedEvent } from '#kernel';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
-import { isRunning } from '../windows/computers.ts';
-import { nlbLive } from './hosts.ts';
+import { isWindowsRunning } from '../windows/computers.ts';
+import { listActiveNlbHosts } from './hosts.ts';
 import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts';
 
 /** A host is considered failed after it misses five heartbeats, sent one second apart (B-3, B-4). */
-const missedMs = 5_000;
+const HEARTBEAT_TIMEOUT_MS = 5_000;
 /** The duration of convergence (B-10) [GK]. */
-const convergenceMs = 5_000;
+const CONVERGENCE_MS = 5_000;
 /** How long existing connections stay open on a draining host [SIM]. */
-const drainMs = 60_000;
+const DRAIN_MS = 60_000;
 
-const same = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
+const sameHosts = (a: readonly NodeId[], b: readonly NodeId[]): boolean =>
   a.length === b.length && a.every((node) => b.includes(node));
 
-function change(tx: Tx, fields: Partial<NlbCluster>): void {
+function patchNlb(tx: Tx, fields: Partial<NlbCluster>): void {
   if (tx.world.nlb !== undefined) tx.setNlb({ ...tx.world.nlb, ...fields });
 }
 
 /** Starts convergence. Existing hosts keep their connections, and new hosts get no traffic yet (B-8). */
-export function converge(tx: Tx): void {
+export function startConvergence(tx: Tx): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   tx.cancel('nlb', 'nlb');
-  change(tx, { aim: nlbLive(tx.world, nlb), phase: 'converging' });
+  patchNlb(tx, { aim: listActiveNlbHosts(tx.world, nlb), phase: 'converging' });
   tx.emit('nlb.converging', nlb.name, { nlb: nlb.name });
-  tx.schedule('nlb', { type: 'CONVERGED' }, convergenceMs, 'nlb');
+  tx.schedule('nlb', { type: 'CONVERGED' }, CONVERGENCE_MS, 'nlb');
 }
 
 /** Returns the state that a host enters when Windows starts (B-19). */
-function stateAtStart({ retainSuspended, state, initialState }: NlbHost): NlbHostState {
+function stateAfterBoot({ retainSuspended, state, initialState }: NlbHost): NlbHostState {
   return retainSuspended === true && state === 'suspended' ? 'suspended' : initialState;
 }
 
@@ -42,11 +42,11 @@ function isMismatched(nlb: NlbCluster, live: readonly NodeId[]): boolean {
 /** Marks hosts on which Windows has stopped, and applies the initial state to restarted hosts (B-19). */
 function settleHosts(tx: Tx, nlb: NlbCluster): void {
   const hosts = nlb.hosts.map((host) => {
-    const runs = isRunning(tx.world, host.node);
+    const runs = isWindowsRunning(tx.world, host.node);
     if (!runs && !host.wentDown) return { ...host, wentDown: true };
-    return runs && host.wentDown ? { ...host, wentDown: false, state: stateAtStart(host) } : host;
+    return runs && host.wentDown ? { ...host, wentDown: false, state: stateAfterBoot(host) } : host;
   });
-  if (hosts.some((host, index) => host !== nlb.hosts[index])) change(tx, { hosts });
+  if (hosts.some((host, index) => host !== nlb.hosts[index])) patchNlb(tx, { hosts });
 }
 
 /**
@@ -58,18 +58,18 @@ export function settleNlb(tx: Tx): void {
   settleHosts(tx, tx.world.nlb);
   const { nlb } = tx.world;
   if (nlb === undefined || nlb.phase === 'missing') return;
-  const live = nlbLive(tx.world, nlb);
-  if (same(live, nlb.aim)) return;
-  const silent = nlb.hosts.some(
+  const live = listActiveNlbHosts(tx.world, nlb);
+  if (sameHosts(live, nlb.aim)) return;
+  const hasUnreachableHost = nlb.hosts.some(
     ({ node, state }) => state === 'started' && nlb.aim.includes(node) && !live.includes(node),
   );
-  if (!silent) {
-    converge(tx);
+  if (!hasUnreachableHost) {
+    startConvergence(tx);
     return;
   }
   tx.cancel('nlb', 'nlb');
-  change(tx, { phase: 'missing' });
-  tx.schedule('nlb', { type: 'MISSED' }, missedMs, 'nlb');
+  patchNlb(tx, { phase: 'missing' });
+  tx.schedule('nlb', { type: 'MISSED' }, HEARTBEAT_TIMEOUT_MS, 'nlb');
 }
 
 /** Sets a host's state. A draining host stops automatically when the drain period ends (B-24). */
@@ -77,12 +77,12 @@ export function setHostState(tx: Tx, node: NodeId, state: NlbHostState): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   tx.cancel('nlb', `drain:${node}`);
-  change(tx, { hosts: nlb.hosts.map((host) => (host.node === node ? { ...host, state } : host)) });
-  if (state === 'draining') tx.schedule('nlb', { type: 'DRAINED', node }, drainMs, `drain:${node}`);
+  patchNlb(tx, { hosts: nlb.hosts.map((host) => (host.node === node ? { ...host, state } : host)) });
+  if (state === 'draining') tx.schedule('nlb', { type: 'DRAINED', node }, DRAIN_MS, `drain:${node}`);
 }
 
 /** Updates one host's port rule settings and starts convergence (B-8). */
-export function changeHostPort(tx: Tx, { node }: NlbHost, entries: readonly NlbHostPort[]): void {
+export function updateHostPortSettings(tx: Tx, { node }: NlbHost, entries: readonly NlbHostPort[]): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   const hosts = nlb.hosts.map((host) => {
@@ -90,22 +90,22 @@ export function changeHostPort(tx: Tx, { node }: NlbHost, entries: readonly NlbH
     const others = (host.ports ?? []).filter(({ from }) => entries.every((entry) => entry.from !== from));
     return { ...host, ports: [...others, ...entries] };
   });
-  change(tx, { hosts });
-  converge(tx);
+  patchNlb(tx, { hosts });
+  startConvergence(tx);
 }
 
 /** Handles an NLB timer: the end of a drain, a heartbeat timeout or the end of convergence. */
-export function onNlb(tx: Tx, event: QueuedEvent): void {
+export function handleNlbEvent(tx: Tx, event: QueuedEvent): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
-  const live = nlbLive(tx.world, nlb);
+  const live = listActiveNlbHosts(tx.world, nlb);
   if (event.type === 'DRAINED') setHostState(tx, event.node as NodeId, 'stopped');
-  else if (event.type === 'MISSED' && same(live, nlb.map) && !isMismatched(nlb, live))
-    change(tx, { aim: nlb.map, phase: 'converged' });
-  else if (event.type === 'MISSED') converge(tx);
+  else if (event.type === 'MISSED' && sameHosts(live, nlb.map) && !isMismatched(nlb, live))
+    patchNlb(tx, { aim: nlb.map, phase: 'converged' });
+  else if (event.type === 'MISSED') startConvergence(tx);
   else if (!isMismatched(nlb, live)) {
     const map = nlb.aim.filter((node) => live.includes(node));
-    change(tx, { map, aim: map, phase: 'converged' });
+    patchNlb(tx, { map, aim: map, phase: 'converged' });
     tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: map.length });
   }
 }

@@ -1,8 +1,8 @@
 import type { NodeId } from '../core/ids.ts';
-import { nodeNamed } from '../core/tables.ts';
+import { findNodeByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { isRunning } from '../windows/computers.ts';
-import { wireOf } from '../windows/teams.ts';
+import { isWindowsRunning } from '../windows/computers.ts';
+import { nicSegment } from '../windows/nic-teams.ts';
 import type { NlbAction, NlbCluster, NlbHost, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
 
 /** The port rule that a new NLB cluster starts with (B-15). */
@@ -37,25 +37,30 @@ export type NlbHostStatus =
   | 'unreachable';
 
 /** Whether Windows is running on the host and its NLB adapter has a link. */
-function isThere(world: World, { node, nic }: NlbHost): boolean {
+function isHostReachable(world: World, { node, nic }: NlbHost): boolean {
   const row = world.entities.nic[nic];
-  return isRunning(world, node) && row !== undefined && wireOf(world, row) !== null;
+  return isWindowsRunning(world, node) && row !== undefined && nicSegment(world, row) !== null;
 }
 
 /** Returns the hosts that are started and reachable, in the order in which they were added. */
-export function nlbLive(world: World, nlb: NlbCluster): readonly NodeId[] {
-  return nlb.hosts.filter((host) => host.state === 'started' && isThere(world, host)).map(({ node }) => node);
+export function listActiveNlbHosts(world: World, nlb: NlbCluster): readonly NodeId[] {
+  return nlb.hosts
+    .filter((host) => host.state === 'started' && isHostReachable(world, host))
+    .map(({ node }) => node);
 }
 
-export function nlbStatus(world: World, nlb: NlbCluster, host: NlbHost): NlbHostStatus {
-  if (!isThere(world, host)) return 'unreachable';
+export function nlbHostStatus(world: World, nlb: NlbCluster, host: NlbHost): NlbHostStatus {
+  if (!isHostReachable(world, host)) return 'unreachable';
   if (host.state !== 'started') return host.state;
   if (host.rules !== undefined) return 'misconfigured';
   return nlb.map.includes(host.node) && nlb.phase !== 'converging' ? 'converged' : 'converging';
 }
 
 /** Returns the hosts included in the last convergence, highest priority first. */
-function mapByPriority(nlb: NlbCluster, priorityOf: (host: NlbHost) => number): readonly NlbHost[] {
+function convergedHostsByPriority(
+  nlb: NlbCluster,
+  priorityOf: (host: NlbHost) => number,
+): readonly NlbHost[] {
   return nlb.hosts
     .filter(({ node }) => nlb.map.includes(node))
     .toSorted((a, b) => priorityOf(a) - priorityOf(b));
@@ -67,12 +72,12 @@ export function ruleForPort(nlb: NlbCluster, port: number): NlbPortRule | undefi
 }
 
 /** Returns a host's settings for a port rule. If the host has no overrides, only `from` is set. */
-export function hostPort({ ports = [] }: NlbHost, { from }: NlbPortRule): NlbHostPort {
+export function getHostPortSettings({ ports = [] }: NlbHost, { from }: NlbPortRule): NlbHostPort {
   return ports.find((port) => port.from === from) ?? { from };
 }
 
 /** The load weight of a host that is configured for equal load (B-14). */
-const equalLoad = 50;
+const DEFAULT_LOAD_WEIGHT = 50;
 
 /** A host's share of connections, as a relative weight. */
 interface PortShare {
@@ -85,25 +90,28 @@ interface PortShare {
  * weight, sent to the host with the highest handling priority, or blocked. If no rule covers the port, the
  * host with the highest host priority receives them (B-12, B-14).
  */
-export function sharesForPort(nlb: NlbCluster, port: number): readonly PortShare[] {
+export function trafficSharesForPort(nlb: NlbCluster, port: number): readonly PortShare[] {
   const rule = ruleForPort(nlb, port);
-  const alone = (host: NlbHost | undefined): readonly PortShare[] =>
+  const singleHost = (host: NlbHost | undefined): readonly PortShare[] =>
     host === undefined ? [] : [{ node: host.node, weight: 1 }];
-  if (rule === undefined) return alone(mapByPriority(nlb, ({ priority }) => priority)[0]);
-  const isOpen = (host: NlbHost): boolean => hostPort(host, rule).closed === undefined;
+  if (rule === undefined) return singleHost(convergedHostsByPriority(nlb, ({ priority }) => priority)[0]);
+  const isOpen = (host: NlbHost): boolean => getHostPortSettings(host, rule).closed === undefined;
   if (rule.filtering === 'disabled') return [];
   if (rule.filtering === 'single')
-    return alone(
-      mapByPriority(nlb, (host) => hostPort(host, rule).handlingPriority ?? host.priority).find(isOpen),
+    return singleHost(
+      convergedHostsByPriority(
+        nlb,
+        (host) => getHostPortSettings(host, rule).handlingPriority ?? host.priority,
+      ).find(isOpen),
     );
   const loads = nlb.map.map((node) => {
     // A removed host keeps its share until the remaining hosts converge.
     const host = nlb.hosts.find((one) => one.node === node);
-    if (host === undefined) return equalLoad;
-    return isOpen(host) ? (hostPort(host, rule).load ?? equalLoad) : 0;
+    if (host === undefined) return DEFAULT_LOAD_WEIGHT;
+    return isOpen(host) ? (getHostPortSettings(host, rule).load ?? DEFAULT_LOAD_WEIGHT) : 0;
   });
-  const taken = loads.filter((load) => load > 0);
-  const isEqual = taken.every((load) => load === taken[0]);
+  const activeLoads = loads.filter((load) => load > 0);
+  const isEqual = activeLoads.every((load) => load === activeLoads[0]);
   return nlb.map
     .map((node, index) => ({ node, weight: isEqual ? Math.sign(loads[index] ?? 0) : (loads[index] ?? 0) }))
     .filter(({ weight }) => weight > 0);
@@ -114,52 +122,53 @@ export function sharesForPort(nlb: NlbCluster, port: number): readonly PortShare
  * connections fail, until the other hosts converge.
  */
 export function hostsForPort(nlb: NlbCluster, port: number): readonly NodeId[] {
-  return sharesForPort(nlb, port).map(({ node }) => node);
+  return trafficSharesForPort(nlb, port).map(({ node }) => node);
 }
 
-const totalOf = (shares: readonly PortShare[]): number => shares.reduce((sum, { weight }) => sum + weight, 0);
+const totalWeight = (shares: readonly PortShare[]): number =>
+  shares.reduce((sum, { weight }) => sum + weight, 0);
 
 /**
  * Returns the fraction (0 to 1) of new connections to a TCP port that a host handles. The result is 0 if the
  * host is unreachable or is not accepting new connections (B-24).
  */
-export function shareOfHost(world: World, nlb: NlbCluster, host: NlbHost, port: number): number {
-  const shares = sharesForPort(nlb, port);
+export function hostTrafficShare(world: World, nlb: NlbCluster, host: NlbHost, port: number): number {
+  const shares = trafficSharesForPort(nlb, port);
   const own = shares.filter(({ node }) => node === host.node);
-  const takes = host.state === 'started' && isThere(world, host);
-  return takes && own.length > 0 ? totalOf(own) / totalOf(shares) : 0;
+  const acceptsConnections = host.state === 'started' && isHostReachable(world, host);
+  return acceptsConnections && own.length > 0 ? totalWeight(own) / totalWeight(shares) : 0;
 }
 
 function isFrontEnd(world: World, { node }: NlbHost): boolean {
-  return world.frontEnds?.some((name) => nodeNamed(world, name)?.id === node) === true;
+  return world.frontEnds?.some((name) => findNodeByName(world, name)?.id === node) === true;
 }
 
 /** The port on which front-end servers provide Outlook Web Access (B-30). */
-const webPort = 443;
+const OWA_PORT = 443;
 
 /**
  * Returns the fraction of Outlook Web Access connections that fail, as `lost` divided by `of`. All
  * connections fail if no host responds (B-8, B-23).
  */
-export function lostWebShare(world: World): { readonly lost: number; readonly of: number } {
+export function lostWebTrafficFraction(world: World): { readonly lost: number; readonly of: number } {
   const { nlb } = world;
-  const shares = nlb === undefined ? [] : sharesForPort(nlb, webPort);
+  const shares = nlb === undefined ? [] : trafficSharesForPort(nlb, OWA_PORT);
   if (nlb === undefined || shares.length === 0) return { lost: 1, of: 1 };
-  const answering = nlb.hosts.filter(
+  const responding = nlb.hosts.filter(
     (host) =>
       (host.state === 'started' || host.state === 'draining') &&
-      isThere(world, host) &&
+      isHostReachable(world, host) &&
       isFrontEnd(world, host) &&
       world.entities.node[host.node]?.webHung !== true,
   );
   return {
-    lost: totalOf(shares.filter(({ node }) => answering.every((host) => host.node !== node))),
-    of: totalOf(shares),
+    lost: totalWeight(shares.filter(({ node }) => responding.every((host) => host.node !== node))),
+    of: totalWeight(shares),
   };
 }
 
 /** Finds an NLB host by its computer name. */
-export function nlbHostNamed(world: World, name: string): NlbHost | undefined {
-  const node = nodeNamed(world, name);
+export function findNlbHostByName(world: World, name: string): NlbHost | undefined {
+  const node = findNodeByName(world, name);
   return world.nlb?.hosts.find((host) => host.node === node?.id);
 }

@@ -1,12 +1,12 @@
-import { keptWith } from '../core/tables.ts';
+import { memoizeByIdentity } from '../core/tables.ts';
 import type { Entities, World } from '../core/world.ts';
-import { accountNamed } from '../windows/accounts.ts';
+import { findAccountByName } from '../windows/accounts.ts';
 import type { Account, ComputerNode } from '../windows/world.ts';
 import type { Resource } from './world.ts';
 
 /** Returns the Cluster service account, or undefined if there is no cluster. */
 export function serviceAccount(world: World): Account | undefined {
-  return world.cluster === null ? undefined : accountNamed(world, world.cluster.serviceAccount);
+  return world.cluster === null ? undefined : findAccountByName(world, world.cluster.serviceAccount);
 }
 
 /** Returns the quorum resource, or undefined if there is no cluster. */
@@ -14,7 +14,7 @@ export function quorumResource(world: World): Resource | undefined {
   return world.entities.resource[world.cluster?.quorumResource ?? 'res:'];
 }
 
-const membersOf = keptWith((table: Entities['node']) =>
+const membersOf = memoizeByIdentity((table: Entities['node']) =>
   (Object.values(table) as ComputerNode[])
     .filter((node) => node.clusterMember && node.nodeNumber !== null)
     .toSorted((a, b) => (a.nodeNumber ?? 0) - (b.nodeNumber ?? 0)),

@@ -1,18 +1,24 @@
 import type { SimTime } from '#kernel';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { agreedMembers, interfaceVerdict, isSplit, quorumOwner } from './connectivity.ts';
+import { agreedMembers, diagnoseInterface, hasUnreachableMembers, quorumOwner } from './connectivity.ts';
 import { members } from './members.ts';
-import { reachesQuorum } from './membership/quorum-actions.ts';
+import { canAccessQuorum } from './membership/quorum-actions.ts';
 import { quorumKind } from './membership/quorum-kind.ts';
-import { withoutQuorum } from './resources/core-resources.ts';
-import { canBeFoundIll, healthProblem } from './resources/health.ts';
+import { isFixQuorumMode } from './resources/core-resources.ts';
+import { canFailHealthCheck, predictHealthFailure } from './resources/health.ts';
 import { settleNetworks } from './settle-networks.ts';
-import { interfaceChart, isActive, resourceChart, resourceIn, resourceState } from './states.ts';
+import {
+  interfaceChartId,
+  isClusterServiceActive,
+  resourceChartId,
+  resourceIdFromChartId,
+  resourceState,
+} from './states.ts';
 import type { Resource } from './world.ts';
 
 /** Whether a CONNECTIVITY event is already queued for the statechart. */
-function isAsked(tx: Tx, chart: string): boolean {
+function hasQueuedConnectivityEvent(tx: Tx, chart: string): boolean {
   return tx.world.queue.some((item) => item.to === chart && item.event.type === 'CONNECTIVITY');
 }
 
@@ -20,10 +26,10 @@ function isAsked(tx: Tx, chart: string): boolean {
 function settleInterfaces(tx: Tx): void {
   for (const node of members(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
-      const chart = interfaceChart(node.id, network.id);
-      const { verdict, mediaLost } = interfaceVerdict(tx.world, node.id, network);
+      const chart = interfaceChartId(node.id, network.id);
+      const { verdict, mediaLost } = diagnoseInterface(tx.world, node.id, network);
       const seen = `${verdict}${mediaLost ? '!' : ''}`;
-      if (tx.world.charts[chart]?.context.seen !== seen && !isAsked(tx, chart))
+      if (tx.world.charts[chart]?.context.seen !== seen && !hasQueuedConnectivityEvent(tx, chart))
         tx.ask(chart, { type: 'CONNECTIVITY' });
     }
   }
@@ -31,8 +37,8 @@ function settleInterfaces(tx: Tx): void {
 
 function settleMembership(tx: Tx): void {
   const chart = tx.world.charts.membership;
-  if (chart !== undefined && chart.context.split !== isSplit(tx.world))
-    if (!isAsked(tx, 'membership')) tx.ask('membership', { type: 'CONNECTIVITY' });
+  if (chart !== undefined && chart.context.split !== hasUnreachableMembers(tx.world))
+    if (!hasQueuedConnectivityEvent(tx, 'membership')) tx.ask('membership', { type: 'CONNECTIVITY' });
 }
 
 /**
@@ -41,8 +47,9 @@ function settleMembership(tx: Tx): void {
  */
 function settleQuorum(tx: Tx): void {
   const owner = quorumOwner(tx.world);
-  if (owner === null || !isActive(tx.world, owner) || reachesQuorum(tx.world, owner)) return;
-  if (withoutQuorum(tx.world) || (quorumKind(tx.world) === 'mns' && isSplit(tx.world))) return;
+  if (owner === null || !isClusterServiceActive(tx.world, owner) || canAccessQuorum(tx.world, owner)) return;
+  if (isFixQuorumMode(tx.world) || (quorumKind(tx.world) === 'mns' && hasUnreachableMembers(tx.world)))
+    return;
   const waiting = tx.world.queue.some(
     (item) => item.to === 'cluster' && item.timerId === 'reservation' && item.event.node === owner,
   );
@@ -59,11 +66,11 @@ function settleQuorum(tx: Tx): void {
  * Returns the resources whose health may have changed. Avoids a full scan if the transaction changed only
  * groups and resource states.
  */
-function maybeIll(tx: Tx): readonly Resource[] {
+function resourcesToRecheck(tx: Tx): readonly Resource[] {
   const { resource } = tx.world.entities;
   const isSmall = tx.ranOnly('resource', 'group') && !tx.changedAround() && !tx.changedBeside('group');
   if (!isSmall) return rows(tx.world, 'resource');
-  return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIn(chart)] ?? []);
+  return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIdFromChartId(chart)] ?? []);
 }
 
 /**
@@ -72,21 +79,21 @@ function maybeIll(tx: Tx): readonly Resource[] {
  */
 function settleHealth(tx: Tx): void {
   const { world } = tx;
-  for (const resource of maybeIll(tx)) {
+  for (const resource of resourcesToRecheck(tx)) {
     const group = world.entities.group[resource.group];
     if (
       group === undefined ||
-      !canBeFoundIll(resource) ||
+      !canFailHealthCheck(resource) ||
       resourceState(world, resource.id) !== 'Online' ||
-      !isActive(world, group.owner)
+      !isClusterServiceActive(world, group.owner)
     )
       continue;
-    const ill = healthProblem(world, resource, group.owner);
-    if (ill !== null) planCheck(tx, resourceChart(resource.id), ill.noticedAt);
+    const failure = predictHealthFailure(world, resource, group.owner);
+    if (failure !== null) scheduleHealthCheck(tx, resourceChartId(resource.id), failure.noticedAt);
   }
 }
 
-function planCheck(tx: Tx, chart: string, at: SimTime): void {
+function scheduleHealthCheck(tx: Tx, chart: string, at: SimTime): void {
   const { queue, now } = tx.world;
   const planned = queue.find((item) => item.to === chart && item.timerId === 'health');
   if (planned?.at === at) return;
@@ -97,7 +104,7 @@ function planCheck(tx: Tx, chart: string, at: SimTime): void {
 /**
  * Whether the transaction could affect connectivity. Most do not, and checking every node pair is expensive.
  */
-function concernsNetworks(tx: Tx): boolean {
+function affectsConnectivity(tx: Tx): boolean {
   return (
     tx.ran('computer', 'clusterService', 'interface', 'membership') ||
     tx.changed('device', 'port', 'cable', 'node', 'nic', 'network') ||
@@ -112,7 +119,7 @@ function concernsNetworks(tx: Tx): boolean {
 export function settleCluster(tx: Tx): void {
   if (tx.world.cluster === null) return;
   if (tx.changed('nic') || tx.ran('clusterService', 'membership')) settleNetworks(tx);
-  if (concernsNetworks(tx)) {
+  if (affectsConnectivity(tx)) {
     settleInterfaces(tx);
     settleMembership(tx);
   }

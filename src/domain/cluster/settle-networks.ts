@@ -3,14 +3,14 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { networkAddress } from '../windows/network.ts';
-import { adoptNetworks, watchInterfaces } from './cluster-building.ts';
-import { nicOn, servingMembers } from './connectivity.ts';
+import { addDetectedNetworks, startInterfaceMonitoring } from './cluster-setup.ts';
+import { findNicOnNetwork, listOperationalMembers } from './connectivity.ts';
 import { members } from './members.ts';
-import { interfaceChart } from './states.ts';
+import { interfaceChartId } from './states.ts';
 import type { ClusterNetwork, ResourceParameters } from './world.ts';
 
 /** Finds the cluster network that matches the address and mask. */
-function networkAround(
+function findMatchingNetwork(
   world: World,
   { address = '', mask = '' }: ResourceParameters,
 ): ClusterNetwork | undefined {
@@ -22,9 +22,9 @@ function networkAround(
  * Moves an IP Address resource from its assigned network to the one that matches its subnet, if any. After a
  * subnet mask change, the user therefore has to correct only the mask (I-4).
  */
-export function findSubnet(tx: Tx, id: ResourceId): void {
+export function rebindAddressToNetwork(tx: Tx, id: ResourceId): void {
   const { parameters } = tx.get('resource', id);
-  const network = networkAround(tx.world, parameters)?.id;
+  const network = findMatchingNetwork(tx.world, parameters)?.id;
   if (parameters.network !== undefined && network !== undefined && network !== parameters.network)
     tx.patch('resource', id, { parameters: { ...parameters, network } });
 }
@@ -33,8 +33,8 @@ export function findSubnet(tx: Tx, id: ResourceId): void {
 function dropNetworks(tx: Tx): void {
   const nodes = members(tx.world);
   for (const network of rows(tx.world, 'network')) {
-    if (nodes.some(({ id }) => nicOn(tx.world, id, network) !== undefined)) continue;
-    for (const { id } of nodes) tx.setChart(interfaceChart(id, network.id), null);
+    if (nodes.some(({ id }) => findNicOnNetwork(tx.world, id, network) !== undefined)) continue;
+    for (const { id } of nodes) tx.setChart(interfaceChartId(id, network.id), null);
     tx.remove('network', network.id);
     tx.emit('network.gone', network.id, { network: network.name });
   }
@@ -42,16 +42,16 @@ function dropNetworks(tx: Tx): void {
 
 /** Synchronizes the cluster networks with the nodes' adapters. Changes take effect immediately (I-1). */
 export function settleNetworks(tx: Tx): void {
-  const serving = servingMembers(tx.world);
+  const serving = listOperationalMembers(tx.world);
   if (serving.length === 0) return;
   dropNetworks(tx);
-  const found = adoptNetworks(
+  const found = addDetectedNetworks(
     tx,
     serving.map((node) => tx.get('node', node).name),
   );
   for (const { id, name } of found) tx.emit('network.found', id, { network: name });
-  watchInterfaces(tx);
+  startInterfaceMonitoring(tx);
   for (const { id, parameters } of rows(tx.world, 'resource'))
     if (parameters.network !== undefined && tx.find('network', parameters.network) === undefined)
-      findSubnet(tx, id); // I-9; if no network matches, an administrator must fix it (I-3)
+      rebindAddressToNetwork(tx, id); // I-9; if no network matches, an administrator must fix it (I-3)
 }

@@ -1,4 +1,4 @@
-import { chartPath } from '../core/charts.ts';
+import { chartStatePath } from '../core/charts.ts';
 import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
 import { resourcesOf } from './resources/resources.ts';
@@ -25,23 +25,23 @@ export type InterfaceState = 'Up' | 'Failed' | 'Unreachable' | 'Unavailable';
 export function nodeState(world: World, node: NodeId): NodeState {
   const agreed = (world.charts.membership?.context.members ?? []) as readonly NodeId[];
   if (agreed.includes(node)) return world.entities.node[node]?.paused === true ? 'Paused' : 'Up';
-  return chartPath(world, `clussvc:${node}`) === 'joining' ? 'Joining' : 'Down';
+  return chartStatePath(world, `clussvc:${node}`) === 'joining' ? 'Joining' : 'Down';
 }
 
 /**
  * Whether the node's Cluster service is running as a member, regardless of the state that the cluster
  * reports.
  */
-export function isActive(world: World, node: NodeId): boolean {
-  const path = chartPath(world, `clussvc:${node}`);
+export function isClusterServiceActive(world: World, node: NodeId): boolean {
+  const path = chartStatePath(world, `clussvc:${node}`);
   return path === 'up' || path === 'paused' || path === 'hung' || path === 'stopping';
 }
 
-export function resourceChart(resource: ResourceId): string {
+export function resourceChartId(resource: ResourceId): string {
   return `resource:${resource}`;
 }
 
-export function resourceIn(chart: string): ResourceId {
+export function resourceIdFromChartId(chart: string): ResourceId {
   return chart.slice('resource:'.length) as ResourceId;
 }
 
@@ -54,14 +54,14 @@ const resourceStates: Readonly<Record<string, ResourceState>> = {
 };
 
 /** Converts a statechart path to the resource state shown in Cluster Administrator. */
-export function stateOfPath(path: string): ResourceState {
+export function resourceStateFromPath(path: string): ResourceState {
   const dot = path.indexOf('.');
   return resourceStates[dot === -1 ? path : path.slice(0, dot)] ?? 'Offline';
 }
 
 /** Returns the resource state shown in Cluster Administrator. */
 export function resourceState(world: World, resource: ResourceId): ResourceState {
-  return stateOfPath(chartPath(world, resourceChart(resource)));
+  return resourceStateFromPath(chartStatePath(world, resourceChartId(resource)));
 }
 
 /**
@@ -77,17 +77,17 @@ export function groupState(world: World, group: Group): GroupState {
 }
 
 /** Whether the group is being moved, brought online or taken offline. */
-export function groupBusy(world: World, group: GroupId): boolean {
-  return chartPath(world, `group:${group}`) !== 'idle';
+export function isGroupBusy(world: World, group: GroupId): boolean {
+  return chartStatePath(world, `group:${group}`) !== 'idle';
 }
 
 /**
  * Whether the group is going offline or moving to another node. Its resources cannot start in the meantime.
  */
-export function groupLeaves(world: World, group: GroupId): boolean {
-  return ['movingOff', 'goingOffline', 'givingUp'].includes(chartPath(world, `group:${group}`));
+export function isGroupStopping(world: World, group: GroupId): boolean {
+  return ['movingOff', 'goingOffline', 'givingUp'].includes(chartStatePath(world, `group:${group}`));
 }
 
-export function interfaceChart(node: NodeId, network: NetworkId): string {
+export function interfaceChartId(node: NodeId, network: NetworkId): string {
   return `interface:${node}|${network}`;
 }

@@ -24,11 +24,11 @@ export interface Cluster {
   /** The voting nodes in `forceQuorum` mode (Q-38). */
   readonly forcedNodes: readonly NodeId[];
   /** Resource type overrides by type name. Absent if there are none. */
-  readonly resourceTypes?: Readonly<Record<string, ResourceTypeEntry>>;
+  readonly resourceTypes?: Readonly<Record<string, ResourceTypeOverrides>>;
 }
 
 /** Settings that override a resource type's defaults (R-31, R-32, C-5). */
-export interface ResourceTypeEntry {
+export interface ResourceTypeOverrides {
   readonly description?: string;
   readonly looksAliveMs?: number;
   readonly isAliveMs?: number;
@@ -58,7 +58,7 @@ export interface ClusterNetwork {
 }
 
 /** A group's failback policy (P-3, P-4). `from` and `to` are hours (0 to 23) in the cluster's local time. */
-export type Failback =
+export type FailbackPolicy =
   | { readonly kind: 'prevent' }
   | { readonly kind: 'immediate' }
   | { readonly kind: 'window'; readonly from: number; readonly to: number };
@@ -76,7 +76,7 @@ export interface Group {
   readonly failoverThreshold: number;
   /** In hours, as on the property sheet (P-2). */
   readonly failoverPeriodHours: number;
-  readonly failback: Failback;
+  readonly failback: FailbackPolicy;
   readonly antiAffinityClasses: readonly string[];
   /** The times of recent failovers (P-8, P-10). Entries older than the failover period are dropped. */
   readonly failovers: readonly SimTime[];
@@ -116,7 +116,7 @@ export type ResourceTypeName =
   | 'Microsoft Exchange IMAP4 Server Instance';
 
 /** Overrides for a scripted resource's normal behavior. */
-export interface ResourceBehaviour {
+export interface ScriptedResourceBehavior {
   readonly onlineAfterMs?: number;
   /** The interval between status reports while pending (R-47). If absent, it sends none. */
   readonly reportsEveryMs?: number;
@@ -128,7 +128,7 @@ export interface ResourceBehaviour {
 }
 
 /** A fault in an online resource's process. Restarting the process clears it. */
-export type Ailment =
+export type ResourceProcessFault =
   /** The process is running but unhealthy. `seenBy` is the check that detects it (R-31, R-32, R-34). */
   | { readonly kind: 'sick'; readonly seenBy: 'looksAlive' | 'isAlive' }
   /** The process has exited unexpectedly. */
@@ -195,8 +195,8 @@ export interface Resource {
   /** The times of the failures that count toward the restart threshold (R-49). */
   readonly failures: readonly SimTime[];
   readonly parameters: ResourceParameters;
-  readonly behaviour: ResourceBehaviour | null;
-  readonly ailment: Ailment | null;
+  readonly behaviour: ScriptedResourceBehavior | null;
+  readonly ailment: ResourceProcessFault | null;
   /**
    * The Exchange IsAlive timeout that was read when the resource last came online (E-42), or null for the
    * default.

@@ -2,7 +2,7 @@
  * Parses an IPv4 address into octets, or returns null. Rejects leading zeros, which Windows sometimes treats
  * as octal.
  */
-export function parseQuad(text: string): readonly [number, number, number, number] | null {
+export function parseIpv4(text: string): readonly [number, number, number, number] | null {
   const parts = text.split('.');
   if (parts.length !== 4) return null;
   const numbers: number[] = [];
@@ -19,16 +19,16 @@ export function parseQuad(text: string): readonly [number, number, number, numbe
  * Caches parsed addresses, because a few dozen are compared repeatedly. The limit keeps user input from
  * accumulating.
  */
-const knownBits = new Map<string, number | null>();
-const knownAtMost = 1_000;
+const bitsCache = new Map<string, number | null>();
+const MAX_CACHE_SIZE = 1_000;
 
 function toBits(text: string): number | null {
-  const known = knownBits.get(text);
-  if (known !== undefined) return known;
-  const quad = parseQuad(text);
+  const cached = bitsCache.get(text);
+  if (cached !== undefined) return cached;
+  const quad = parseIpv4(text);
   const bits = quad === null ? null : ((quad[0] << 24) | (quad[1] << 16) | (quad[2] << 8) | quad[3]) >>> 0;
-  if (knownBits.size >= knownAtMost) knownBits.clear();
-  knownBits.set(text, bits);
+  if (bitsCache.size >= MAX_CACHE_SIZE) bitsCache.clear();
+  bitsCache.set(text, bits);
   return bits;
 }
 
@@ -63,7 +63,7 @@ export function networkAddress(address: string, mask: string): string {
 }
 
 /** Whether the address is neither the subnet's network address nor its broadcast address. */
-export function isHostOf(address: string, mask: string): boolean {
+export function isUsableHostAddress(address: string, mask: string): boolean {
   const host = toBits(address);
   const bits = toBits(mask);
   if (host === null || bits === null) return false;

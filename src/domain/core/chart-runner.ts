@@ -1,11 +1,11 @@
-import { type ChartStep, invariant, pathOf, type QueuedEvent, startChart, stepChart } from '#kernel';
+import { type ChartStep, invariant, type QueuedEvent, startChart, stepChart, toStatePath } from '#kernel';
 import type { MachineSpec } from './machine-spec.ts';
 import type { Tx } from './tx.ts';
 
 /** Resolves a named delay to milliseconds. Null means that the timer never fires. */
 function delayOf(tx: Tx, spec: MachineSpec, chartId: string, name: string): number | null {
-  const own = spec.delays?.[name];
-  if (own !== undefined) return own(tx, chartId);
+  const override = spec.delays?.[name];
+  if (override !== undefined) return override(tx, chartId);
   const value = (tx.world.timing as unknown as Record<string, unknown>)[name];
   invariant(typeof value === 'number', `unknown delay ${name}`);
   return value;
@@ -24,20 +24,20 @@ function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStep, 
       run(tx, chartId, effect.params);
     }
   }
-  const to = pathOf(step.state.value);
+  const to = toStatePath(step.state.value);
   if (from !== to) spec.onChange?.(tx, chartId, from, to);
 }
 
 /** Creates a statechart instance in its initial state and runs its entry effects. */
-export function beginChart(tx: Tx, chartId: string, spec: MachineSpec, input?: unknown): void {
+export function spawnStatechart(tx: Tx, chartId: string, spec: MachineSpec, input?: unknown): void {
   applyStep(tx, spec, chartId, startChart(spec.machine, input), '');
 }
 
 /** Delivers an event to a statechart with the current guard inputs. Unhandled events are ignored. */
-export function deliverToChart(tx: Tx, chartId: string, spec: MachineSpec, event: QueuedEvent): void {
+export function deliverStatechartEvent(tx: Tx, chartId: string, spec: MachineSpec, event: QueuedEvent): void {
   const chart = tx.world.charts[chartId];
   if (chart === undefined) return;
   const facts = spec.facts(tx.world, chartId);
   const step = stepChart(spec.machine, chart, { ...event, facts } as QueuedEvent);
-  if (step.changed || step.effects.length > 0) applyStep(tx, spec, chartId, step, pathOf(chart.value));
+  if (step.changed || step.effects.length > 0) applyStep(tx, spec, chartId, step, toStatePath(chart.value));
 }

@@ -1,8 +1,8 @@
-import { pathOf } from '#kernel';
+import { toStatePath } from '#kernel';
 import type { World } from './world.ts';
 
 /** Returns a statechart's current state as a dotted path, or an empty string if the chart does not exist. */
-export function chartPath(world: World, id: string): string {
+export function chartStatePath(world: World, id: string): string {
   const chart = world.charts[id];
-  return chart === undefined ? '' : pathOf(chart.value);
+  return chart === undefined ? '' : toStatePath(chart.value);
 }

@@ -1,45 +1,47 @@
 import { z } from 'zod/mini';
 import type { PortId } from './ids.ts';
-import { type ReasonCode, type ReasonParams, refused, type Verdict } from './reasons.ts';
+import { type ReasonCode, type ReasonParams, rejectedVerdict, type Verdict } from './reasons.ts';
 
 /** The result of a check: a rejection, or null if the check passed. */
-export type Refusal = Extract<Verdict, { ok: false }> | null;
+export type Rejection = Extract<Verdict, { ok: false }> | null;
 
 /** Returns a rejection if the condition is true, or null otherwise. */
-export function refuseIf(condition: boolean, reason: ReasonCode, params: ReasonParams = {}): Refusal {
-  return condition ? (refused(reason, params) as Refusal) : null;
+export function rejectIf(condition: boolean, reason: ReasonCode, params: ReasonParams = {}): Rejection {
+  return condition ? (rejectedVerdict(reason, params) as Rejection) : null;
 }
 
 /**
  * Returns the first rejection, or allows the command if all checks pass. List checks in the order in which
  * the real product reports errors.
  */
-export function judge(checks: readonly (() => Refusal)[]): Verdict {
+export function runChecks(checks: readonly (() => Rejection)[]): Verdict {
   for (const check of checks) {
-    const refusal = check();
-    if (refusal !== null) return refusal;
+    const rejection = check();
+    if (rejection !== null) return rejection;
   }
   return { ok: true, warnings: [] };
 }
 
 /** Rejects a name that is blank, is too long or contains invalid characters. */
-export function goodName(name: string, longest = 100): Refusal {
+export function checkNameValid(name: string, longest = 100): Rejection {
   return (
-    refuseIf(name.trim() === '', 'name.empty') ??
-    refuseIf(name.length > longest, 'name.tooLong', { longest }) ??
-    refuseIf(/["*?<>|\\]/.test(name), 'name.invalidCharacters', { name })
+    rejectIf(name.trim() === '', 'name.empty') ??
+    rejectIf(name.length > longest, 'name.tooLong', { longest }) ??
+    rejectIf(/["*?<>|\\]/.test(name), 'name.invalidCharacters', { name })
   );
 }
 
 /** Returns a value that the command's `query` has already verified. Throws if it is undefined. */
-export function must<T>(row: T | undefined): T {
+export function assertDefined<T>(row: T | undefined): T {
   if (row === undefined) throw new Error('a required value is missing; validate the command first');
   return row;
 }
 
 /** The schema for a port ID such as `NODE1/nic1`. The command's `query` checks that the port exists. */
-export const portField = z.string().check(z.minLength(1)) as z.ZodMiniType<string> as z.ZodMiniType<PortId>;
+export const portIdSchema = z
+  .string()
+  .check(z.minLength(1)) as z.ZodMiniType<string> as z.ZodMiniType<PortId>;
 
 /** Builds the schema for a command whose only field is a nonempty name. */
-export const nameOnly = <K extends string>(key: K) =>
+export const singleNameSchema = <K extends string>(key: K) =>
   z.strictObject({ [key]: z.string().check(z.minLength(1)) } as Record<K, z.ZodMiniString>);

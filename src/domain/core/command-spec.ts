@@ -12,7 +12,7 @@ export interface AnyCommand {
 }
 
 /** A command's fields without `type`. Jobs store these as their payload. */
-export type FieldsOf<C extends AnyCommand> = Omit<C, 'type'>;
+export type CommandPayload<C extends AnyCommand> = Omit<C, 'type'>;
 
 /** The type that a schema outputs for `T`, in which optional fields can also be undefined. */
 type Parsed<T> = T extends readonly (infer E)[]

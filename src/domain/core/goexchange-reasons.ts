@@ -1,5 +1,5 @@
 /** Rejection and warning codes for GOexchange commands and for stores under GOexchange maintenance. */
-export const goExchangeReasons = [
+export const goExchangeReasonCodes = [
   'store.inMaintenance',
   'store.damaged',
   'goexchange.notInstalled',

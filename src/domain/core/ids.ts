@@ -51,6 +51,6 @@ export const portId = (device: string, port: string): PortId => `${device}/${por
 export const nicId = (port: PortId): NicId => `nic:${port}`;
 
 /** Returns the name in a node or device ID. These entities cannot be renamed. */
-export function nameOf(id: NodeId | DeviceId): string {
+export function nameFromId(id: NodeId | DeviceId): string {
   return id.slice(id.indexOf(':') + 1);
 }

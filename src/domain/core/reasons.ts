@@ -1,4 +1,4 @@
-import { goExchangeReasons } from './goexchange-reasons.ts';
+import { goExchangeReasonCodes } from './goexchange-reasons.ts';
 
 /**
  * Codes for command rejections and warnings. `content` maps each to a message and fills in its parameters.
@@ -348,7 +348,7 @@ export const reasonCodes = [
   'exchange.notFullAdministrator',
   'exchange.lastFullAdministrator',
   'exchange.alreadyDelegated',
-  ...goExchangeReasons,
+  ...goExchangeReasonCodes,
   // faults
   'fault.noTarget',
   'fault.mendedByHand',
@@ -380,9 +380,9 @@ export type Verdict =
   | { readonly ok: false; readonly reason: ReasonCode; readonly params: ReasonParams };
 
 /** The verdict that allows a command without warnings. */
-export const allowed: Verdict = { ok: true, warnings: [] };
+export const allowedVerdict: Verdict = { ok: true, warnings: [] };
 
 /** Creates a verdict that rejects a command. */
-export function refused(reason: ReasonCode, params: ReasonParams = {}): Verdict {
+export function rejectedVerdict(reason: ReasonCode, params: ReasonParams = {}): Verdict {
   return { ok: false, reason, params };
 }

@@ -7,18 +7,18 @@ import type { Entities, EntityKind, World } from './world.ts';
 type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
 
 /** Memoizes a function of an immutable table. Each result is cached until its table is garbage-collected. */
-export function keptWith<T extends object, R>(compute: (table: T) => R): (table: T) => R {
-  const kept = new WeakMap<T, { readonly result: R }>();
+export function memoizeByIdentity<T extends object, R>(compute: (table: T) => R): (table: T) => R {
+  const cache = new WeakMap<T, { readonly result: R }>();
   return (table) => {
-    const known = kept.get(table);
-    if (known !== undefined) return known.result;
+    const cached = cache.get(table);
+    if (cached !== undefined) return cached.result;
     const result = compute(table);
-    kept.set(table, { result });
+    cache.set(table, { result });
     return result;
   };
 }
 
-const rowsOf = keptWith((table: object): readonly unknown[] => Object.values(table));
+const rowsOf = memoizeByIdentity((table: object): readonly unknown[] => Object.values(table));
 
 /** Returns all rows of a table in insertion order. */
 export function rows<K extends EntityKind>(world: World, kind: K): readonly Row<K>[] {
@@ -35,20 +35,22 @@ function byName<K extends EntityKind>(world: World, kind: K, name: string): Row<
   return rows(world, kind).find((row) => sameName((row as { name: string }).name, name));
 }
 
-export const nodeNamed = (world: World, name: string): ComputerNode | undefined =>
+export const findNodeByName = (world: World, name: string): ComputerNode | undefined =>
   byName(world, 'node', name);
 
-export const deviceNamed = (world: World, name: string): Device | undefined => byName(world, 'device', name);
+export const findDeviceByName = (world: World, name: string): Device | undefined =>
+  byName(world, 'device', name);
 
-export const groupNamed = (world: World, name: string): Group | undefined => byName(world, 'group', name);
+export const findGroupByName = (world: World, name: string): Group | undefined =>
+  byName(world, 'group', name);
 
-export const resourceNamed = (world: World, name: string): Resource | undefined =>
+export const findResourceByName = (world: World, name: string): Resource | undefined =>
   byName(world, 'resource', name);
 
-export const networkNamed = (world: World, name: string): ClusterNetwork | undefined =>
+export const findNetworkByName = (world: World, name: string): ClusterNetwork | undefined =>
   byName(world, 'network', name);
 
-export const evsNamed = (world: World, name: string): ExchangeVirtualServer | undefined =>
+export const findEvsByName = (world: World, name: string): ExchangeVirtualServer | undefined =>
   byName(world, 'evs', name);
 
 /** Returns a device's ports in panel order. */
@@ -61,12 +63,12 @@ export function cableAt(world: World, port: string): Cable | undefined {
   return rows(world, 'cable').find((cable) => cable.from === port || cable.to === port);
 }
 
-export function diskWithLetter(world: World, letter: string): Disk | undefined {
+export function findDiskByLetter(world: World, letter: string): Disk | undefined {
   if (letter === '') return undefined;
   return rows(world, 'disk').find((disk) => disk.volume !== null && sameName(disk.volume.letter, letter));
 }
 
 /** Returns the highest existing serial number plus one. */
-export function nextSerial(among: readonly { readonly serial: number }[]): number {
-  return among.reduce((highest, { serial }) => Math.max(highest, serial), 0) + 1;
+export function nextSerial(existing: readonly { readonly serial: number }[]): number {
+  return existing.reduce((highest, { serial }) => Math.max(highest, serial), 0) + 1;
 }

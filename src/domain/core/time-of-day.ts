@@ -1,12 +1,12 @@
 import { hours, minutes } from '#kernel';
-import { type Refusal, refuseIf } from './checks.ts';
+import { type Rejection, rejectIf } from './checks.ts';
 import type { World } from './world.ts';
 
 const timeOfDay = /^([01]\d|2[0-3]):([0-5]\d)$/;
 const dayMs = hours(24);
 
 /** Returns the milliseconds until the next occurrence of an `HH:MM` time, or null if the text is invalid. */
-export function untilTimeOfDay(world: World, text: string): number | null {
+export function msUntilTimeOfDay(world: World, text: string): number | null {
   const found = timeOfDay.exec(text);
   if (found === null) return null;
   const wanted = hours(Number(found[1])) + minutes(Number(found[2]));
@@ -15,7 +15,7 @@ export function untilTimeOfDay(world: World, text: string): number | null {
 }
 
 /** Checks that an optional time of day is in 24-hour `HH:MM` format. */
-export function timeRefusal(world: World, time: string | undefined): Refusal {
-  const isWrong = time !== undefined && untilTimeOfDay(world, time) === null;
-  return refuseIf(isWrong, 'time.invalid', { time: time ?? '' });
+export function checkTimeOfDay(world: World, time: string | undefined): Rejection {
+  const isWrong = time !== undefined && msUntilTimeOfDay(world, time) === null;
+  return rejectIf(isWrong, 'time.invalid', { time: time ?? '' });
 }

@@ -2,23 +2,23 @@ import {
   after,
   type ChartState,
   cancelTimer,
-  drawBetween,
+  drawRandomBetween,
   enqueue,
   invariant,
-  lanes,
   ms,
   type QueuedEvent,
+  queuePriorities,
 } from '#kernel';
 import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster } from '../cluster/world.ts';
-import type { IssuedLicence } from '../goexchange/world.ts';
+import type { IssuedLicense } from '../goexchange/world.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
 import type { Directory } from '../windows/world.ts';
 import type { Cause, DomainEvent, Severity } from './domain-event.ts';
 import type { DomainEventData, DomainEventType } from './event-types.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { NetworkEnvironment } from './network-environment.ts';
 import type { Entities, EntityKind, World } from './world.ts';
 
 type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
@@ -29,7 +29,7 @@ type Key<K extends EntityKind> = keyof Entities[K] & string;
  * the batch. Without this, every transition would copy all statechart states, which is slow in large
  * clusters.
  */
-export class OwnTables {
+export class CopyOnWriteTables {
   private charts: Record<string, ChartState> | null = null;
   private rng: Record<string, number> | null = null;
   private events: DomainEvent[] | null = null;
@@ -77,10 +77,10 @@ export class Tx {
 
   private readonly before: World;
   private readonly stepped = new Map<string, Set<string>>();
-  private readonly own: OwnTables;
+  private readonly own: CopyOnWriteTables;
 
   /** `own` holds the tables that earlier transactions in the same batch have already copied. */
-  constructor(world: World, cause: Cause, own = new OwnTables()) {
+  constructor(world: World, cause: Cause, own = new CopyOnWriteTables()) {
     this.world = world;
     this.before = world;
     this.cause = cause;
@@ -171,7 +171,7 @@ export class Tx {
   }
 
   /** Replaces the list of GOexchange licenses issued to servers. */
-  setIssuedLicences(issuedLicences: readonly IssuedLicence[]): void {
+  setIssuedLicences(issuedLicences: readonly IssuedLicense[]): void {
     this.world = { ...this.world, issuedLicences };
     this.touched = true;
   }
@@ -183,7 +183,7 @@ export class Tx {
   }
 
   /** Updates fields in the network environment. */
-  setSurroundings(fields: Partial<Surroundings>): void {
+  setSurroundings(fields: Partial<NetworkEnvironment>): void {
     this.world = { ...this.world, surroundings: { ...this.world.surroundings, ...fields } };
     this.touched = true;
   }
@@ -208,7 +208,7 @@ export class Tx {
   setChart(id: string, state: ChartState | null): void {
     this.touched = true;
     const machine = (state ?? this.world.charts[id])?.machine;
-    if (machine !== undefined) this.note(machine, id);
+    if (machine !== undefined) this.recordChartChange(machine, id);
     const charts = this.own.chartsOf(this.world);
     if (state !== null) {
       charts[id] = state;
@@ -219,7 +219,7 @@ export class Tx {
     this.world = { ...this.world, charts, queue: this.world.queue.filter((item) => item.to !== id) };
   }
 
-  private note(machine: string, chart: string): void {
+  private recordChartChange(machine: string, chart: string): void {
     const known = this.stepped.get(machine);
     if (known === undefined) this.stepped.set(machine, new Set([chart]));
     else known.add(chart);
@@ -258,19 +258,19 @@ export class Tx {
    * work in progress.
    */
   ask(to: string, event: QueuedEvent): void {
-    this.push(to, event, 0, lanes.ask);
+    this.push(to, event, 0, queuePriorities.ask);
   }
 
   /** Queues an event after a delay. Pass a `timerId` to be able to cancel it. */
   schedule(to: string, event: QueuedEvent, delayMs: number, timerId?: string): void {
-    this.push(to, event, delayMs, lanes.timer, timerId);
+    this.push(to, event, delayMs, queuePriorities.timer, timerId);
   }
 
   /**
    * Queues a fault injection with its own root cause. It runs before other events with the same timestamp.
    */
   scheduleInjection(to: string, event: QueuedEvent, delayMs: number, cause: Cause): void {
-    this.push(to, event, delayMs, lanes.injection, undefined, cause);
+    this.push(to, event, delayMs, queuePriorities.injection, undefined, cause);
   }
 
   /** Cancels a scheduled event. */
@@ -281,7 +281,7 @@ export class Tx {
   /** Returns a random integer in the range, from the named seeded stream. */
   draw(stream: string, [low, high]: readonly [number, number]): number {
     const rng = this.own.rngOf(this.world);
-    const next = drawBetween(rng[stream], this.world.seed, stream, low, high);
+    const next = drawRandomBetween(rng[stream], this.world.seed, stream, low, high);
     rng[stream] = next.state;
     this.world = { ...this.world, rng };
     return next.value;

@@ -3,7 +3,7 @@ import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster, ClusterNetwork, Group, Resource } from '../cluster/world.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
 import type { ExchangeVirtualServer, Mailboxes } from '../exchange/world.ts';
-import type { BoughtLicences, IssuedLicence } from '../goexchange/world.ts';
+import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
 import type { Goal, PlannedFault } from '../run/goal.ts';
@@ -33,7 +33,7 @@ import type {
   PortId,
   ResourceId,
 } from './ids.ts';
-import type { Surroundings } from './surroundings.ts';
+import type { NetworkEnvironment } from './network-environment.ts';
 import type { TimingProfile } from './timing.ts';
 
 /** The world's entity tables. They are immutable plain data that only commands, timers and faults replace. */
@@ -78,7 +78,7 @@ export interface World {
   readonly charts: Readonly<Record<string, ChartState>>;
   readonly queue: readonly QueueItem[];
   readonly directory: Directory;
-  readonly surroundings: Surroundings;
+  readonly surroundings: NetworkEnvironment;
   readonly cluster: Cluster | null;
   /** The number of users whose mailboxes are assigned to the first EVS that is created. */
   readonly mailUsers: number;
@@ -98,9 +98,9 @@ export interface World {
   /** The available Windows service pack CDs, if any. */
   readonly servicePacks?: readonly ServicePack[];
   /** The GOexchange licenses that the company owns. Absent means unlimited. */
-  readonly boughtLicences?: BoughtLicences;
+  readonly boughtLicences?: PurchasedLicenses;
   /** The licenses issued to servers. Absent until GOexchange is first installed. */
-  readonly issuedLicences?: readonly IssuedLicence[];
+  readonly issuedLicences?: readonly IssuedLicense[];
   readonly goal: Goal;
   readonly ledger: Ledger;
   readonly events: readonly DomainEvent[];

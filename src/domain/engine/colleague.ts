@@ -1,19 +1,19 @@
 import type { QueuedEvent } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
-import { type Command, specOf } from './command-specs.ts';
+import { type Command, getCommandSpec } from './command-specs.ts';
 import { queryCommand } from './query-command.ts';
 
 /** A queued event that runs a colleague's scripted command. */
-interface Act extends QueuedEvent {
+interface ColleagueActionEvent extends QueuedEvent {
   readonly id: FaultId;
   readonly command: Command;
 }
 
 /** Runs a colleague's command with the usual validation. A rejected command is ignored. */
-export function colleagueActs(tx: Tx, event: QueuedEvent): void {
-  const { id, command } = event as Act;
+export function runColleagueAction(tx: Tx, event: QueuedEvent): void {
+  const { id, command } = event as ColleagueActionEvent;
   if (!queryCommand(tx.world, command).ok) return;
   tx.emit('colleague.acted', id, { fault: id, command: command.type }, 'debug');
-  specOf(command.type).execute(tx, command as never);
+  getCommandSpec(command.type).execute(tx, command as never);
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import english from 'zod/v4/locales/en.js';
-import { type Actor, err, invariant, nearest, ok, type Result } from '#kernel';
+import { type Actor, err, findClosestMatch, invariant, ok, type Result } from '#kernel';
 import { addNlbHost } from '../balancing/commands/add-nlb-host.ts';
 import { controlNlbHost } from '../balancing/commands/control-nlb-host.ts';
 import { controlNlbPort } from '../balancing/commands/control-nlb-port.ts';
@@ -301,7 +301,7 @@ export type Command = CommandOf<CommandType>;
 z.config(english());
 
 /** Returns the spec for a command type that is known only at run time. */
-export function specOf(type: CommandType): CommandSpec<never> {
+export function getCommandSpec(type: CommandType): CommandSpec<never> {
   const spec = commandSpecs[type];
   invariant(spec !== undefined, `unknown command ${type}`);
   return spec as unknown as CommandSpec<never>;
@@ -310,17 +310,17 @@ export function specOf(type: CommandType): CommandSpec<never> {
 const schemas = new Map<CommandType, ReturnType<CommandSpec<never>['schema']>>();
 
 /** Returns a command's schema. Schemas are cached because a replay parses thousands of commands. */
-function schemaOf(type: CommandType): ReturnType<CommandSpec<never>['schema']> {
+function getCommandSchema(type: CommandType): ReturnType<CommandSpec<never>['schema']> {
   const known = schemas.get(type);
   if (known !== undefined) return known;
-  const made = specOf(type).schema();
-  schemas.set(type, made);
-  return made;
+  const created = getCommandSpec(type).schema();
+  schemas.set(type, created);
+  return created;
 }
 
 /** Whether the actor is allowed to issue commands of this type. */
-export function mayGive(actor: Actor, type: CommandType): boolean {
-  const { by } = specOf(type);
+export function canIssueCommand(actor: Actor, type: CommandType): boolean {
+  const { by } = getCommandSpec(type);
   return by === undefined || by.some((one) => one === actor);
 }
 
@@ -335,21 +335,21 @@ export interface CommandError {
   readonly expected: string;
 }
 
-function explain(type: CommandType, issue: z.core.$ZodIssue): CommandError {
+function toCommandError(type: CommandType, issue: z.core.$ZodIssue): CommandError {
   const path = issue.path.map(String).join('.');
   if (issue.code !== 'unrecognized_keys') return { path, message: issue.message, expected: '' };
   const [key = ''] = issue.keys;
-  const schema = schemaOf(type);
+  const schema = getCommandSchema(type);
   const known = schema instanceof z.ZodMiniObject ? Object.keys(schema.shape) : [];
   return {
     path: path === '' ? key : `${path}.${key}`,
     message: `unknown key ${key}`,
-    expected: nearest(key, known) ?? '',
+    expected: findClosestMatch(key, known) ?? '',
   };
 }
 
 /** An unknown command type is truncated to this length before it is matched or quoted in an error. */
-const longestType = 80;
+const MAX_TYPE_LENGTH = 80;
 
 /** Parses and validates a command from a level, save or script. */
 export function parseCommand(value: unknown): Result<Command, CommandError> {
@@ -360,19 +360,19 @@ export function parseCommand(value: unknown): Result<Command, CommandError> {
   if (typeof type !== 'string')
     return err({ path: 'type', message: 'the command type must be a string', expected: '' });
   if (!known.includes(type)) {
-    const named = type.slice(0, longestType);
+    const truncated = type.slice(0, MAX_TYPE_LENGTH);
     return err({
       path: 'type',
-      message: `unknown command ${named}`,
-      expected: nearest(named, known) ?? '',
+      message: `unknown command ${truncated}`,
+      expected: findClosestMatch(truncated, known) ?? '',
     });
   }
-  const parsed = schemaOf(type as CommandType).safeParse(fields);
+  const parsed = getCommandSchema(type as CommandType).safeParse(fields);
   if (parsed.success) return ok({ type, ...(parsed.data as object) } as Command);
   const [issue] = parsed.error.issues;
   return err(
     issue === undefined
       ? { path: '', message: 'malformed', expected: '' }
-      : explain(type as CommandType, issue),
+      : toCommandError(type as CommandType, issue),
   );
 }

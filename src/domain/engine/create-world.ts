@@ -1,13 +1,13 @@
 import { ms, type SimTime } from '#kernel';
 import { deviceId, type PortId } from '../core/ids.ts';
-import { calmSurroundings } from '../core/surroundings.ts';
+import { healthyNetworkEnvironment } from '../core/network-environment.ts';
 import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
-import { addDevice, addDisk } from '../hardware/device-building.ts';
+import { addDevice, addDisk } from '../hardware/device-setup.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
-import { addComputer } from '../windows/fresh-windows.ts';
+import { addComputer } from '../windows/clean-install.ts';
 import { drainUntil, settle, simVersion } from './engine.ts';
-import { beginNewCharts } from './room-parts.ts';
+import { startMissingCharts } from './hardware-lifecycle.ts';
 import type { WorldSetup } from './world-setup.ts';
 
 const noEntities: Entities = {
@@ -41,7 +41,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     charts: {},
     queue: [],
     directory: setup.directory,
-    surroundings: calmSurroundings,
+    surroundings: healthyNetworkEnvironment,
     cluster: null,
     mailUsers: setup.mailUsers,
     mailboxes: setup.mailboxes ?? {},
@@ -58,12 +58,12 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
 
 function addComputers(tx: Tx, setup: WorldSetup): void {
   for (const { outsideDomain = false, ...computer } of setup.computers) {
-    const isStranger = outsideDomain || computer.edition === 'none';
-    addComputer(tx, { ...computer, domain: isStranger ? null : setup.directory.domain });
+    const isOutsideDomain = outsideDomain || computer.edition === 'none';
+    addComputer(tx, { ...computer, domain: isOutsideDomain ? null : setup.directory.domain });
   }
 }
 
-function addRest(tx: Tx, setup: WorldSetup): void {
+function addCablesDisksAndAccounts(tx: Tx, setup: WorldSetup): void {
   for (const { cableKind, from, to } of setup.cables) {
     const id = `cable:${tx.nextNumber()}` as const;
     tx.put('cable', id, { id, cableKind, from: from as PortId, to: to as PortId });
@@ -82,12 +82,12 @@ function addRest(tx: Tx, setup: WorldSetup): void {
  * Creates a world at time `at` with the level's hardware and computers, but no cluster, objectives or planned
  * faults.
  */
-export function bareWorld(setup: WorldSetup, seed: number, at: SimTime): World {
+export function createBaseWorld(setup: WorldSetup, seed: number, at: SimTime): World {
   const tx = new Tx(emptyWorld(setup, seed, at), { kind: 'start' });
   for (const device of setup.devices) addDevice(tx, device);
   addComputers(tx, setup);
-  addRest(tx, setup);
-  beginNewCharts(tx);
+  addCablesDisksAndAccounts(tx, setup);
+  startMissingCharts(tx);
   settle(tx);
   return drainUntil(tx.world, tx.world.now);
 }
@@ -111,5 +111,5 @@ export function beginRun(world: World, setup: WorldSetup): World {
 
 /** Creates the world at time 0 for a level that has no setup steps. */
 export function createWorld(setup: WorldSetup, seed: number): World {
-  return beginRun(bareWorld(setup, seed, ms(0)), setup);
+  return beginRun(createBaseWorld(setup, seed, ms(0)), setup);
 }

@@ -1,18 +1,18 @@
-import { type Envelope, invariant, type QueueItem, type SimTime } from '#kernel';
+import { type CommandLogEntry, invariant, type QueueItem, type SimTime } from '#kernel';
 import { settleNlb } from '../balancing/convergence.ts';
 import { settleCluster } from '../cluster/settle-cluster.ts';
-import { deliverToChart } from '../core/chart-runner.ts';
+import { deliverStatechartEvent } from '../core/chart-runner.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
-import { OwnTables, Tx } from '../core/tx.ts';
+import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { settleDirectory } from '../exchange/directory-absence.ts';
+import { settleDirectoryOutages } from '../exchange/directory-outage.ts';
 import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
 import { settleGoal } from '../run/settle-goal.ts';
 import { settleLedger } from '../run/settle-ledger.ts';
 import { settleHardware } from '../windows/settle-hardware.ts';
-import { type Command, specOf } from './command-specs.ts';
-import { handlers } from './handlers.ts';
+import { type Command, getCommandSpec } from './command-specs.ts';
+import { queuedEventHandlers } from './handlers.ts';
 import { machineSpecOf } from './machine-specs.ts';
 import { queryCommand } from './query-command.ts';
 
@@ -23,7 +23,7 @@ import { queryCommand } from './query-command.ts';
 export const simVersion = 10;
 
 /** Delivering more events than this at one timestamp is treated as an infinite loop. */
-const maxDeliveriesAtOnce = 10_000;
+const MAX_DELIVERIES_PER_TIMESTAMP = 10_000;
 
 /**
  * Recomputes derived state after a change, including links, power, cluster state, the ledger and objectives.
@@ -33,19 +33,19 @@ export function settle(tx: Tx): void {
   settleHardware(tx);
   settleCluster(tx);
   settleNlb(tx);
-  settleDirectory(tx);
+  settleDirectoryOutages(tx);
   settleGoExchange(tx);
   settleLedger(tx);
   settleGoal(tx);
 }
 
-function deliver(world: World, item: QueueItem, own: OwnTables): World {
+function deliver(world: World, item: QueueItem, own: CopyOnWriteTables): World {
   const tx = new Tx({ ...world, now: item.at, queue: world.queue.slice(1) }, item.cause as Cause, own);
-  const handler = handlers[item.to];
+  const handler = queuedEventHandlers[item.to];
   if (handler !== undefined) handler(tx, item.event);
   else {
     const chart = tx.world.charts[item.to];
-    if (chart !== undefined) deliverToChart(tx, item.to, machineSpecOf(chart.machine), item.event);
+    if (chart !== undefined) deliverStatechartEvent(tx, item.to, machineSpecOf(chart.machine), item.event);
   }
   settle(tx);
   return tx.world;
@@ -60,17 +60,17 @@ export function nextEventAt(world: World): SimTime | null {
  * Advances the world to `until`, delivering all due events in order. Time stops when the run ends. `own`
  * tracks the tables that can be updated in place.
  */
-export function drainUntil(world: World, until: SimTime, own = new OwnTables()): World {
+export function drainUntil(world: World, until: SimTime, own = new CopyOnWriteTables()): World {
   let next = world;
-  let instant = world.now;
+  let time = world.now;
   let count = 0;
   for (let item = next.queue[0]; item !== undefined && item.at <= until; item = next.queue[0]) {
     if (next.goal.outcome !== 'running') return next;
-    count = item.at === instant ? count + 1 : 1;
-    instant = item.at;
+    count = item.at === time ? count + 1 : 1;
+    time = item.at;
     invariant(
-      count <= maxDeliveriesAtOnce,
-      `more than ${maxDeliveriesAtOnce} deliveries at ${instant} ms; the last was to ${item.to}`,
+      count <= MAX_DELIVERIES_PER_TIMESTAMP,
+      `more than ${MAX_DELIVERIES_PER_TIMESTAMP} deliveries at ${time} ms; the last was to ${item.to}`,
     );
     next = deliver(next, item, own);
   }
@@ -81,8 +81,8 @@ export function drainUntil(world: World, until: SimTime, own = new OwnTables()):
 /** Executes a logged command or records its rejection. `world.now` must equal the envelope's timestamp. */
 export function executeCommand(
   world: World,
-  envelope: Envelope<Command>,
-  own = new OwnTables(),
+  envelope: CommandLogEntry<Command>,
+  own = new CopyOnWriteTables(),
 ): { readonly world: World; readonly verdict: Verdict } {
   invariant(
     world.now === envelope.at,
@@ -94,7 +94,7 @@ export function executeCommand(
   const tx = new Tx(world, { kind: 'command', seq, actor }, own);
   if (verdict.ok) {
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
-    specOf(command.type).execute(tx, command as never);
+    getCommandSpec(command.type).execute(tx, command as never);
   } else
     tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
   settle(tx);

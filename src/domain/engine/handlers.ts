@@ -1,18 +1,18 @@
 import { invariant, type QueuedEvent } from '#kernel';
-import { onNlb } from '../balancing/convergence.ts';
+import { handleNlbEvent } from '../balancing/convergence.ts';
 import { finishAddNode } from '../cluster/commands/add-node.ts';
 import { finishBackUpNode } from '../cluster/commands/back-up-node.ts';
 import { finishCreateCluster } from '../cluster/commands/create-cluster.ts';
 import { finishRestoreNode } from '../cluster/commands/restore-node.ts';
 import { finishRestoreSystemState } from '../cluster/commands/restore-system-state.ts';
-import { servingMembers } from '../cluster/connectivity.ts';
-import { failBackNow } from '../cluster/groups/failback.ts';
+import { listOperationalMembers } from '../cluster/connectivity.ts';
+import { failBackIfEligible } from '../cluster/groups/failback.ts';
 import { orphanedGroups, takeOverGroup } from '../cluster/groups/failover.ts';
-import { nodeCameUp } from '../cluster/membership/cluster-service-actions.ts';
-import { reachesQuorum } from '../cluster/membership/quorum-actions.ts';
+import { handleNodeUp } from '../cluster/membership/cluster-service-actions.ts';
+import { canAccessQuorum } from '../cluster/membership/quorum-actions.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
-import { isActive } from '../cluster/states.ts';
-import { must } from '../core/checks.ts';
+import { isClusterServiceActive } from '../cluster/states.ts';
+import { assertDefined } from '../core/checks.ts';
 import type { DeviceId, FaultId, GroupId, JobId, NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { finishInstallExchange } from '../exchange/commands/install-exchange.ts';
@@ -20,23 +20,23 @@ import { finishPrepareDomain } from '../exchange/commands/prepare-domain.ts';
 import { finishPrepareForest } from '../exchange/commands/prepare-forest.ts';
 import { finishRemoveExchange } from '../exchange/commands/remove-exchange.ts';
 import { finishMoveDatabase } from '../exchange/database-moves.ts';
-import { anotherMinute } from '../exchange/directory-absence.ts';
-import { finishMoveMailboxes, nextMailbox } from '../exchange/mailbox-moves.ts';
+import { tickDirectoryOutage } from '../exchange/directory-outage.ts';
+import { advanceMailboxMove, finishMoveMailboxes } from '../exchange/mailbox-moves.ts';
 import { finishMoveReplicas } from '../exchange/role-changes.ts';
-import { onGoExchange } from '../goexchange/settle-goexchange.ts';
-import { loopReady } from '../hardware/loop-disturbance.ts';
-import { endVisit } from '../run/commands/call-technician.ts';
-import { strikeInjected } from '../run/commands/inject-fault.ts';
-import { turn } from '../run/faults/flapping.ts';
-import { felt, reachDeadline, strike } from '../run/settle-goal.ts';
+import { handleGoExchangeEvent } from '../goexchange/settle-goexchange.ts';
+import { finishLoopInitialization } from '../hardware/loop-initialization.ts';
+import { finishTechnicianVisit } from '../run/commands/call-technician.ts';
+import { applyInjectedFault } from '../run/commands/inject-fault.ts';
+import { toggleFlappingFault } from '../run/faults/flapping.ts';
+import { handleDeadline, markFaultTakenEffect, triggerPlannedFault } from '../run/settle-goal.ts';
 import { finishFormatVolume } from '../windows/commands/format-volume.ts';
 import { finishInstallServicePack } from '../windows/commands/install-service-pack.ts';
 import { finishInstallWindows } from '../windows/commands/install-windows.ts';
 import { finishInstallWindowsComponents } from '../windows/commands/install-windows-components.ts';
 import { finishReinstallWindows } from '../windows/commands/reinstall-windows.ts';
-import { computerState, isRunning } from '../windows/computers.ts';
+import { computerState, isWindowsRunning } from '../windows/computers.ts';
 import type { JobKind, JobOf } from '../windows/world.ts';
-import { colleagueActs } from './colleague.ts';
+import { runColleagueAction } from './colleague.ts';
 
 type Handler = (tx: Tx, event: QueuedEvent) => void;
 
@@ -68,8 +68,8 @@ const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | 
 function finishJob(tx: Tx, id: JobId): void {
   const job = tx.get('job', id);
   const node = tx.get('node', job.node);
-  const works = isRunning(tx.world, job.node) || computerState(tx.world, job.node) === 'setup';
-  const problem = works ? finishers[job.jobKind](tx, job as never) : 'computerStopped';
+  const isComputerUp = isWindowsRunning(tx.world, job.node) || computerState(tx.world, job.node) === 'setup';
+  const problem = isComputerUp ? finishers[job.jobKind](tx, job as never) : 'computerStopped';
   tx.patch('job', id, { state: problem === null ? 'done' : 'failed' });
   const data = { job: id, jobKind: job.jobKind, node: node.name };
   if (problem === null) tx.emit('job.finished', id, data);
@@ -83,40 +83,44 @@ function finishJob(tx: Tx, id: JobId): void {
 function loseQuorum(tx: Tx, owner: NodeId): void {
   const mns = quorumKind(tx.world) === 'mns';
   if (!mns) tx.emit('quorum.lost', owner, { node: tx.get('node', owner).name }, 'error');
-  for (const node of mns ? servingMembers(tx.world) : [owner])
+  for (const node of mns ? listOperationalMembers(tx.world) : [owner])
     tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
 }
 
 function onCluster(tx: Tx, event: QueuedEvent): void {
   const node = event.node as NodeId;
-  if (event.type === 'NODE_UP') nodeCameUp(tx, node);
+  if (event.type === 'NODE_UP') handleNodeUp(tx, node);
   else if (event.type === 'NODE_LEFT') for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group);
-  else if (event.type === 'RESERVATION' && isActive(tx.world, node) && !reachesQuorum(tx.world, node)) {
+  else if (
+    event.type === 'RESERVATION' &&
+    isClusterServiceActive(tx.world, node) &&
+    !canAccessQuorum(tx.world, node)
+  ) {
     loseQuorum(tx, node);
   }
 }
 
 const onFault: Readonly<Record<string, Handler>> = {
-  STRIKE: (tx, event) => strike(tx, event.fault as FaultId),
-  FELT: (tx, event) => felt(tx, event.fault as FaultId),
-  TURN: turn,
-  INJECT: strikeInjected,
-  VISIT: endVisit,
+  STRIKE: (tx, event) => triggerPlannedFault(tx, event.fault as FaultId),
+  FELT: (tx, event) => markFaultTakenEffect(tx, event.fault as FaultId),
+  TURN: toggleFlappingFault,
+  INJECT: applyInjectedFault,
+  VISIT: finishTechnicianVisit,
 };
 
 /** Handlers for queued events that are not addressed to a statechart, keyed by recipient. */
-export const handlers: Readonly<Record<string, Handler>> = {
-  jobs: (tx, event) => (event.type === 'MAILBOX' ? nextMailbox : finishJob)(tx, event.job as JobId),
+export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
+  jobs: (tx, event) => (event.type === 'MAILBOX' ? advanceMailboxMove : finishJob)(tx, event.job as JobId),
   cluster: onCluster,
-  failback: (tx, event) => failBackNow(tx, event.group as GroupId),
-  faults: (tx, event) => must(onFault[event.type])(tx, event),
-  colleagues: colleagueActs,
-  directory: anotherMinute,
-  loops: (tx, event) => loopReady(tx, event.device as DeviceId),
-  nlb: onNlb,
-  goexchange: onGoExchange,
+  failback: (tx, event) => failBackIfEligible(tx, event.group as GroupId),
+  faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
+  colleagues: runColleagueAction,
+  directory: tickDirectoryOutage,
+  loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
+  nlb: handleNlbEvent,
+  goexchange: handleGoExchangeEvent,
   goal: (tx, event) => {
     invariant(event.type === 'DEADLINE', `unexpected goal event ${event.type}`);
-    reachDeadline(tx);
+    handleDeadline(tx);
   },
 };

@@ -8,7 +8,7 @@ export type OldWorld = Readonly<Record<string, unknown>>;
 export type Migration = (world: OldWorld) => OldWorld;
 
 /** A target rules version and the migrations that lead to it. */
-export interface Rules {
+export interface RulesVersion {
   readonly version: number;
   /** Keyed by source version. Never change a released migration; add a new one instead. */
   readonly migrations: Readonly<Record<number, Migration>>;
@@ -34,7 +34,7 @@ interface Resource9 {
  * Version 10 tracks computer objects for Network Name resources (O-1). Creates one for each Kerberos-enabled
  * name that has been online.
  */
-function to10(old: OldWorld): OldWorld {
+function migrateToVersion10(old: OldWorld): OldWorld {
   const { directory, entities, events } = old as unknown as World9;
   const started = new Set(
     events
@@ -50,10 +50,14 @@ function to10(old: OldWorld): OldWorld {
 }
 
 /** The rules version and migrations of this build. */
-export const currentRules: Rules = { version: simVersion, migrations: { 9: to10 } };
+export const currentRules: RulesVersion = { version: simVersion, migrations: { 9: migrateToVersion10 } };
 
 /** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */
-export function migrateWorld(world: OldWorld, from: number, rules: Rules = currentRules): World | null {
+export function migrateWorld(
+  world: OldWorld,
+  from: number,
+  rules: RulesVersion = currentRules,
+): World | null {
   let migrated = world;
   for (let version = from; version !== rules.version; version += 1) {
     const step = rules.migrations[version];

@@ -1,11 +1,12 @@
-import { refused, type Verdict } from '../core/reasons.ts';
+import { rejectedVerdict, type Verdict } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
-import { type Command, specOf } from './command-specs.ts';
+import { type Command, getCommandSpec } from './command-specs.ts';
 
 /** Validates a command without executing it. Returns its warnings, or the reason it would be rejected. */
 export function queryCommand(world: World, command: Command): Verdict {
-  if (world.goal.outcome !== 'running') return refused('run.ended');
-  const { writesDatabase = false, query } = specOf(command.type);
-  if (writesDatabase && world.cluster?.quorumLog.diskFull === true) return refused('quorum.databaseFull');
+  if (world.goal.outcome !== 'running') return rejectedVerdict('run.ended');
+  const { writesDatabase = false, query } = getCommandSpec(command.type);
+  if (writesDatabase && world.cluster?.quorumLog.diskFull === true)
+    return rejectedVerdict('quorum.databaseFull');
   return query(world, command as never);
 }

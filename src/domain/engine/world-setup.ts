@@ -1,12 +1,12 @@
 import type { TimingProfile } from '../core/timing.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
 import type { Mailboxes } from '../exchange/world.ts';
-import type { BoughtLicences } from '../goexchange/world.ts';
-import type { DeviceSetup } from '../hardware/device-building.ts';
+import type { PurchasedLicenses } from '../goexchange/world.ts';
+import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { CableKind } from '../hardware/world.ts';
-import type { ColleagueDeed, Objective, PlannedFault } from '../run/goal.ts';
-import type { ComputerSetup } from '../windows/fresh-windows.ts';
+import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
+import type { ComputerSetup } from '../windows/clean-install.ts';
 import type { Account, Directory, ServicePack, WindowsEdition } from '../windows/world.ts';
 
 /** The initial configuration of a disk in a storage array. */
@@ -38,7 +38,7 @@ export interface WorldSetup {
   /** The available Windows service pack CDs. */
   readonly servicePacks?: readonly ServicePack[];
   /** The GOexchange licenses that the company owns. If absent, licenses are unlimited. */
-  readonly boughtLicences?: BoughtLicences;
+  readonly boughtLicences?: PurchasedLicenses;
   readonly accounts: readonly Omit<Account, 'id'>[];
   readonly mailUsers: number;
   /**
@@ -54,5 +54,5 @@ export interface WorldSetup {
   readonly deadlineMs: number;
   readonly faults: readonly Omit<PlannedFault, 'state' | 'strikesAt' | 'hit'>[];
   /** Scripted actions that colleagues perform during the run, if any. */
-  readonly colleagues?: readonly ColleagueDeed[];
+  readonly colleagues?: readonly ColleagueAction[];
 }

@@ -23,7 +23,7 @@ export function nodesWithoutCertificate(
  * Whether the SSL setting allows browser access. If SSL is required, the owner node needs a certificate and
  * there must be no front-end servers, because they forward plain HTTP (E-75).
  */
-export function securelyAnswers(world: World, evs: ExchangeVirtualServer): boolean {
+export function meetsSslRequirement(world: World, evs: ExchangeVirtualServer): boolean {
   if (protocolSettings(evs, 'http').requireSsl !== true) return true;
   const owner = world.entities.group[evs.group]?.owner;
   return world.frontEnds === undefined && owner !== undefined && hasCertificate(world, owner);

@@ -14,7 +14,7 @@ export const clientKinds = [
  * The protocol resource that each client needs. Null for Outlook, which connects directly to the store (E-16
  * to E-19, E-44).
  */
-export const instanceOfClient: Readonly<Record<ClientKind, ResourceTypeName | null>> = {
+export const resourceTypeByClient: Readonly<Record<ClientKind, ResourceTypeName | null>> = {
   outlook: null,
   outlookCached: null,
   owa: 'Microsoft Exchange HTTP Server Instance',
@@ -23,13 +23,13 @@ export const instanceOfClient: Readonly<Record<ClientKind, ResourceTypeName | nu
 };
 
 /** The protocol resource that receives inbound mail (E-16). */
-export const instanceOfSenders: ResourceTypeName = 'Microsoft Exchange SMTP Server Instance';
+export const inboundMailResourceType: ResourceTypeName = 'Microsoft Exchange SMTP Server Instance';
 
 /**
  * The downtime weight of each client kind, in percent [SIM]. Users in Cached Exchange Mode count less because
  * they can keep working and only new mail is delayed.
  */
-export const impactOfClient: Readonly<Record<ClientKind, number>> = {
+export const downtimePercentByClient: Readonly<Record<ClientKind, number>> = {
   outlook: 100,
   outlookCached: 25,
   owa: 100,
@@ -38,4 +38,4 @@ export const impactOfClient: Readonly<Record<ClientKind, number>> = {
 };
 
 /** The downtime weight, in percent, of a user whose inbound mail is delayed [SIM]. */
-export const impactOfWaitingMail = 10;
+export const DELAYED_MAIL_DOWNTIME_PERCENT = 10;

@@ -1,23 +1,23 @@
-import { lostWebShare } from '../balancing/hosts.ts';
+import { lostWebTrafficFraction } from '../balancing/hosts.ts';
 import { resourcesOf } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { ResourceTypeName } from '../cluster/world.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
-import { securelyAnswers } from './certificates.ts';
+import { meetsSslRequirement } from './certificates.ts';
 import {
   clientKinds,
-  impactOfClient,
-  impactOfWaitingMail,
-  instanceOfClient,
-  instanceOfSenders,
+  DELAYED_MAIL_DOWNTIME_PERCENT,
+  downtimePercentByClient,
+  inboundMailResourceType,
+  resourceTypeByClient,
 } from './client-kinds.ts';
 import type { ClientKind, ClientShares } from './client-shares.ts';
-import { mailWaitsForDirectory } from './directory-absence.ts';
-import { mailState } from './mail-state.ts';
+import { isMailAwaitingDirectoryLookup } from './directory-outage.ts';
+import { mailServiceState } from './mail-state.ts';
 
 /** User counts for one client kind on an EVS. */
-export interface ClientUsers {
+export interface ClientUserCounts {
   readonly client: ClientKind;
   readonly users: number;
   /** The number of these users who currently cannot access their mailboxes. */
@@ -25,21 +25,21 @@ export interface ClientUsers {
 }
 
 /** Splits `users` into whole numbers per client kind. The largest share gets the rounding remainder. */
-export function usersByClient(
+export function splitUsersByClient(
   shares: ClientShares,
   users: number,
 ): readonly (readonly [ClientKind, number])[] {
   const parts = clientKinds.map((kind) => [kind, shares[kind] ?? 0] as const).filter(([, part]) => part > 0);
-  const whole = parts.reduce((sum, [, part]) => sum + part, 0);
-  const split = parts.map(([kind, part]) => [kind, Math.floor((users * part) / whole)] as const);
+  const total = parts.reduce((sum, [, part]) => sum + part, 0);
+  const split = parts.map(([kind, part]) => [kind, Math.floor((users * part) / total)] as const);
   const rest = users - split.reduce((sum, [, count]) => sum + count, 0);
-  const most = Math.max(...parts.map(([, part]) => part));
-  const taker = parts.findIndex(([, part]) => part === most);
-  return split.map(([kind, count], index) => [kind, index === taker ? count + rest : count] as const);
+  const largest = Math.max(...parts.map(([, part]) => part));
+  const largestIndex = parts.findIndex(([, part]) => part === largest);
+  return split.map(([kind, count], index) => [kind, index === largestIndex ? count + rest : count] as const);
 }
 
 /** Whether the EVS has a protocol resource of this type that is online and not hung (E-44). */
-function answers(world: World, evs: EvsId, type: ResourceTypeName): boolean {
+function isProtocolAvailable(world: World, evs: EvsId, type: ResourceTypeName): boolean {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
   if (group === undefined) return false;
@@ -52,9 +52,9 @@ function answers(world: World, evs: EvsId, type: ResourceTypeName): boolean {
 }
 
 /** Whether the SSL setting allows this client to connect (E-75). It affects only Outlook Web Access. */
-function isLetIn(world: World, evs: EvsId, client: ClientKind): boolean {
+function sslAllowsClient(world: World, evs: EvsId, client: ClientKind): boolean {
   const row = world.entities.evs[evs];
-  return client !== 'owa' || row === undefined || securelyAnswers(world, row);
+  return client !== 'owa' || row === undefined || meetsSslRequirement(world, row);
 }
 
 /**
@@ -62,27 +62,33 @@ function isLetIn(world: World, evs: EvsId, client: ClientKind): boolean {
  * that no client can access, which is all of them if the EVS is down. If the level defines no client mix,
  * everyone uses Outlook.
  */
-export function clientsOf(world: World, evs: EvsId, missing: number): readonly ClientUsers[] {
+export function computeClientUserCounts(
+  world: World,
+  evs: EvsId,
+  missing: number,
+): readonly ClientUserCounts[] {
   const users = world.entities.evs[evs]?.users ?? 0;
-  return usersByClient(world.clients ?? { outlook: 1 }, users).map(([client, count]) => {
-    const instance = instanceOfClient[client];
-    const isShut = instance !== null && !(answers(world, evs, instance) && isLetIn(world, evs, client));
-    const without = isShut ? count : Math.ceil((count * missing) / Math.max(1, users));
+  return splitUsersByClient(world.clients ?? { outlook: 1 }, users).map(([client, count]) => {
+    const instance = resourceTypeByClient[client];
+    const isBlocked =
+      instance !== null &&
+      !(isProtocolAvailable(world, evs, instance) && sslAllowsClient(world, evs, client));
+    const without = isBlocked ? count : Math.ceil((count * missing) / Math.max(1, users));
     if (client !== 'owa' || world.frontEnds === undefined) return { client, users: count, without };
     // Add the users whose connections are routed to an unavailable front-end server.
-    const { lost, of } = lostWebShare(world);
+    const { lost, of } = lostWebTrafficFraction(world);
     return { client, users: count, without: without + Math.ceil(((count - without) * lost) / of) };
   });
 }
 
 /** Whether inbound mail is queued at the sending servers. Always false if the level defines no client mix. */
-export function mailWaitsOutside(world: World, evs: EvsId): boolean {
+export function isInboundMailDelayed(world: World, evs: EvsId): boolean {
   if (world.clients === undefined) return false;
-  return mailState(world, evs) === 'down' || !answers(world, evs, instanceOfSenders);
+  return mailServiceState(world, evs) === 'down' || !isProtocolAvailable(world, evs, inboundMailResourceType);
 }
 
 /** Sums the users who cannot access their mailboxes across all client kinds. */
-export function usersWithout(clients: readonly ClientUsers[]): number {
+export function sumAffectedUsers(clients: readonly ClientUserCounts[]): number {
   return clients.reduce((sum, { without }) => sum + without, 0);
 }
 
@@ -90,12 +96,13 @@ export function usersWithout(clients: readonly ClientUsers[]): number {
  * Returns the weighted user count for downtime. Cached-mode users, and users whose mail is only delayed,
  * count as a fraction of a user.
  */
-export function countedUsers(world: World, evs: EvsId, clients: readonly ClientUsers[]): number {
+export function sumWeightedUsers(world: World, evs: EvsId, clients: readonly ClientUserCounts[]): number {
   const row = world.entities.evs[evs];
-  const isHeld = row !== undefined && mailWaitsForDirectory(row);
-  const waits = isHeld || mailWaitsOutside(world, evs) ? impactOfWaitingMail : 0;
+  const isQueued = row !== undefined && isMailAwaitingDirectoryLookup(row);
+  const delayPercent = isQueued || isInboundMailDelayed(world, evs) ? DELAYED_MAIL_DOWNTIME_PERCENT : 0;
   const hundredths = clients.reduce(
-    (sum, { client, users, without }) => sum + without * impactOfClient[client] + (users - without) * waits,
+    (sum, { client, users, without }) =>
+      sum + without * downtimePercentByClient[client] + (users - without) * delayPercent,
     0,
   );
   return Math.ceil(hundredths / 100);

@@ -1,12 +1,12 @@
 import type { Reason } from '../core/reasons.ts';
-import { evsNamed, nodeNamed } from '../core/tables.ts';
+import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { startJob } from '../windows/jobs.ts';
 import type { JobOf } from '../windows/world.ts';
-import { mailState } from './mail-state.ts';
-import { patchStorageGroup, patchStore } from './store-building.ts';
-import { databaseMb, letterOfPath, storageGroupNamed } from './stores.ts';
+import { mailServiceState } from './mail-state.ts';
+import { patchStorageGroup, patchStore } from './store-updates.ts';
+import { databaseMb, driveLetterOfPath, findStorageGroupByName } from './stores.ts';
 import type { MessageStore, StorageGroup } from './world.ts';
 
 /** The destination of a move: a store's database path, or a storage group's log and system paths. */
@@ -26,14 +26,14 @@ export function databaseMoveMs(world: World, store: MessageStore): number {
 }
 
 /** Warns how many users will lose mailbox access while these stores are being moved. */
-export function noUsersLoseMail(store: string, stores: readonly MessageStore[]): readonly Reason[] {
+export function databaseMoveWarnings(store: string, stores: readonly MessageStore[]): readonly Reason[] {
   const users = stores.reduce((sum, { mailboxes }) => sum + mailboxes, 0);
   return users === 0 ? [] : [{ reason: 'store.usersLoseMail', params: { store, users } }];
 }
 
 /** Starts a job that copies the files. The affected stores are dismounted until the job ends. */
 export function beginMoveDatabase(tx: Tx, paths: NewPaths, durationMs: number): void {
-  const node = nodeNamed(tx.world, paths.node);
+  const node = findNodeByName(tx.world, paths.node);
   if (node === undefined) return;
   startJob(tx, 'moveDatabase', node.id, durationMs, ['database.dismount', 'database.copy'], { ...paths });
 }
@@ -42,7 +42,7 @@ export function beginMoveDatabase(tx: Tx, paths: NewPaths, durationMs: number): 
 function withNewLogs(group: StorageGroup, { logPath, systemPath }: NewPaths): StorageGroup {
   const { halted, ...rest } = group;
   const next = { ...rest, logPath: logPath ?? group.logPath, systemPath: systemPath ?? group.systemPath };
-  const isSameDrive = letterOfPath(next.logPath) === letterOfPath(group.logPath);
+  const isSameDrive = driveLetterOfPath(next.logPath) === driveLetterOfPath(group.logPath);
   return halted === true && isSameDrive ? { ...next, halted } : next;
 }
 
@@ -55,10 +55,10 @@ declare module '../windows/world.ts' {
 /** Applies the new paths when the copy ends. Returns null or a failure code. */
 export function finishMoveDatabase(tx: Tx, job: JobOf<'moveDatabase'>): string | null {
   const paths = job.payload;
-  const evs = evsNamed(tx.world, paths.server);
-  const group = evs === undefined ? undefined : storageGroupNamed(evs, paths.storageGroup);
+  const evs = findEvsByName(tx.world, paths.server);
+  const group = evs === undefined ? undefined : findStorageGroupByName(evs, paths.storageGroup);
   if (evs === undefined || group === undefined) return 'exchange.serverGone';
-  if (mailState(tx.world, evs.id) === 'down') return 'exchange.storeUnavailable';
+  if (mailServiceState(tx.world, evs.id) === 'down') return 'exchange.storeUnavailable';
   const { store, database } = paths;
   if (store !== undefined && database !== undefined)
     patchStore(tx, evs, paths.storageGroup, store, (one) => ({ ...one, database }));

@@ -1,4 +1,4 @@
-import { isServing } from '../cluster/connectivity.ts';
+import { isNodeOperational } from '../cluster/connectivity.ts';
 import { resourcesOf } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
@@ -11,7 +11,7 @@ import type { ExchangeVirtualServer, MailProtocol, ProtocolSettings } from './wo
 export const mailProtocols = ['http', 'imap4', 'pop3', 'smtp'] as const satisfies readonly MailProtocol[];
 
 /** The cluster resource type for each protocol virtual server (E-16 to E-19). */
-export const resourceTypeOfProtocol: Readonly<Record<MailProtocol, ResourceTypeName>> = {
+export const resourceTypeByProtocol: Readonly<Record<MailProtocol, ResourceTypeName>> = {
   http: 'Microsoft Exchange HTTP Server Instance',
   imap4: 'Microsoft Exchange IMAP4 Server Instance',
   pop3: 'Microsoft Exchange POP3 Server Instance',
@@ -19,11 +19,11 @@ export const resourceTypeOfProtocol: Readonly<Record<MailProtocol, ResourceTypeN
 };
 
 /** The services that are monitored by default on every Exchange server (E-72). */
-export const watchedServices = ['attendant', 'store', 'mta', 'routing', 'smtp'] as const;
+export const defaultMonitoredServices = ['attendant', 'store', 'mta', 'routing', 'smtp'] as const;
 
-export type WatchedService = (typeof watchedServices)[number];
+export type MonitoredService = (typeof defaultMonitoredServices)[number];
 
-const typeOfService: Readonly<Record<WatchedService, ResourceTypeName>> = {
+const resourceTypeByService: Readonly<Record<MonitoredService, ResourceTypeName>> = {
   attendant: 'Microsoft Exchange System Attendant',
   store: 'Microsoft Exchange Information Store',
   mta: 'Microsoft Exchange Message Transfer Agent',
@@ -42,7 +42,7 @@ export function hasSystemManager({ exchange }: ComputerNode): boolean {
 }
 
 /** Returns the first resource of this type in the EVS's group, if there is one. */
-export function instanceOf(
+export function findEvsResource(
   world: World,
   evs: ExchangeVirtualServer,
   resourceType: ResourceTypeName,
@@ -61,12 +61,12 @@ export function protocolResource(
   evs: ExchangeVirtualServer,
   protocol: MailProtocol,
 ): Resource | undefined {
-  return instanceOf(world, evs, resourceTypeOfProtocol[protocol]);
+  return findEvsResource(world, evs, resourceTypeByProtocol[protocol]);
 }
 
 /** Returns the protocol that a resource type serves, or undefined if it is not a protocol resource. */
-export function protocolOfType(resourceType: ResourceTypeName): MailProtocol | undefined {
-  return mailProtocols.find((protocol) => resourceTypeOfProtocol[protocol] === resourceType);
+export function protocolForResourceType(resourceType: ResourceTypeName): MailProtocol | undefined {
+  return mailProtocols.find((protocol) => resourceTypeByProtocol[protocol] === resourceType);
 }
 
 /** Returns the settings of a protocol virtual server, or an empty object if none were changed. */
@@ -75,23 +75,27 @@ export function protocolSettings(evs: ExchangeVirtualServer, protocol: MailProto
 }
 
 /** Returns the IP address of an EVS, or an empty string if it has none. */
-export function addressOf(world: World, evs: ExchangeVirtualServer): string {
-  return instanceOf(world, evs, 'IP Address')?.parameters.address ?? '';
+export function getEvsIpAddress(world: World, evs: ExchangeVirtualServer): string {
+  return findEvsResource(world, evs, 'IP Address')?.parameters.address ?? '';
 }
 
 /**
  * Lists the services that are monitored on a server, excluding any that an administrator has removed (E-72).
  */
-export function watchedOn(evs: ExchangeVirtualServer): readonly WatchedService[] {
-  return watchedServices.filter((service) => service !== 'mta' || evs.mtaUnwatched !== true);
+export function listMonitoredServices(evs: ExchangeVirtualServer): readonly MonitoredService[] {
+  return defaultMonitoredServices.filter((service) => service !== 'mta' || evs.mtaUnwatched !== true);
 }
 
 /**
  * Whether a monitored service is running. False if the EVS has no resource for it, as with the MTA on every
  * EVS but the first (E-13, E-72).
  */
-export function serviceRuns(world: World, evs: ExchangeVirtualServer, service: WatchedService): boolean {
-  const resource = instanceOf(world, evs, typeOfService[service]);
+export function isMonitoredServiceRunning(
+  world: World,
+  evs: ExchangeVirtualServer,
+  service: MonitoredService,
+): boolean {
+  const resource = findEvsResource(world, evs, resourceTypeByService[service]);
   return resource !== undefined && resourceState(world, resource.id) === 'Online';
 }
 
@@ -99,7 +103,7 @@ export function serviceRuns(world: World, evs: ExchangeVirtualServer, service: W
 export interface ServerStatus {
   readonly state: 'available' | 'critical' | 'unreachable';
   /** The monitored services that are not running. */
-  readonly stopped: readonly WatchedService[];
+  readonly stopped: readonly MonitoredService[];
 }
 
 /**
@@ -107,14 +111,16 @@ export interface ServerStatus {
  * monitored service is not running (E-72).
  */
 export function serverStatus(world: World, evs: ExchangeVirtualServer): ServerStatus {
-  const stopped = watchedOn(evs).filter((service) => !serviceRuns(world, evs, service));
-  const name = instanceOf(world, evs, 'Network Name');
+  const stopped = listMonitoredServices(evs).filter(
+    (service) => !isMonitoredServiceRunning(world, evs, service),
+  );
+  const name = findEvsResource(world, evs, 'Network Name');
   const owner = world.entities.group[evs.group]?.owner;
-  const isReached =
+  const isReachable =
     owner !== undefined &&
-    isServing(world, owner) &&
+    isNodeOperational(world, owner) &&
     name !== undefined &&
     resourceState(world, name.id) === 'Online';
-  if (!isReached) return { state: 'unreachable', stopped };
+  if (!isReachable) return { state: 'unreachable', stopped };
   return { state: stopped.length === 0 ? 'available' : 'critical', stopped };
 }

@@ -1,8 +1,8 @@
 import type { DiskId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { diskOfPath } from '../windows/volumes.ts';
-import { patchStores } from './store-building.ts';
+import { findDiskContainingPath } from '../windows/volumes.ts';
+import { patchStores } from './store-updates.ts';
 import { storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
@@ -12,25 +12,26 @@ import type { ExchangeVirtualServer, MessageStore } from './world.ts';
  * data loss.
  * Call this while the volume still has its drive letter or mount point.
  */
-export function loseMailFiles(tx: Tx, disk: DiskId): void {
+export function destroyDatabasesOnDisk(tx: Tx, disk: DiskId): void {
   for (const evs of rows(tx.world, 'evs')) {
-    const hit = storesOf(evs)
+    const affected = storesOf(evs)
       .map(({ store }) => store)
       .filter(
-        ({ database, filesMissing }) => filesMissing !== true && diskOfPath(tx.world, database)?.id === disk,
+        ({ database, filesMissing }) =>
+          filesMissing !== true && findDiskContainingPath(tx.world, database)?.id === disk,
       );
-    if (hit.length === 0) continue;
-    patchStores(tx, evs, hit, ({ damaged: _damaged, halfFileMb: _half, ...store }) => ({
+    if (affected.length === 0) continue;
+    patchStores(tx, evs, affected, ({ damaged: _damaged, halfFileMb: _half, ...store }) => ({
       ...store,
       dismounted: true,
       filesMissing: true,
     }));
-    keepInMind(tx, evs, hit);
+    recordDataLoss(tx, evs, affected);
   }
 }
 
-function keepInMind(tx: Tx, evs: ExchangeVirtualServer, hit: readonly MessageStore[]): void {
-  const mailboxes = hit.reduce((sum, store) => sum + store.mailboxes, 0);
+function recordDataLoss(tx: Tx, evs: ExchangeVirtualServer, affected: readonly MessageStore[]): void {
+  const mailboxes = affected.reduce((sum, store) => sum + store.mailboxes, 0);
   if (mailboxes === 0 || evs.inServiceSince === null) return;
   tx.setLedger({ ...tx.world.ledger, dataLoss: true });
   tx.emit('mail.destroyed', evs.id, { evs: evs.name, mailboxes }, 'error');

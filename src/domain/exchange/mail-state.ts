@@ -1,30 +1,32 @@
-import { isServing, nicOn } from '../cluster/connectivity.ts';
-import { isStore, storeType } from '../cluster/resources/resource-types.ts';
+import { findNicOnNetwork, isNodeOperational } from '../cluster/connectivity.ts';
+import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
 import { resourcesOf } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
-import { reachesUsers } from '../windows/network.ts';
+import { isReachableByUsers } from '../windows/network.ts';
 
 /** The resource types that must be online for users to access their mailboxes (E-22, impact 1). */
-const mailboxTypes: readonly string[] = [
+const requiredResourceTypes: readonly string[] = [
   'IP Address',
   'Network Name',
   'Physical Disk',
   'Microsoft Exchange System Attendant',
-  storeType,
+  INFORMATION_STORE_TYPE,
 ];
 
 /**
  * Returns `up` if the EVS can serve mailboxes: its node is operational, its required resources are online,
  * its store is responding (F-10), and its address is reachable.
  */
-export function mailState(world: World, evs: EvsId): 'up' | 'down' {
+export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
-  if (group === undefined || !isServing(world, group.owner)) return 'down';
-  const needed = resourcesOf(world, group).filter((resource) => mailboxTypes.includes(resource.resourceType));
-  const stores = needed.filter(isStore);
+  if (group === undefined || !isNodeOperational(world, group.owner)) return 'down';
+  const needed = resourcesOf(world, group).filter((resource) =>
+    requiredResourceTypes.includes(resource.resourceType),
+  );
+  const stores = needed.filter(isInformationStore);
   if (stores.length === 0 || stores.some(({ ailment }) => ailment?.kind === 'hung')) return 'down';
   if (!needed.every((resource) => resourceState(world, resource.id) === 'Online')) return 'down';
   const reachable = needed.some((resource) => {
@@ -32,8 +34,8 @@ export function mailState(world: World, evs: EvsId): 'up' | 'down' {
       resource.parameters.network === undefined
         ? undefined
         : world.entities.network[resource.parameters.network];
-    const nic = network === undefined ? undefined : nicOn(world, group.owner, network);
-    return nic !== undefined && reachesUsers(world, nic);
+    const nic = network === undefined ? undefined : findNicOnNetwork(world, group.owner, network);
+    return nic !== undefined && isReachableByUsers(world, nic);
   });
   return reachable ? 'up' : 'down';
 }

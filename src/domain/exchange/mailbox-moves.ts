@@ -1,16 +1,16 @@
 import { after, ms } from '#kernel';
 import type { JobId } from '../core/ids.ts';
-import { evsNamed, nodeNamed } from '../core/tables.ts';
+import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { JobOf } from '../windows/world.ts';
-import { patchStore } from './store-building.ts';
-import { storeNamed, storeProblem } from './stores.ts';
+import { patchStore } from './store-updates.ts';
+import { findStoreByName, getDismountReason } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /** On average, one in this many mailboxes contains corrupted items [SIM]. */
-const oneInMailboxesIsCorrupt = 60;
+const CORRUPT_MAILBOX_ODDS = 60;
 /** The minimum and maximum number of corrupted items in such a mailbox [SIM]. */
-const corruptItems = [1, 5] as const;
+const CORRUPT_ITEM_RANGE = [1, 5] as const;
 
 /**
  * The parameters of a mailbox move. They are stored in the job with its progress, so that the UI can show
@@ -51,11 +51,11 @@ export function beginMailboxMove(
   move: Move,
   { begin, end }: { readonly begin: number; readonly end: number | null },
 ): void {
-  const node = nodeNamed(tx.world, move.node);
-  const evs = evsNamed(tx.world, move.server);
+  const node = findNodeByName(tx.world, move.node);
+  const evs = findEvsByName(tx.world, move.server);
   if (node === undefined || evs === undefined) return;
   const { now, timing } = tx.world;
-  const placed = storeNamed(evs, move.storageGroup, move.store);
+  const placed = findStoreByName(evs, move.storageGroup, move.store);
   const id: JobId = `job:${tx.nextNumber()}`;
   const last = begin + move.mailboxes * timing.moveMailboxMs;
   const state: MoveState = {
@@ -84,11 +84,11 @@ export function beginMailboxMove(
 }
 
 /** Finishes processing the current mailbox, and then starts the next one or ends the job. */
-export function nextMailbox(tx: Tx, id: JobId): void {
+export function advanceMailboxMove(tx: Tx, id: JobId): void {
   const job = tx.find('job', id);
   if (job?.jobKind !== 'moveMailboxes' || job.state !== 'running') return;
   const problem = problemOf(tx, job.payload);
-  const state = problem === null && job.payload.onTheWay ? oneMore(tx, job.payload) : job.payload;
+  const state = problem === null && job.payload.onTheWay ? moveOneMailbox(tx, job.payload) : job.payload;
   const isOver =
     problem !== null ||
     state.moved + state.left >= state.mailboxes ||
@@ -113,46 +113,46 @@ export function finishMoveMailboxes(tx: Tx, job: JobOf<'moveMailboxes'>): string
   return problem;
 }
 
-function placeOf(tx: Tx, server: string, storageGroup: string, store: string) {
-  const evs = evsNamed(tx.world, server);
-  const placed = evs === undefined ? undefined : storeNamed(evs, storageGroup, store);
+function locateStore(tx: Tx, server: string, storageGroup: string, store: string) {
+  const evs = findEvsByName(tx.world, server);
+  const placed = evs === undefined ? undefined : findStoreByName(evs, storageGroup, store);
   return evs === undefined || placed === undefined ? undefined : { evs, placed };
 }
 
 /** Returns a failure code unless both stores exist and are mounted. */
 function problemOf(tx: Tx, state: MoveState): string | null {
-  const from = placeOf(tx, state.server, state.storageGroup, state.store);
-  const to = placeOf(tx, state.toServer, state.toStorageGroup, state.toStore);
+  const from = locateStore(tx, state.server, state.storageGroup, state.store);
+  const to = locateStore(tx, state.toServer, state.toStorageGroup, state.toStore);
   if (from === undefined || to === undefined) return 'exchange.serverGone';
-  const isMounted = [from, to].every(({ evs, placed }) => storeProblem(tx.world, evs, placed) === null);
+  const isMounted = [from, to].every(({ evs, placed }) => getDismountReason(tx.world, evs, placed) === null);
   return isMounted ? null : 'exchange.storeUnavailable';
 }
 
 /** Counts the source mailboxes that this move has not attempted yet. */
 function mailboxesLeft(tx: Tx, state: MoveState): number {
-  const from = placeOf(tx, state.server, state.storageGroup, state.store);
-  return from === undefined ? 0 : freshIn(from.placed.store) + state.known;
+  const from = locateStore(tx, state.server, state.storageGroup, state.store);
+  return from === undefined ? 0 : countUntried(from.placed.store) + state.known;
 }
 
-const freshIn = ({ mailboxes, corruptMailboxes = [] }: MessageStore): number =>
+const countUntried = ({ mailboxes, corruptMailboxes = [] }: MessageStore): number =>
   mailboxes - corruptMailboxes.length;
 
 /** Attempts to move one mailbox. Mailboxes that failed in an earlier move are attempted last. */
-function oneMore(tx: Tx, state: MoveState): MoveState {
-  const from = placeOf(tx, state.server, state.storageGroup, state.store);
+function moveOneMailbox(tx: Tx, state: MoveState): MoveState {
+  const from = locateStore(tx, state.server, state.storageGroup, state.store);
   if (from === undefined) return state;
   const { store } = from.placed;
-  const isFresh = freshIn(store) > 0;
+  const isUntried = countUntried(store) > 0;
   const [first = 0, ...rest] = store.corruptMailboxes ?? [];
-  const items = isFresh ? drawItems(tx, from.evs) : first;
-  const known = isFresh ? state.known : state.known - 1;
-  const corrupt = isFresh ? (store.corruptMailboxes ?? []) : rest;
+  const items = isUntried ? drawCorruptItems(tx, from.evs) : first;
+  const known = isUntried ? state.known : state.known - 1;
+  const corrupt = isUntried ? (store.corruptMailboxes ?? []) : rest;
   if (items > state.skipCorrupt) {
     changeSource(tx, state, store.mailboxes, [...corrupt, items]);
     return { ...state, known, left: state.left + 1 };
   }
   changeSource(tx, state, store.mailboxes - 1, corrupt);
-  const to = evsNamed(tx.world, state.toServer);
+  const to = findEvsByName(tx.world, state.toServer);
   if (to !== undefined)
     patchStore(tx, to, state.toStorageGroup, state.toStore, (one) => ({
       ...one,
@@ -161,13 +161,13 @@ function oneMore(tx: Tx, state: MoveState): MoveState {
   return { ...state, known, moved: state.moved + 1, skippedItems: state.skippedItems + items };
 }
 
-function drawItems(tx: Tx, { name }: ExchangeVirtualServer): number {
+function drawCorruptItems(tx: Tx, { name }: ExchangeVirtualServer): number {
   const stream = `mailboxes:${name}`;
-  return tx.draw(stream, [1, oneInMailboxesIsCorrupt]) === 1 ? tx.draw(stream, corruptItems) : 0;
+  return tx.draw(stream, [1, CORRUPT_MAILBOX_ODDS]) === 1 ? tx.draw(stream, CORRUPT_ITEM_RANGE) : 0;
 }
 
 function changeSource(tx: Tx, state: MoveState, mailboxes: number, corrupt: readonly number[]): void {
-  const evs = evsNamed(tx.world, state.server);
+  const evs = findEvsByName(tx.world, state.server);
   if (evs === undefined) return;
   patchStore(tx, evs, state.storageGroup, state.store, ({ corruptMailboxes: _old, ...one }) => ({
     ...one,

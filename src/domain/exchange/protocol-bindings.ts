@@ -4,8 +4,8 @@ import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { evsOf } from './exchange-resources.ts';
-import { protocolOfType, protocolResource, protocolSettings } from './exchange-servers.ts';
+import { findEvsInGroup } from './exchange-resources.ts';
+import { protocolForResourceType, protocolResource, protocolSettings } from './exchange-servers.ts';
 import { isOnSharedDisk } from './stores.ts';
 import type { ExchangeVirtualServer, MailProtocol } from './world.ts';
 
@@ -13,31 +13,31 @@ import type { ExchangeVirtualServer, MailProtocol } from './world.ts';
  * Whether this protocol resource would compete for a port with another EVS on the node. That happens if
  * either one listens on (All Unassigned) (E-74).
  */
-export function bindingConflicts(world: World, resource: Resource, owner: NodeId): boolean {
-  const protocol = protocolOfType(resource.resourceType);
+export function hasBindingConflict(world: World, resource: Resource, owner: NodeId): boolean {
+  const protocol = protocolForResourceType(resource.resourceType);
   const evs = rows(world, 'evs').find(({ group }) => group === resource.group);
   if (protocol === undefined || evs === undefined) return false;
   const listensEverywhere = (row: ExchangeVirtualServer): boolean =>
     protocolSettings(row, protocol).unassigned === true;
   return rows(world, 'evs').some((other) => {
     if (other.id === evs.id || world.entities.group[other.group]?.owner !== owner) return false;
-    const twin = protocolResource(world, other, protocol);
-    const runs = twin !== undefined && resourceState(world, twin.id) === 'Online';
-    return runs && (listensEverywhere(evs) || listensEverywhere(other));
+    const otherResource = protocolResource(world, other, protocol);
+    const isOnline = otherResource !== undefined && resourceState(world, otherResource.id) === 'Online';
+    return isOnline && (listensEverywhere(evs) || listensEverywhere(other));
   });
 }
 
 /**
  * Returns the node on which a protocol currently writes its log, or undefined if the protocol is not online.
  */
-export function ownerWithLog(
+export function findProtocolLogNode(
   world: World,
   evs: ExchangeVirtualServer,
   protocol: MailProtocol,
 ): NodeId | undefined {
   const resource = protocolResource(world, evs, protocol);
-  const runs = resource !== undefined && resourceState(world, resource.id) === 'Online';
-  return runs ? world.entities.group[evs.group]?.owner : undefined;
+  const isOnline = resource !== undefined && resourceState(world, resource.id) === 'Online';
+  return isOnline ? world.entities.group[evs.group]?.owner : undefined;
 }
 
 /**
@@ -45,8 +45,8 @@ export function ownerWithLog(
  * (E-73).
  */
 export function continueProtocolLog(tx: Tx, resource: Resource, group: Group): void {
-  const protocol = protocolOfType(resource.resourceType);
-  const evs = evsOf(tx.world, group);
+  const protocol = protocolForResourceType(resource.resourceType);
+  const evs = findEvsInGroup(tx.world, group);
   if (protocol === undefined || evs === undefined) return;
   const settings = protocolSettings(evs, protocol);
   const { logDirectory, loggedOn } = settings;

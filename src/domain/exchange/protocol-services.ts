@@ -12,7 +12,7 @@ export const serviceStartTypes = [
 ] as const satisfies readonly ServiceStartType[];
 
 /** The Windows service that hosts each resource type. */
-const serviceOfType: Readonly<Partial<Record<ResourceTypeName, ProtocolService>>> = {
+const serviceByResourceType: Readonly<Partial<Record<ResourceTypeName, ProtocolService>>> = {
   'Microsoft Exchange POP3 Server Instance': 'POP3Svc',
   'Microsoft Exchange IMAP4 Server Instance': 'IMAP4Svc',
 };
@@ -23,12 +23,12 @@ export function startTypeOf(node: ComputerNode, service: ProtocolService): Servi
 }
 
 /** Returns the Windows service for a POP3 or IMAP4 resource type, or undefined for any other type. */
-export function serviceBehind(resourceType: ResourceTypeName): ProtocolService | undefined {
-  return serviceOfType[resourceType];
+export function serviceForResourceType(resourceType: ResourceTypeName): ProtocolService | undefined {
+  return serviceByResourceType[resourceType];
 }
 
 /** Whether a disabled service prevents resources of this type from coming online on the node (E-23). */
 export function isServiceDisabled(node: ComputerNode, resourceType: ResourceTypeName): boolean {
-  const service = serviceOfType[resourceType];
+  const service = serviceByResourceType[resourceType];
   return service !== undefined && startTypeOf(node, service) === 'disabled';
 }

@@ -1,22 +1,22 @@
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ServerRole } from '../windows/directory-roles.ts';
-import { builtServers } from './exchange-resources.ts';
-import { type PlacedStore, storesOf } from './stores.ts';
+import { listEvssWithResources } from './exchange-resources.ts';
+import { type StoreWithGroup, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /** The roles that can be assigned directly. Public folders are transferred with Move All Replicas instead. */
-export const givenRoles = [
+export const assignableRoles = [
   'routingGroupMaster',
   'bridgehead',
   'recipientUpdate',
   'postmaster',
 ] as const satisfies readonly ServerRole[];
 
-export type GivenRole = (typeof givenRoles)[number];
+export type AssignableRole = (typeof assignableRoles)[number];
 
 /** Returns the server's public folder store, if any. A server has at most one. */
-export function publicStoreOf(evs: ExchangeVirtualServer): PlacedStore | undefined {
+export function publicStoreOf(evs: ExchangeVirtualServer): StoreWithGroup | undefined {
   return storesOf(evs).find(({ store }) => store.storeKind === 'public');
 }
 
@@ -34,13 +34,13 @@ export function hasConnector(world: World, routingGroup: string): boolean {
 }
 
 /** Whether the role has one holder per routing group rather than one per organization. */
-export function isOfRoutingGroup(role: ServerRole): boolean {
+export function isRoutingGroupRole(role: ServerRole): boolean {
   return role === 'routingGroupMaster' || role === 'bridgehead';
 }
 
 /** Lists the servers that are eligible for a role. */
 function candidates(world: World, role: ServerRole, routingGroup: string): readonly ExchangeVirtualServer[] {
-  if (isOfRoutingGroup(role)) return routingGroupMembers(world, routingGroup);
+  if (isRoutingGroupRole(role)) return routingGroupMembers(world, routingGroup);
   const all = rows(world, 'evs');
   return role === 'publicFolders' ? all.filter((evs) => publicStoreOf(evs) !== undefined) : all;
 }
@@ -54,12 +54,12 @@ export function roleHolder(
   role: ServerRole,
   routingGroup = '',
 ): ExchangeVirtualServer | undefined {
-  const able = candidates(world, role, routingGroup);
-  const given = world.directory.serverRoles?.find(
+  const eligible = candidates(world, role, routingGroup);
+  const assignment = world.directory.serverRoles?.find(
     (entry) =>
-      entry.role === role && (!isOfRoutingGroup(role) || sameName(entry.routingGroup ?? '', routingGroup)),
+      entry.role === role && (!isRoutingGroupRole(role) || sameName(entry.routingGroup ?? '', routingGroup)),
   );
-  return able.find(({ id }) => id === given?.server) ?? able[0];
+  return eligible.find(({ id }) => id === assignment?.server) ?? eligible[0];
 }
 
 /** Whether the server holds a role. Routing group roles are checked within the server's own routing group. */
@@ -69,12 +69,12 @@ export function hasRole(world: World, evs: ExchangeVirtualServer, role: ServerRo
 }
 
 /** Lists the other servers that could take over a role. They must be eligible and have cluster resources. */
-export function successorsOf(
+export function listRoleSuccessors(
   world: World,
   evs: ExchangeVirtualServer,
   role: ServerRole,
 ): readonly ExchangeVirtualServer[] {
-  const built = builtServers(world);
+  const built = listEvssWithResources(world);
   return candidates(world, role, evs.routingGroup).filter(
     (other) => other.id !== evs.id && built.includes(other),
   );
@@ -84,24 +84,28 @@ export function successorsOf(
  * Returns the server that hosts a mailbox store's default public store. Unless one is configured, this is the
  * store's own server, or else the first server that has a public store.
  */
-export function publicServerOf(
+export function findDefaultPublicServer(
   world: World,
   evs: ExchangeVirtualServer,
   store: MessageStore,
 ): ExchangeVirtualServer | undefined {
-  const able = candidates(world, 'publicFolders', '');
-  return able.find(({ id }) => id === store.publicServer) ?? able.find(({ id }) => id === evs.id) ?? able[0];
+  const eligible = candidates(world, 'publicFolders', '');
+  return (
+    eligible.find(({ id }) => id === store.publicServer) ??
+    eligible.find(({ id }) => id === evs.id) ??
+    eligible[0]
+  );
 }
 
 /** Lists the mailbox stores that use this server's public folder store as their default. */
-export function usersOfPublicStore(
+export function listStoresUsingPublicStore(
   world: World,
   evs: ExchangeVirtualServer,
-): readonly { readonly server: ExchangeVirtualServer; readonly placed: PlacedStore }[] {
+): readonly { readonly server: ExchangeVirtualServer; readonly placed: StoreWithGroup }[] {
   return rows(world, 'evs').flatMap((server) =>
     storesOf(server)
       .filter(({ store }) => store.storeKind === 'mailbox')
-      .filter(({ store }) => publicServerOf(world, server, store)?.id === evs.id)
+      .filter(({ store }) => findDefaultPublicServer(world, server, store)?.id === evs.id)
       .map((placed) => ({ server, placed })),
   );
 }

@@ -1,12 +1,12 @@
-import { isStore } from '../cluster/resources/resource-types.ts';
+import { isInformationStore } from '../cluster/resources/resource-types.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Group, Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { evsOf, storeOf } from './exchange-resources.ts';
-import { leaveLostStores } from './mail-paths.ts';
+import { findEvsInGroup, findInformationStore } from './exchange-resources.ts';
+import { skipStoresWithMissingPaths } from './store-paths.ts';
 import { storageGroupLimit } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
@@ -15,39 +15,39 @@ import type { ExchangeVirtualServer } from './world.ts';
  * dismounted (L-6, V-76), as do stores that have an unresolved path.
  */
 export function mountStorageGroups(tx: Tx, resource: Resource, group: Group): void {
-  const evs = evsOf(tx.world, group);
-  if (!isStore(resource) || evs === undefined) return;
-  leaveLostStores(tx, evs);
-  mountWithRoom(tx, group, tx.get('evs', evs.id));
+  const evs = findEvsInGroup(tx.world, group);
+  if (!isInformationStore(resource) || evs === undefined) return;
+  skipStoresWithMissingPaths(tx, evs);
+  mountUpToLimit(tx, group, tx.get('evs', evs.id));
 }
 
-function mountWithRoom(tx: Tx, group: Group, evs: ExchangeVirtualServer): void {
-  const room = Math.max(0, storageGroupLimit - mountedBeside(tx.world, evs, group.owner));
-  const isSame = evs.storageGroups.every(({ surplus }, index) => (surplus === true) === index >= room);
+function mountUpToLimit(tx: Tx, group: Group, evs: ExchangeVirtualServer): void {
+  const capacity = Math.max(0, storageGroupLimit - countMountedByOthers(tx.world, evs, group.owner));
+  const isSame = evs.storageGroups.every(({ surplus }, index) => (surplus === true) === index >= capacity);
   if (!isSame) {
     tx.patch('evs', evs.id, {
       storageGroups: evs.storageGroups.map(({ surplus: _surplus, ...one }, index) =>
-        index < room ? one : { ...one, surplus: true },
+        index < capacity ? one : { ...one, surplus: true },
       ),
     });
   }
-  const surplusGroups = Math.max(0, evs.storageGroups.length - room);
+  const surplusGroups = Math.max(0, evs.storageGroups.length - capacity);
   if (surplusGroups === 0) return;
   const node = tx.world.entities.node[group.owner]?.name ?? '';
   tx.emit('exchange.groupsNotMounted', evs.id, { evs: evs.name, node, groups: surplusGroups }, 'error');
 }
 
 /** Whether the node that owns the EVS can mount another storage group (L-5). */
-export function hasRoomForGroup(world: World, evs: ExchangeVirtualServer): boolean {
+export function canMountAnotherStorageGroup(world: World, evs: ExchangeVirtualServer): boolean {
   const owner = world.entities.group[evs.group]?.owner;
   const own = evs.storageGroups.filter(({ surplus }) => surplus !== true).length;
-  return owner !== undefined && own + mountedBeside(world, evs, owner) < storageGroupLimit;
+  return owner !== undefined && own + countMountedByOthers(world, evs, owner) < storageGroupLimit;
 }
 
 /** Counts the storage groups that other EVSs have mounted on the node. */
-function mountedBeside(world: World, evs: ExchangeVirtualServer, owner: NodeId): number {
+function countMountedByOthers(world: World, evs: ExchangeVirtualServer, owner: NodeId): number {
   const isHere = (other: ExchangeVirtualServer): boolean => {
-    const store = storeOf(world, other);
+    const store = findInformationStore(world, other);
     if (store === undefined || world.entities.group[other.group]?.owner !== owner) return false;
     return resourceState(world, store.id) === 'Online';
   };

@@ -1,10 +1,10 @@
 import { members } from '../cluster/members.ts';
-import { diskWithLetter, rows, sameName } from '../core/tables.ts';
+import { findDiskByLetter, rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { jobsOf } from '../windows/computers.ts';
+import { listJobsByKind } from '../windows/computers.ts';
 import type { Job, JobOf } from '../windows/world.ts';
-import { attendantOf } from './exchange-resources.ts';
-import { mailState } from './mail-state.ts';
+import { findSystemAttendant } from './exchange-resources.ts';
+import { mailServiceState } from './mail-state.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
 /**
@@ -17,37 +17,37 @@ export const storesPerGroupLimit = 5;
 export const storesPerServerLimit = 20;
 
 /** A store and the storage group that contains it. */
-export interface PlacedStore {
+export interface StoreWithGroup {
   readonly group: StorageGroup;
   readonly store: MessageStore;
 }
 
-export function storageGroupNamed(evs: ExchangeVirtualServer, name: string): StorageGroup | undefined {
+export function findStorageGroupByName(evs: ExchangeVirtualServer, name: string): StorageGroup | undefined {
   return evs.storageGroups.find((group) => sameName(group.name, name));
 }
 
-export function storeNamed(
+export function findStoreByName(
   evs: ExchangeVirtualServer,
   groupName: string,
   name: string,
-): PlacedStore | undefined {
-  const group = storageGroupNamed(evs, groupName);
+): StoreWithGroup | undefined {
+  const group = findStorageGroupByName(evs, groupName);
   const store = group?.stores.find((one) => sameName(one.name, name));
   return group === undefined || store === undefined ? undefined : { group, store };
 }
 
 /** Lists all stores on a server, in storage group order. */
-export function storesOf(evs: ExchangeVirtualServer): readonly PlacedStore[] {
+export function storesOf(evs: ExchangeVirtualServer): readonly StoreWithGroup[] {
   return evs.storageGroups.flatMap((group) => group.stores.map((store) => ({ group, store })));
 }
 
 /** Counts the mailboxes on a server. All of them must be moved before the server can be removed (E-68). */
-export function mailboxesOf(evs: ExchangeVirtualServer): number {
+export function countMailboxes(evs: ExchangeVirtualServer): number {
   return storesOf(evs).reduce((sum, { store }) => sum + store.mailboxes, 0);
 }
 
 /** The reason that a store is not mounted. */
-export type StoreProblem =
+export type DismountReason =
   | 'serverDown'
   | 'logDriveFull'
   | 'nodeFull'
@@ -60,7 +60,7 @@ export type StoreProblem =
 function databaseJob(
   world: World,
   evs: ExchangeVirtualServer,
-  { group, store }: PlacedStore,
+  { group, store }: StoreWithGroup,
 ): Job | undefined {
   return rows(world, 'job').find(
     ({ jobKind, state, payload }) =>
@@ -73,7 +73,11 @@ function databaseJob(
 }
 
 /** Returns the reason that the store would be dismounted even if its server were up, or null. */
-function ownProblem(world: World, evs: ExchangeVirtualServer, placed: PlacedStore): StoreProblem | null {
+function storeLevelDismountReason(
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithGroup,
+): DismountReason | null {
   if (placed.store.maintainedBy !== undefined) return 'maintenance';
   if (placed.group.halted === true) return 'logDriveFull';
   if (placed.group.surplus === true) return 'nodeFull';
@@ -83,46 +87,48 @@ function ownProblem(world: World, evs: ExchangeVirtualServer, placed: PlacedStor
 }
 
 /** Returns the reason that a store is not mounted, or null if it is mounted. */
-export function storeProblem(
+export function getDismountReason(
   world: World,
   evs: ExchangeVirtualServer,
-  placed: PlacedStore,
-): StoreProblem | null {
-  return mailState(world, evs.id) === 'down' ? 'serverDown' : ownProblem(world, evs, placed);
+  placed: StoreWithGroup,
+): DismountReason | null {
+  return mailServiceState(world, evs.id) === 'down'
+    ? 'serverDown'
+    : storeLevelDismountReason(world, evs, placed);
 }
 
 /** Counts the mailboxes in stores that are dismounted for a reason other than a server outage (F-19, L-6). */
-export function mailboxesNotMounted(world: World, evs: ExchangeVirtualServer): number {
+export function countDismountedMailboxes(world: World, evs: ExchangeVirtualServer): number {
   return storesOf(evs)
-    .filter((placed) => placed.store.mailboxes > 0 && ownProblem(world, evs, placed) !== null)
+    .filter((placed) => placed.store.mailboxes > 0 && storeLevelDismountReason(world, evs, placed) !== null)
     .reduce((sum, { store }) => sum + store.mailboxes, 0);
 }
 
 /** Lists the running mailbox moves whose source is this server. */
 function movesFrom(world: World, evs: ExchangeVirtualServer): readonly JobOf<'moveMailboxes'>[] {
-  return jobsOf(world, 'moveMailboxes').filter(
+  return listJobsByKind(world, 'moveMailboxes').filter(
     ({ state, payload }) => state === 'running' && sameName(payload.server, evs.name),
   );
 }
 
 /** Counts the mailboxes that are unavailable because they are being moved out of a mounted store. */
-export function mailboxesOnTheirWay(world: World, evs: ExchangeVirtualServer): number {
+export function countMailboxesInTransit(world: World, evs: ExchangeVirtualServer): number {
   return movesFrom(world, evs).filter(({ payload }) => {
-    const placed = storeNamed(evs, payload.storageGroup, payload.store);
+    const placed = findStoreByName(evs, payload.storageGroup, payload.store);
     return (
       payload.onTheWay &&
       placed !== undefined &&
       placed.store.mailboxes > 0 &&
-      ownProblem(world, evs, placed) === null
+      storeLevelDismountReason(world, evs, placed) === null
     );
   }).length;
 }
 
 /** Returns the running or scheduled mailbox move whose source is this store, if any. */
-export function moveOutOf(
+export function findMailboxMoveFromStore(
   world: World,
   evs: ExchangeVirtualServer,
-  placed: PlacedStore,
+  placed: StoreWithGroup,
 ): JobOf<'moveMailboxes'> | undefined {
   return movesFrom(world, evs).find(
     ({ payload }) =>
@@ -131,7 +137,11 @@ export function moveOutOf(
 }
 
 /** Whether any database or log files in the storage group are being moved. */
-export function isBeingMoved(world: World, evs: ExchangeVirtualServer, group: StorageGroup): boolean {
+export function isStorageGroupBeingMoved(
+  world: World,
+  evs: ExchangeVirtualServer,
+  group: StorageGroup,
+): boolean {
   return rows(world, 'job').some(
     ({ jobKind, state, payload }) =>
       jobKind === 'moveDatabase' &&
@@ -150,8 +160,8 @@ export function databaseMb({ mailboxes, extraMb = 0 }: Pick<MessageStore, 'mailb
  * Lists the drive letters on which a server can store data. These are the disks that its System Attendant
  * depends on (E-4, E-32).
  */
-export function dataLettersOf(world: World, evs: ExchangeVirtualServer): readonly string[] {
-  const needed = attendantOf(world, evs)?.dependsOn ?? [];
+export function listDataDriveLetters(world: World, evs: ExchangeVirtualServer): readonly string[] {
+  const needed = findSystemAttendant(world, evs)?.dependsOn ?? [];
   return needed.flatMap((id) => {
     const disk = world.entities.resource[id]?.parameters.disk;
     const letter = disk === undefined ? undefined : world.entities.disk[disk]?.volume?.letter;
@@ -160,7 +170,7 @@ export function dataLettersOf(world: World, evs: ExchangeVirtualServer): readonl
 }
 
 /** Returns the uppercase drive letter of a path, or an empty string if it has none. */
-export function letterOfPath(path: string): string {
+export function driveLetterOfPath(path: string): string {
   return /^[A-Za-z]:\\/.test(path) ? path.slice(0, 1).toUpperCase() : '';
 }
 
@@ -168,19 +178,21 @@ export function letterOfPath(path: string): string {
  * Whether the group's logs share a disk with one of its databases, so that a disk failure would destroy both
  * (A-37).
  */
-export function logsBesideData(group: StorageGroup): boolean {
-  return group.stores.some(({ database }) => letterOfPath(database) === letterOfPath(group.logPath));
+export function logsShareDatabaseDisk(group: StorageGroup): boolean {
+  return group.stores.some(
+    ({ database }) => driveLetterOfPath(database) === driveLetterOfPath(group.logPath),
+  );
 }
 
 /**
  * Counts the storage groups that could end up on this EVS's node. EVSs can share a node only in clusters of
  * up to two nodes (L-5, E-60, E-65).
  */
-export function storageGroupsThatMayMeet(world: World, evs: ExchangeVirtualServer): number {
-  const meet = members(world).length <= 2 ? rows(world, 'evs') : [evs];
-  return meet.reduce((sum, row) => sum + row.storageGroups.length, 0);
+export function countStorageGroupsAfterFailover(world: World, evs: ExchangeVirtualServer): number {
+  const servers = members(world).length <= 2 ? rows(world, 'evs') : [evs];
+  return servers.reduce((sum, row) => sum + row.storageGroups.length, 0);
 }
 
 export function isOnSharedDisk(world: World, path: string): boolean {
-  return diskWithLetter(world, letterOfPath(path)) !== undefined;
+  return findDiskByLetter(world, driveLetterOfPath(path)) !== undefined;
 }

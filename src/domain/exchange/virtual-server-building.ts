@@ -1,12 +1,12 @@
-import { addResource } from '../cluster/resources/resource-building.ts';
-import { isAttendant, mtaType } from '../cluster/resources/resource-types.ts';
+import { addResource } from '../cluster/resources/add-resource.ts';
+import { isSystemAttendant, MTA_TYPE } from '../cluster/resources/resource-types.ts';
 import type { Group, Resource, ResourceTypeName } from '../cluster/world.ts';
 import type { ResourceId } from '../core/ids.ts';
-import { evsNamed, rows } from '../core/tables.ts';
+import { findEvsByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { builtServers, evsOf } from './exchange-resources.ts';
-import { firstStorageGroups, putStorageGroups } from './store-building.ts';
+import { findEvsInGroup, listEvssWithResources } from './exchange-resources.ts';
+import { createInitialStorageGroups, putStorageGroups } from './store-updates.ts';
 import type { ExchangeVirtualServer, Mailboxes } from './world.ts';
 
 /** A resource that is created automatically with the System Attendant. */
@@ -51,7 +51,7 @@ const instances: readonly Instance[] = [
  * The Exchange 2000 resources. All four protocols are created, and each depends on the store (E-16 to E-19,
  * Z-7, Z-8).
  */
-const oldInstances: readonly Instance[] = [
+const exchange2000Instances: readonly Instance[] = [
   ...instances.map(
     (instance): Instance =>
       /SMTP|HTTP/.test(instance.resourceType) ? { ...instance, under: 'store' } : instance,
@@ -73,11 +73,11 @@ const oldInstances: readonly Instance[] = [
  * Directory. Only one MTA is created per cluster (E-13, E-30, L-19).
  */
 export function buildVirtualServer(tx: Tx, attendant: Resource, group: Group, networkName: string): void {
-  const hasMta = rows(tx.world, 'resource').some((row) => row.resourceType === mtaType);
+  const hasMta = rows(tx.world, 'resource').some((row) => row.resourceType === MTA_TYPE);
   const version = tx.world.entities.node[group.owner]?.exchange?.version;
   let store: ResourceId = attendant.id;
-  for (const { resourceType, name, under } of version === undefined ? instances : oldInstances) {
-    if (resourceType === mtaType && hasMta) continue;
+  for (const { resourceType, name, under } of version === undefined ? instances : exchange2000Instances) {
+    if (resourceType === MTA_TYPE && hasMta) continue;
     const id = addResource(tx, {
       name: `${name} - (${networkName})`,
       resourceType,
@@ -88,16 +88,16 @@ export function buildVirtualServer(tx: Tx, attendant: Resource, group: Group, ne
     });
     if (resourceType === 'Microsoft Exchange Information Store') store = id;
   }
-  const left = evsNamed(tx.world, networkName);
-  if (left === undefined) addServer(tx, attendant, group, networkName);
-  else reuseServer(tx, left, attendant, group);
-  if (version !== undefined) tx.patch('evs', left?.id ?? `evs:${networkName}`, { version });
+  const orphan = findEvsByName(tx.world, networkName);
+  if (orphan === undefined) addServer(tx, attendant, group, networkName);
+  else reuseServer(tx, orphan, attendant, group);
+  if (version !== undefined) tx.patch('evs', orphan?.id ?? `evs:${networkName}`, { version });
 }
 
 function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string): void {
   const id = `evs:${name}` as const;
   const { users, storageGroups, storeMb } = mailboxesFor(tx.world, name);
-  giveUpClaims(tx);
+  clearAbandonedMailboxes(tx);
   tx.put('evs', id, {
     id,
     name,
@@ -106,7 +106,13 @@ function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string)
     routingGroup: parameters.routingGroup ?? '',
     dataDirectory: parameters.dataDirectory ?? '',
     users,
-    storageGroups: firstStorageGroups(name, parameters.dataDirectory ?? '', users, storageGroups, storeMb),
+    storageGroups: createInitialStorageGroups(
+      name,
+      parameters.dataDirectory ?? '',
+      users,
+      storageGroups,
+      storeMb,
+    ),
     inServiceSince: null,
   });
   tx.emit('evs.created', id, { evs: name, group: group.name });
@@ -118,14 +124,14 @@ function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string)
  */
 function reuseServer(
   tx: Tx,
-  { version: _old, ...left }: ExchangeVirtualServer,
+  { version: _old, ...orphan }: ExchangeVirtualServer,
   { parameters }: Resource,
   group: Group,
 ): void {
-  const { id, name } = left;
+  const { id, name } = orphan;
   const dataDirectory = parameters.dataDirectory ?? '';
-  const storageGroups = left.storageGroups.map(({ halted: _halted, surplus: _surplus, ...one }) => one);
-  tx.put('evs', id, { ...left, group: group.id, dataDirectory, storageGroups });
+  const storageGroups = orphan.storageGroups.map(({ halted: _halted, surplus: _surplus, ...one }) => one);
+  tx.put('evs', id, { ...orphan, group: group.id, dataDirectory, storageGroups });
   tx.emit('evs.reused', id, { evs: name, group: group.name });
 }
 
@@ -136,38 +142,38 @@ function reuseServer(
 function mailboxesFor(world: World, name: string): Mailboxes {
   const known = world.mailboxes[name];
   const others = rows(world, 'evs').filter(
-    (row) => world.mailboxes[row.name] === undefined && !isForsaken(world, row),
+    (row) => world.mailboxes[row.name] === undefined && !isAbandoned(world, row),
   );
   return known ?? { users: others.length === 0 ? world.mailUsers : 0, storageGroups: 1 };
 }
 
 /** Whether the EVS never entered service and only its Active Directory object remains. */
-function isForsaken(world: World, { id, inServiceSince }: ExchangeVirtualServer): boolean {
-  return inServiceSince === null && builtServers(world).every((other) => other.id !== id);
+function isAbandoned(world: World, { id, inServiceSince }: ExchangeVirtualServer): boolean {
+  return inServiceSince === null && listEvssWithResources(world).every((other) => other.id !== id);
 }
 
 /** Clears the default mailboxes of abandoned servers, because a new server receives them instead. */
-function giveUpClaims(tx: Tx): void {
+function clearAbandonedMailboxes(tx: Tx): void {
   for (const row of rows(tx.world, 'evs'))
-    if (row.users > 0 && tx.world.mailboxes[row.name] === undefined && isForsaken(tx.world, row))
+    if (row.users > 0 && tx.world.mailboxes[row.name] === undefined && isAbandoned(tx.world, row))
       putStorageGroups(
         tx,
         row,
         row.storageGroups.map((one) => ({
           ...one,
-          stores: one.stores.map(({ corruptMailboxes: _gone, ...store }) => ({ ...store, mailboxes: 0 })),
+          stores: one.stores.map(({ corruptMailboxes: _corrupt, ...store }) => ({ ...store, mailboxes: 0 })),
         })),
       );
 }
 
 /** The placeholder group ID of an EVS whose resources have been deleted. */
-const nowhere = 'grp:' as const;
+const NO_GROUP = 'grp:' as const;
 
 /**
  * If the deleted resource is a System Attendant, detaches its EVS from the group. The Active Directory object
  * remains (E-70).
  */
-export function leaveInDirectory(tx: Tx, resource: Resource): void {
-  const evs = isAttendant(resource) ? evsOf(tx.world, { id: resource.group }) : undefined;
-  if (evs !== undefined) tx.patch('evs', evs.id, { group: nowhere });
+export function orphanEvsDirectoryObject(tx: Tx, resource: Resource): void {
+  const evs = isSystemAttendant(resource) ? findEvsInGroup(tx.world, { id: resource.group }) : undefined;
+  if (evs !== undefined) tx.patch('evs', evs.id, { group: NO_GROUP });
 }

@@ -1,8 +1,8 @@
-import { must } from '../core/checks.ts';
+import { assertDefined } from '../core/checks.ts';
 import type { NodeId } from '../core/ids.ts';
 import { sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import type { GoExchangeAgent, LicenceTerms, MaintenanceJob } from './world.ts';
+import type { GoExchangeAgent, LicenseTerms, MaintenanceJob } from './world.ts';
 
 /** Updates fields of a node's GOexchange agent. Throws if the node has no agent. */
 export function patchAgent(
@@ -10,12 +10,12 @@ export function patchAgent(
   node: NodeId,
   change: (agent: GoExchangeAgent) => Partial<GoExchangeAgent>,
 ): void {
-  const agent = must(tx.get('node', node).goexchange);
+  const agent = assertDefined(tx.get('node', node).goexchange);
   tx.patch('node', node, { goexchange: { ...agent, ...change(agent) } });
 }
 
 /** Applies `change` to the named maintenance job on a node. */
-export function patchJob(
+export function patchMaintenanceJob(
   tx: Tx,
   node: NodeId,
   name: string,
@@ -27,7 +27,7 @@ export function patchJob(
 }
 
 /** Replaces a node's license, or removes it if `terms` is undefined. */
-export function putLicence(tx: Tx, node: NodeId, terms: LicenceTerms | undefined): void {
-  const others = (tx.world.issuedLicences ?? []).filter((licence) => licence.node !== node);
+export function setNodeLicense(tx: Tx, node: NodeId, terms: LicenseTerms | undefined): void {
+  const others = (tx.world.issuedLicences ?? []).filter((license) => license.node !== node);
   tx.setIssuedLicences(terms === undefined ? others : [...others, { ...terms, node }]);
 }

@@ -1,38 +1,38 @@
-import { isServing } from '../cluster/connectivity.ts';
-import { evsNamed, sameName } from '../core/tables.ts';
+import { isNodeOperational } from '../cluster/connectivity.ts';
+import { findEvsByName, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { builtServers } from '../exchange/exchange-resources.ts';
-import { storeNamed, storesOf } from '../exchange/stores.ts';
+import { listEvssWithResources } from '../exchange/exchange-resources.ts';
+import { findStoreByName, storesOf } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import type { IssuedLicence, LicenceProblem, MaintenanceJob, MaintenanceRun, StoreName } from './world.ts';
+import type { IssuedLicense, LicenseProblem, MaintenanceJob, MaintenanceRun, StoreName } from './world.ts';
 
 /**
  * Lists the EVSs in a node's Active Groups. GOexchange on that node can detect only these servers (X-6,
  * GX-43).
  */
-export function activeServers(world: World, node: ComputerNode): readonly ExchangeVirtualServer[] {
-  if (!isServing(world, node.id)) return [];
-  return builtServers(world).filter(({ group }) => world.entities.group[group]?.owner === node.id);
+export function listEvssOnNode(world: World, node: ComputerNode): readonly ExchangeVirtualServer[] {
+  if (!isNodeOperational(world, node.id)) return [];
+  return listEvssWithResources(world).filter(({ group }) => world.entities.group[group]?.owner === node.id);
 }
 
 /**
  * Returns the EVS that the node's agent is configured to maintain, whichever node currently owns it (X-1).
  */
-export function designatedServer(world: World, node: ComputerNode): ExchangeVirtualServer | undefined {
-  return node.goexchange === undefined ? undefined : evsNamed(world, node.goexchange.evs);
+export function findDesignatedEvs(world: World, node: ComputerNode): ExchangeVirtualServer | undefined {
+  return node.goexchange === undefined ? undefined : findEvsByName(world, node.goexchange.evs);
 }
 
 /** Whether the node currently hosts its designated EVS, which maintenance requires. */
-export function hasDesignatedServer(world: World, node: ComputerNode): boolean {
-  const evs = designatedServer(world, node);
-  return evs !== undefined && activeServers(world, node).includes(evs);
+export function hostsDesignatedEvs(world: World, node: ComputerNode): boolean {
+  const evs = findDesignatedEvs(world, node);
+  return evs !== undefined && listEvssOnNode(world, node).includes(evs);
 }
 
 /** Returns the names of the EVSs that the node hosts but its agent does not maintain. */
-export function ignoredServers(world: World, node: ComputerNode): readonly string[] {
-  const designated = designatedServer(world, node);
-  return activeServers(world, node).flatMap((evs) => (evs === designated ? [] : [evs.name]));
+export function listIgnoredEvsNames(world: World, node: ComputerNode): readonly string[] {
+  const designated = findDesignatedEvs(world, node);
+  return listEvssOnNode(world, node).flatMap((evs) => (evs === designated ? [] : [evs.name]));
 }
 
 /** Returns the maintenance run in progress on a node, if any. */
@@ -41,12 +41,15 @@ export function runningMaintenance({ goexchange }: ComputerNode): MaintenanceRun
   return last?.result === 'running' ? last : undefined;
 }
 
-export function maintenanceJobNamed({ goexchange }: ComputerNode, name: string): MaintenanceJob | undefined {
+export function findMaintenanceJobByName(
+  { goexchange }: ComputerNode,
+  name: string,
+): MaintenanceJob | undefined {
   return goexchange?.jobs.find((job) => sameName(job.name, name));
 }
 
 /** Returns the names of the stores that a job targets. A named store may no longer exist. */
-export function storesOfJob(
+export function listJobStoreNames(
   evs: ExchangeVirtualServer | undefined,
   { script, only }: Pick<MaintenanceJob, 'script' | 'only'>,
 ): readonly StoreName[] {
@@ -56,16 +59,16 @@ export function storesOfJob(
 }
 
 /** Resolves store names on an EVS, skipping any that do not exist. */
-export function storesCalled(
+export function resolveStoreNames(
   evs: ExchangeVirtualServer | undefined,
   names: readonly StoreName[],
 ): readonly MessageStore[] {
   if (evs === undefined) return [];
-  return names.flatMap(({ storageGroup, store }) => storeNamed(evs, storageGroup, store)?.store ?? []);
+  return names.flatMap(({ storageGroup, store }) => findStoreByName(evs, storageGroup, store)?.store ?? []);
 }
 
 /** Returns the license issued to a node, if any. */
-export function licenceOf(world: World, { id }: ComputerNode): IssuedLicence | undefined {
+export function findNodeLicense(world: World, { id }: ComputerNode): IssuedLicense | undefined {
   return world.issuedLicences?.find(({ node }) => node === id);
 }
 
@@ -73,9 +76,9 @@ export function licenceOf(world: World, { id }: ComputerNode): IssuedLicence | u
  * Returns the licensing problem that blocks maintenance on a node, or null if its license is valid (GX-14,
  * GX-50).
  */
-export function licenceProblem(world: World, node: ComputerNode): LicenceProblem | null {
-  const licence = licenceOf(world, node);
-  if (licence === undefined) return 'noLicence';
-  if (licence.runs === 0) return 'runsUsedUp';
-  return (designatedServer(world, node)?.users ?? 0) > licence.mailboxes ? 'tooManyMailboxes' : null;
+export function findLicenseProblem(world: World, node: ComputerNode): LicenseProblem | null {
+  const license = findNodeLicense(world, node);
+  if (license === undefined) return 'noLicence';
+  if (license.runs === 0) return 'runsUsedUp';
+  return (findDesignatedEvs(world, node)?.users ?? 0) > license.mailboxes ? 'tooManyMailboxes' : null;
 }

@@ -1,65 +1,74 @@
 import { resourceState } from '../cluster/states.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { ownsMta, storeOf } from '../exchange/exchange-resources.ts';
-import { databaseMb, isBeingMoved, storesOf } from '../exchange/stores.ts';
+import { findInformationStore, ownsMta } from '../exchange/exchange-resources.ts';
+import { databaseMb, isStorageGroupBeingMoved, storesOf } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../exchange/world.ts';
-import { freeMb } from '../records/free-space.ts';
-import { diskOfPath } from '../windows/volumes.ts';
+import { freeDiskSpaceMb } from '../records/free-space.ts';
+import { findDiskContainingPath } from '../windows/volumes.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import {
-  designatedServer,
-  hasDesignatedServer,
-  licenceProblem,
-  storesCalled,
-  storesOfJob,
+  findDesignatedEvs,
+  findLicenseProblem,
+  hostsDesignatedEvs,
+  listJobStoreNames,
+  resolveStoreNames,
 } from './agents.ts';
-import { maintenanceCost } from './scripts.ts';
+import { estimateMaintenanceImpact } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceResult, MaintenanceScript, StoreName } from './world.ts';
 
 /**
  * Defragmentation needs free space equal to 110% of the database size (D-78). A partial file from an earlier
  * run counts as free because it is overwritten.
  */
-function hasRoom(world: World, store: MessageStore): boolean {
-  const disk = diskOfPath(world, store.database);
-  return disk !== undefined && (freeMb(world, disk) + (store.halfFileMb ?? 0)) * 10 >= databaseMb(store) * 11;
+function hasSpaceToDefragment(world: World, store: MessageStore): boolean {
+  const disk = findDiskContainingPath(world, store.database);
+  return (
+    disk !== undefined &&
+    (freeDiskSpaceMb(world, disk) + (store.halfFileMb ?? 0)) * 10 >= databaseMb(store) * 11
+  );
 }
 
 /**
  * Performs the resource check. Returns the reason that a script cannot run on these stores now, or null if it
  * can (GX-26, GX-47, GX-50).
  */
-export function hindrance(
+export function findMaintenanceBlocker(
   world: World,
   node: ComputerNode,
   script: MaintenanceScript,
   names: readonly StoreName[],
 ): MaintenanceResult | null {
-  const evs = designatedServer(world, node);
-  const service = evs === undefined ? undefined : storeOf(world, evs);
-  const works = service !== undefined && resourceState(world, service.id) === 'Online';
-  if (evs === undefined || !works || !hasDesignatedServer(world, node)) return 'evsNotHere';
-  const unlicensed = licenceProblem(world, node);
+  const evs = findDesignatedEvs(world, node);
+  const service = evs === undefined ? undefined : findInformationStore(world, evs);
+  const isOnline = service !== undefined && resourceState(world, service.id) === 'Online';
+  if (evs === undefined || !isOnline || !hostsDesignatedEvs(world, node)) return 'evsNotHere';
+  const unlicensed = findLicenseProblem(world, node);
   if (unlicensed !== null) return unlicensed;
   if (script === 'mta') return ownsMta(world, evs) ? null : 'noMta';
-  const stores = storesCalled(evs, names).filter(({ filesMissing }) => filesMissing !== true);
+  const stores = resolveStoreNames(evs, names).filter(({ filesMissing }) => filesMissing !== true);
   if (stores.length < names.length) return 'storeGone';
-  if (storesOf(evs).some(({ group, store }) => stores.includes(store) && isBeingMoved(world, evs, group)))
+  if (
+    storesOf(evs).some(
+      ({ group, store }) => stores.includes(store) && isStorageGroupBeingMoved(world, evs, group),
+    )
+  )
     return 'storeBusy';
-  return script === 'preventive' && !stores.every((store) => hasRoom(world, store)) ? 'noRoom' : null;
+  return script === 'preventive' && !stores.every((store) => hasSpaceToDefragment(world, store))
+    ? 'noRoom'
+    : null;
 }
 
 /** Predicts the result of starting a job now, with an optional time limit. */
-export function prospect(
+export function predictMaintenanceResult(
   world: World,
   node: ComputerNode,
   job: MaintenanceJob,
   limitMs?: number,
 ): MaintenanceResult {
-  const isLate = limitMs !== undefined && maintenanceCost(world, node, job).takesMs > limitMs;
-  const stores = storesOfJob(designatedServer(world, node), job);
-  return hindrance(world, node, job.script, stores) ?? (isLate ? 'timeLimit' : 'completed');
+  const isLate = limitMs !== undefined && estimateMaintenanceImpact(world, node, job).takesMs > limitMs;
+  const stores = listJobStoreNames(findDesignatedEvs(world, node), job);
+  return findMaintenanceBlocker(world, node, job.script, stores) ?? (isLate ? 'timeLimit' : 'completed');
 }
 
 const storesInUse = (evs: ExchangeVirtualServer): readonly MessageStore[] =>
@@ -68,7 +77,7 @@ const storesInUse = (evs: ExchangeVirtualServer): readonly MessageStore[] =>
 /**
  * Whether every store that contains mailboxes has completed Preventative Maintenance since the level started.
  */
-export function isMaintained(evs: ExchangeVirtualServer): boolean {
+export function hasCompletedMaintenance(evs: ExchangeVirtualServer): boolean {
   const stores = storesInUse(evs);
   return stores.length > 0 && stores.every(({ maintainedAt = -1 }) => maintainedAt >= 0);
 }
@@ -77,14 +86,14 @@ export function isMaintained(evs: ExchangeVirtualServer): boolean {
  * Whether every store that contains mailboxes is covered by a recurring Preventative Maintenance job that
  * would currently succeed.
  */
-export function isMaintenancePlanned(world: World, evs: ExchangeVirtualServer): boolean {
+export function isMaintenanceScheduled(world: World, evs: ExchangeVirtualServer): boolean {
   const covered = rows(world, 'node')
-    .filter((node) => designatedServer(world, node) === evs)
+    .filter((node) => findDesignatedEvs(world, node) === evs)
     .flatMap((node) =>
       (node.goexchange?.jobs ?? [])
         .filter(({ script, plan }) => script === 'preventive' && plan?.every !== undefined)
-        .filter((job) => prospect(world, node, job, job.plan?.limitMs) === 'completed'),
+        .filter((job) => predictMaintenanceResult(world, node, job, job.plan?.limitMs) === 'completed'),
     )
-    .flatMap((job) => storesCalled(evs, storesOfJob(evs, job)));
+    .flatMap((job) => resolveStoreNames(evs, listJobStoreNames(evs, job)));
   return covered.length > 0 && storesInUse(evs).every((store) => covered.includes(store));
 }

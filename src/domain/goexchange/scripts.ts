@@ -3,29 +3,31 @@ import type { World } from '../core/world.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import type { MessageStore } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import { designatedServer, storesCalled, storesOfJob } from './agents.ts';
+import { findDesignatedEvs, listJobStoreNames, resolveStoreNames } from './agents.ts';
 import type { MaintenanceJob, MaintenancePhase, MaintenanceRun, MaintenanceScript } from './world.ts';
 
 /** The maintenance scripts for Exchange 2003, with the most common first (GX-17 to GX-20). */
 export const maintenanceScripts = ['preventive', 'errorCorrection', 'mta', 'report'] as const;
 
 /** The intervals at which a schedule can repeat (GX-6). */
-export const repetitions = ['day', 'week', 'month'] as const;
+export const repeatIntervals = ['day', 'week', 'month'] as const;
 
-const phasesOf: Readonly<Record<MaintenanceScript, readonly MaintenancePhase[]>> = {
+const phasesByScript: Readonly<Record<MaintenanceScript, readonly MaintenancePhase[]>> = {
   preventive: ['check', 'services', 'dismount', 'correct', 'defragment', 'correctAgain', 'mount'],
   errorCorrection: ['check', 'services', 'dismount', 'correct', 'mount'],
   mta: ['check', 'services', 'mta'],
   report: ['check', 'services', 'dismount', 'diagnose', 'mount'],
 };
 
-const modelStoreMb = 20 * 1024;
+const REFERENCE_STORE_MB = 20 * 1024;
 
 /**
  * Phase durations in minutes, either `fixed` or per 20 GB of data (GX-26 to GX-32). The values for `diagnose`
  * and `mta` are assumptions [SIM].
  */
-const takes: Readonly<Record<MaintenancePhase, { readonly fixed?: number; readonly bySize?: number }>> = {
+const phaseMinutes: Readonly<
+  Record<MaintenancePhase, { readonly fixed?: number; readonly bySize?: number }>
+> = {
   check: { fixed: 1 },
   services: { fixed: 1 },
   dismount: { fixed: 2 },
@@ -45,29 +47,32 @@ export function maintenancePhases(
 ): MaintenanceRun['phases'] {
   const sizeMb = stores.reduce((sum, store) => sum + databaseMb(store), 0);
   let endsAt = from;
-  return phasesOf[script].map((phase) => {
-    const { fixed = 0, bySize = 0 } = takes[phase];
-    endsAt = after(endsAt, minutes(fixed + Math.round((bySize * sizeMb) / modelStoreMb)));
+  return phasesByScript[script].map((phase) => {
+    const { fixed = 0, bySize = 0 } = phaseMinutes[phase];
+    endsAt = after(endsAt, minutes(fixed + Math.round((bySize * sizeMb) / REFERENCE_STORE_MB)));
     return { phase, endsAt };
   });
 }
 
 /** Returns the time at which a run ends if it is not interrupted. */
-export function maintenanceEnd({ phases, startedAt }: Pick<MaintenanceRun, 'phases' | 'startedAt'>): SimTime {
+export function maintenanceEndTime({
+  phases,
+  startedAt,
+}: Pick<MaintenanceRun, 'phases' | 'startedAt'>): SimTime {
   return phases.at(-1)?.endsAt ?? startedAt;
 }
 
 /** Estimates how long a job would take now and how many users would lose mailbox access (GX-35). */
-export function maintenanceCost(
+export function estimateMaintenanceImpact(
   world: World,
   node: ComputerNode,
   job: Pick<MaintenanceJob, 'script' | 'only'>,
 ): { readonly takesMs: number; readonly users: number } {
-  const evs = designatedServer(world, node);
-  const stores = storesCalled(evs, storesOfJob(evs, job));
+  const evs = findDesignatedEvs(world, node);
+  const stores = resolveStoreNames(evs, listJobStoreNames(evs, job));
   const phases = maintenancePhases(job.script, stores, world.now);
   return {
-    takesMs: maintenanceEnd({ phases, startedAt: world.now }) - world.now,
+    takesMs: maintenanceEndTime({ phases, startedAt: world.now }) - world.now,
     users: stores.reduce((sum, { mailboxes }) => sum + mailboxes, 0),
   };
 }

@@ -5,7 +5,7 @@ import type { NodeId } from '../core/ids.ts';
 export type MaintenanceScript = 'preventive' | 'errorCorrection' | 'mta' | 'report';
 
 /** The interval at which a schedule repeats (GX-6). */
-export type Repetition = 'day' | 'week' | 'month';
+export type RepeatInterval = 'day' | 'week' | 'month';
 
 /** A phase of a maintenance run (GX-26 to GX-32). */
 export type MaintenancePhase =
@@ -25,7 +25,7 @@ export type MaintenanceResult =
   | 'completed'
   | 'evsNotHere'
   | 'noRoom'
-  | LicenceProblem
+  | LicenseProblem
   | 'storeGone'
   | 'storeBusy'
   | 'noMta'
@@ -35,7 +35,7 @@ export type MaintenanceResult =
   | 'diskLost';
 
 /** The reason that an agent is in demo mode (GX-14, GX-50). */
-export type LicenceProblem = 'noLicence' | 'tooManyMailboxes' | 'runsUsedUp';
+export type LicenseProblem = 'noLicence' | 'tooManyMailboxes' | 'runsUsedUp';
 
 /** Identifies a store on the designated EVS by name. */
 export interface StoreName {
@@ -44,10 +44,10 @@ export interface StoreName {
 }
 
 /** The schedule of a maintenance job (GX-6). */
-export interface MaintenancePlan {
+export interface MaintenanceSchedule {
   readonly nextAt: SimTime;
   /** If absent, the job runs once. */
-  readonly every?: Repetition;
+  readonly every?: RepeatInterval;
   /** The maximum duration before a run is canceled. If absent, there is no limit. */
   readonly limitMs?: number;
 }
@@ -58,7 +58,7 @@ export interface MaintenanceJob {
   readonly script: MaintenanceScript;
   /** The store to maintain. Defaults to all stores on the EVS that is designated when the job runs. */
   readonly only?: StoreName;
-  readonly plan?: MaintenancePlan;
+  readonly plan?: MaintenanceSchedule;
   /** The time of the last missed scheduled start. Cleared when the job next runs. */
   readonly missedAt?: SimTime;
 }
@@ -119,7 +119,7 @@ declare module '../windows/world.ts' {
 }
 
 /** The limits of a license (GX-50). */
-export interface LicenceTerms {
+export interface LicenseTerms {
   readonly mailboxes: number;
   /** The number of runs remaining. Set only for a single-shot license. */
   readonly runs?: number;
@@ -129,11 +129,11 @@ export interface LicenceTerms {
  * A license that the vendor has issued to a node. It survives uninstallation and the loss of the system disk
  * (GX-51).
  */
-export interface IssuedLicence extends LicenceTerms {
+export interface IssuedLicense extends LicenseTerms {
   readonly node: NodeId;
 }
 
 /** The licenses that the company has purchased. All have the same terms. */
-export interface BoughtLicences extends LicenceTerms {
+export interface PurchasedLicenses extends LicenseTerms {
   readonly licences: number;
 }

@@ -1,11 +1,17 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
 import { wiringGraph } from './wiring-graph.ts';
-import type { PortLink } from './wiring-types.ts';
+import type { PortLinkState } from './wiring-types.ts';
 
-export { cableFor, cablesInto, type PlugTarget, plugFits, plugTargets } from './wiring.ts';
-export { hasButton } from './wiring-graph.ts';
-export type { PortLink };
+export {
+  checkCableFits,
+  compatibleCableKinds,
+  listPlugTargets,
+  type PlugTarget,
+  recommendCableKind,
+} from './wiring.ts';
+export { hasPowerButton } from './wiring-graph.ts';
+export type { PortLinkState };
 
 /** Whether at least one live feed supplies the device (L-65). A device without inlets always has power. */
 export function hasPower(world: World, device: DeviceId): boolean {
@@ -26,7 +32,7 @@ export function isDeviceOn(world: World, device: DeviceId): boolean {
 }
 
 /** Returns a port's link state. For a power port, `up` means that the cable supplies power. */
-export function portLink(world: World, port: PortId): PortLink {
+export function portLinkState(world: World, port: PortId): PortLinkState {
   return wiringGraph(world).link.get(port) ?? 'none';
 }
 

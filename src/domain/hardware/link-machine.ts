@@ -1,11 +1,11 @@
 import { setup } from 'xstate';
-import type { SettleEvent } from './power-machine.ts';
+import type { WiringChangedEvent } from './power-machine.ts';
 
 /** Tracks the last reported link state of a data port and emits an action when it changes. */
 export const linkMachine = setup({
   types: {
     context: {} as { readonly startsUp: boolean },
-    events: {} as SettleEvent,
+    events: {} as WiringChangedEvent,
     input: {} as { readonly live: boolean } | undefined,
   },
   actions: { linkUp() {}, linkDown() {} },

@@ -1,11 +1,11 @@
 import type { PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { type BusProblem, isTerminated, scsiHolder, scsiIdOf } from './scsi-bus.ts';
+import { isTerminated, type ScsiBusProblem, scsiIdOf, scsiSettingsPort } from './scsi-bus.ts';
 import type { ShelfDevice } from './shelf.ts';
 import { wiringGraph } from './wiring-graph.ts';
 
-export type { BusProblem };
+export type { ScsiBusProblem };
 
 /** The SCSI configuration and bus status of a controller or storage array (T-15). */
 export interface ScsiSetting {
@@ -13,13 +13,13 @@ export interface ScsiSetting {
   readonly port: PortId;
   readonly id: number;
   readonly terminated: boolean;
-  readonly problem: BusProblem | null;
+  readonly problem: ScsiBusProblem | null;
 }
 
 /** Returns a port's SCSI settings, or null for a non-SCSI port or a storage array's second port. */
 export function scsiSetting(world: World, port: PortId): ScsiSetting | null {
   const row = world.entities.port[port];
-  if (row?.portKind !== 'scsi' || scsiHolder(world.entities, row) !== row) return null;
+  if (row?.portKind !== 'scsi' || scsiSettingsPort(world.entities, row) !== row) return null;
   return {
     port,
     id: scsiIdOf(world.entities, row),
@@ -29,7 +29,7 @@ export function scsiSetting(world: World, port: PortId): ScsiSetting | null {
 }
 
 /** Returns every rack position where a device of this height fits, from the top of each rack down. */
-export function freePlaces(
+export function listFreeRackPositions(
   world: World,
   { heightUnits }: Pick<ShelfDevice, 'heightUnits'>,
 ): readonly { readonly rack: string; readonly unit: number }[] {
@@ -37,9 +37,9 @@ export function freePlaces(
   const racks = [...new Set(devices.map(({ rack }) => rack))].toSorted();
   const top = (world.shelf?.units ?? 0) - heightUnits + 1;
   return racks.flatMap((rack) => {
-    const here = devices.filter((device) => device.rack === rack);
+    const installed = devices.filter((device) => device.rack === rack);
     const isFree = (unit: number) =>
-      here.every((other) => other.unit + other.heightUnits <= unit || unit + heightUnits <= other.unit);
+      installed.every((other) => other.unit + other.heightUnits <= unit || unit + heightUnits <= other.unit);
     const units = Array.from({ length: Math.max(0, top) }, (_, index) => top - index);
     return units.filter(isFree).map((unit) => ({ rack, unit }));
   });

@@ -1,7 +1,7 @@
 import { setup } from 'xstate';
 
 /** Notifies a power or link state machine that the wiring may have changed. */
-export interface SettleEvent {
+export interface WiringChangedEvent {
   readonly type: 'SETTLE';
   readonly facts: { readonly live: boolean };
 }
@@ -10,7 +10,7 @@ export interface SettleEvent {
 export const powerMachine = setup({
   types: {
     context: {} as { readonly startsOn: boolean },
-    events: {} as SettleEvent,
+    events: {} as WiringChangedEvent,
     input: {} as { readonly live: boolean } | undefined,
   },
   actions: { poweredOn() {}, poweredOff() {} },

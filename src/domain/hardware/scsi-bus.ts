@@ -1,20 +1,20 @@
-import { Components } from '../core/components.ts';
 import type { DeviceId, PortId } from '../core/ids.ts';
-import type { Hardware } from './wiring-types.ts';
+import { UnionFind } from '../core/union-find.ts';
+import type { HardwareTables } from './wiring-types.ts';
 import type { Cable, Device, Port } from './world.ts';
 
 /** The reason a SCSI bus does not work: a duplicate ID or incorrect termination (T-15). */
-export type BusProblem = 'scsiId' | 'termination';
+export type ScsiBusProblem = 'scsiId' | 'termination';
 
 /** All controllers ship with the highest-priority ID, so two unconfigured controllers on a bus conflict. */
-const controllerId = 7;
-const arrayId = 0;
+const DEFAULT_CONTROLLER_ID = 7;
+const DEFAULT_ARRAY_ID = 0;
 
 /**
  * Returns the port that stores the SCSI ID and termination for `port`. All SCSI ports on a storage array
  * share the settings of the first one.
  */
-export function scsiHolder(tables: Hardware, port: Port): Port {
+export function scsiSettingsPort(tables: HardwareTables, port: Port): Port {
   const device = tables.device[port.device];
   if (device?.deviceKind !== 'storageArray') return port;
   const [first] = scsiPortsOf(tables, device);
@@ -22,42 +22,43 @@ export function scsiHolder(tables: Hardware, port: Port): Port {
 }
 
 /** Returns the SCSI ID of the port's controller or storage array. */
-export function scsiIdOf(tables: Hardware, port: Port): number {
-  const standard = tables.device[port.device]?.deviceKind === 'storageArray' ? arrayId : controllerId;
-  return scsiHolder(tables, port).scsiId ?? standard;
+export function scsiIdOf(tables: HardwareTables, port: Port): number {
+  const defaultId =
+    tables.device[port.device]?.deviceKind === 'storageArray' ? DEFAULT_ARRAY_ID : DEFAULT_CONTROLLER_ID;
+  return scsiSettingsPort(tables, port).scsiId ?? defaultId;
 }
 
 /** Whether termination is enabled on the port's controller or storage array. */
-export function isTerminated(tables: Hardware, port: Port): boolean {
-  return scsiHolder(tables, port).terminated ?? true;
+export function isTerminated(tables: HardwareTables, port: Port): boolean {
+  return scsiSettingsPort(tables, port).terminated ?? true;
 }
 
 /** Maps each port on a misconfigured SCSI bus to that bus's problem. */
-export function faultyBuses(
-  tables: Hardware,
+export function findScsiBusProblems(
+  tables: HardwareTables,
   devices: readonly Device[],
   cables: readonly Cable[],
   on: ReadonlySet<DeviceId>,
-): ReadonlyMap<PortId, BusProblem> {
-  const found = new Map<PortId, BusProblem>();
+): ReadonlyMap<PortId, ScsiBusProblem> {
+  const found = new Map<PortId, ScsiBusProblem>();
   const plugged = cables
     .filter(({ cableKind }) => cableKind === 'scsi')
     .flatMap(({ from, to }) => [from, to]);
   if (plugged.length === 0) return found;
-  for (const ports of busesOf(tables, devices, cables)) {
-    const problem = problemOf(tables, ports, new Set(plugged), on);
+  for (const ports of groupPortsByBus(tables, devices, cables)) {
+    const problem = diagnoseBus(tables, ports, new Set(plugged), on);
     if (problem !== null) for (const { id } of ports) found.set(id, problem);
   }
   return found;
 }
 
 /** Groups SCSI ports by bus. A bus continues through cables and through storage arrays. */
-function busesOf(
-  tables: Hardware,
+function groupPortsByBus(
+  tables: HardwareTables,
   devices: readonly Device[],
   cables: readonly Cable[],
 ): readonly (readonly Port[])[] {
-  const parts = new Components();
+  const parts = new UnionFind();
   for (const { cableKind, from, to } of cables) if (cableKind === 'scsi') parts.join(from, to);
   for (const device of devices) {
     const [first, ...others] = device.deviceKind === 'storageArray' ? scsiPortsOf(tables, device) : [];
@@ -69,23 +70,23 @@ function busesOf(
   return [...buses.values()];
 }
 
-function scsiPortsOf(tables: Hardware, device: Device): readonly Port[] {
+function scsiPortsOf(tables: HardwareTables, device: Device): readonly Port[] {
   return device.ports.flatMap((id) => {
     const port = tables.port[id];
     return port?.portKind === 'scsi' ? [port] : [];
   });
 }
 
-function problemOf(
-  tables: Hardware,
+function diagnoseBus(
+  tables: HardwareTables,
   ports: readonly Port[],
   plugged: ReadonlySet<PortId>,
   on: ReadonlySet<DeviceId>,
-): BusProblem | null {
+): ScsiBusProblem | null {
   if (!ports.some(({ id }) => plugged.has(id))) return null;
   const ids: number[] = [];
   for (const port of ports) {
-    if (scsiHolder(tables, port) !== port) continue;
+    if (scsiSettingsPort(tables, port) !== port) continue;
     const cabled = ports.filter(({ id, device }) => device === port.device && plugged.has(id)).length;
     // A storage array with two cables is in the middle of the bus. Every other device is at an end.
     const isArray = tables.device[port.device]?.deviceKind === 'storageArray';

@@ -1,5 +1,5 @@
 import type { ComputerNode } from '../windows/world.ts';
-import type { DeviceKind, Listing, PortKind } from './world.ts';
+import type { DeviceKind, HardwareCertification, PortKind } from './world.ts';
 
 /** A port as defined by a hardware model. */
 export interface PartPort {
@@ -18,7 +18,7 @@ export interface ShelfDevice {
   readonly heightUnits: number;
   readonly ports: readonly PartPort[];
   readonly uplink: boolean;
-  readonly listing: Listing;
+  readonly listing: HardwareCertification;
   readonly slots: number;
   /** The remaining quantity, or null if unlimited. */
   readonly left: number | null;
@@ -36,7 +36,7 @@ export interface ShelfCard {
   readonly portKind: 'rj45' | 'fc' | 'scsi';
   /** The port name prefix. The device's first unused number is appended, as in `nic2`. */
   readonly prefix: string;
-  readonly listing: Listing;
+  readonly listing: HardwareCertification;
   readonly left: number | null;
 }
 

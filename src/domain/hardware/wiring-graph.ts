@@ -1,9 +1,9 @@
-import { Components } from '../core/components.ts';
 import type { DeviceId, PortId } from '../core/ids.ts';
+import { UnionFind } from '../core/union-find.ts';
 import type { Entities, World } from '../core/world.ts';
-import { type BusProblem, faultyBuses } from './scsi-bus.ts';
-import { storageReach } from './storage-reach.ts';
-import type { Hardware, PortLink } from './wiring-types.ts';
+import { findScsiBusProblems, type ScsiBusProblem } from './scsi-bus.ts';
+import { reachableArraysByPort } from './storage-reachability.ts';
+import type { HardwareTables, PortLinkState } from './wiring-types.ts';
 import type { Cable, Device, Port, PortKind } from './world.ts';
 
 /** Power and connectivity state derived from devices, ports and cables. */
@@ -13,42 +13,42 @@ export interface WiringGraph {
   readonly feeds: ReadonlyMap<DeviceId, readonly DeviceId[]>;
   readonly powered: ReadonlySet<DeviceId>;
   readonly on: ReadonlySet<DeviceId>;
-  readonly link: ReadonlyMap<PortId, PortLink>;
+  readonly link: ReadonlyMap<PortId, PortLinkState>;
   /** The network segment of each port that has a link. LAN and storage ports never share a segment. */
   readonly segment: ReadonlyMap<PortId, string>;
   /** The segments that are connected to the users. */
   readonly uplinks: ReadonlySet<string>;
   /** The problem affecting each port on a misconfigured SCSI bus (T-15). */
-  readonly busProblem: ReadonlyMap<PortId, BusProblem>;
+  readonly busProblem: ReadonlyMap<PortId, ScsiBusProblem>;
   /** The storage arrays that each server storage port can reach (T-17). */
   readonly reach: ReadonlyMap<PortId, ReadonlySet<DeviceId>>;
 }
 
 /** The graph depends only on three immutable tables, so it is cached until one of them is replaced. */
-const kept = new WeakMap<Entities['cable'], Hardware & { readonly graph: WiringGraph }>();
+const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: WiringGraph }>();
 
 /** Returns the current power, link and segment state (L-60 to L-65). */
 export function wiringGraph(world: World): WiringGraph {
   const { device, port, cable } = world.entities;
-  const known = kept.get(cable);
-  if (known?.device === device && known.port === port) return known.graph;
+  const cached = graphCache.get(cable);
+  if (cached?.device === device && cached.port === port) return cached.graph;
   const graph = buildGraph({ device, port, cable });
-  kept.set(cable, { device, port, cable, graph });
+  graphCache.set(cable, { device, port, cable, graph });
   return graph;
 }
 
 /** Whether the device forwards frames between its ports. */
-export function joinsSockets(device: Device): boolean {
+export function isSwitchOrHub(device: Device): boolean {
   return ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'].includes(device.deviceKind);
 }
 
 /** Whether the device supplies power to other devices. */
-export function feedsOthers(device: Device): boolean {
+export function isPowerSource(device: Device): boolean {
   return device.deviceKind === 'powerStrip' || device.deviceKind === 'ups';
 }
 
 /** Servers and storage arrays have a power button. Other devices run whenever they have power. */
-export function hasButton(device: Device): boolean {
+export function hasPowerButton(device: Device): boolean {
   return (
     device.deviceKind === 'server' ||
     device.deviceKind === 'domainController' ||
@@ -56,7 +56,7 @@ export function hasButton(device: Device): boolean {
   );
 }
 
-function buildGraph(tables: Hardware): WiringGraph {
+function buildGraph(tables: HardwareTables): WiringGraph {
   const devices = Object.values(tables.device) as Device[];
   const cables = Object.values(tables.cable) as Cable[];
   const cableAt = new Map<PortId, Cable>();
@@ -64,26 +64,26 @@ function buildGraph(tables: Hardware): WiringGraph {
   const { feeds, powered } = findPower(tables, devices, cables);
   const on = new Set<DeviceId>();
   for (const device of devices) {
-    const pressed = device.switchedOn || !hasButton(device);
-    if (powered.has(device.id) && pressed && !device.broken) on.add(device.id);
+    const isSwitchedOn = device.switchedOn || !hasPowerButton(device);
+    if (powered.has(device.id) && isSwitchedOn && !device.broken) on.add(device.id);
   }
-  const busProblem = faultyBuses(tables, devices, cables, on);
+  const busProblem = findScsiBusProblems(tables, devices, cables, on);
   const link = findLinks(tables, cables, powered, on, busProblem);
-  const reach = storageReach(tables, devices, cableAt, link);
+  const reach = reachableArraysByPort(tables, devices, cableAt, link);
   const segments = findSegments(tables, devices, cables, link, on);
   return { cableAt, feeds, powered, on, link, busProblem, reach, ...segments };
 }
 
-function ends(tables: Hardware, cable: Cable): readonly [Port, Port] | null {
+function cableEnds(tables: HardwareTables, cable: Cable): readonly [Port, Port] | null {
   const from = tables.port[cable.from];
   const to = tables.port[cable.to];
   return from === undefined || to === undefined ? null : [from, to];
 }
 
 /** Returns the devices at the ends of a power cable, or null if a port or the source is broken. */
-function feedLine(tables: Hardware, cable: Cable): { source: Device; sink: DeviceId } | null {
+function powerConnection(tables: HardwareTables, cable: Cable): { source: Device; sink: DeviceId } | null {
   if (cable.cableKind !== 'power') return null;
-  const pair = ends(tables, cable);
+  const pair = cableEnds(tables, cable);
   if (pair === null || pair[0].broken || pair[1].broken) return null;
   const [outlet, inlet] = pair[0].portKind === 'outlet' ? pair : [pair[1], pair[0]];
   const source = tables.device[outlet.device];
@@ -91,11 +91,11 @@ function feedLine(tables: Hardware, cable: Cable): { source: Device; sink: Devic
 }
 
 /** Traces power from the building supply through strips and UPSs. An isolated ring of strips has no power. */
-function findPower(tables: Hardware, devices: readonly Device[], cables: readonly Cable[]) {
-  const lines = cables.map((cable) => feedLine(tables, cable)).filter((line) => line !== null);
+function findPower(tables: HardwareTables, devices: readonly Device[], cables: readonly Cable[]) {
+  const lines = cables.map((cable) => powerConnection(tables, cable)).filter((line) => line !== null);
   const powered = new Set<DeviceId>();
   for (const device of devices) {
-    const fedByBuilding = feedsOthers(device) && device.uplink;
+    const fedByBuilding = isPowerSource(device) && device.uplink;
     const hasInlet = device.ports.some((id) => tables.port[id]?.portKind === 'inlet');
     if (fedByBuilding || !hasInlet) powered.add(device.id);
   }
@@ -106,30 +106,30 @@ function findPower(tables: Hardware, devices: readonly Device[], cables: readonl
   const feeds = new Map<DeviceId, DeviceId[]>();
   for (const { source, sink } of lines) {
     if (!powered.has(source.id)) continue;
-    const known = feeds.get(sink) ?? [];
-    if (!known.includes(source.id)) feeds.set(sink, [...known, source.id]);
+    const cached = feeds.get(sink) ?? [];
+    if (!cached.includes(source.id)) feeds.set(sink, [...cached, source.id]);
   }
   return { feeds, powered };
 }
 
 function findLinks(
-  tables: Hardware,
+  tables: HardwareTables,
   cables: readonly Cable[],
   powered: ReadonlySet<DeviceId>,
   on: ReadonlySet<DeviceId>,
-  busProblem: ReadonlyMap<PortId, BusProblem>,
-): ReadonlyMap<PortId, PortLink> {
-  const link = new Map<PortId, PortLink>();
+  busProblem: ReadonlyMap<PortId, ScsiBusProblem>,
+): ReadonlyMap<PortId, PortLinkState> {
+  const link = new Map<PortId, PortLinkState>();
   for (const id of Object.keys(tables.port) as PortId[]) link.set(id, 'none');
   for (const cable of cables) {
-    const pair = ends(tables, cable);
+    const pair = cableEnds(tables, cable);
     if (pair === null) continue;
-    const line = feedLine(tables, cable);
-    const carries =
+    const line = powerConnection(tables, cable);
+    const isUp =
       cable.cableKind === 'power'
         ? line !== null && powered.has(line.source.id)
-        : !busProblem.has(cable.from) && dataCarries(tables, cable, pair, on);
-    link.set(cable.from, carries ? 'up' : 'down').set(cable.to, carries ? 'up' : 'down');
+        : !busProblem.has(cable.from) && hasDataLink(tables, cable, pair, on);
+    link.set(cable.from, isUp ? 'up' : 'down').set(cable.to, isUp ? 'up' : 'down');
   }
   return link;
 }
@@ -138,8 +138,8 @@ function findLinks(
  * Whether a data cable has a link. Both devices must be on and both ports must work. A direct connection
  * between two network adapters requires a crossover cable.
  */
-function dataCarries(
-  tables: Hardware,
+function hasDataLink(
+  tables: HardwareTables,
   cable: Cable,
   [from, to]: readonly [Port, Port],
   on: ReadonlySet<DeviceId>,
@@ -149,41 +149,41 @@ function dataCarries(
   return cable.cableKind !== 'lan' || !areBothAdapters(tables, from, to);
 }
 
-function areBothAdapters(tables: Hardware, from: Port, to: Port): boolean {
+function areBothAdapters(tables: HardwareTables, from: Port, to: Port): boolean {
   return [from, to].every((port) => {
     const device = tables.device[port.device];
-    return device !== undefined && !joinsSockets(device);
+    return device !== undefined && !isSwitchOrHub(device);
   });
 }
 
 const dataKinds: readonly PortKind[] = ['rj45', 'fc', 'scsi'];
 
 function findSegments(
-  tables: Hardware,
+  tables: HardwareTables,
   devices: readonly Device[],
   cables: readonly Cable[],
-  link: ReadonlyMap<PortId, PortLink>,
+  link: ReadonlyMap<PortId, PortLinkState>,
   on: ReadonlySet<DeviceId>,
 ) {
-  const parts = new Components();
+  const parts = new UnionFind();
   /** A switch or hub is a single graph vertex, whereas each adapter port is a separate vertex. */
-  const pointOf = (port: Port): string => {
+  const vertexOf = (port: Port): string => {
     const device = tables.device[port.device];
-    return device !== undefined && joinsSockets(device) ? device.id : port.id;
+    return device !== undefined && isSwitchOrHub(device) ? device.id : port.id;
   };
   const live: Port[] = [];
   for (const cable of cables) {
-    const pair = ends(tables, cable);
+    const pair = cableEnds(tables, cable);
     if (pair === null || link.get(cable.from) !== 'up' || !dataKinds.includes(pair[0].portKind)) continue;
     live.push(...pair);
-    parts.join(pointOf(pair[0]), pointOf(pair[1]));
+    parts.join(vertexOf(pair[0]), vertexOf(pair[1]));
   }
   const segment = new Map<PortId, string>();
-  for (const port of live) segment.set(port.id, parts.nameOf(pointOf(port)));
+  for (const port of live) segment.set(port.id, parts.nameOf(vertexOf(port)));
   const uplinks = new Set<string>();
   for (const device of devices) {
-    const leadsOut = device.deviceKind === 'lanSwitch' || device.deviceKind === 'hub';
-    if (leadsOut && device.uplink && on.has(device.id)) uplinks.add(parts.nameOf(device.id));
+    const isLanDevice = device.deviceKind === 'lanSwitch' || device.deviceKind === 'hub';
+    if (isLanDevice && device.uplink && on.has(device.id)) uplinks.add(parts.nameOf(device.id));
   }
   return { segment, uplinks };
 }

@@ -1,7 +1,7 @@
 import type { PortId } from '../core/ids.ts';
-import { allowed, refused, type Verdict } from '../core/reasons.ts';
+import { allowedVerdict, rejectedVerdict, type Verdict } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
-import { joinsSockets, wiringGraph } from './wiring-graph.ts';
+import { isSwitchOrHub, wiringGraph } from './wiring-graph.ts';
 import type { CableKind, Port, PortKind } from './world.ts';
 
 /** The port types that each cable fits. Straight-through and crossover cables both fit any RJ45 port. */
@@ -17,44 +17,44 @@ const plugPairs: Readonly<Record<CableKind, readonly (readonly [PortKind, PortKi
 };
 
 /** Checks that a cable physically fits two free ports. Wiring mistakes are left for the trainee to find. */
-export function plugFits(world: World, from: PortId, to: PortId, cableKind: CableKind): Verdict {
+export function checkCableFits(world: World, from: PortId, to: PortId, cableKind: CableKind): Verdict {
   const a = world.entities.port[from];
   const b = world.entities.port[to];
-  if (a === undefined) return refused('port.unknown', { port: from });
-  if (b === undefined) return refused('port.unknown', { port: to });
-  if (from === to) return refused('plug.samePort', { port: from });
-  if (a.device === b.device) return refused('plug.sameDevice', { from, to });
+  if (a === undefined) return rejectedVerdict('port.unknown', { port: from });
+  if (b === undefined) return rejectedVerdict('port.unknown', { port: to });
+  if (from === to) return rejectedVerdict('plug.samePort', { port: from });
+  if (a.device === b.device) return rejectedVerdict('plug.sameDevice', { from, to });
   if (!plugPairs[cableKind].some(([one, other]) => a.portKind === one && b.portKind === other)) {
-    return refused('plug.doesNotFit', { from, to, cableKind });
+    return rejectedVerdict('plug.doesNotFit', { from, to, cableKind });
   }
   const { cableAt } = wiringGraph(world);
-  if (cableAt.has(from)) return refused('port.occupied', { port: from });
-  if (cableAt.has(to)) return refused('port.occupied', { port: to });
-  return allowed;
+  if (cableAt.has(from)) return rejectedVerdict('port.occupied', { port: from });
+  if (cableAt.has(to)) return rejectedVerdict('port.occupied', { port: to });
+  return allowedVerdict;
 }
 
 function isAdapter(world: World, port: Port): boolean {
   const device = world.entities.device[port.device];
-  return device !== undefined && !joinsSockets(device);
+  return device !== undefined && !isSwitchOrHub(device);
 }
 
 /** Returns the cable types that fit a port type. */
-export function cablesInto(socket: PortKind): readonly CableKind[] {
+export function compatibleCableKinds(portKind: PortKind): readonly CableKind[] {
   const kinds = Object.keys(plugPairs) as CableKind[];
-  return kinds.filter((kind) => plugPairs[kind].some(([one]) => one === socket));
+  return kinds.filter((kind) => plugPairs[kind].some(([one]) => one === portKind));
 }
 
 /**
  * Returns the correct cable type for two ports. If no type fits both, returns one that fits the first port,
  * so that validation can report the mismatch.
  */
-export function cableFor(world: World, from: PortId, to: PortId): CableKind {
+export function recommendCableKind(world: World, from: PortId, to: PortId): CableKind {
   const a = world.entities.port[from];
   const b = world.entities.port[to];
   if (a?.portKind === 'rj45' && b?.portKind === 'rj45' && isAdapter(world, a) && isAdapter(world, b)) {
     return 'crossover';
   }
-  return (a === undefined ? undefined : cablesInto(a.portKind)[0]) ?? 'lan';
+  return (a === undefined ? undefined : compatibleCableKinds(a.portKind)[0]) ?? 'lan';
 }
 
 /** A candidate port for the free end of a cable. */
@@ -70,21 +70,21 @@ export interface PlugTarget {
  * Evaluates every other port, in panel order, as a destination for a cable connected to `from`. `lifted` is
  * the ID of a cable that the user is moving, which is treated as unplugged.
  */
-export function plugTargets(
+export function listPlugTargets(
   world: World,
   from: PortId,
   cable: CableKind | 'auto',
   lifted: string | null = null,
 ): readonly PlugTarget[] {
-  const judged = lifted === null ? world : withoutCable(world, lifted);
-  const others = (Object.keys(judged.entities.port) as PortId[]).filter((port) => port !== from);
+  const effectiveWorld = lifted === null ? world : withoutCable(world, lifted);
+  const others = (Object.keys(effectiveWorld.entities.port) as PortId[]).filter((port) => port !== from);
   return others.map((port) => {
-    const cableKind = cable === 'auto' ? cableFor(judged, from, port) : cable;
-    return { port, cableKind, verdict: plugFits(judged, from, port, cableKind) };
+    const cableKind = cable === 'auto' ? recommendCableKind(effectiveWorld, from, port) : cable;
+    return { port, cableKind, verdict: checkCableFits(effectiveWorld, from, port, cableKind) };
   });
 }
 
 function withoutCable(world: World, cable: string): World {
-  const left = Object.entries(world.entities.cable).filter(([id]) => id !== cable);
-  return { ...world, entities: { ...world.entities, cable: Object.fromEntries(left) } };
+  const remaining = Object.entries(world.entities.cable).filter(([id]) => id !== cable);
+  return { ...world, entities: { ...world.entities, cable: Object.fromEntries(remaining) } };
 }

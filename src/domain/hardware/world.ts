@@ -42,7 +42,7 @@ export interface Device {
   /** The number of PCI slots for expansion cards. Absent if none are accessible. */
   readonly slots?: number;
   /** The installed expansion cards, if any. */
-  readonly cards?: readonly FittedCard[];
+  readonly cards?: readonly InstalledCard[];
   /** Set if the device came from the parts shelf and can be returned to it. */
   readonly fromShelf?: true;
   /** The zones on a Fibre Channel switch (T-17). Without zones, all ports can communicate. */
@@ -113,12 +113,12 @@ export interface MountPoint {
 }
 
 /** An expansion card installed in a device. */
-export interface FittedCard {
+export interface InstalledCard {
   /** The slot number, starting at 1. */
   readonly slot: number;
   readonly card: string;
   readonly port: PortId;
-  readonly listing: Listing;
+  readonly listing: HardwareCertification;
 }
 
 /** A set of Fibre Channel switch ports that can communicate (T-17). Names omit the device prefix. */
@@ -131,4 +131,4 @@ export interface Zone {
  * How a part appears on the cluster hardware compatibility list: as part of a complete cluster solution, only
  * as an individual component, or not at all (L-49).
  */
-export type Listing = 'cluster' | 'alone' | 'none';
+export type HardwareCertification = 'cluster' | 'alone' | 'none';

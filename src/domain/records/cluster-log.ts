@@ -2,29 +2,29 @@ import { hashOf, hours, ms, type SimTime } from '#kernel';
 import { quorumResource } from '../cluster/members.ts';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { DomainEventType } from '../core/event-types.ts';
-import { nodeNamed, rows } from '../core/tables.ts';
+import { findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import {
   type ClusterLogComponent,
-  type ClusterLogEntry,
   type ClusterLogKey,
   type ClusterLogLevel,
-  clusterLogCatalogue,
-} from './cluster-log-catalogue.ts';
-import { clusterServiceNumber, monitorNumber } from './process-numbers.ts';
-import { isWeeksOld } from './routine-events.ts';
-import { ServiceWatch } from './service-watch.ts';
+  type ClusterLogLineDefinition,
+  clusterLogCatalog,
+} from './cluster-log-catalog.ts';
+import { ClusterServiceTracker } from './cluster-service-tracker.ts';
+import { clusterServicePid, sharedMonitorPid } from './process-ids.ts';
+import { hasLongHistory } from './routine-events.ts';
 import { nodeStateCode, resourceStateCode } from './state-codes.ts';
 
 export type { ClusterLogComponent, ClusterLogKey, ClusterLogLevel };
 
 /** The capacity of the circular log (Q-12). The real file is limited by size, not by line count [SIM]. */
-export const CLUSTER_LOG_LINES = 5000;
+export const MAX_CLUSTER_LOG_LINES = 5000;
 
 /** The cluster database is checkpointed periodically (Q-9). The interval is general knowledge [GK]. */
-const CHECKPOINT_EVERY = hours(4);
+const CHECKPOINT_INTERVAL_MS = hours(4);
 
 /** A line of cluster.log. */
 export interface ClusterLogLine {
@@ -54,59 +54,60 @@ export interface ClusterLog {
   readonly overwritten: number;
 }
 
-type AnyEntry = ClusterLogEntry<DomainEventType>;
+type AnyEntry = ClusterLogLineDefinition<DomainEventType>;
 type Data = Readonly<Record<string, string | number | boolean>>;
 
 /** Builds a computer's cluster.log. Events are logged only while its Cluster service is running. */
 export function clusterLog(world: World, nodeName: string): ClusterLog {
-  const node = nodeNamed(world, nodeName);
+  const node = findNodeByName(world, nodeName);
   if (node === undefined) return { lines: [], overwritten: 0 };
-  const watch = new ServiceWatch(world, node);
-  const writer = new Writer(world, node);
+  const tracker = new ClusterServiceTracker(world, node);
+  const builder = new LogLineBuilder(world, node);
   const connections = new Map<string, string>(nicsOf(world, node).map((nic) => [nic.port, nic.name]));
   const found: ClusterLogLine[] = [];
-  let checkpointAt = isWeeksOld(world) ? (world.events[0]?.at ?? 0) : Number.POSITIVE_INFINITY;
-  const passTo = (at: SimTime): void => {
-    for (; checkpointAt < at; checkpointAt += CHECKPOINT_EVERY)
-      if (watch.writes && watch.isMember) found.push(writer.checkpoint(ms(checkpointAt), watch.starts));
+  let checkpointAt = hasLongHistory(world) ? (world.events[0]?.at ?? 0) : Number.POSITIVE_INFINITY;
+  const writeCheckpointsUntil = (at: SimTime): void => {
+    for (; checkpointAt < at; checkpointAt += CHECKPOINT_INTERVAL_MS)
+      if (tracker.writes && tracker.isMember)
+        found.push(builder.checkpoint(ms(checkpointAt), tracker.starts));
   };
   for (const event of world.events) {
-    passTo(event.at);
-    watch.before(event);
-    writer.learn(event);
-    if (watch.writes) {
-      const entries = (clusterLogCatalogue[event.type] ?? []) as readonly AnyEntry[];
+    writeCheckpointsUntil(event.at);
+    tracker.before(event);
+    builder.learn(event);
+    if (tracker.writes) {
+      const entries = (clusterLogCatalog[event.type] ?? []) as readonly AnyEntry[];
       entries.forEach((entry, index) => {
         if (!(entry.when?.(event.data as never) ?? true)) return;
-        if (concerns(event.data as Data, entry, watch, connections))
-          found.push(writer.line(event, entry, index, watch.starts, connections));
+        if (isLoggedOnNode(event.data as Data, entry, tracker, connections))
+          found.push(builder.line(event, entry, index, tracker.starts, connections));
       });
     }
-    watch.after(event);
+    tracker.after(event);
   }
-  passTo(world.now);
-  const overwritten = Math.max(0, found.length - CLUSTER_LOG_LINES);
+  writeCheckpointsUntil(world.now);
+  const overwritten = Math.max(0, found.length - MAX_CLUSTER_LOG_LINES);
   return { lines: found.slice(overwritten), overwritten };
 }
 
-function concerns(
+function isLoggedOnNode(
   data: Data,
   { loggedOn }: AnyEntry,
-  watch: ServiceWatch,
+  tracker: ClusterServiceTracker,
   connections: ReadonlyMap<string, string>,
 ): boolean {
   if (loggedOn === 'port') return connections.has(String(data.port));
-  if (loggedOn === 'members') return watch.isMember;
-  if (loggedOn === 'others') return watch.isMember && data.node !== watch.node;
-  if (loggedOn === 'survivors') return watch.isMember && watch.removed.has(String(data.node));
-  return data[loggedOn] === watch.node;
+  if (loggedOn === 'members') return tracker.isMember;
+  if (loggedOn === 'others') return tracker.isMember && data.node !== tracker.node;
+  if (loggedOn === 'survivors') return tracker.isMember && tracker.removed.has(String(data.node));
+  return data[loggedOn] === tracker.node;
 }
 
 /** Resource types that can serve as the quorum resource (Q-1 to Q-3). */
 const quorumTypes: readonly string[] = ['Physical Disk', 'Local Quorum', 'Majority Node Set'];
 
 /** Builds log lines, adding resource types, the quorum name, state codes, and process and thread IDs. */
-class Writer {
+class LogLineBuilder {
   private readonly node: ComputerNode;
   private readonly types = new Map<string, string>();
   private quorum: string | null;
@@ -116,16 +117,18 @@ class Writer {
    */
   private candidate: { readonly at: SimTime; readonly name: string } | null = null;
   /** The number of Resource Monitor crashes so far. */
-  private deaths = 0;
-  private readonly numbers = new Map<string, number>();
+  private monitorCrashes = 0;
+  private readonly threadIds = new Map<string, number>();
 
   constructor(world: World, node: ComputerNode) {
     this.node = node;
     for (const { name, resourceType } of rows(world, 'resource')) this.types.set(name, resourceType);
     // Take the quorum name from the event history so that past lines never change. If the world started with
     // an existing cluster and has no such event, use the current quorum resource.
-    const isTold = world.events.some(({ type }) => type === 'cluster.created' || type === 'quorum.changed');
-    this.quorum = isTold ? null : (quorumResource(world)?.name ?? null);
+    const hasQuorumEvent = world.events.some(
+      ({ type }) => type === 'cluster.created' || type === 'quorum.changed',
+    );
+    this.quorum = hasQuorumEvent ? null : (quorumResource(world)?.name ?? null);
   }
 
   learn(event: DomainEvent): void {
@@ -136,7 +139,7 @@ class Writer {
         this.candidate = { at: event.at, name: resource };
     } else if (event.type === 'cluster.created') this.quorum = this.candidate?.name ?? null;
     else if (event.type === 'quorum.changed') this.quorum = event.data.resource;
-    else if (event.type === 'monitor.died' && event.data.node === this.node.name) this.deaths += 1;
+    else if (event.type === 'monitor.died' && event.data.node === this.node.name) this.monitorCrashes += 1;
   }
 
   line(
@@ -150,9 +153,9 @@ class Writer {
     const resource = entry.component === 'resource' ? this.resourceOf(data) : null;
     const component = entry.component === 'resource' && resource === null ? 'FM' : entry.component;
     const connection = connections.get(String(data.port));
-    const { node, deaths } = this;
+    const { node, monitorCrashes: deaths } = this;
     const process =
-      component === 'resource' ? monitorNumber(node, start, deaths) : clusterServiceNumber(node, start);
+      component === 'resource' ? sharedMonitorPid(node, start, deaths) : clusterServicePid(node, start);
     return {
       id: `${event.id}.${index}`,
       at: event.at,
@@ -160,16 +163,16 @@ class Writer {
       component,
       ...(resource === null ? {} : { resource }),
       type: entry.text as ClusterLogKey,
-      params: { ...data, ...codesOf(event), ...(connection === undefined ? {} : { connection }) },
+      params: { ...data, ...stateCodesOf(event), ...(connection === undefined ? {} : { connection }) },
       process,
-      thread: this.threadOf(`${start} ${process} ${component} ${resource ?? ''}`),
+      thread: this.threadIdFor(`${start} ${process} ${component} ${resource ?? ''}`),
     };
   }
 
   /** Builds the periodic checkpoint line, which is logged even when the cluster is idle. */
   checkpoint(at: SimTime, start: number): ClusterLogLine {
-    const process = clusterServiceNumber(this.node, start);
-    const thread = this.threadOf(`${start} ${process} DM`);
+    const process = clusterServicePid(this.node, start);
+    const thread = this.threadIdFor(`${start} ${process} DM`);
     return {
       id: `timer.${at}`,
       at,
@@ -188,17 +191,17 @@ class Writer {
   }
 
   /** Returns a stable thread ID for `key`. Windows thread IDs are small multiples of four. */
-  private threadOf(what: string): number {
-    const known = this.numbers.get(what);
-    if (known !== undefined) return known;
-    const number = 0x300 + (Number.parseInt(hashOf([this.node.name, what]).slice(0, 8), 16) % 0xc00) * 4;
-    this.numbers.set(what, number);
+  private threadIdFor(key: string): number {
+    const cached = this.threadIds.get(key);
+    if (cached !== undefined) return cached;
+    const number = 0x300 + (Number.parseInt(hashOf([this.node.name, key]).slice(0, 8), 16) % 0xc00) * 4;
+    this.threadIds.set(key, number);
     return number;
   }
 }
 
 /** Returns the numeric state codes that cluster.log uses for a state change (KB286052). */
-function codesOf(event: DomainEvent): Data {
+function stateCodesOf(event: DomainEvent): Data {
   if (event.type === 'resource.stateChanged')
     return { fromCode: resourceStateCode(event.data.from), toCode: resourceStateCode(event.data.to) };
   if (event.type === 'node.stateChanged')

@@ -3,28 +3,28 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import type { Disk } from '../hardware/world.ts';
-import { diskOfPath } from '../windows/volumes.ts';
+import { findDiskContainingPath } from '../windows/volumes.ts';
 
 /** The fraction of each volume that NTFS reserves for metadata [SIM]. */
-const NTFS_SHARE = 0.01;
+const NTFS_OVERHEAD = 0.01;
 
 /** Returns the disk size, in MB, needed to store `filesMb` of files. */
-export const diskSizeFor = (filesMb: number): number => Math.ceil(filesMb / (1 - NTFS_SHARE));
+export const requiredDiskSizeMb = (filesMb: number): number => Math.ceil(filesMb / (1 - NTFS_OVERHEAD));
 
 /**
  * Returns a shared disk's free space in MB after databases and overhead, or 0 if logs have filled the disk
  * (F-19, Q-50).
  */
-export function freeMb(world: World, disk: Disk): number {
-  const isHere = (path: string) => diskOfPath(world, path)?.id === disk.id;
+export function freeDiskSpaceMb(world: World, disk: Disk): number {
+  const isOnDisk = (path: string) => findDiskContainingPath(world, path)?.id === disk.id;
   const groups = rows(world, 'evs').flatMap(({ storageGroups }) => storageGroups);
   const isQuorumFull =
     world.cluster?.quorumLog.diskFull === true && quorumResource(world)?.parameters.disk === disk.id;
-  if (isQuorumFull || groups.some(({ halted, logPath }) => halted === true && isHere(logPath))) return 0;
-  const databases = groups.flatMap(({ stores }) => stores).filter(({ database }) => isHere(database));
-  const taken = databases.reduce(
+  if (isQuorumFull || groups.some(({ halted, logPath }) => halted === true && isOnDisk(logPath))) return 0;
+  const databases = groups.flatMap(({ stores }) => stores).filter(({ database }) => isOnDisk(database));
+  const usedMb = databases.reduce(
     (sum, store) => sum + databaseMb(store) + (store.halfFileMb ?? 0),
-    disk.sizeMb * NTFS_SHARE,
+    disk.sizeMb * NTFS_OVERHEAD,
   );
-  return Math.max(0, Math.floor(disk.sizeMb - taken));
+  return Math.max(0, Math.floor(disk.sizeMb - usedMb));
 }

@@ -1,23 +1,23 @@
-import { isStore, storeType } from '../cluster/resources/resource-types.ts';
-import { isActive, resourceChart } from '../cluster/states.ts';
+import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
+import { isClusterServiceActive, resourceChartId } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
-import { chartPath } from '../core/charts.ts';
+import { chartStatePath } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { connectedHere } from '../exchange/connected-users.ts';
+import { connectedUsersOnNode } from '../exchange/connected-users.ts';
 import { loadModel } from '../exchange/load-model.ts';
-import { hasInternetServices } from '../windows/components.ts';
+import { isIisInstalled } from '../windows/components.ts';
 import { runningJobs } from '../windows/computers.ts';
-import { windowsAlive } from '../windows/network.ts';
+import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode, Job } from '../windows/world.ts';
 import {
-  clusterServiceNumber,
-  monitorNumber,
-  ownMonitorNumber,
-  processNumber,
-  serviceRuns,
-} from './process-numbers.ts';
+  clusterServicePid,
+  countServiceStarts,
+  processIdForSlot,
+  separateMonitorPid,
+  sharedMonitorPid,
+} from './process-ids.ts';
 
 /** The account that a process runs as. `cluster` is the Cluster service account (N-26). */
 export type ProcessUser = 'system' | 'networkService' | 'localService' | 'administrator' | 'cluster';
@@ -26,7 +26,7 @@ export type ProcessUser = 'system' | 'networkService' | 'localService' | 'admini
  * Determines whether a process can be ended. A `clustered` process belongs to a cluster resource, and `self`
  * is Task Manager.
  */
-export type ProcessOwner = 'core' | 'windows' | 'cluster' | 'clustered' | 'self';
+export type ProcessCategory = 'core' | 'windows' | 'cluster' | 'clustered' | 'self';
 
 /** A running Windows process. */
 export interface Process {
@@ -36,7 +36,7 @@ export interface Process {
   readonly image: string;
   readonly pid: number;
   readonly user: ProcessUser;
-  readonly owner: ProcessOwner;
+  readonly owner: ProcessCategory;
   /** CPU usage across all processors, as an integer percentage [SIM]. */
   readonly cpuPercent: number;
   /** Simulated memory usage [SIM]. */
@@ -44,7 +44,7 @@ export interface Process {
 }
 
 /** The state that determines which processes are running and how busy they are. */
-interface Facts {
+interface ProcessFacts {
   readonly world: World;
   readonly node: ComputerNode;
   readonly clusterPath: string;
@@ -59,27 +59,28 @@ interface Facts {
 interface Program {
   readonly image: string;
   readonly user: ProcessUser;
-  readonly owner: ProcessOwner;
-  readonly memoryKb: (facts: Facts) => number;
-  readonly runs: (facts: Facts) => boolean;
-  readonly cpu: (facts: Facts) => number;
+  readonly owner: ProcessCategory;
+  readonly memoryKb: (facts: ProcessFacts) => number;
+  readonly runs: (facts: ProcessFacts) => boolean;
+  readonly cpu: (facts: ProcessFacts) => number;
   /** Overrides the process ID, which is otherwise derived from the program's index in the list. */
-  readonly pid?: (facts: Facts) => number;
+  readonly pid?: (facts: ProcessFacts) => number;
 }
 
 type Draft = Omit<Process, 'cpuPercent'> & { readonly cpu: number };
 
 const IDLE = 'System Idle Process';
-const clusterStarts: readonly string[] = ['starting', 'joining', 'arbitrating', 'forming'];
+const clusterStartupStates: readonly string[] = ['starting', 'joining', 'arbitrating', 'forming'];
 const { cpuAtLimit, cpuIdle, cpuJob } = loadModel;
 
 const none = () => 0;
 const always = () => true;
-const share = (atLimit: number, { users }: Facts) => (atLimit * users) / loadModel.connectionLimit;
-const jobCpu = (facts: Facts, kinds: readonly Job['jobKind'][]) =>
+const cpuForUsers = (atLimit: number, { users }: ProcessFacts) =>
+  (atLimit * users) / loadModel.connectionLimit;
+const jobCpu = (facts: ProcessFacts, kinds: readonly Job['jobKind'][]) =>
   facts.jobs.reduce((sum, { jobKind }) => sum + (kinds.includes(jobKind) ? cpuJob[jobKind] : 0), 0);
 
-const windows = (image: string, kb: number, fields: Partial<Program> = {}): Program => ({
+const windowsProgram = (image: string, kb: number, fields: Partial<Program> = {}): Program => ({
   image,
   user: 'system',
   owner: 'windows',
@@ -90,16 +91,16 @@ const windows = (image: string, kb: number, fields: Partial<Program> = {}): Prog
 });
 
 /** Defines a program that runs on any node hosting a resource of the given type (E-6). */
-const clustered = (
+const clusteredProgram = (
   image: string,
   type: ResourceTypeName,
   kb: number,
   fields: Partial<Program> = {},
 ): Program =>
-  windows(image, kb, {
+  windowsProgram(image, kb, {
     owner: 'clustered',
-    runs: (facts) => has(facts.live, type),
-    cpu: (facts) => (has(facts.pending, type) ? loadModel.cpuServiceStart : 0),
+    runs: (facts) => hasResourceType(facts.live, type),
+    cpu: (facts) => (hasResourceType(facts.pending, type) ? loadModel.cpuServiceStart : 0),
     ...fields,
   });
 
@@ -119,61 +120,62 @@ const backupKinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemStat
 
 /** Programs in startup order. A program's index determines its process ID. Sizes are simulated [SIM]. */
 const programs: readonly Program[] = [
-  windows('smss.exe', 480, { owner: 'core' }),
-  windows('csrss.exe', 5_200, { owner: 'core' }),
-  windows('winlogon.exe', 7_900, { owner: 'core' }),
-  windows('services.exe', 6_300, {
+  windowsProgram('smss.exe', 480, { owner: 'core' }),
+  windowsProgram('csrss.exe', 5_200, { owner: 'core' }),
+  windowsProgram('winlogon.exe', 7_900, { owner: 'core' }),
+  windowsProgram('services.exe', 6_300, {
     owner: 'core',
     cpu: (facts) => jobCpu(facts, ['createCluster', 'addNode']),
   }),
-  windows('lsass.exe', 10_400, { owner: 'core' }),
-  windows('svchost.exe', 17_600, { cpu: () => cpuIdle.services }),
-  windows('svchost.exe', 4_900, { user: 'networkService' }),
-  windows('svchost.exe', 4_100, { user: 'localService' }),
-  clustered('msdtc.exe', DTC, 6_700, {
+  windowsProgram('lsass.exe', 10_400, { owner: 'core' }),
+  windowsProgram('svchost.exe', 17_600, { cpu: () => cpuIdle.services }),
+  windowsProgram('svchost.exe', 4_900, { user: 'networkService' }),
+  windowsProgram('svchost.exe', 4_100, { user: 'localService' }),
+  clusteredProgram('msdtc.exe', DTC, 6_700, {
     user: 'networkService',
-    runs: (facts) => !facts.node.clusterMember || has(facts.live, DTC),
+    runs: (facts) => !facts.node.clusterMember || hasResourceType(facts.live, DTC),
   }),
-  windows('inetinfo.exe', 14_800, {
-    runs: ({ node }) => hasInternetServices(node),
-    cpu: (facts) => share(cpuAtLimit.web, facts),
+  windowsProgram('inetinfo.exe', 14_800, {
+    runs: ({ node }) => isIisInstalled(node),
+    cpu: (facts) => cpuForUsers(cpuAtLimit.web, facts),
   }),
-  windows('clussvc.exe', 12_600, {
+  windowsProgram('clussvc.exe', 12_600, {
     user: 'cluster',
     owner: 'cluster',
     runs: clusterServiceRuns,
     cpu: clusterServiceCpu,
-    pid: ({ world, node }) => clusterServiceNumber(node, serviceRuns(world, node).starts),
+    pid: ({ world, node }) => clusterServicePid(node, countServiceStarts(world, node).starts),
   }),
-  windows('exmgmt.exe', 15_300, { runs: ({ node }) => hasExchange(node) }),
-  clustered('mad.exe', ATTENDANT, 38_500, {
+  windowsProgram('exmgmt.exe', 15_300, { runs: ({ node }) => hasExchange(node) }),
+  clusteredProgram('mad.exe', ATTENDANT, 38_500, {
     cpu: (facts) =>
-      share(cpuAtLimit.attendant, facts) + (has(facts.pending, ATTENDANT) ? loadModel.cpuServiceStart : 0),
+      cpuForUsers(cpuAtLimit.attendant, facts) +
+      (hasResourceType(facts.pending, ATTENDANT) ? loadModel.cpuServiceStart : 0),
   }),
-  clustered('store.exe', storeType, 0, {
+  clusteredProgram('store.exe', INFORMATION_STORE_TYPE, 0, {
     memoryKb: ({ users }) => 62_000 + users * loadModel.storeKbPerUser,
     cpu: storeCpu,
   }),
-  clustered('emsmta.exe', 'Microsoft Exchange Message Transfer Agent', 21_700),
-  clustered('mssearch.exe', 'Microsoft Search Service Instance', 18_900),
-  windows('explorer.exe', 12_100, { user: 'administrator' }),
-  windows('taskmgr.exe', 4_600, { user: 'administrator', owner: 'self' }),
-  windows('setup.exe', 46_000, {
+  clusteredProgram('emsmta.exe', 'Microsoft Exchange Message Transfer Agent', 21_700),
+  clusteredProgram('mssearch.exe', 'Microsoft Search Service Instance', 18_900),
+  windowsProgram('explorer.exe', 12_100, { user: 'administrator' }),
+  windowsProgram('taskmgr.exe', 4_600, { user: 'administrator', owner: 'self' }),
+  windowsProgram('setup.exe', 46_000, {
     user: 'administrator',
     runs: ({ jobs }) => jobs.some(({ jobKind }) => setupKinds.includes(jobKind)),
     cpu: (facts) => jobCpu(facts, setupKinds),
   }),
-  windows('sysocmgr.exe', 9_300, {
+  windowsProgram('sysocmgr.exe', 9_300, {
     user: 'administrator',
     runs: ({ jobs }) => jobs.some(({ jobKind }) => jobKind === 'installWindowsComponents'),
     cpu: (facts) => jobCpu(facts, ['installWindowsComponents']),
   }),
-  windows('update.exe', 21_500, {
+  windowsProgram('update.exe', 21_500, {
     user: 'administrator',
     runs: ({ jobs }) => jobs.some(({ jobKind }) => jobKind === 'installServicePack'),
     cpu: (facts) => jobCpu(facts, ['installServicePack']),
   }),
-  windows('ntbackup.exe', 10_700, {
+  windowsProgram('ntbackup.exe', 10_700, {
     user: 'administrator',
     runs: ({ jobs }) => jobs.some(({ jobKind }) => backupKinds.includes(jobKind)),
     cpu: (facts) => jobCpu(facts, backupKinds),
@@ -185,57 +187,60 @@ const programs: readonly Program[] = [
  * CPU usage totals 100%, apart from rounding. The result depends only on the world [SIM].
  */
 export function runningProcesses(world: World, node: ComputerNode): readonly Process[] {
-  if (!windowsAlive(world, node.id)) return [];
+  if (!isWindowsResponsive(world, node.id)) return [];
   const facts = factsOf(world, node);
   const drafts: readonly Draft[] = [
-    { ...draftOf(windows('System', 240, { owner: 'core' }), facts, 4, 'System'), cpu: systemCpu(facts) },
+    {
+      ...draftOf(windowsProgram('System', 240, { owner: 'core' }), facts, 4, 'System'),
+      cpu: systemCpu(facts),
+    },
     ...programs.flatMap((program, index) =>
       program.runs(facts)
-        ? [draftOf(program, facts, program.pid?.(facts) ?? processNumber(node, index), `${index}`)]
+        ? [draftOf(program, facts, program.pid?.(facts) ?? processIdForSlot(node, index), `${index}`)]
         : [],
     ),
-    ...monitors(facts),
+    ...resourceMonitors(facts),
   ];
-  const asked = drafts.reduce((sum, { cpu }) => sum + cpu, 0);
-  const scale = asked > 100 ? 100 / asked : 1;
+  const cpuDemand = drafts.reduce((sum, { cpu }) => sum + cpu, 0);
+  const scale = cpuDemand > 100 ? 100 / cpuDemand : 1;
   const busy = drafts.map(({ cpu, ...rest }) => ({ ...rest, cpuPercent: Math.round(cpu * scale) }));
-  const taken = busy.reduce((sum, { cpuPercent }) => sum + cpuPercent, 0);
+  const cpuUsed = busy.reduce((sum, { cpuPercent }) => sum + cpuPercent, 0);
   const idle = { id: IDLE, image: IDLE, pid: 0, user: 'system', owner: 'core', memoryKb: 16 } as const;
-  return [{ ...idle, cpuPercent: Math.max(0, 100 - taken) }, ...busy];
+  return [{ ...idle, cpuPercent: Math.max(0, 100 - cpuUsed) }, ...busy];
 }
 
-function factsOf(world: World, node: ComputerNode): Facts {
-  const here = isActive(world, node.id) ? resourcesHere(world, node.id) : [];
+function factsOf(world: World, node: ComputerNode): ProcessFacts {
+  const hosted = isClusterServiceActive(world, node.id) ? hostedResources(world, node.id) : [];
   return {
     world,
     node,
-    clusterPath: chartPath(world, `clussvc:${node.id}`),
-    users: connectedHere(world, node.id).reduce((sum, { connected }) => sum + connected, 0),
+    clusterPath: chartStatePath(world, `clussvc:${node.id}`),
+    users: connectedUsersOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0),
     jobs: runningJobs(world, node),
-    live: here.filter((resource) => hasProcess(world, resource)),
-    pending: here.filter((resource) => isWorking(world, resource)),
+    live: hosted.filter((resource) => hasProcess(world, resource)),
+    pending: hosted.filter((resource) => isStartingOrStopping(world, resource)),
   };
 }
 
-function resourcesHere(world: World, node: NodeId): readonly Resource[] {
+function hostedResources(world: World, node: NodeId): readonly Resource[] {
   return rows(world, 'resource').filter(({ group }) => world.entities.group[group]?.owner === node);
 }
 
 /** A resource has no process while it waits for dependencies, but keeps one until it has fully stopped. */
 function hasProcess(world: World, resource: Resource): boolean {
-  const path = chartPath(world, resourceChart(resource.id));
-  const isThere = path.startsWith('online')
+  const path = chartStatePath(world, resourceChartId(resource.id));
+  const hasStarted = path.startsWith('online')
     ? path !== 'onlinePending.waiting'
     : path.startsWith('offlinePending');
-  return isThere && resource.ailment?.kind !== 'crashed';
+  return hasStarted && resource.ailment?.kind !== 'crashed';
 }
 
-function isWorking(world: World, resource: Resource): boolean {
-  const path = chartPath(world, resourceChart(resource.id));
+function isStartingOrStopping(world: World, resource: Resource): boolean {
+  const path = chartStatePath(world, resourceChartId(resource.id));
   return path === 'onlinePending.starting' || path === 'offlinePending.stopping';
 }
 
-function has(resources: readonly Resource[], type: ResourceTypeName): boolean {
+function hasResourceType(resources: readonly Resource[], type: ResourceTypeName): boolean {
   return resources.some(({ resourceType }) => resourceType === type);
 }
 
@@ -244,52 +249,54 @@ function hasExchange(node: ComputerNode): boolean {
 }
 
 /** Whether clussvc.exe exists, which is also true while the service is hung (N-34). */
-function clusterServiceRuns({ clusterPath }: Facts): boolean {
+function clusterServiceRuns({ clusterPath }: ProcessFacts): boolean {
   return !['', 'stopped', 'waitingForRestart'].includes(clusterPath);
 }
 
-function clusterServiceCpu({ clusterPath, pending }: Facts): number {
+function clusterServiceCpu({ clusterPath, pending }: ProcessFacts): number {
   if (clusterPath === 'hung') return 0;
-  if (clusterStarts.includes(clusterPath)) return loadModel.cpuClusterStart;
+  if (clusterStartupStates.includes(clusterPath)) return loadModel.cpuClusterStart;
   return pending.length > 0 ? loadModel.cpuClusterWork : 0;
 }
 
 /** A hung store uses no CPU (E-45). A starting store uses extra CPU to replay its logs (E-48). */
-function storeCpu(facts: Facts): number {
-  const stores = facts.live.filter(isStore);
+function storeCpu(facts: ProcessFacts): number {
+  const stores = facts.live.filter(isInformationStore);
   if (stores.every(({ ailment }) => ailment?.kind === 'hung')) return 0;
   const starts = facts.pending.some(
-    (row) => isStore(row) && chartPath(facts.world, resourceChart(row.id)) === 'onlinePending.starting',
+    (row) =>
+      isInformationStore(row) &&
+      chartStatePath(facts.world, resourceChartId(row.id)) === 'onlinePending.starting',
   );
-  return share(cpuAtLimit.store, facts) + (starts ? loadModel.cpuRecovery : 0);
+  return cpuForUsers(cpuAtLimit.store, facts) + (starts ? loadModel.cpuRecovery : 0);
 }
 
-function systemCpu(facts: Facts): number {
-  return cpuIdle.system + share(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume']);
+function systemCpu(facts: ProcessFacts): number {
+  return cpuIdle.system + cpuForUsers(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume']);
 }
 
 /** Returns the shared Resource Monitor, plus one for each resource started in a separate monitor (R-54). */
-function monitors(facts: Facts): readonly Draft[] {
-  if (!clusterServiceRuns(facts) || clusterStarts.includes(facts.clusterPath)) return [];
-  const monitor = windows('resrcmon.exe', 5_900, { user: 'cluster', owner: 'cluster' });
+function resourceMonitors(facts: ProcessFacts): readonly Draft[] {
+  if (!clusterServiceRuns(facts) || clusterStartupStates.includes(facts.clusterPath)) return [];
+  const monitor = windowsProgram('resrcmon.exe', 5_900, { user: 'cluster', owner: 'cluster' });
   const cpuOf = (own: string | null) =>
     facts.pending.filter(({ id, ownMonitor }) => (ownMonitor ? id : null) === own).length *
     loadModel.cpuPending;
-  const apart = rows(facts.world, 'resource').flatMap((resource, index) =>
+  const isolated = rows(facts.world, 'resource').flatMap((resource, index) =>
     resource.ownMonitor && facts.live.includes(resource) ? [{ resource, index }] : [],
   );
   const { node } = facts;
-  const { starts, deaths } = serviceRuns(facts.world, node);
+  const { starts, deaths } = countServiceStarts(facts.world, node);
   return [
-    { ...draftOf(monitor, facts, monitorNumber(node, starts, deaths), 'monitor'), cpu: cpuOf(null) },
-    ...apart.map(({ resource, index }) => ({
-      ...draftOf(monitor, facts, ownMonitorNumber(node, index), resource.id),
+    { ...draftOf(monitor, facts, sharedMonitorPid(node, starts, deaths), 'monitor'), cpu: cpuOf(null) },
+    ...isolated.map(({ resource, index }) => ({
+      ...draftOf(monitor, facts, separateMonitorPid(node, index), resource.id),
       cpu: cpuOf(resource.id),
     })),
   ];
 }
 
-function draftOf(program: Program, facts: Facts, pid: number, id: string): Draft {
+function draftOf(program: Program, facts: ProcessFacts, pid: number, id: string): Draft {
   const { image, user, owner } = program;
   return { id, image, pid, user, owner, memoryKb: program.memoryKb(facts), cpu: program.cpu(facts) };
 }

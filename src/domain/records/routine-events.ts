@@ -1,10 +1,10 @@
-import { drawBetween, hours, ms, type SimTime } from '#kernel';
+import { drawRandomBetween, hours, ms, type SimTime } from '#kernel';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 
 /** A recurring event that a computer logs during normal operation. */
-interface Routine {
+interface RoutineEventDefinition {
   readonly eventId: number;
   readonly source: string;
   readonly log: 'System' | 'Application' | 'Security';
@@ -22,7 +22,7 @@ const security = { source: 'Security', log: 'Security', level: 'successAudit', e
 const store = { log: 'Application', level: 'information', every: 1, byMail: true } as const;
 
 /** The events of a normal day, in approximate chronological order. */
-export const routines = [
+export const routineEventDefinitions = [
   // Nightly store maintenance: online defragmentation starts and finishes (D-99).
   { eventId: 700, source: 'ESE', ...store, minute: [60, 90] },
   { eventId: 701, source: 'ESE', ...store, minute: [180, 230] },
@@ -38,20 +38,20 @@ export const routines = [
   { eventId: 210, source: 'ESE', ...store, minute: [1320, 1322] },
   { eventId: 213, source: 'ESE', ...store, minute: [1360, 1370] },
   { eventId: 224, source: 'ESE', ...store, minute: [1371, 1372] },
-] as const satisfies readonly Routine[];
+] as const satisfies readonly RoutineEventDefinition[];
 
 const DAY = hours(24);
 /** Shorter histories get no routine events, because they represent a newly built cluster. */
-const LONG_PAST = 5 * DAY;
+const MIN_HISTORY_MS = 5 * DAY;
 
 /** Whether the event history starts early enough for the logs to include routine events. */
-export const isWeeksOld = ({ events }: World): boolean => (events[0]?.at ?? 0) <= -LONG_PAST;
+export const hasLongHistory = ({ events }: World): boolean => (events[0]?.at ?? 0) <= -MIN_HISTORY_MS;
 
 /** A period during which Windows was running. */
-export type Running = readonly [from: SimTime, to: SimTime];
+export type UptimeSpan = readonly [from: SimTime, to: SimTime];
 
 /** An event log entry from normal operation. */
-export interface RoutineEvent extends Pick<Routine, 'eventId' | 'source' | 'log' | 'level'> {
+export interface RoutineEvent extends Pick<RoutineEventDefinition, 'eventId' | 'source' | 'log' | 'level'> {
   readonly id: string;
   readonly at: SimTime;
   readonly type: 'routine';
@@ -65,25 +65,25 @@ export interface RoutineEvent extends Pick<Routine, 'eventId' | 'source' | 'log'
 export function routineEvents(
   world: World,
   node: ComputerNode,
-  spans: readonly Running[],
+  spans: readonly UptimeSpan[],
 ): readonly RoutineEvent[] {
-  if (!isWeeksOld(world)) return [];
+  if (!hasLongHistory(world)) return [];
   const first = world.events[0]?.at ?? 0;
   const midnight = first - ((((world.startsAtMs + first) % DAY) + DAY) % DAY);
-  const hasMail = mailTimes(world, node.name);
+  const hostedEvsAt = createEvsHostingCheck(world, node.name);
   const found: RoutineEvent[] = [];
   for (let day = 0; midnight + day * DAY <= world.now; day++)
-    for (const routine of routines as readonly Routine[]) {
+    for (const routine of routineEventDefinitions as readonly RoutineEventDefinition[]) {
       const { eventId, source, log, level, minute, every, byMail } = routine;
       const stream = `routine:${node.name}:${eventId}:${day}`;
-      const { state, value } = drawBetween(undefined, world.seed, stream, 0, every - 1);
+      const { state, value } = drawRandomBetween(undefined, world.seed, stream, 0, every - 1);
       if (value > 0) continue;
       const [low, high] = minute;
       const second =
-        low === high ? low * 60 : drawBetween(state, world.seed, stream, low * 60, high * 60).value;
+        low === high ? low * 60 : drawRandomBetween(state, world.seed, stream, low * 60, high * 60).value;
       const at = ms(midnight + day * DAY + second * 1000);
       const since = spans.find(([from, to]) => from <= at && at < to)?.[0];
-      if (since === undefined || at > world.now || (byMail === true && !hasMail(at))) continue;
+      if (since === undefined || at > world.now || (byMail === true && !hostedEvsAt(at))) continue;
       const params = {
         seconds: Math.round((at - since) / 1000),
         megabytes: 400 + (state % 300),
@@ -95,7 +95,7 @@ export function routineEvents(
 }
 
 /** Returns a predicate that tests whether the node hosted an Exchange Virtual Server at a given time. */
-function mailTimes(world: World, node: string): (at: SimTime) => boolean {
+function createEvsHostingCheck(world: World, node: string): (at: SimTime) => boolean {
   const groups = new Set(rows(world, 'evs').map(({ group }) => world.entities.group[group]?.name));
   const changes = world.events.flatMap(({ type, at, data }) =>
     type === 'group.online' && groups.has(data.group) ? [{ at, ...data }] : [],

@@ -1,29 +1,29 @@
 import { ms, type SimTime } from '#kernel';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { DomainEventType } from '../core/event-types.ts';
-import { nodeNamed } from '../core/tables.ts';
+import { findNodeByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
-import { windowsAlive } from '../windows/network.ts';
+import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import { type Running, routineEvents } from './routine-events.ts';
+import { routineEvents, type UptimeSpan } from './routine-events.ts';
 import {
-  type CatalogueEntry,
-  type LoggedOn,
+  type EventLogNodeSelector,
+  type WindowsEventDefinition,
   type WindowsEventKey,
   type WindowsEventLevel,
-  type WindowsLog,
-  windowsCatalogue,
-} from './windows-catalogue.ts';
+  type WindowsLogName,
+  windowsEventCatalog,
+} from './windows-event-catalog.ts';
 
-export type { WindowsEventKey, WindowsEventLevel, WindowsLog };
+export type { WindowsEventKey, WindowsEventLevel, WindowsLogName };
 
 /** An entry in Event Viewer. */
 export interface WindowsEvent {
   /** A unique, stable ID built from the domain event ID and the Windows event ID. */
   readonly id: string;
   readonly at: SimTime;
-  readonly log: WindowsLog;
+  readonly log: WindowsLogName;
   readonly source: string;
   readonly eventId: number;
   readonly level: WindowsEventLevel;
@@ -32,11 +32,11 @@ export interface WindowsEvent {
   readonly params: Readonly<Record<string, string | number | boolean>>;
 }
 
-type AnyEntry = CatalogueEntry<DomainEventType>;
+type AnyEntry = WindowsEventDefinition<DomainEventType>;
 type Data = Readonly<Record<string, string | number | boolean>>;
 
 /** Returns true if the event started Windows on this computer, false if it stopped it, or otherwise null. */
-function windowsChange(event: DomainEvent, node: string, device: string): boolean | null {
+function runningStateAfter(event: DomainEvent, node: string, device: string): boolean | null {
   if (event.type === 'computer.started') return event.data.node === node ? true : null;
   if (
     event.type === 'computer.died' ||
@@ -53,18 +53,18 @@ function windowsChange(event: DomainEvent, node: string, device: string): boolea
  * Whether Windows was running before the first event. This is inferred from its first start or stop, or from
  * its current state if there was neither.
  */
-function ranAtStart(world: World, node: ComputerNode, device: string): boolean {
+function wasRunningInitially(world: World, node: ComputerNode, device: string): boolean {
   for (const event of world.events) {
     if (event.type === 'device.poweredOn' && event.data.device === device) return false;
-    const change = windowsChange(event, node.name, device);
+    const change = runningStateAfter(event, node.name, device);
     if (change !== null) return !change;
   }
-  return windowsAlive(world, node.id);
+  return isWindowsResponsive(world, node.id);
 }
 
-function concerns(
+function isLoggedOnNode(
   data: Data,
-  loggedOn: LoggedOn,
+  loggedOn: EventLogNodeSelector,
   node: string,
   connections: ReadonlyMap<string, string>,
 ): boolean {
@@ -93,8 +93,8 @@ function toWindowsEvent(
 }
 
 /** A communication failure within this period after a node fails is attributed to that node. */
-const SOON_MS = 60_000;
-const silences: readonly DomainEventType[] = [
+const ATTRIBUTION_WINDOW_MS = 60_000;
+const communicationFailures: readonly DomainEventType[] = [
   'network.communicationLost',
   'network.down',
   'interface.unreachable',
@@ -102,35 +102,40 @@ const silences: readonly DomainEventType[] = [
 ];
 
 /** Returns `{ gone: nodeName }` if a recent node failure explains this communication failure event. */
-function goneBefore(event: DomainEvent, gone: DomainEvent | null): Data {
-  if (gone === null || event.at - gone.at > SOON_MS || !silences.includes(event.type)) return {};
-  return { gone: (gone.data as Data).node ?? '' };
+function failedNodeParams(event: DomainEvent, lastFailure: DomainEvent | null): Data {
+  if (
+    lastFailure === null ||
+    event.at - lastFailure.at > ATTRIBUTION_WINDOW_MS ||
+    !communicationFailures.includes(event.type)
+  )
+    return {};
+  return { gone: (lastFailure.data as Data).node ?? '' };
 }
 
 /** Returns a computer's event log entries, oldest first. Nothing is logged while Windows is down. */
 export function windowsEvents(world: World, nodeName: string): readonly WindowsEvent[] {
-  const node = nodeNamed(world, nodeName);
+  const node = findNodeByName(world, nodeName);
   if (node === undefined) return [];
   const device = world.entities.device[node.device]?.name ?? '';
   const connections = new Map<string, string>(nicsOf(world, node).map((nic) => [nic.port, nic.name]));
   const found: WindowsEvent[] = [];
-  let running = ranAtStart(world, node, device);
-  let gone: DomainEvent | null = null;
+  let running = wasRunningInitially(world, node, device);
+  let lastFailure: DomainEvent | null = null;
   let since = world.events[0]?.at ?? world.now;
-  const spans: Running[] = [];
+  const spans: UptimeSpan[] = [];
   for (const event of world.events) {
-    if (event.type === 'computer.died' || event.type === 'computer.hung') gone = event;
-    const change = windowsChange(event, node.name, device);
-    const logs = running || change === true;
+    if (event.type === 'computer.died' || event.type === 'computer.hung') lastFailure = event;
+    const change = runningStateAfter(event, node.name, device);
+    const canLog = running || change === true;
     if (running && change !== null) spans.push([since, event.at]);
     if (change === true) since = event.at;
     if (change !== null) running = change;
-    if (!logs) continue;
-    for (const entry of (windowsCatalogue[event.type] ?? []) as readonly AnyEntry[]) {
-      const wanted = entry.when?.(event.data as never) ?? true;
-      if (wanted && concerns(event.data as Data, entry.loggedOn, node.name, connections)) {
+    if (!canLog) continue;
+    for (const entry of (windowsEventCatalog[event.type] ?? []) as readonly AnyEntry[]) {
+      const matches = entry.when?.(event.data as never) ?? true;
+      if (matches && isLoggedOnNode(event.data as Data, entry.loggedOn, node.name, connections)) {
         const row = toWindowsEvent(event, entry, connections);
-        found.push({ ...row, params: { ...row.params, ...goneBefore(event, gone) } });
+        found.push({ ...row, params: { ...row.params, ...failedNodeParams(event, lastFailure) } });
       }
     }
   }

@@ -65,7 +65,7 @@ export interface Goal {
   readonly outcome: 'running' | 'won' | 'lost';
   readonly endedAt: SimTime | null;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
-  readonly colleagues?: readonly ColleagueDeed[];
+  readonly colleagues?: readonly ColleagueAction[];
 }
 
 /** The fault kinds that the engine can inject. */
@@ -89,7 +89,7 @@ export type FaultTarget =
 /**
  * The trigger for a planned fault or action. When its condition becomes true, a seeded random delay starts.
  */
-export interface Planned {
+export interface DelayedTrigger {
   /** The trigger condition. If null, the delay starts when the run starts. */
   readonly when: Predicate | null;
   /** The inclusive range from which the delay is drawn, in ms. */
@@ -97,14 +97,14 @@ export interface Planned {
 }
 
 /** A scripted command that a colleague issues during the run. It may be a mistake (O-59). */
-export interface ColleagueDeed extends Planned {
+export interface ColleagueAction extends DelayedTrigger {
   readonly id: FaultId;
   /** Typed loosely because the full `Command` union is defined in the engine layer. */
   readonly command: { readonly type: string };
 }
 
 /** The cycle of an intermittent fault, which fails for `badMs` and then works for `goodMs` (K-51, W-21). */
-export interface Flapping {
+export interface FlappingCycle {
   readonly badMs: number;
   readonly goodMs: number;
   /** The fault clears after this many failure periods. If absent, it repeats until it is repaired. */
@@ -112,12 +112,12 @@ export interface Flapping {
 }
 
 /** A fault that a level schedules, with its current state. */
-export interface PlannedFault extends Planned {
+export interface PlannedFault extends DelayedTrigger {
   readonly id: FaultId;
   readonly faultKind: FaultKind;
   readonly target: FaultTarget;
   /** Absent if the fault is continuous. */
-  readonly flapping?: Flapping;
+  readonly flapping?: FlappingCycle;
   /** `resting` means that an intermittent fault is between two failure periods. */
   readonly state: 'waiting' | 'scheduled' | 'active' | 'resting' | 'healed';
   /** Whether enough time has passed since the fault occurred for its effects to appear. */

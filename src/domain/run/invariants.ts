@@ -1,14 +1,14 @@
 import { agreedMembers, quorumOwner } from '../cluster/connectivity.ts';
 import { quorumResource } from '../cluster/members.ts';
-import { withoutQuorum } from '../cluster/resources/core-resources.ts';
-import { isActive, resourceState } from '../cluster/states.ts';
+import { isFixQuorumMode } from '../cluster/resources/core-resources.ts';
+import { isClusterServiceActive, resourceState } from '../cluster/states.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { countedIn, lostUserMs } from '../exchange/service.ts';
-import { mailboxesOf, storageGroupLimit, storesOf, storesPerGroupLimit } from '../exchange/stores.ts';
+import { lostUserMs, weightedUserCount } from '../exchange/availability.ts';
+import { countMailboxes, storageGroupLimit, storesOf, storesPerGroupLimit } from '../exchange/stores.ts';
 import { runningMaintenance } from '../goexchange/agents.ts';
-import { diskHolders } from '../windows/storage.ts';
+import { nodesMountingDisk } from '../windows/storage.ts';
 
 type Check = (world: World) => readonly string[];
 
@@ -22,20 +22,20 @@ const groupOwners: Check = (world) =>
 const quorumOwners: Check = (world) => {
   const owner = quorumOwner(world);
   const resource = quorumResource(world);
-  const user = resource === undefined ? undefined : world.entities.group[resource.group]?.owner;
+  const diskOwner = resource === undefined ? undefined : world.entities.group[resource.group]?.owner;
   const found =
     owner === null || world.entities.node[owner]?.clusterMember === true
       ? []
       : [`quorum owner ${owner} is not a cluster member`];
   const elsewhere =
-    !withoutQuorum(world) && // Q-41: with /fixquorum, the disk can be brought online manually
+    !isFixQuorumMode(world) && // Q-41: with /fixquorum, the disk can be brought online manually
     resource !== undefined &&
-    user !== undefined &&
-    user !== owner &&
+    diskOwner !== undefined &&
+    diskOwner !== owner &&
     resourceState(world, resource.id) === 'Online' &&
-    isActive(world, user);
+    isClusterServiceActive(world, diskOwner);
   return elsewhere
-    ? [...found, `${owner ?? 'no node'} owns the quorum, but ${user} has its disk online`]
+    ? [...found, `${owner ?? 'no node'} owns the quorum, but ${diskOwner} has its disk online`]
     : found;
 };
 
@@ -45,7 +45,7 @@ const quorumOwners: Check = (world) => {
 const oneCluster: Check = (world) => {
   const agreed = agreedMembers(world);
   return rows(world, 'node')
-    .filter((node) => isActive(world, node.id) && !agreed.includes(node.id))
+    .filter((node) => isClusterServiceActive(world, node.id) && !agreed.includes(node.id))
     .map((node) => `${node.name} has an active Cluster service but is not a member`);
 };
 
@@ -54,8 +54,8 @@ const onlineResources: Check = (world) =>
   rows(world, 'resource').flatMap((resource) => {
     if (resourceState(world, resource.id) !== 'Online') return [];
     const owner = world.entities.group[resource.group]?.owner;
-    const late = resource.dependsOn.filter((id) => resourceState(world, id) !== 'Online');
-    const found = late.map(
+    const unmet = resource.dependsOn.filter((id) => resourceState(world, id) !== 'Online');
+    const found = unmet.map(
       (id) => `${resource.name} is online without its dependency ${world.entities.resource[id]?.name ?? id}`,
     );
     return owner !== undefined && agreedMembers(world).includes(owner)
@@ -96,7 +96,7 @@ const disks: Check = (world) =>
     const resources = rows(world, 'resource').filter((resource) => resource.parameters.disk === disk.id);
     const found =
       resources.length > 1 ? [`disk ${disk.number} belongs to ${resources.length} resources`] : [];
-    const holders = resources.length > 0 ? diskHolders(world, disk.id) : [];
+    const holders = resources.length > 0 ? nodesMountingDisk(world, disk.id) : [];
     return holders.length > 1
       ? [...found, `disk ${disk.number} is mounted on ${holders.join(' and ')}`]
       : found;
@@ -107,8 +107,8 @@ const checkpointCopies: Check = (world) => {
   const copies = world.cluster?.checkpointCopies ?? [];
   return copies.flatMap(({ resource, key }, index) => {
     const known = world.entities.resource[resource]?.checkpoints?.includes(key) === true;
-    const twice = copies.slice(0, index).some((copy) => copy.resource === resource && copy.key === key);
-    return known && !twice
+    const isDuplicate = copies.slice(0, index).some((copy) => copy.resource === resource && copy.key === key);
+    return known && !isDuplicate
       ? []
       : [`checkpoint ${key} for ${resource} is ${known ? 'duplicated' : 'orphaned'}`];
   });
@@ -120,7 +120,7 @@ const checkpointCopies: Check = (world) => {
  */
 const stores: Check = (world) =>
   rows(world, 'evs').flatMap((evs) => [
-    ...(mailboxesOf(evs) === evs.users
+    ...(countMailboxes(evs) === evs.users
       ? []
       : [`${evs.name} has ${evs.users} users but a different mailbox count`]),
     ...(evs.storageGroups.length <= storageGroupLimit ? [] : [`${evs.name} has too many storage groups`]),
@@ -166,7 +166,7 @@ const ledger: Check = (world) => {
     for (const entry of [...closed, ...(open === undefined ? [] : [{ ...open, to: world.now }])]) {
       if (entry.from < last || entry.to < entry.from)
         found.push(`ledger intervals for ${evs.name} overlap at ${entry.from}`);
-      if (!Number.isInteger(countedIn(entry) * (entry.to - entry.from)))
+      if (!Number.isInteger(weightedUserCount(entry) * (entry.to - entry.from)))
         found.push(`downtime for ${evs.name} is not an integer`);
       last = entry.to;
     }

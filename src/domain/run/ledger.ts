@@ -3,7 +3,7 @@ import type { Cause } from '../core/domain-event.ts';
 import type { EvsId } from '../core/ids.ts';
 
 /** The category to which an interval of downtime is attributed. */
-export type LossKind =
+export type DowntimeKind =
   /** A fault has occurred but has not been detected yet (W-5, W-6, R-38). */
   | 'detection'
   /** The cluster is recovering through a regroup, arbitration, restart or failover. */
@@ -16,14 +16,14 @@ export type LossKind =
   | 'ownAction';
 
 /** A completed interval of downtime with a single kind and cause. The intervals of an EVS never overlap. */
-export interface LossEntry {
+export interface DowntimeEntry {
   readonly evs: EvsId;
   readonly from: SimTime;
   readonly to: SimTime;
   readonly users: number;
   /** The weighted user count, if some users lost only part of their service. Defaults to `users`. */
   readonly counted?: number;
-  readonly kind: LossKind;
+  readonly kind: DowntimeKind;
   readonly cause: Cause;
 }
 
@@ -31,9 +31,9 @@ export interface LossEntry {
 export type RiskReason = 'node' | 'path' | 'network' | 'power' | 'quorum' | 'load';
 
 /** The current interval of an ongoing outage. */
-export interface OpenLoss {
+export interface OngoingOutage {
   readonly from: SimTime;
-  readonly kind: LossKind;
+  readonly kind: DowntimeKind;
   readonly cause: Cause;
   /** The number of users who cannot access their mailboxes. It is 0 if inbound mail is merely delayed. */
   readonly users: number;
@@ -47,8 +47,8 @@ export interface OpenLoss {
 
 /** The record of a run's downtime and time at risk. All amounts are integers, in user-ms or ms. */
 export interface Ledger {
-  readonly entries: readonly LossEntry[];
-  readonly open: Readonly<Record<EvsId, OpenLoss>>;
+  readonly entries: readonly DowntimeEntry[];
+  readonly open: Readonly<Record<EvsId, OngoingOutage>>;
   readonly riskMs: number;
   /** The start of the current period at risk. Null if there is no risk or an outage is in progress. */
   readonly riskSince: SimTime | null;

@@ -7,9 +7,9 @@ import type { RiskReason } from './ledger.ts';
 import { riskReasons } from './risk.ts';
 
 /** The monitoring modes, which report all risks, only risks that raise an alarm, or no risks. */
-export const monitoringGrades = ['full', 'alarms', 'none'] as const;
+export const monitoringModes = ['full', 'alarms', 'none'] as const;
 
-export type Monitoring = (typeof monitoringGrades)[number];
+export type MonitoringMode = (typeof monitoringModes)[number];
 
 /**
  * Hardware failures and cluster state changes raise alarms. Settings do not, because they are assumed to be
@@ -26,7 +26,7 @@ const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
 };
 
 /** Lists the risks that monitoring reports to the trainee. Unreported risks still count toward the score. */
-export function knownRisks(world: World, monitoring: Monitoring): readonly RiskReason[] {
+export function listReportedRisks(world: World, monitoring: MonitoringMode): readonly RiskReason[] {
   if (monitoring === 'none') return [];
   return riskReasons(world).filter((reason) => monitoring === 'full' || alarms[reason](world));
 }

@@ -1,28 +1,28 @@
-import { nlbLive } from '../balancing/hosts.ts';
-import { networkState, nicOn, servingMembers } from '../cluster/connectivity.ts';
+import { listActiveNlbHosts } from '../balancing/hosts.ts';
+import { findNicOnNetwork, listOperationalMembers, networkState } from '../cluster/connectivity.ts';
 import { members, quorumResource } from '../cluster/members.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
 import { spareVotes } from '../cluster/membership/quorum-votes.ts';
 import { possibleOwnersOf, resourcesOf } from '../cluster/resources/resources.ts';
 import { nodeState } from '../cluster/states.ts';
-import { chartPath } from '../core/charts.ts';
+import { chartStatePath } from '../core/charts.ts';
 import type { DiskId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { connectedHere } from '../exchange/connected-users.ts';
+import { listScoredEvss } from '../exchange/availability.ts';
+import { connectedUsersOnNode } from '../exchange/connected-users.ts';
 import { loadModel } from '../exchange/load-model.ts';
-import { servingEvss } from '../exchange/service.ts';
 import { storageGroupLimit } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
+import { nicSegment } from '../windows/nic-teams.ts';
 import { hasStoragePath, storagePathCount, storagePorts } from '../windows/storage.ts';
-import { wireOf } from '../windows/teams.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { RiskReason } from './ledger.ts';
-import { singleFeed } from './weaknesses/wiring-weaknesses.ts';
+import { singlePowerFeed } from './weaknesses/wiring-weaknesses.ts';
 
 /** Whether the node's Cluster service is actually up and the cluster also reports the node as Up. */
 const isUp = (world: World, { id }: ComputerNode): boolean =>
-  chartPath(world, `clussvc:${id}`) === 'up' && nodeState(world, id) === 'Up';
+  chartStatePath(world, `clussvc:${id}`) === 'up' && nodeState(world, id) === 'Up';
 
 function disksOf(world: World, evs: ExchangeVirtualServer): readonly DiskId[] {
   const group = world.entities.group[evs.group];
@@ -38,8 +38,8 @@ function quorumDisk(world: World): DiskId | undefined {
  * Whether the node lacks capacity for the EVS. With three or more nodes, each can host only one EVS (E-60).
  * With two, each can mount at most four storage groups (L-5, L-6).
  */
-function hasNoRoom(world: World, node: ComputerNode, evs: ExchangeVirtualServer): boolean {
-  const others = servingEvss(world).filter(
+function lacksCapacity(world: World, node: ComputerNode, evs: ExchangeVirtualServer): boolean {
+  const others = listScoredEvss(world).filter(
     ({ id, group }) => id !== evs.id && world.entities.group[group]?.owner === node.id,
   );
   if (members(world).length >= 3) return others.length > 0;
@@ -48,20 +48,20 @@ function hasNoRoom(world: World, node: ComputerNode, evs: ExchangeVirtualServer)
 }
 
 /** Whether fewer than two of the load-balanced front-end servers are still handling requests (B-34). */
-function frontEndAlone(world: World): boolean {
+function lacksSpareFrontEnd(world: World): boolean {
   const count = world.frontEnds?.length ?? 0;
-  return count >= 2 && world.nlb !== undefined && nlbLive(world, world.nlb).length < 2;
+  return count >= 2 && world.nlb !== undefined && listActiveNlbHosts(world, world.nlb).length < 2;
 }
 
 /**
  * Whether a node in an active/active pair exceeds the documented connection limit, so that one node could not
  * handle the full load (L-8 to L-12).
  */
-function carriesTooMany(world: World): boolean {
+function isOverloaded(world: World): boolean {
   const nodes = members(world);
-  const isActiveActive = nodes.length === 2 && servingEvss(world).length >= nodes.length;
+  const isActiveActive = nodes.length === 2 && listScoredEvss(world).length >= nodes.length;
   const connectedTo = (node: ComputerNode): number =>
-    connectedHere(world, node.id).reduce((sum, { connected }) => sum + connected, 0);
+    connectedUsersOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0);
   return isActiveActive && nodes.some((node) => connectedTo(node) > loadModel.connectionLimit);
 }
 
@@ -69,7 +69,7 @@ function carriesTooMany(world: World): boolean {
  * Whether the EVS has no failover target. A target must be Up, be a possible owner, run the same Exchange
  * version, have capacity, and reach the EVS's disks (P-20, E-60, E-66, E-77, L-5).
  */
-function spareNodeMissing(world: World, evs: ExchangeVirtualServer): boolean {
+function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   if (group === undefined) return true;
   const owners = possibleOwnersOf(world, group);
@@ -81,7 +81,7 @@ function spareNodeMissing(world: World, evs: ExchangeVirtualServer): boolean {
       node.exchange.version === evs.version &&
       isUp(world, node) &&
       owners.includes(node.id) &&
-      !hasNoRoom(world, node, evs) &&
+      !lacksCapacity(world, node, evs) &&
       disks.every((disk) => hasStoragePath(world, node.id, disk)),
   );
 }
@@ -90,23 +90,23 @@ function spareNodeMissing(world: World, evs: ExchangeVirtualServer): boolean {
  * Whether a possible owner of a disk has fewer than two paths to it, although the server and array have ports
  * for two (L-64, F-14, F-15).
  */
-function pathMissing(world: World): boolean {
+function lacksRedundantPath(world: World): boolean {
   const quorum = quorumDisk(world);
-  const onOneWay = (disk: DiskId, nodes: readonly NodeId[]): boolean =>
+  const hasSinglePath = (disk: DiskId, nodes: readonly NodeId[]): boolean =>
     members(world).some((node) => {
       if (!nodes.includes(node.id)) return false;
       const array = world.entities.disk[disk]?.array;
-      const sockets = [node.device, array].map((id) =>
+      const portCounts = [node.device, array].map((id) =>
         id === undefined ? 0 : storagePorts(world, id).length,
       );
-      return Math.min(...sockets) >= 2 && storagePathCount(world, node.id, disk) < 2;
+      return Math.min(...portCounts) >= 2 && storagePathCount(world, node.id, disk) < 2;
     });
-  const everyone = members(world).map(({ id }) => id);
-  if (quorum !== undefined && onOneWay(quorum, everyone)) return true;
-  return servingEvss(world).some((evs) => {
+  const allNodes = members(world).map(({ id }) => id);
+  if (quorum !== undefined && hasSinglePath(quorum, allNodes)) return true;
+  return listScoredEvss(world).some((evs) => {
     const group = world.entities.group[evs.group];
-    const owners = group === undefined ? everyone : possibleOwnersOf(world, group); // T-4
-    return disksOf(world, evs).some((disk) => onOneWay(disk, owners));
+    const owners = group === undefined ? allNodes : possibleOwnersOf(world, group); // T-4
+    return disksOf(world, evs).some((disk) => hasSinglePath(disk, owners));
   });
 }
 
@@ -114,8 +114,8 @@ function pathMissing(world: World): boolean {
 function independentNetworks(world: World): number {
   const segments = rows(world, 'network').flatMap((network) => {
     const internal = network.role === 'internal' || network.role === 'all';
-    const [first] = members(world).flatMap((node) => nicOn(world, node.id, network) ?? []);
-    const segment = first === undefined ? null : wireOf(world, first);
+    const [first] = members(world).flatMap((node) => findNicOnNetwork(world, node.id, network) ?? []);
+    const segment = first === undefined ? null : nicSegment(world, first);
     return internal && segment !== null && networkState(world, network.id) === 'Up' ? [segment] : [];
   });
   return new Set(segments).size;
@@ -126,7 +126,7 @@ function independentNetworks(world: World): number {
  * survive losing another vote (Q-31).
  */
 function quorumAtRisk(world: World): boolean {
-  if (quorumKind(world) === 'mns') return spareVotes(world, servingMembers(world)) < 1;
+  if (quorumKind(world) === 'mns') return spareVotes(world, listOperationalMembers(world)) < 1;
   const disk = quorumDisk(world);
   return (
     disk === undefined ||
@@ -139,15 +139,15 @@ function quorumAtRisk(world: World): boolean {
  * objective use this rule. The list is empty until an EVS with users enters service.
  */
 export function riskReasons(world: World): readonly RiskReason[] {
-  const serving = servingEvss(world).filter(({ users }) => users > 0);
+  const serving = listScoredEvss(world).filter(({ users }) => users > 0);
   if (serving.length === 0) return [];
   const found: Readonly<Record<RiskReason, boolean>> = {
-    node: serving.some((evs) => spareNodeMissing(world, evs)) || frontEndAlone(world),
-    path: pathMissing(world),
+    node: serving.some((evs) => lacksFailoverTarget(world, evs)) || lacksSpareFrontEnd(world),
+    path: lacksRedundantPath(world),
     network: independentNetworks(world) < 2, // W-41, W-42
-    power: singleFeed.standing(world).length > 0,
+    power: singlePowerFeed.standing(world).length > 0,
     quorum: quorumAtRisk(world),
-    load: carriesTooMany(world),
+    load: isOverloaded(world),
   };
   return (Object.keys(found) as RiskReason[]).filter((reason) => found[reason]);
 }

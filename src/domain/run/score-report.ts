@@ -1,5 +1,5 @@
 import type { Cause } from '../core/domain-event.ts';
-import type { LossKind } from './ledger.ts';
+import type { DowntimeKind } from './ledger.ts';
 
 /**
  * The SLA service credit band: 0 for at least 99.9% availability (no credit), 1 below 99.9%, 2 below 99%, and
@@ -11,8 +11,8 @@ export type SlaBand = 0 | 1 | 2 | 3;
 export type Medal = 'gold' | 'silver' | 'bronze' | 'none';
 
 /** One row in the breakdown of downtime by cause. */
-export interface CauseLine {
-  readonly kind: LossKind;
+export interface DowntimeCauseRow {
+  readonly kind: DowntimeKind;
   readonly cause: Cause;
   /** The downtime in whole user-milliseconds. All rows add up to exactly `lostUserMs`. */
   readonly userMs: number;
@@ -35,7 +35,7 @@ export interface ScoreReport {
   readonly timeAtRiskMs: number;
   /** Whether delivered mail was permanently lost, which limits the medal to bronze. */
   readonly dataLoss: boolean;
-  readonly causes: readonly CauseLine[];
+  readonly causes: readonly DowntimeCauseRow[];
   readonly objectives: readonly { readonly id: string; readonly metAtMs: number | null }[];
   /**
    * Par in user-ms: the reference solution's downtime for this seed, plus an allowance for good practice.

@@ -1,16 +1,16 @@
-import { canonical } from '#kernel';
+import { serializeCanonical } from '#kernel';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import {
-  countedIn,
   currentAvailability,
-  hasServed,
+  hasMailServiceStarted,
   lostUserMs,
-  lostUserMsOf,
+  lostUserMsForEvs,
   timeAtRiskMs,
-} from '../exchange/service.ts';
-import type { CauseLine, Medal, ScoreReport, SlaBand } from './score-report.ts';
+  weightedUserCount,
+} from '../exchange/availability.ts';
+import type { DowntimeCauseRow, Medal, ScoreReport, SlaBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
 export interface ScoreInput {
@@ -44,41 +44,41 @@ export function slaBandOf(availability: number): SlaBand {
   return availability >= 0.95 ? 2 : 3;
 }
 
-function medalOf(world: World, lost: number, { floorUserMs: floor, margins }: ScoreInput): Medal {
+function medalOf(world: World, lost: number, { floorUserMs: unavoidableLoss, margins }: ScoreInput): Medal {
   if (world.goal.outcome !== 'won') return 'none';
-  if (floor === null || world.ledger.dataLoss === true) return 'bronze';
+  if (unavoidableLoss === null || world.ledger.dataLoss === true) return 'bronze';
   const { percent, graceUserMs } = margins ?? { percent: medalLimits, graceUserMs: grace };
   const earns = (medal: 'gold' | 'silver') =>
-    lost * 100 <= floor * (100 + percent[medal]) + graceUserMs[medal] * 100;
+    lost * 100 <= unavoidableLoss * (100 + percent[medal]) + graceUserMs[medal] * 100;
   return (['gold', 'silver'] as const).find(earns) ?? 'bronze';
 }
 
 /**
  * Converts ledger intervals to report rows. Adjacent intervals with the same EVS, kind and cause are merged.
  */
-function causeLines(world: World): readonly CauseLine[] {
+function buildCauseRows(world: World): readonly DowntimeCauseRow[] {
   const open = Object.entries(world.ledger.open).map(([evs, loss]) => ({ ...loss, evs, to: world.now }));
-  const lines: (CauseLine & { readonly evs: string })[] = [];
+  const lines: (DowntimeCauseRow & { readonly evs: string })[] = [];
   for (const loss of [...world.ledger.entries, ...open]) {
     const { evs, kind, cause, from, to } = loss;
-    const line = { evs, kind, cause, userMs: countedIn(loss) * (to - from), fromMs: from, toMs: to };
+    const line = { evs, kind, cause, userMs: weightedUserCount(loss) * (to - from), fromMs: from, toMs: to };
     if (line.userMs === 0) continue;
     const before = lines.findLastIndex((other) => other.evs === evs);
     const last = lines[before];
-    if (last !== undefined && goesOn(last, line))
+    if (last !== undefined && canMerge(last, line))
       lines[before] = { ...last, toMs: to, userMs: last.userMs + line.userMs };
     else lines.push(line);
   }
   return lines.map(({ evs: _evs, ...line }) => line);
 }
 
-function goesOn(last: CauseLine, next: CauseLine): boolean {
-  const isSameCause = canonical(last.cause) === canonical(next.cause);
+function canMerge(last: DowntimeCauseRow, next: DowntimeCauseRow): boolean {
+  const isSameCause = serializeCanonical(last.cause) === serializeCanonical(next.cause);
   return last.toMs === next.fromMs && last.kind === next.kind && isSameCause;
 }
 
 /** Lists the existing EVSs and any removed ones that have downtime in the ledger (E-69). */
-function accountedEvss(world: World): readonly EvsId[] {
+function reportedEvsIds(world: World): readonly EvsId[] {
   const entries = world.ledger.entries.map(({ evs }) => evs);
   return [...new Set([...rows(world, 'evs').map(({ id }) => id), ...entries])];
 }
@@ -90,19 +90,21 @@ const nameOf = (id: EvsId): string => id.slice('evs:'.length);
 export function scoreReport(world: World, input: ScoreInput): ScoreReport {
   const lost = lostUserMs(world);
   const availability = currentAvailability(world, input.horizonMs);
-  const byEvs = accountedEvss(world).map((id) => [nameOf(id), lostUserMsOf(world, id) / 60_000] as const);
+  const byEvs = reportedEvsIds(world).map(
+    (id) => [nameOf(id), lostUserMsForEvs(world, id) / 60_000] as const,
+  );
   return {
     outcome: world.goal.outcome,
     seed: world.seed,
     endedAtMs: world.goal.endedAt ?? world.now,
     lostUserMs: lost,
     lostUserMinutesByEvs: Object.fromEntries(byEvs),
-    served: hasServed(world),
+    served: hasMailServiceStarted(world),
     availability,
     slaBand: slaBandOf(availability),
     timeAtRiskMs: timeAtRiskMs(world),
     dataLoss: world.ledger.dataLoss === true,
-    causes: causeLines(world),
+    causes: buildCauseRows(world),
     objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
     floorUserMs: input.floorUserMs,
     medal: medalOf(world, lost, input),

@@ -2,18 +2,19 @@ import { after } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { faultSpecs, hitOf } from './faults/fault-specs.ts';
-import { planRest } from './faults/flapping.ts';
-import type { Goal, Planned, PlannedFault } from './goal.ts';
-import { holds } from './predicates.ts';
+import { faultSpecs, resolveFaultTargetName } from './faults/fault-specs.ts';
+import { scheduleFlapRecovery } from './faults/flapping.ts';
+import type { DelayedTrigger, Goal, PlannedFault } from './goal.ts';
+import { evaluatePredicate } from './predicates.ts';
 
 /** The delay before a fault can count as survived, because its effects are not always immediate (W-6). */
 const survivedAfterMs = 60_000;
 
-const isDue = ({ world }: Tx, { when }: Planned): boolean => when === null || holds(world, when);
+const isDue = ({ world }: Tx, { when }: DelayedTrigger): boolean =>
+  when === null || evaluatePredicate(world, when);
 
 /** Schedules each planned fault whose trigger condition has become true, after a random delay. */
-function settlePlans(tx: Tx): void {
+function scheduleTriggeredFaults(tx: Tx): void {
   for (const fault of rows(tx.world, 'fault')) {
     if (fault.state !== 'waiting' || !isDue(tx, fault)) continue;
     const delay = tx.draw(`fault:${fault.id}`, fault.delayMs);
@@ -32,9 +33,9 @@ function settlePlans(tx: Tx): void {
 function settleColleagues(tx: Tx): void {
   const { goal } = tx.world;
   if (goal.colleagues === undefined) return;
-  const due = goal.colleagues.filter((deed) => isDue(tx, deed));
+  const due = goal.colleagues.filter((action) => isDue(tx, action));
   if (due.length > 0)
-    tx.setGoal({ ...goal, colleagues: goal.colleagues.filter((deed) => !due.includes(deed)) });
+    tx.setGoal({ ...goal, colleagues: goal.colleagues.filter((action) => !due.includes(action)) });
   for (const { id, command, delayMs } of due)
     tx.scheduleInjection('colleagues', { type: 'ACT', id, command }, tx.draw(id, delayMs), {
       kind: 'fault',
@@ -58,24 +59,24 @@ function settleHealed(tx: Tx): void {
 }
 
 /** Resolves a planned fault's target in the current world and injects the fault. */
-export function strike(tx: Tx, faultId: FaultId): void {
+export function triggerPlannedFault(tx: Tx, faultId: FaultId): void {
   const fault: PlannedFault = tx.get('fault', faultId);
   const spec = faultSpecs[fault.faultKind];
-  const hit = hitOf(tx.world, fault.faultKind, fault.target);
+  const hit = resolveFaultTargetName(tx.world, fault.faultKind, fault.target);
   tx.patch('fault', faultId, { state: hit === null ? 'healed' : 'active', hit });
   if (hit === null) return;
   tx.emit('fault.struck', faultId, { fault: faultId, faultKind: fault.faultKind, hit }, 'debug');
   spec.inject(tx, hit, fault.target);
   tx.schedule('faults', { type: 'FELT', fault: faultId }, survivedAfterMs);
-  planRest(tx, fault);
+  scheduleFlapRecovery(tx, fault);
 }
 
 /** Records that enough time has passed for all effects of the fault to appear. */
-export function felt(tx: Tx, fault: FaultId): void {
+export function markFaultTakenEffect(tx: Tx, fault: FaultId): void {
   tx.patch('fault', fault, { felt: true });
 }
 
-function end(tx: Tx, goal: Goal, outcome: 'won' | 'lost'): void {
+function endRun(tx: Tx, goal: Goal, outcome: 'won' | 'lost'): void {
   tx.setGoal({ ...goal, outcome, endedAt: tx.world.now });
   tx.emit('level.ended', 'level', { outcome });
 }
@@ -84,9 +85,9 @@ function end(tx: Tx, goal: Goal, outcome: 'won' | 'lost'): void {
  * Fails a run that is still incomplete at its deadline. A `shiftOver` objective can be met only now, so it is
  * evaluated first.
  */
-export function reachDeadline(tx: Tx): void {
+export function handleDeadline(tx: Tx): void {
   if (tx.world.goal.objectives.some(({ predicate }) => predicate.kind === 'shiftOver')) settleObjectives(tx);
-  if (tx.world.goal.outcome === 'running') end(tx, tx.world.goal, 'lost');
+  if (tx.world.goal.outcome === 'running') endRun(tx, tx.world.goal, 'lost');
 }
 
 function settleObjectives(tx: Tx): void {
@@ -95,23 +96,26 @@ function settleObjectives(tx: Tx): void {
     tx.world.goal.objectives.filter((objective) => objective.metAt !== null).map(({ id }) => id);
   for (const objective of goal.objectives) {
     const ready = objective.metAt === null && objective.after.every((id) => metIds().includes(id));
-    if (!ready || !holds(tx.world, objective.predicate)) continue;
+    if (!ready || !evaluatePredicate(tx.world, objective.predicate)) continue;
     const objectives = tx.world.goal.objectives.map((row) =>
       row.id === objective.id ? { ...row, metAt: tx.world.now } : row,
     );
     tx.setGoal({ ...tx.world.goal, objectives });
     tx.emit('objective.met', objective.id, { objective: objective.id });
   }
-  const now = tx.world.goal;
-  if (now.objectives.length > 0 && now.objectives.every((objective) => objective.metAt !== null))
-    end(tx, now, 'won');
+  const updatedGoal = tx.world.goal;
+  if (
+    updatedGoal.objectives.length > 0 &&
+    updatedGoal.objectives.every((objective) => objective.metAt !== null)
+  )
+    endRun(tx, updatedGoal, 'won');
 }
 
 /** Updates planned faults, colleague actions and objectives after a change. */
 export function settleGoal(tx: Tx): void {
   if (tx.world.goal.outcome !== 'running') return;
   settleHealed(tx);
-  settlePlans(tx);
+  scheduleTriggeredFaults(tx);
   settleColleagues(tx);
   settleObjectives(tx);
 }

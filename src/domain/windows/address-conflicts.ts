@@ -3,22 +3,22 @@ import type { NicId, PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
-import { isRunning } from './computers.ts';
+import { isWindowsRunning } from './computers.ts';
 import { allPortals } from './iscsi.ts';
-import { addressesOf } from './teams.ts';
+import { nicAddresses } from './nic-teams.ts';
 
 /**
  * Returns the name of the running computer, storage array, domain controller, gateway or online resource that
  * uses an IP address, or null if there is none. Ignores the connection or port `except` (V-16, V-54).
  */
-export function addressHolder(world: World, address: string, except: NicId | PortId): string | null {
+export function findAddressOwner(world: World, address: string, except: NicId | PortId): string | null {
   if (address === '') return null;
   const nic = rows(world, 'nic').find(
     (row) =>
       row.id !== except &&
       row.disabled !== true &&
-      addressesOf(row).includes(address) &&
-      isRunning(world, row.node),
+      nicAddresses(row).includes(address) &&
+      isWindowsRunning(world, row.node),
   );
   if (nic !== undefined) return world.entities.node[nic.node]?.name ?? '';
   const portal = allPortals(world).find(
@@ -35,9 +35,9 @@ export function addressHolder(world: World, address: string, except: NicId | Por
 }
 
 /** Whether a computer, the gateway, an external host or another online resource uses the address (V-16). */
-export function addressInUse(world: World, address: string, exceptResource?: string): boolean {
+export function isAddressInUse(world: World, address: string, exceptResource?: string): boolean {
   return (
-    rows(world, 'nic').some((nic) => addressesOf(nic).includes(address)) ||
+    rows(world, 'nic').some((nic) => nicAddresses(nic).includes(address)) ||
     world.directory.controllerAddress === address ||
     world.directory.gateway === address ||
     world.surroundings.foreignAddresses.includes(address) ||

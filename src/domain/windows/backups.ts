@@ -1,44 +1,44 @@
-import { diskWithLetter } from '../core/tables.ts';
+import { findDiskByLetter } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { diskHolders, hasStoragePath } from './storage.ts';
+import { hasStoragePath, nodesMountingDisk } from './storage.ts';
 import type { BackupSet, ComputerNode } from './world.ts';
 
 /** The media name for a tape backup. Any other media name is a file path. */
-export const tape = 'Tape';
+export const TAPE_MEDIA = 'Tape';
 
 /** Matches an absolute backup file path and captures its drive letter. */
-const filePath = /^([A-Z]):\\[^"*?<>|/:]*[^"*?<>|/:\\]$/i;
+const BACKUP_PATH_PATTERN = /^([A-Z]):\\[^"*?<>|/:]*[^"*?<>|/:\\]$/i;
 
 /** Returns a computer's backup sets, oldest first. */
 export const backupsOf = (node: ComputerNode): readonly BackupSet[] => node.backups ?? [];
 
-export function backupNumbered(node: ComputerNode, number: number): BackupSet | undefined {
+export function findBackupByNumber(node: ComputerNode, number: number): BackupSet | undefined {
   return backupsOf(node).find((set) => set.number === number);
 }
 
 /** Returns the latest Automated System Recovery (ASR) backup set, even if it has no floppy disk. */
-export function newestRecoverySet(node: ComputerNode): BackupSet | undefined {
+export function findLatestAsrSet(node: ComputerNode): BackupSet | undefined {
   return backupsOf(node).findLast(({ backupKind }) => backupKind === 'asr');
 }
 
 /** Whether the computer has an ASR set that includes both the backup and the floppy disk. */
-export function hasRecoverySet(node: ComputerNode): boolean {
+export function hasCompleteAsrSet(node: ComputerNode): boolean {
   return backupsOf(node).some(({ backupKind, floppy }) => backupKind === 'asr' && floppy);
 }
 
 /** Returns the drive letter of a backup file, null for tape, or undefined for an invalid media name. */
-export function driveOfMedia(media: string): string | null | undefined {
-  if (media === tape) return null;
-  return filePath.exec(media)?.[1]?.toUpperCase();
+export function backupDriveLetter(media: string): string | null | undefined {
+  if (media === TAPE_MEDIA) return null;
+  return BACKUP_PATH_PATTERN.exec(media)?.[1]?.toUpperCase();
 }
 
 /** Whether the computer can write a backup here: to tape, its system disk or a mounted shared disk. */
 export function canWriteMedia(world: World, node: ComputerNode, media: string): boolean {
-  const drive = driveOfMedia(media);
+  const drive = backupDriveLetter(media);
   if (drive === undefined) return false;
   if (drive === null || drive === 'C') return true;
-  const disk = diskWithLetter(world, drive);
-  return disk !== undefined && diskHolders(world, disk.id).includes(node.id);
+  const disk = findDiskByLetter(world, drive);
+  return disk !== undefined && nodesMountingDisk(world, disk.id).includes(node.id);
 }
 
 /**
@@ -46,11 +46,11 @@ export function canWriteMedia(world: World, node: ComputerNode, media: string): 
  * unreadable while another node has it mounted (L-41).
  */
 export function canReadMedia(world: World, node: ComputerNode, { media }: BackupSet): boolean {
-  const drive = driveOfMedia(media);
+  const drive = backupDriveLetter(media);
   if (drive === null) return true;
   if (drive === undefined) return false;
   if (drive === 'C') return node.systemDisk === undefined;
-  const disk = diskWithLetter(world, drive);
+  const disk = findDiskByLetter(world, drive);
   if (disk === undefined || !hasStoragePath(world, node.id, disk.id)) return false;
-  return diskHolders(world, disk.id).every((holder) => holder === node.id);
+  return nodesMountingDisk(world, disk.id).every((holder) => holder === node.id);
 }

@@ -10,14 +10,14 @@ export const windowsComponents = [
 ] as const satisfies readonly WindowsComponent[];
 
 /** Each component's dependencies, which the wizard selects automatically. */
-const needs: Readonly<Partial<Record<WindowsComponent, readonly WindowsComponent[]>>> = {
+const dependencies: Readonly<Partial<Record<WindowsComponent, readonly WindowsComponent[]>>> = {
   aspNet: ['dotNet', 'www'],
 };
 
 /** Returns the selected components and their dependencies, in `windowsComponents` order. */
-export function withNeededComponents(chosen: readonly WindowsComponent[]): readonly WindowsComponent[] {
-  const wanted = new Set(chosen.flatMap((component) => [component, ...(needs[component] ?? [])]));
-  return windowsComponents.filter((component) => wanted.has(component));
+export function withComponentDependencies(chosen: readonly WindowsComponent[]): readonly WindowsComponent[] {
+  const required = new Set(chosen.flatMap((component) => [component, ...(dependencies[component] ?? [])]));
+  return windowsComponents.filter((component) => required.has(component));
 }
 
 /** Returns the selected components and dependencies that are not installed yet. */
@@ -25,15 +25,15 @@ export function componentsToInstall(
   node: ComputerNode,
   chosen: readonly WindowsComponent[],
 ): readonly WindowsComponent[] {
-  return withNeededComponents(chosen).filter((component) => !node.windowsComponents.includes(component));
+  return withComponentDependencies(chosen).filter((component) => !node.windowsComponents.includes(component));
 }
 
 /** Returns the Windows components that Exchange Setup requires but the computer lacks (E-33). */
-export function missingForExchange(node: ComputerNode): readonly WindowsComponent[] {
+export function missingExchangePrerequisites(node: ComputerNode): readonly WindowsComponent[] {
   return componentsToInstall(node, windowsComponents);
 }
 
 /** Whether any Internet Information Services (IIS) service is installed, so that its process runs. */
-export function hasInternetServices({ windowsComponents: installed }: ComputerNode): boolean {
+export function isIisInstalled({ windowsComponents: installed }: ComputerNode): boolean {
   return installed.some((component) => component === 'www' || component === 'smtp' || component === 'nntp');
 }

@@ -2,37 +2,37 @@ import type { NodeId } from '../core/ids.ts';
 import type { Effect, MachineSpec } from '../core/machine-spec.ts';
 import type { Tx } from '../core/tx.ts';
 import { linkMachine } from '../hardware/link-machine.ts';
-import { disturbLoop } from '../hardware/loop-disturbance.ts';
+import { startLoopInitialization } from '../hardware/loop-initialization.ts';
 import { powerMachine } from '../hardware/power-machine.ts';
 import {
   computerFacts,
-  deviceOfChart,
+  deviceIdFromChartId,
   linkFacts,
-  nodeOfChart,
-  portOfChart,
+  nodeIdFromChartId,
+  portIdFromChartId,
   powerFacts,
 } from './computer-facts.ts';
 import { computerMachine } from './computer-machine.ts';
-import { computerOn, nicsOf } from './computers.ts';
-import { failJobsOf } from './failed-jobs.ts';
-import { addressConflict } from './network.ts';
-import { tellLink } from './team-building.ts';
+import { findComputerByDevice, nicsOf } from './computers.ts';
+import { failRunningJobs } from './failed-jobs.ts';
+import { findConflictingNic } from './network.ts';
+import { emitLinkEvent } from './nic-team-changes.ts';
 import type { ComputerNode } from './world.ts';
 
 /** Wraps an effect so that it receives the computer to which the statechart belongs. */
 const onComputer =
   (run: (tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>) => void): Effect =>
   (tx, chartId, params) =>
-    run(tx, tx.get('node', nodeOfChart(chartId)), params);
+    run(tx, tx.get('node', nodeIdFromChartId(chartId)), params);
 
 /** Completes a pending domain join when Windows starts (L-46). */
-function enterDomain(tx: Tx, node: ComputerNode): void {
+function applyPendingDomainJoin(tx: Tx, node: ComputerNode): void {
   const { domainAfterRestart: domain, ...rest } = node;
   if (domain !== undefined) tx.put('node', node.id, { ...rest, domain });
 }
 
 /** Activates a service pack that was waiting for a restart. */
-function enterServicePack(tx: Tx, id: NodeId): void {
+function applyPendingServicePack(tx: Tx, id: NodeId): void {
   const { servicePackAfterRestart: servicePack, ...rest } = tx.get('node', id);
   if (servicePack !== undefined) tx.put('node', id, { ...rest, servicePack });
 }
@@ -54,36 +54,36 @@ function restoreTargets(tx: Tx, { id, iscsi }: ComputerNode): void {
   tx.patch('node', id, { iscsi: { ...iscsi, targets } });
 }
 
-function started(tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>): void {
+function handleStarted(tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>): void {
   const unexpectedShutdown = params.unexpectedShutdown === true;
-  enterDomain(tx, node);
-  enterServicePack(tx, node.id);
+  applyPendingDomainJoin(tx, node);
+  applyPendingServicePack(tx, node.id);
   awaitLogon(tx, node);
   restoreTargets(tx, node);
   tx.emit('computer.started', node.id, { node: node.name, unexpectedShutdown });
   if (node.webHung === true) tx.patch('node', node.id, { webHung: false });
   for (const nic of nicsOf(tx.world, node)) {
-    if (addressConflict(tx.world, nic) === null) continue;
+    if (findConflictingNic(tx.world, nic) === null) continue;
     const data = { node: node.name, connection: nic.name, address: nic.address };
     tx.emit('connection.addressConflict', nic.id, data, 'error'); // V-54
   }
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STARTED' });
 }
 
-function stopped(tx: Tx, node: ComputerNode): void {
+function handleStopped(tx: Tx, node: ComputerNode): void {
   tx.emit('computer.shutDown', node.id, { node: node.name });
-  failJobsOf(tx, node);
+  failRunningJobs(tx, node);
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
 }
 
 /** Fails running jobs and notifies the Cluster service after Windows stops unexpectedly. */
-function lost(tx: Tx, node: ComputerNode): void {
-  failJobsOf(tx, node);
+function handleUnexpectedStop(tx: Tx, node: ComputerNode): void {
+  failRunningJobs(tx, node);
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: false });
 }
 
 /** Shuts down Windows cleanly to boot from the CD. The Setup job keeps running. */
-function leftForSetup(tx: Tx, node: ComputerNode): void {
+function rebootIntoSetup(tx: Tx, node: ComputerNode): void {
   tx.emit('computer.shutDown', node.id, { node: node.name });
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
 }
@@ -95,62 +95,66 @@ function switchOff(tx: Tx, node: ComputerNode): void {
 
 /** Implements the named actions of `computerMachine`. */
 const computerEffects: Readonly<Record<string, Effect>> = {
-  started: onComputer(started),
+  started: onComputer(handleStarted),
   stopping: onComputer((tx, node) => tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPING' })),
-  stopped: onComputer(stopped),
+  stopped: onComputer(handleStopped),
   died: onComputer((tx, node) => {
     tx.emit('computer.died', node.id, { node: node.name }, 'error');
-    lost(tx, node);
+    handleUnexpectedStop(tx, node);
   }),
-  leftForSetup: onComputer(leftForSetup),
-  setupLost: onComputer(failJobsOf),
+  leftForSetup: onComputer(rebootIntoSetup),
+  setupLost: onComputer(failRunningJobs),
   hung: onComputer((tx, node) => {
     tx.emit('computer.hung', node.id, { node: node.name }, 'error');
-    lost(tx, node);
+    handleUnexpectedStop(tx, node);
   }),
   switchOff: onComputer(switchOff),
   noSystem: onComputer((tx, node) => tx.emit('computer.noSystem', node.id, { node: node.name }, 'error')),
 };
 
-function tellComputer(tx: Tx, chartId: string, type: 'POWER_ON' | 'POWER_LOST'): void {
-  const computer = computerOn(tx.world, deviceOfChart(chartId));
+function notifyComputer(tx: Tx, chartId: string, type: 'POWER_ON' | 'POWER_LOST'): void {
+  const computer = findComputerByDevice(tx.world, deviceIdFromChartId(chartId));
   if (computer !== undefined) tx.ask(`computer:${computer.id}`, { type });
 }
 
 /** Implements the named actions of `powerMachine`. */
 const powerEffects: Readonly<Record<string, Effect>> = {
   poweredOn: (tx, chartId) => {
-    const device = tx.get('device', deviceOfChart(chartId));
+    const device = tx.get('device', deviceIdFromChartId(chartId));
     tx.emit('device.poweredOn', device.id, { device: device.name });
-    tellComputer(tx, chartId, 'POWER_ON');
+    notifyComputer(tx, chartId, 'POWER_ON');
   },
   poweredOff: (tx, chartId) => {
-    const device = tx.get('device', deviceOfChart(chartId));
+    const device = tx.get('device', deviceIdFromChartId(chartId));
     tx.emit('device.poweredOff', device.id, { device: device.name });
-    tellComputer(tx, chartId, 'POWER_LOST');
+    notifyComputer(tx, chartId, 'POWER_LOST');
   },
 };
 
 /** Implements the named actions of `linkMachine`. */
 const linkEffects: Readonly<Record<string, Effect>> = {
   linkUp: (tx, chartId) => {
-    const port = portOfChart(chartId);
-    tellLink(tx, port, true);
-    disturbLoop(tx, port);
+    const port = portIdFromChartId(chartId);
+    emitLinkEvent(tx, port, true);
+    startLoopInitialization(tx, port);
   },
   linkDown: (tx, chartId) => {
-    const port = portOfChart(chartId);
-    tellLink(tx, port, false);
-    disturbLoop(tx, port);
+    const port = portIdFromChartId(chartId);
+    emitLinkEvent(tx, port, false);
+    startLoopInitialization(tx, port);
   },
 };
 
-export const computerSpec: MachineSpec = {
+export const computerMachineSpec: MachineSpec = {
   machine: computerMachine,
   facts: (world, chartId) => ({ ...computerFacts(world, chartId) }),
   effects: computerEffects,
 };
 
-export const powerSpec: MachineSpec = { machine: powerMachine, facts: powerFacts, effects: powerEffects };
+export const powerMachineSpec: MachineSpec = {
+  machine: powerMachine,
+  facts: powerFacts,
+  effects: powerEffects,
+};
 
-export const linkSpec: MachineSpec = { machine: linkMachine, facts: linkFacts, effects: linkEffects };
+export const linkMachineSpec: MachineSpec = { machine: linkMachine, facts: linkFacts, effects: linkEffects };

@@ -1,4 +1,4 @@
-import { chartPath } from '../core/charts.ts';
+import { chartStatePath } from '../core/charts.ts';
 import type { DeviceId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -8,11 +8,11 @@ import type { ComputerNode, Job, JobKind, JobOf, Nic } from './world.ts';
 export type ComputerState = 'off' | 'starting' | 'running' | 'shuttingDown' | 'hung' | 'noSystem' | 'setup';
 
 export function computerState(world: World, node: NodeId): ComputerState {
-  return (chartPath(world, `computer:${node}`) || 'off') as ComputerState;
+  return (chartStatePath(world, `computer:${node}`) || 'off') as ComputerState;
 }
 
 /** Whether Windows is running and can accept commands. */
-export function isRunning(world: World, node: NodeId): boolean {
+export function isWindowsRunning(world: World, node: NodeId): boolean {
   return computerState(world, node) === 'running';
 }
 
@@ -34,11 +34,11 @@ export function runningJobs(world: World, node: ComputerNode): readonly Job[] {
 }
 
 /** Returns the running and finished jobs of one kind on all computers, oldest first. */
-export function jobsOf<K extends JobKind>(world: World, kind: K): readonly JobOf<K>[] {
+export function listJobsByKind<K extends JobKind>(world: World, kind: K): readonly JobOf<K>[] {
   return rows(world, 'job').filter((job): job is Job & JobOf<K> => job.jobKind === kind);
 }
 
 /** Finds the Windows computer installed on a device. Returns undefined if the device is not a server. */
-export function computerOn(world: World, device: DeviceId): ComputerNode | undefined {
+export function findComputerByDevice(world: World, device: DeviceId): ComputerNode | undefined {
   return rows(world, 'node').find((node) => node.device === device);
 }

@@ -1,9 +1,9 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
 import { cableAt } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { hasPower, isDeviceOn, portLink } from '../hardware/devices.ts';
-import type { PortLink } from '../hardware/wiring-types.ts';
-import { computerOn, computerState } from './computers.ts';
+import { hasPower, isDeviceOn, portLinkState } from '../hardware/devices.ts';
+import type { PortLinkState } from '../hardware/wiring-types.ts';
+import { computerState, findComputerByDevice } from './computers.ts';
 
 /** The status indicated by a device's front-panel LEDs. */
 export type DeviceStatus =
@@ -18,11 +18,11 @@ export type DeviceStatus =
   | 'setup';
 
 /** A port's link state, with extra values for a device at either end that is off or has no power. */
-export type LineState = PortLink | 'off' | 'noPower';
+export type CableStatus = PortLinkState | 'off' | 'noPower';
 
 /** Returns the status of the cable at a port, distinguishing a powered-off device from a failed link. */
-export function lineState(world: World, port: PortId): LineState {
-  const link = portLink(world, port);
+export function cableStatusAtPort(world: World, port: PortId): CableStatus {
+  const link = portLinkState(world, port);
   const cable = cableAt(world, port);
   if (link !== 'down' || cable === undefined || cable.cableKind === 'power') return link;
   const ends = [cable.from, cable.to].flatMap((end) => world.entities.port[end]?.device ?? []);
@@ -38,7 +38,7 @@ export function deviceStatus(world: World, device: DeviceId): DeviceStatus {
   if (row.broken) return 'broken';
   if (!hasPower(world, device)) return 'noPower';
   if (!isDeviceOn(world, device)) return 'off';
-  const computer = computerOn(world, device);
+  const computer = findComputerByDevice(world, device);
   if (computer === undefined) return 'on';
   const state = computerState(world, computer.id);
   if (state === 'running') return 'on';

@@ -1,7 +1,7 @@
 import type { WindowsEdition } from './world.ts';
 
 /** Only Enterprise Edition and Datacenter Edition include the Cluster service (L-1 to L-4). */
-export function canCluster(edition: WindowsEdition | 'none'): boolean {
+export function supportsClustering(edition: WindowsEdition | 'none'): boolean {
   return edition === 'enterprise' || edition === 'datacenter';
 }
 

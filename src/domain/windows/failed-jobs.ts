@@ -3,7 +3,7 @@ import { runningJobs } from './computers.ts';
 import type { ComputerNode, Job } from './world.ts';
 
 /** Fails a computer's running jobs when Windows stops. They do not resume after a restart. */
-export function failJobsOf(tx: Tx, node: ComputerNode): void {
+export function failRunningJobs(tx: Tx, node: ComputerNode): void {
   for (const job of runningJobs(tx.world, node)) failJob(tx, job, 'computerStopped');
 }
 

@@ -5,8 +5,8 @@ import type { World } from '../core/world.ts';
 import { lanSegment } from '../hardware/devices.ts';
 import { nicsOf } from './computers.ts';
 import type { IscsiInitiator, IscsiTarget } from './iscsi-world.ts';
-import { nicWorks } from './network.ts';
-import { wireOf } from './teams.ts';
+import { isNicOperational } from './network.ts';
+import { nicSegment } from './nic-teams.ts';
 import type { ComputerNode, Nic } from './world.ts';
 
 /** An iSCSI port through which a storage array provides its disks over the LAN (T-18). */
@@ -18,7 +18,7 @@ export interface IscsiPortal {
 }
 
 /** The third octet of the first port's factory default address. Each later port uses the next subnet. */
-const factorySubnet = 130;
+const FIRST_FACTORY_SUBNET = 130;
 
 /** Returns a storage array's iSCSI ports in panel order, or an empty list for any other device. */
 export function portalsOf(world: World, array: DeviceId): readonly IscsiPortal[] {
@@ -31,7 +31,7 @@ export function portalsOf(world: World, array: DeviceId): readonly IscsiPortal[]
   return ports.map(({ id, portal }, index) => ({
     port: id,
     array,
-    ...(portal ?? { address: `192.168.${factorySubnet + index}.101`, mask: '255.255.255.0' }),
+    ...(portal ?? { address: `192.168.${FIRST_FACTORY_SUBNET + index}.101`, mask: '255.255.255.0' }),
   }));
 }
 
@@ -41,22 +41,22 @@ export function allPortals(world: World): readonly IscsiPortal[] {
 }
 
 /** Whether the portal responds. If two portals on a segment share an address, only the first one does. */
-function isHeard(world: World, portal: IscsiPortal): boolean {
-  const wire = lanSegment(world, portal.port);
+function isPortalResponding(world: World, portal: IscsiPortal): boolean {
+  const segment = lanSegment(world, portal.port);
   const first = allPortals(world).find(
-    ({ port, address }) => address === portal.address && lanSegment(world, port) === wire,
+    ({ port, address }) => address === portal.address && lanSegment(world, port) === segment,
   );
-  return wire !== null && first?.port === portal.port;
+  return segment !== null && first?.port === portal.port;
 }
 
 /** Returns the computer's working connections that are on the portal's segment and subnet. */
-function nicsTo(world: World, node: ComputerNode, portal: IscsiPortal): readonly Nic[] {
-  if (!isHeard(world, portal)) return [];
-  const wire = lanSegment(world, portal.port);
+function nicsReachingPortal(world: World, node: ComputerNode, portal: IscsiPortal): readonly Nic[] {
+  if (!isPortalResponding(world, portal)) return [];
+  const segment = lanSegment(world, portal.port);
   return nicsOf(world, node).filter(
     (nic) =>
-      nicWorks(world, nic) &&
-      wireOf(world, nic) === wire &&
+      isNicOperational(world, nic) &&
+      nicSegment(world, nic) === segment &&
       nic.address !== portal.address &&
       sameSubnet(nic.address, portal.address, nic.mask) &&
       sameSubnet(nic.address, portal.address, portal.mask),
@@ -64,26 +64,26 @@ function nicsTo(world: World, node: ComputerNode, portal: IscsiPortal): readonly
 }
 
 /** Returns the portals of a storage array that the computer can reach. */
-export function reachedPortals(world: World, node: NodeId, array: DeviceId): readonly IscsiPortal[] {
+export function reachablePortals(world: World, node: NodeId, array: DeviceId): readonly IscsiPortal[] {
   const computer = world.entities.node[node];
   if (computer === undefined) return [];
-  return portalsOf(world, array).filter((portal) => nicsTo(world, computer, portal).length > 0);
+  return portalsOf(world, array).filter((portal) => nicsReachingPortal(world, computer, portal).length > 0);
 }
 
 /** Returns the computer's initiator configuration, which is empty by default. */
 export const initiatorOf = ({ iscsi = { portals: [], targets: [] } }: ComputerNode): IscsiInitiator => iscsi;
 
 /** Returns the initiator's entry for a storage array, if it is logged on or persistent. */
-export function iscsiTarget(node: ComputerNode, array: DeviceId): IscsiTarget | undefined {
+export function findIscsiTarget(node: ComputerNode, array: DeviceId): IscsiTarget | undefined {
   return initiatorOf(node).targets.find((target) => target.array === array);
 }
 
 /** Returns the storage arrays that the initiator has discovered. Any of an array's portals reveals it. */
-export function knownTargets(world: World, node: ComputerNode): readonly DeviceId[] {
+export function listDiscoveredTargets(world: World, node: ComputerNode): readonly DeviceId[] {
   const { portals, targets } = initiatorOf(node);
   return rows(world, 'device').flatMap(({ id }) => {
-    const isTold = portalsOf(world, id).some(({ address }) => portals.includes(address));
-    return isTold || targets.some(({ array }) => array === id) ? [id] : [];
+    const isDiscovered = portalsOf(world, id).some(({ address }) => portals.includes(address));
+    return isDiscovered || targets.some(({ array }) => array === id) ? [id] : [];
   });
 }
 
@@ -93,15 +93,15 @@ export function knownTargets(world: World, node: ComputerNode): readonly DeviceI
  */
 export function iscsiPathCount(world: World, node: NodeId, array: DeviceId): number {
   const computer = world.entities.node[node];
-  if (computer === undefined || iscsiTarget(computer, array)?.loggedOn !== true) return 0;
-  const ways = portalsOf(world, array).map((portal) => nicsTo(world, computer, portal));
-  const nics = new Set(ways.flat().map(({ id }) => id));
-  return Math.min(nics.size, ways.filter((way) => way.length > 0).length);
+  if (computer === undefined || findIscsiTarget(computer, array)?.loggedOn !== true) return 0;
+  const nicsByPortal = portalsOf(world, array).map((portal) => nicsReachingPortal(world, computer, portal));
+  const nics = new Set(nicsByPortal.flat().map(({ id }) => id));
+  return Math.min(nics.size, nicsByPortal.filter((portalNics) => portalNics.length > 0).length);
 }
 
 /** Returns a storage array's iSCSI qualified name (IQN), which is based on its device name. */
-export const targetName = (array: string): string => `iqn.2003-01.com.example:${array.toLowerCase()}`;
+export const targetIqn = (array: string): string => `iqn.2003-01.com.example:${array.toLowerCase()}`;
 
 /** Returns an initiator's iSCSI qualified name (IQN), which is based on the full computer name. */
-export const initiatorName = ({ name, domain }: ComputerNode): string =>
+export const initiatorIqn = ({ name, domain }: ComputerNode): string =>
   `iqn.1991-05.com.microsoft:${[name, ...(domain === null ? [] : [domain])].join('.').toLowerCase()}`;

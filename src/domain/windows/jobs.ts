@@ -14,14 +14,14 @@ export function startJob<K extends JobKind>(
 ): void {
   const { now } = tx.world;
   const id: JobId = `job:${tx.nextNumber()}`;
-  const share = Math.trunc(durationMs / steps.length);
+  const stepMs = Math.trunc(durationMs / steps.length);
   tx.put('job', id, {
     id,
     jobKind,
     node,
     startedAt: now,
     endsAt: after(now, ms(durationMs)),
-    steps: steps.map((code, index) => ({ code, at: after(now, ms(index * share)) })),
+    steps: steps.map((code, index) => ({ code, at: after(now, ms(index * stepMs)) })),
     state: 'running',
     payload,
   } as Job);

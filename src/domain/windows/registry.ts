@@ -3,7 +3,7 @@ import type { RegistryValue } from './registry-values.ts';
 import type { ComputerNode } from './world.ts';
 
 /** Keys that exist on every computer, even if the simulation stores no values under them. */
-const usualKeys: readonly string[] = [
+const standardKeys: readonly string[] = [
   'HARDWARE',
   'SAM',
   'SECURITY',
@@ -20,26 +20,26 @@ export function registryOf(node: ComputerNode): readonly RegistryValue[] {
 }
 
 /** Whether `key` is `root` or one of its descendants. */
-export function isWithin(key: string, root: string): boolean {
+export function isKeyOrSubkey(key: string, root: string): boolean {
   return sameName(key, root) || key.toLowerCase().startsWith(`${root.toLowerCase()}\\`);
 }
 
 function keysOf(node: ComputerNode): readonly string[] {
-  return [...usualKeys, ...registryOf(node).map(({ key }) => key)];
+  return [...standardKeys, ...registryOf(node).map(({ key }) => key)];
 }
 
 /** Returns the key path with its stored capitalization, or null if the key does not exist. */
-export function registryKeySpelled(node: ComputerNode, key: string): string | null {
-  const known = keysOf(node).find((one) => isWithin(one, key));
+export function findCanonicalRegistryKey(node: ComputerNode, key: string): string | null {
+  const known = keysOf(node).find((path) => isKeyOrSubkey(path, key));
   return known === undefined ? null : known.slice(0, key.length);
 }
 
 /** Returns the names of a key's direct subkeys, sorted. An empty `key` means HKEY_LOCAL_MACHINE. */
 export function subkeysOf(node: ComputerNode, key: string): readonly string[] {
   const found = new Map<string, string>();
-  for (const one of keysOf(node)) {
-    if (key !== '' && (!isWithin(one, key) || sameName(one, key))) continue;
-    const [name = ''] = one.slice(key === '' ? 0 : key.length + 1).split('\\');
+  for (const path of keysOf(node)) {
+    if (key !== '' && (!isKeyOrSubkey(path, key) || sameName(path, key))) continue;
+    const [name = ''] = path.slice(key === '' ? 0 : key.length + 1).split('\\');
     if (!found.has(name.toLowerCase())) found.set(name.toLowerCase(), name);
   }
   return [...found].toSorted(([a], [b]) => (a < b ? -1 : 1)).map(([, name]) => name);

@@ -1,6 +1,6 @@
 import { sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { accountNamed, isBuiltIn } from './accounts.ts';
+import { findAccountByName, isBuiltInAccount } from './accounts.ts';
 import {
   type DomainGroup,
   domainGroups,
@@ -13,7 +13,7 @@ import {
 import type { Account, ComputerNode } from './world.ts';
 
 /** Returns the qualified name of a computer's local Administrator account. */
-export const localAdministrator = ({ name }: ComputerNode): string => `${name}\\Administrator`;
+export const localAdministratorName = ({ name }: ComputerNode): string => `${name}\\Administrator`;
 
 /** Whether the name refers to a local account. Domain accounts are stored without a prefix. */
 export const isLocalUser = (user: string): boolean => user.includes('\\');
@@ -24,26 +24,26 @@ export const isLocalUser = (user: string): boolean => user.includes('\\');
  */
 export function loggedOnUser(node: ComputerNode): string | null {
   if (node.loggedOn !== undefined) return node.loggedOn;
-  return node.domain === null ? localAdministrator(node) : 'Administrator';
+  return node.domain === null ? localAdministratorName(node) : 'Administrator';
 }
 
 /** Returns a user name with its domain or computer prefix: `CORP\clussvc` or `NODE1\Administrator`. */
-export function qualifiedName({ directory }: World, user: string): string {
+export function qualifiedUserName({ directory }: World, user: string): string {
   return isLocalUser(user) ? user : `${directory.netbiosName}\\${user}`;
 }
 
 /** Returns the domain administrator groups to which an account belongs. */
-export function groupsOf(account: Account): readonly DomainGroup[] {
-  return account.groups ?? (isBuiltIn(account) ? domainGroups : []);
+export function domainGroupsOf(account: Account): readonly DomainGroup[] {
+  return account.groups ?? (isBuiltInAccount(account) ? domainGroups : []);
 }
 
 /** Returns the user name and the names of the user's domain groups. */
 function identitiesOf(world: World, user: string): readonly string[] {
-  const account = isLocalUser(user) ? undefined : accountNamed(world, user);
-  return account === undefined ? [user] : [user, ...groupsOf(account)];
+  const account = isLocalUser(user) ? undefined : findAccountByName(world, user);
+  return account === undefined ? [user] : [user, ...domainGroupsOf(account)];
 }
 
-const isAmong = (names: readonly string[], list: readonly string[]): boolean =>
+const includesAnyName = (names: readonly string[], list: readonly string[]): boolean =>
   list.some((entry) => names.some((name) => sameName(name, entry)));
 
 export function isInDomainGroup(world: World, user: string, group: DomainGroup): boolean {
@@ -56,7 +56,7 @@ export function isInDomainGroup(world: World, user: string, group: DomainGroup):
  */
 export function localAdministrators(world: World, node: ComputerNode): readonly string[] {
   if (node.localAdministrators !== undefined) return node.localAdministrators;
-  const own = localAdministrator(node);
+  const own = localAdministratorName(node);
   return node.domain === null ? [own] : [own, 'Domain Admins', ...serviceAccountOn(world, node)];
 }
 
@@ -67,11 +67,11 @@ function serviceAccountOn({ cluster }: World, { clusterMember }: ComputerNode): 
 
 /** Whether the user is in the local Administrators group, directly or through a domain group. */
 export function isLocalAdministrator(world: World, node: ComputerNode, user: string): boolean {
-  return isAmong(identitiesOf(world, user), localAdministrators(world, node));
+  return includesAnyName(identitiesOf(world, user), localAdministrators(world, node));
 }
 
 /** The user rights that the Cluster service account requires on each node (L-48). */
-export const serviceRights: readonly UserRight[] = [
+export const requiredServiceRights: readonly UserRight[] = [
   'logOnAsService',
   'actAsSystem',
   'backUpFiles',
@@ -81,34 +81,34 @@ export const serviceRights: readonly UserRight[] = [
 ];
 
 /** Rights that are unassigned by default. Local administrators have all other rights. */
-const nobodys: readonly UserRight[] = ['actAsSystem', 'logOnAsService'];
+const unassignedByDefault: readonly UserRight[] = ['actAsSystem', 'logOnAsService'];
 
 /**
  * Returns the accounts and groups that have a user right on the computer. The cluster wizards grant the
  * Cluster service account its required rights (L-48).
  */
-export function holdersOfRight(world: World, node: ComputerNode, right: UserRight): readonly string[] {
+export function listUserRightHolders(world: World, node: ComputerNode, right: UserRight): readonly string[] {
   const changed = node.userRights?.[right];
   if (changed !== undefined) return changed;
-  const builtIn = nobodys.includes(right) ? [] : [localAdministratorsGroup];
-  return serviceRights.includes(right) ? [...builtIn, ...serviceAccountOn(world, node)] : builtIn;
+  const builtIn = unassignedByDefault.includes(right) ? [] : [localAdministratorsGroup];
+  return requiredServiceRights.includes(right) ? [...builtIn, ...serviceAccountOn(world, node)] : builtIn;
 }
 
 /** Whether the user has the right on the computer, directly or through a group. */
-export function hasRight(world: World, node: ComputerNode, right: UserRight, user: string): boolean {
+export function hasUserRight(world: World, node: ComputerNode, right: UserRight, user: string): boolean {
   const groups = isLocalAdministrator(world, node, user) ? [localAdministratorsGroup] : [];
-  return isAmong([...identitiesOf(world, user), ...groups], holdersOfRight(world, node, right));
+  return includesAnyName([...identitiesOf(world, user), ...groups], listUserRightHolders(world, node, right));
 }
 
 /** Returns the required rights that the Cluster service account lacks on a node (L-48). */
 export function missingServiceRights(world: World, node: ComputerNode): readonly UserRight[] {
   const [account] = serviceAccountOn(world, node);
   if (account === undefined) return [];
-  return serviceRights.filter((right) => !hasRight(world, node, right, account));
+  return requiredServiceRights.filter((right) => !hasUserRight(world, node, right, account));
 }
 
 /** Whether the Cluster service account is a local administrator on the node, as required (L-47). */
-export function serviceIsAdministrator(world: World, node: ComputerNode): boolean {
+export function isServiceAccountLocalAdmin(world: World, node: ComputerNode): boolean {
   return serviceAccountOn(world, node).every((account) => isLocalAdministrator(world, node, account));
 }
 
@@ -121,21 +121,23 @@ export function exchangeDelegations({ directory }: World): readonly ExchangeDele
 /** Returns the user's highest Exchange role, granted directly or through a group, or null if none. */
 export function exchangeRoleOf(world: World, user: string): ExchangeRole | null {
   const identities = identitiesOf(world, user);
-  const own = exchangeDelegations(world).filter(({ account }) => isAmong(identities, [account]));
+  const own = exchangeDelegations(world).filter(({ account }) => includesAnyName(identities, [account]));
   return exchangeRoles.find((role) => own.some((delegation) => delegation.role === role)) ?? null;
 }
 
 /** Whether the name is a domain account or group that can be granted rights and roles. */
 export function isPrincipal(world: World, name: string): boolean {
-  return accountNamed(world, name) !== undefined || isAmong([name], domainGroups);
+  return findAccountByName(world, name) !== undefined || includesAnyName([name], domainGroups);
 }
 
 /** Returns a name as it is spelled in Active Directory, without a domain prefix or suffix. */
-export function principalName(world: World, typed: string): string {
+export function normalizePrincipalName(world: World, typed: string): string {
   const { domain, netbiosName } = world.directory;
   const [before = '', after] = typed.trim().split('\\');
   const [local = '', suffix] = before.split('@');
   const name = after !== undefined && sameName(before, netbiosName) ? after : typed.trim();
   const plain = after === undefined && suffix !== undefined && sameName(suffix, domain) ? local : name;
-  return domainGroups.find((group) => sameName(group, plain)) ?? accountNamed(world, plain)?.name ?? plain;
+  return (
+    domainGroups.find((group) => sameName(group, plain)) ?? findAccountByName(world, plain)?.name ?? plain
+  );
 }

@@ -1,14 +1,14 @@
-import { deliverToChart } from '../core/chart-runner.ts';
-import { chartPath } from '../core/charts.ts';
+import { deliverStatechartEvent } from '../core/chart-runner.ts';
+import { chartStatePath } from '../core/charts.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { isDeviceOn, portLink } from '../hardware/devices.ts';
+import { isDeviceOn, portLinkState } from '../hardware/devices.ts';
 import type { Port } from '../hardware/world.ts';
-import { linkSpec, powerSpec } from './computer-actions.ts';
+import { linkMachineSpec, powerMachineSpec } from './computer-actions.ts';
 
 /** A statechart that the engine must start when it creates a world. */
-export interface ChartToBegin {
+export interface InitialStatechart {
   readonly id: string;
   readonly machineName: 'computer' | 'power' | 'link';
   readonly input: Readonly<Record<string, unknown>>;
@@ -23,13 +23,17 @@ function isDataPort(port: Port): boolean {
  * Returns the device, port and computer statecharts, with initial states that match the wiring. Servers that
  * are on start with Windows already running.
  */
-export function hardwareCharts(world: World): readonly ChartToBegin[] {
-  const charts: ChartToBegin[] = [];
+export function initialHardwareStatecharts(world: World): readonly InitialStatechart[] {
+  const charts: InitialStatechart[] = [];
   for (const { id } of rows(world, 'device')) {
     charts.push({ id: `device:${id}`, machineName: 'power', input: { live: isDeviceOn(world, id) } });
   }
   for (const { id } of rows(world, 'port').filter(isDataPort)) {
-    charts.push({ id: `port:${id}`, machineName: 'link', input: { live: portLink(world, id) === 'up' } });
+    charts.push({
+      id: `port:${id}`,
+      machineName: 'link',
+      input: { live: portLinkState(world, id) === 'up' },
+    });
   }
   for (const { id, device, edition } of rows(world, 'node')) {
     charts.push({
@@ -48,12 +52,13 @@ export function hardwareCharts(world: World): readonly ChartToBegin[] {
 export function settleHardware(tx: Tx): void {
   if (!tx.changed('device', 'port', 'cable')) return;
   for (const { id } of rows(tx.world, 'device')) {
-    const known = chartPath(tx.world, `device:${id}`) === 'on';
-    if (known !== isDeviceOn(tx.world, id)) deliverToChart(tx, `device:${id}`, powerSpec, { type: 'SETTLE' });
+    const lastReported = chartStatePath(tx.world, `device:${id}`) === 'on';
+    if (lastReported !== isDeviceOn(tx.world, id))
+      deliverStatechartEvent(tx, `device:${id}`, powerMachineSpec, { type: 'SETTLE' });
   }
   for (const { id } of rows(tx.world, 'port').filter(isDataPort)) {
-    const known = chartPath(tx.world, `port:${id}`) === 'up';
-    if (known !== (portLink(tx.world, id) === 'up'))
-      deliverToChart(tx, `port:${id}`, linkSpec, { type: 'SETTLE' });
+    const lastReported = chartStatePath(tx.world, `port:${id}`) === 'up';
+    if (lastReported !== (portLinkState(tx.world, id) === 'up'))
+      deliverStatechartEvent(tx, `port:${id}`, linkMachineSpec, { type: 'SETTLE' });
   }
 }

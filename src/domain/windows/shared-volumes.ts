@@ -1,27 +1,27 @@
 import type { DiskId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { loseMailFiles } from '../exchange/mail-files.ts';
-import { diskHolders, diskResource } from './storage.ts';
+import { destroyDatabasesOnDisk } from '../exchange/mail-files.ts';
+import { findDiskResource, nodesMountingDisk } from './storage.ts';
 import { volumeName } from './volumes.ts';
 
 /** Returns the other computers that have the volume mounted. Cluster disks never have any (L-41). */
-function otherUsers(tx: Tx, node: NodeId, disk: DiskId): readonly NodeId[] {
-  if (diskResource(tx.world, disk) !== undefined) return [];
-  return diskHolders(tx.world, disk).filter((id) => id !== node);
+function otherMountingNodes(tx: Tx, node: NodeId, disk: DiskId): readonly NodeId[] {
+  if (findDiskResource(tx.world, disk) !== undefined) return [];
+  return nodesMountingDisk(tx.world, disk).filter((id) => id !== node);
 }
 
 /** Makes a volume unreadable after uncoordinated writes from several computers (L-41, L-56, V-57). */
-function corrupt(tx: Tx, disk: DiskId, users: readonly NodeId[]): void {
+function corruptVolume(tx: Tx, disk: DiskId, nodes: readonly NodeId[]): void {
   const { number, volume } = tx.get('disk', disk);
   if (volume === null) return;
-  loseMailFiles(tx, disk);
+  destroyDatabasesOnDisk(tx, disk);
   tx.patch('disk', disk, { volume: { ...volume, fileSystem: 'RAW', label: '' } });
-  for (const user of users)
+  for (const node of nodes)
     tx.emit(
       'volume.corrupted',
       disk,
-      { node: tx.get('node', user).name, disk: number, volume: volumeName(tx.world, tx.get('disk', disk)) },
+      { node: tx.get('node', node).name, disk: number, volume: volumeName(tx.world, tx.get('disk', disk)) },
       'error',
     );
 }
@@ -31,10 +31,10 @@ function corrupt(tx: Tx, disk: DiskId, users: readonly NodeId[]): void {
  * automatically, L-57). If another running computer has the volume mounted, its cached writes corrupt it.
  */
 export function writeToVolume(tx: Tx, node: NodeId, disk: DiskId): void {
-  const others = otherUsers(tx, node, disk);
+  const others = otherMountingNodes(tx, node, disk);
   const { mountedOn = [] } = tx.get('disk', disk);
   if (!mountedOn.includes(node)) tx.patch('disk', disk, { mountedOn: [...mountedOn, node] });
-  if (others.length > 0) corrupt(tx, disk, [...others, node]);
+  if (others.length > 0) corruptVolume(tx, disk, [...others, node]);
 }
 
 /**
@@ -42,7 +42,7 @@ export function writeToVolume(tx: Tx, node: NodeId, disk: DiskId): void {
  * are still using it (L-56).
  */
 export function writeNewVolume(tx: Tx, node: NodeId, disk: DiskId): void {
-  const others = otherUsers(tx, node, disk);
+  const others = otherMountingNodes(tx, node, disk);
   tx.patch('disk', disk, { mountedOn: others });
   writeToVolume(tx, node, disk);
 }
@@ -51,8 +51,8 @@ export function writeNewVolume(tx: Tx, node: NodeId, disk: DiskId): void {
  * Erases a volume's files and removes the mount points that it hosts (L-14). The volume keeps its own drive
  * letter or mount point.
  */
-export function loseVolume(tx: Tx, host: DiskId): void {
-  loseMailFiles(tx, host);
+export function eraseVolumeContents(tx: Tx, host: DiskId): void {
+  destroyDatabasesOnDisk(tx, host);
   for (const { id, volume } of rows(tx.world, 'disk')) {
     if (volume?.mountedAt?.disk !== host) continue;
     const { mountedAt: _mountedAt, ...rest } = volume;

@@ -3,12 +3,12 @@ import type { Resource } from '../cluster/world.ts';
 import type { DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import type { BusProblem } from '../hardware/scsi-bus.ts';
+import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
 import { wiringGraph } from '../hardware/wiring-graph.ts';
 import type { Disk } from '../hardware/world.ts';
-import { isRunning } from './computers.ts';
-import { iscsiPathCount, iscsiTarget, reachedPortals } from './iscsi.ts';
-import { windowsAlive } from './network.ts';
+import { isWindowsRunning } from './computers.ts';
+import { findIscsiTarget, iscsiPathCount, reachablePortals } from './iscsi.ts';
+import { isWindowsResponsive } from './network.ts';
 
 /** Returns a device's Fibre Channel and SCSI ports. */
 export function storagePorts(world: World, device: DeviceId): readonly PortId[] {
@@ -26,9 +26,9 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
   if (row === undefined || computer === undefined) return 0;
   if (row.presentedTo !== undefined && !row.presentedTo.includes(node)) return 0;
   const { reach } = wiringGraph(world);
-  const own = storagePorts(world, computer.device);
+  const serverPorts = storagePorts(world, computer.device);
   return (
-    own.filter((port) => reach.get(port)?.has(row.array) === true).length +
+    serverPorts.filter((port) => reach.get(port)?.has(row.array) === true).length +
     iscsiPathCount(world, node, row.array)
   );
 }
@@ -37,28 +37,32 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
  * Why a server cannot see a disk: LUN masking, zoning, a SCSI bus problem, a missing iSCSI logon or no
  * physical path (T-15, T-17, T-18).
  */
-export type BlindReason = 'masked' | 'zoned' | BusProblem | 'notLoggedOn' | 'noPath';
+export type DiskUnreachableReason = 'masked' | 'zoned' | ScsiBusProblem | 'notLoggedOn' | 'noPath';
 
 /** Returns why a server cannot reach a disk, or null if it can. Does not check that Windows is running. */
-export function blindReason(world: World, node: NodeId, disk: DiskId): BlindReason | null {
+export function diskUnreachableReason(
+  world: World,
+  node: NodeId,
+  disk: DiskId,
+): DiskUnreachableReason | null {
   const row = world.entities.disk[disk];
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 'noPath';
   const { reach, segment, busProblem } = wiringGraph(world);
-  const own = storagePorts(world, computer.device);
-  const isReached =
-    own.some((port) => reach.get(port)?.has(row.array) === true) ||
+  const serverPorts = storagePorts(world, computer.device);
+  const isReachable =
+    serverPorts.some((port) => reach.get(port)?.has(row.array) === true) ||
     iscsiPathCount(world, node, row.array) > 0;
-  if (isReached) return row.presentedTo === undefined || row.presentedTo.includes(node) ? null : 'masked';
+  if (isReachable) return row.presentedTo === undefined || row.presentedTo.includes(node) ? null : 'masked';
   if (
-    reachedPortals(world, node, row.array).length > 0 &&
-    iscsiTarget(computer, row.array)?.loggedOn !== true
+    reachablePortals(world, node, row.array).length > 0 &&
+    findIscsiTarget(computer, row.array)?.loggedOn !== true
   )
     return 'notLoggedOn';
-  const [problem] = own.flatMap((port) => busProblem.get(port) ?? []);
+  const [problem] = serverPorts.flatMap((port) => busProblem.get(port) ?? []);
   if (problem !== undefined) return problem;
-  const nets = storagePorts(world, row.array).flatMap((port) => segment.get(port) ?? []);
-  return own.some((port) => nets.includes(segment.get(port) ?? '')) ? 'zoned' : 'noPath';
+  const arraySegments = storagePorts(world, row.array).flatMap((port) => segment.get(port) ?? []);
+  return serverPorts.some((port) => arraySegments.includes(segment.get(port) ?? '')) ? 'zoned' : 'noPath';
 }
 
 /** Whether the disk is healthy and has a working path from the server. Windows need not be running. */
@@ -67,19 +71,19 @@ export function hasStoragePath(world: World, node: NodeId, disk: DiskId): boolea
 }
 
 /** Whether Windows on this computer can access the disk. */
-export function seesDisk(world: World, node: NodeId, disk: DiskId): boolean {
-  return windowsAlive(world, node) && hasStoragePath(world, node, disk);
+export function isDiskVisible(world: World, node: NodeId, disk: DiskId): boolean {
+  return isWindowsResponsive(world, node) && hasStoragePath(world, node, disk);
 }
 
 /** Returns the shared disks shown in Disk Management on this computer, sorted by number. */
 export function visibleDisks(world: World, node: NodeId): readonly Disk[] {
   return rows(world, 'disk')
-    .filter((disk) => seesDisk(world, node, disk.id))
+    .filter((disk) => isDiskVisible(world, node, disk.id))
     .toSorted((a, b) => a.number - b.number);
 }
 
 /** Finds the disk's Physical Disk resource, if the cluster manages the disk. */
-export function diskResource(world: World, disk: DiskId): Resource | undefined {
+export function findDiskResource(world: World, disk: DiskId): Resource | undefined {
   return rows(world, 'resource').find(
     (resource) => resource.resourceType === 'Physical Disk' && resource.parameters.disk === disk,
   );
@@ -89,23 +93,23 @@ export function diskResource(world: World, disk: DiskId): Resource | undefined {
  * Returns the computers that have the disk's volume mounted. A nonclustered volume must be mounted explicitly
  * (L-57). A cluster disk is mounted only on its owner, while the resource is online (L-41).
  */
-export function diskHolders(world: World, disk: DiskId): readonly NodeId[] {
+export function nodesMountingDisk(world: World, disk: DiskId): readonly NodeId[] {
   const row = world.entities.disk[disk];
   if (row === undefined || row.volume === null) return [];
-  const resource = diskResource(world, disk);
+  const resource = findDiskResource(world, disk);
   if (resource === undefined) {
     return rows(world, 'node')
       .filter(({ id }) => row.mountedOn?.includes(id) === true)
-      .filter((node) => isRunning(world, node.id) && seesDisk(world, node.id, disk))
+      .filter((node) => isWindowsRunning(world, node.id) && isDiskVisible(world, node.id, disk))
       .map((node) => node.id);
   }
   const owner = world.entities.group[resource.group]?.owner;
   const state = resourceState(world, resource.id);
   const mounted = state === 'Online' || state === 'Offline Pending';
-  return owner !== undefined && mounted && seesDisk(world, owner, disk) ? [owner] : [];
+  return owner !== undefined && mounted && isDiskVisible(world, owner, disk) ? [owner] : [];
 }
 
 /** Whether this computer may modify the disk, which must be either nonclustered or mounted here. */
-export function ownsDisk(world: World, node: NodeId, disk: DiskId): boolean {
-  return diskResource(world, disk) === undefined || diskHolders(world, disk).includes(node);
+export function canModifyDisk(world: World, node: NodeId, disk: DiskId): boolean {
+  return findDiskResource(world, disk) === undefined || nodesMountingDisk(world, disk).includes(node);
 }

@@ -1,5 +1,5 @@
 import type { DiskId } from '../core/ids.ts';
-import { diskWithLetter, rows, sameName } from '../core/tables.ts';
+import { findDiskByLetter, rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { Disk } from '../hardware/world.ts';
 
@@ -17,26 +17,26 @@ export function volumeName(world: World, disk: Disk): string {
 }
 
 /** Returns the string that identifies a disk in commands: its drive letter (no colon) or mount path. */
-export function placeOfDisk(world: World, id: DiskId): string {
+export function diskLetterOrMountPath(world: World, id: DiskId): string {
   const disk = world.entities.disk[id];
   return disk === undefined ? '' : volumeName(world, disk).replace(/:$/, '');
 }
 
 /** Finds a disk by its drive letter, with or without a colon, or by its mount path. */
-export function diskAt(world: World, place: string): Disk | undefined {
-  const text = place.trim().replace(/:?\\?$/, '');
+export function findDiskByLetterOrMountPath(world: World, location: string): Disk | undefined {
+  const text = location.trim().replace(/:?\\?$/, '');
   return (
-    diskWithLetter(world, text) ??
+    findDiskByLetter(world, text) ??
     rows(world, 'disk').find((disk) => text !== '' && sameName(mountPath(world, disk), text))
   );
 }
 
 /** Finds the disk that stores a path. A mount point in the path takes precedence over the drive letter. */
-export function diskOfPath(world: World, path: string): Disk | undefined {
-  const wanted = `${path.toLowerCase()}\\`;
+export function findDiskContainingPath(world: World, path: string): Disk | undefined {
+  const normalizedPath = `${path.toLowerCase()}\\`;
   const mounted = rows(world, 'disk').find((disk) => {
     const folder = mountPath(world, disk).toLowerCase();
-    return folder !== '' && wanted.startsWith(`${folder}\\`);
+    return folder !== '' && normalizedPath.startsWith(`${folder}\\`);
   });
-  return mounted ?? diskWithLetter(world, path.slice(0, 1));
+  return mounted ?? findDiskByLetter(world, path.slice(0, 1));
 }

@@ -68,7 +68,7 @@ export interface ComputerNode {
   /** False if the Cluster service started without the "Act as part of the operating system" right (F-26). */
   readonly actsAsSystem?: false;
   /** The reason the system disk cannot boot. Absent if the disk is healthy. */
-  readonly systemDisk?: SystemDiskTrouble;
+  readonly systemDisk?: SystemDiskProblem;
   /** True if the web service is unresponsive, which lasts until Windows restarts (B-21). */
   readonly webHung?: boolean;
   /** True if the cluster lists this node as a member but the node has no cluster configuration (A-15). */
@@ -308,4 +308,4 @@ export interface SavedComputer {
 }
 
 /** The reason a system disk cannot boot: it has failed (`dead`) or is an empty replacement (`blank`). */
-export type SystemDiskTrouble = 'dead' | 'blank';
+export type SystemDiskProblem = 'dead' | 'blank';

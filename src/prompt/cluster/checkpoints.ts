@@ -1,11 +1,11 @@
 import { type Resource, rows, type World } from '#domain';
-import { blank, deed, printed, say, table } from '../answers.ts';
-import type { Answer, PromptLine } from '../prompt-types.ts';
+import type { ProgramResponse, PromptLine } from '../prompt-types.ts';
+import { blankLine, commandResponse, messageLine, outputResponse, tableOutput } from '../responses.ts';
 import { columns } from './columns.ts';
-import { listFor, type ObjectCall } from './options.ts';
+import { getOptionValues, type SubcommandCall } from './options.ts';
 
 function checkpointTable(resources: readonly Resource[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns.resource, columns.checkpoint],
     resources.flatMap(({ name, checkpoints = [] }) => checkpoints.map((key) => [name, key])),
   );
@@ -15,32 +15,40 @@ function checkpointTable(resources: readonly Resource[]): PromptLine {
  * Handles `/checkpoints`, which lists the checkpointed registry keys of one resource, or of all if `row` is
  * null (R-59).
  */
-export function listCheckpoints(world: World, row: Resource | null): Answer {
+export function listCheckpoints(world: World, row: Resource | null): ProgramResponse {
   return row === null
-    ? printed([say('listing.allCheckpoints'), blank, checkpointTable(rows(world, 'resource'))])
-    : printed([say('listing.checkpoints', { name: row.name }), blank, checkpointTable([row])]);
+    ? outputResponse([
+        messageLine('listing.allCheckpoints'),
+        blankLine,
+        checkpointTable(rows(world, 'resource')),
+      ])
+    : outputResponse([
+        messageLine('listing.checkpoints', { name: row.name }),
+        blankLine,
+        checkpointTable([row]),
+      ]);
 }
 
-function shown(world: World, { id }: Resource): readonly PromptLine[] {
+function checkpointOutput(world: World, { id }: Resource): readonly PromptLine[] {
   const row = world.entities.resource[id];
-  return row === undefined ? [] : [blank, checkpointTable([row])];
+  return row === undefined ? [] : [blankLine, checkpointTable([row])];
 }
 
 /** Handles `/addcheckpoints` and `/removecheckpoints` by issuing one command per registry key (R-59). */
 export function changeCheckpoints(
-  call: ObjectCall,
+  call: SubcommandCall,
   row: Resource,
   option: 'addCheck' | 'removeCheck',
-): Answer {
+): ProgramResponse {
   const [type, opening] =
     option === 'addCheck'
       ? (['addRegistryCheckpoint', 'addingCheckpoint'] as const)
       : (['removeRegistryCheckpoint', 'removingCheckpoint'] as const);
   const { name } = row;
-  const keys = listFor(call, option);
-  return deed({
+  const keys = getOptionValues(call, option);
+  return commandResponse({
     commands: keys.map((key) => ({ type, resource: name, key })),
-    opening: keys.map((key) => say(`resource.${opening}`, { name, key })),
-    shows: (world) => shown(world, row),
+    opening: keys.map((key) => messageLine(`resource.${opening}`, { name, key })),
+    getOutput: (world) => checkpointOutput(world, row),
   });
 }

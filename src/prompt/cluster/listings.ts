@@ -1,20 +1,20 @@
 import {
   type ClusterNetwork,
   type ComputerNode,
+  findNicOnNetwork,
   type Group,
   groupState,
   interfaceState,
   members,
   networkState,
-  nicOn,
   nodeState,
   type Resource,
   resourceState,
   rows,
   type World,
 } from '#domain';
-import { table } from '../answers.ts';
 import type { PromptLine } from '../prompt-types.ts';
+import { tableOutput } from '../responses.ts';
 import { columns } from './columns.ts';
 
 /** Returns a node's name, or an empty string if the node no longer exists. */
@@ -24,7 +24,7 @@ export function nodeName(world: World, id: ComputerNode['id']): string {
 
 /** Builds a table with Node, Node ID and Status columns. */
 export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns.node, columns.nodeId, columns.nodeStatus],
     nodes.map((node) => [node.name, String(node.nodeNumber ?? ''), nodeState(world, node.id)]),
   );
@@ -32,7 +32,7 @@ export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptL
 
 /** Builds a table with Group, Node and Status columns. */
 export function groupTable(world: World, groups: readonly Group[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns.group, columns.owner, columns.status],
     groups.map((group) => [group.name, nodeName(world, group.owner), groupState(world, group)]),
   );
@@ -40,7 +40,7 @@ export function groupTable(world: World, groups: readonly Group[]): PromptLine {
 
 /** Builds a table with Resource, Group, Node and Status columns. */
 export function resourceTable(world: World, resources: readonly Resource[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns.resource, columns.group, columns.owner, columns.status],
     resources.map((resource) => {
       const group = world.entities.group[resource.group];
@@ -52,7 +52,7 @@ export function resourceTable(world: World, resources: readonly Resource[]): Pro
 
 /** Builds a table with Network and Status columns. */
 export function networkTable(world: World, networks: readonly ClusterNetwork[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns.network, columns.status],
     networks.map((network) => [network.name, networkState(world, network.id)]),
   );
@@ -65,17 +65,17 @@ export interface NetInterface {
 }
 
 /** Returns all cluster network interfaces, ordered by node ID and then by network. */
-export function interfacesOf(world: World): readonly NetInterface[] {
+export function listNetInterfaces(world: World): readonly NetInterface[] {
   return members(world).flatMap((node) =>
     rows(world, 'network')
-      .filter((network) => nicOn(world, node.id, network) !== undefined)
+      .filter((network) => findNicOnNetwork(world, node.id, network) !== undefined)
       .map((network) => ({ node, network })),
   );
 }
 
 /** Builds a table with Node, Network and Status columns. */
 export function interfaceTable(world: World, interfaces: readonly NetInterface[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns.node, columns.network, columns.status],
     interfaces.map(({ node, network }) => [
       node.name,
@@ -87,7 +87,7 @@ export function interfaceTable(world: World, interfaces: readonly NetInterface[]
 
 /** Builds a single-column table of names. */
 export function nameTable(column: keyof typeof columns, names: readonly string[]): PromptLine {
-  return table(
+  return tableOutput(
     [columns[column]],
     names.map((name) => [name]),
   );

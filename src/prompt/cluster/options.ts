@@ -1,8 +1,8 @@
 import type { ComputerNode, World } from '#domain';
 import { err, ok, type Result } from '#kernel';
-import type { Answer, PromptPlace } from '../prompt-types.ts';
-import { bare, listOf, spells } from '../tokens.ts';
-import { type ClusterLine, type TypedOption, usageError } from './cluster-line.ts';
+import type { ProgramResponse, ShellState } from '../prompt-types.ts';
+import { matchesAbbreviation, splitList, stripQuotes } from '../tokens.ts';
+import { type ClusterCommandLine, type ParsedOption, usageError } from './cluster-command-line.ts';
 
 /** The syntax of a cluster.exe option. */
 export interface OptionSpec {
@@ -26,20 +26,20 @@ export interface OptionSpec {
 export type OptionSpecs = Readonly<Record<string, OptionSpec>>;
 
 /** A parsed invocation of a cluster.exe subcommand. */
-export interface ObjectCall {
+export interface SubcommandCall {
   readonly world: World;
-  readonly at: PromptPlace;
+  readonly at: ShellState;
   /** The server that the command prompt is running on. */
   readonly local: ComputerNode;
   readonly name: string | null;
   /** The cluster name as typed, or null for the local server's cluster. */
   readonly cluster: string | null;
   /** The options and their IDs, in command-line order. */
-  readonly uses: readonly (readonly [id: string, option: TypedOption])[];
+  readonly uses: readonly (readonly [id: string, option: ParsedOption])[];
 }
 
 /** Defines the options and actions of a cluster.exe subcommand. */
-export interface ObjectSpec {
+export interface SubcommandSpec {
   readonly options: OptionSpecs;
   /** The default action. */
   readonly fallback: string;
@@ -47,80 +47,84 @@ export interface ObjectSpec {
   readonly together: readonly string[];
   /** Actions that do not require a running Cluster service on the target. */
   readonly withoutCluster: readonly string[];
-  readonly actions: Readonly<Record<string, (call: ObjectCall) => Answer>>;
+  readonly actions: Readonly<Record<string, (call: SubcommandCall) => ProgramResponse>>;
 }
 
-export function has(call: ObjectCall, id: string): boolean {
+export function hasOption(call: SubcommandCall, id: string): boolean {
   return call.uses.some(([use]) => use === id);
 }
 
 /** Returns an option's unquoted value, or undefined if the option or its value is missing. */
-export function valueFor(call: ObjectCall, id: string): string | undefined {
+export function getOptionValue(call: SubcommandCall, id: string): string | undefined {
   const value = call.uses.find(([use]) => use === id)?.[1].value ?? null;
-  return value === null ? undefined : bare(value);
+  return value === null ? undefined : stripQuotes(value);
 }
 
 /** Returns the nonempty comma-separated values from every occurrence of an option. */
-export function listFor(call: ObjectCall, id: string): readonly string[] {
+export function getOptionValues(call: SubcommandCall, id: string): readonly string[] {
   return call.uses
     .filter(([use]) => use === id)
-    .flatMap(([, { value }]) => (value === null ? [] : listOf(value)))
+    .flatMap(([, { value }]) => (value === null ? [] : splitList(value)))
     .filter((part) => part !== '');
 }
 
 /** Returns an option's value and following arguments, so `/prop:Name` and `/prop Name` are equivalent. */
-export function wordsFor(call: ObjectCall, id: string): readonly string[] {
+export function getOptionArgs(call: SubcommandCall, id: string): readonly string[] {
   return call.uses
     .filter(([use]) => use === id)
     .flatMap(([, { value, params }]) => [...(value === null || value === '' ? [] : [value]), ...params]);
 }
 
 /** Validates the options, resolves them to IDs and determines the main action. */
-export function readOptions(
-  line: ClusterLine,
-  spec: ObjectSpec,
-): Result<{ readonly uses: ObjectCall['uses']; readonly main: string }, Answer> {
-  const uses: (readonly [string, TypedOption])[] = [];
+export function resolveOptions(
+  line: ClusterCommandLine,
+  spec: SubcommandSpec,
+): Result<{ readonly uses: SubcommandCall['uses']; readonly main: string }, ProgramResponse> {
+  const uses: (readonly [string, ParsedOption])[] = [];
   for (const option of line.options) {
-    const [id, known] =
-      Object.entries(spec.options).find(([, { spelling }]) => spells(spelling, option.word)) ?? [];
+    const [id, optionSpec] =
+      Object.entries(spec.options).find(([, { spelling }]) => matchesAbbreviation(spelling, option.word)) ??
+      [];
     const shown = `/${option.word}`;
-    if (id === undefined || known === undefined)
+    if (id === undefined || optionSpec === undefined)
       return err(usageError(line.object, 'usage.unknownOption', { option: shown }));
-    const wrong = complaintAbout(option, known);
-    if (wrong !== null)
-      return err(usageError(line.object, wrong, { option: shown, word: bare(option.params[0] ?? '') }));
-    if (known.many !== true && uses.some(([use]) => use === id))
+    const errorKey = findUsageError(option, optionSpec);
+    if (errorKey !== null)
+      return err(
+        usageError(line.object, errorKey, { option: shown, word: stripQuotes(option.params[0] ?? '') }),
+      );
+    if (optionSpec.many !== true && uses.some(([use]) => use === id))
       return err(usageError(line.object, 'usage.repeated', { option: shown }));
     uses.push([id, option]);
   }
-  return mainOf(line, spec, uses);
+  return resolveMainAction(line, spec, uses);
 }
 
-function complaintAbout({ value, params }: TypedOption, spec: OptionSpec) {
-  const empty = value === null || bare(value).trim() === '';
+function findUsageError({ value, params }: ParsedOption, spec: OptionSpec) {
+  const empty = value === null || stripQuotes(value).trim() === '';
   if (spec.words !== true && params.length > 0) return 'usage.extraParameter';
   if (spec.value === 'none' && value !== null) return 'usage.extraValue';
   if (spec.value === 'required' && empty) return 'usage.missingValue';
   if (spec.value === 'optional' && value !== null && empty) return 'usage.missingValue';
-  if (spec.value === 'seconds' && value !== null && !/^\d{1,6}$/.test(bare(value))) return 'usage.notSeconds';
+  if (spec.value === 'seconds' && value !== null && !/^\d{1,6}$/.test(stripQuotes(value)))
+    return 'usage.notSeconds';
   return null;
 }
 
-function mainOf(
-  line: ClusterLine,
-  spec: ObjectSpec,
-  uses: ObjectCall['uses'],
-): Result<{ readonly uses: ObjectCall['uses']; readonly main: string }, Answer> {
+function resolveMainAction(
+  line: ClusterCommandLine,
+  spec: SubcommandSpec,
+  uses: SubcommandCall['uses'],
+): Result<{ readonly uses: SubcommandCall['uses']; readonly main: string }, ProgramResponse> {
   const mains = uses.map(([id]) => id).filter((id) => spec.options[id]?.addsTo === undefined);
   const main = spec.together.find((id) => mains.includes(id)) ?? mains[0] ?? spec.fallback;
   const isPart = (id: string): boolean =>
     spec.together.includes(id) || spec.options[id]?.joins?.includes(main) === true;
-  const stranger = mains.find((id) => id !== main && !isPart(id));
-  const mixed = stranger ?? (spec.together.includes(main) ? undefined : mains.find((id) => id !== main));
+  const incompatible = mains.find((id) => id !== main && !isPart(id));
+  const mixed = incompatible ?? (spec.together.includes(main) ? undefined : mains.find((id) => id !== main));
   if (mixed !== undefined) return err(usageError(line.object, 'usage.tooManyOptions'));
-  const loose = uses.find(([id]) => spec.options[id]?.addsTo?.includes(main) === false);
-  if (loose !== undefined)
-    return err(usageError(line.object, 'usage.notAlone', { option: `/${loose[1].word}` }));
+  const strayModifier = uses.find(([id]) => spec.options[id]?.addsTo?.includes(main) === false);
+  if (strayModifier !== undefined)
+    return err(usageError(line.object, 'usage.notAlone', { option: `/${strayModifier[1].word}` }));
   return ok({ uses, main });
 }

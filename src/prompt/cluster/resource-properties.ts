@@ -5,16 +5,16 @@ import {
   type ResourceParameterFields,
   type ResourceTypeName,
   type RestartAction,
-  shallBeOnline,
+  shouldBeOnline,
   volumeName,
   type World,
 } from '#domain';
-import { flag, maxDword, type Property, persistentStateOf } from './properties.ts';
+import { definePersistentStateProperty, dwordToBoolean, maxDword, type PropertySpec } from './properties.ts';
 
 /** The `setResourceProperties` fields that property assignments can change. */
 export type ResourcePatch = Partial<Omit<CommandOf<'setResourceProperties'>, 'type' | 'resource'>>;
 
-type ResourceProperty = Property<Resource, ResourcePatch>;
+type ResourceProperty = PropertySpec<Resource, ResourcePatch>;
 
 const restartActions: readonly RestartAction[] = ['doNotRestart', 'restart', 'restartAffectGroup'];
 
@@ -28,7 +28,7 @@ function driveOf(world: World, id: DiskId | undefined): string {
  * Defines a polling interval. "Use the resource type's value" is the maximum DWORD in cluster.exe and 0 in
  * the engine command (R-33).
  */
-const interval = (
+const intervalProperty = (
   name: string,
   read: (row: Resource) => number | null,
   write: (value: number) => ResourcePatch,
@@ -40,7 +40,7 @@ const interval = (
   usual: maxDword,
 });
 
-const number = (
+const numberProperty = (
   name: string,
   read: (row: Resource) => number,
   write: (value: number) => ResourcePatch | null,
@@ -58,27 +58,27 @@ export const commonProperties: readonly ResourceProperty[] = [
     write: (description: string) => ({ description }),
     usual: '',
   },
-  number(
+  numberProperty(
     'SeparateMonitor',
     (row) => Number(row.separateMonitor),
     (value) => {
-      const separateMonitor = flag(value);
+      const separateMonitor = dwordToBoolean(value);
       return separateMonitor === null ? null : { separateMonitor };
     },
     0,
   ),
-  persistentStateOf((world, row) => shallBeOnline(world, row)),
-  interval(
+  definePersistentStateProperty((world, row) => shouldBeOnline(world, row)),
+  intervalProperty(
     'LooksAlivePollInterval',
     (row) => row.looksAliveMs,
     (looksAliveMs) => ({ looksAliveMs }),
   ),
-  interval(
+  intervalProperty(
     'IsAlivePollInterval',
     (row) => row.isAliveMs,
     (isAliveMs) => ({ isAliveMs }),
   ),
-  number(
+  numberProperty(
     'RestartAction',
     (row) => restartActions.indexOf(row.restartAction),
     (value) => {
@@ -87,25 +87,25 @@ export const commonProperties: readonly ResourceProperty[] = [
     },
     2,
   ),
-  number(
+  numberProperty(
     'RestartThreshold',
     (row) => row.restartThreshold,
     (restartThreshold) => ({ restartThreshold }),
     3,
   ),
-  number(
+  numberProperty(
     'RestartPeriod',
     (row) => row.restartPeriodMs,
     (restartPeriodMs) => ({ restartPeriodMs }),
     900_000,
   ),
-  number(
+  numberProperty(
     'RetryPeriodOnFailure',
     (row) => row.retryPeriodMs ?? maxDword,
     (value) => ({ retryPeriodMs: value === maxDword ? null : value }),
     maxDword,
   ),
-  number(
+  numberProperty(
     'PendingTimeout',
     (row) => row.pendingTimeoutMs,
     (pendingTimeoutMs) => ({ pendingTimeoutMs }),
@@ -113,19 +113,23 @@ export const commonProperties: readonly ResourceProperty[] = [
   ),
 ];
 
-const text = (name: string, key: keyof ResourceParameterFields): ResourceProperty => ({
+const stringProperty = (name: string, key: keyof ResourceParameterFields): ResourceProperty => ({
   name,
   kind: 'S',
   read: (_, row) => String(row.parameters[key] ?? ''),
   write: (value: string) => ({ parameters: { [key]: value } satisfies ResourceParameterFields }),
 });
 
-const boolean = (name: string, key: keyof ResourceParameterFields, usual: number): ResourceProperty => ({
+const booleanProperty = (
+  name: string,
+  key: keyof ResourceParameterFields,
+  usual: number,
+): ResourceProperty => ({
   name,
   kind: 'D',
   read: (_, row) => Number(row.parameters[key] === true),
   write: (value: number) => {
-    const set = flag(value);
+    const set = dwordToBoolean(value);
     return set === null ? null : { parameters: { [key]: set } satisfies ResourceParameterFields };
   },
   usual,
@@ -143,30 +147,30 @@ const isAliveTimeout: ResourceProperty = {
 const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourceProperty[] } = {
   'IP Address': [
     {
-      ...text('Network', 'network'),
+      ...stringProperty('Network', 'network'),
       read: (world, { parameters: { network } }) =>
         network === undefined ? '' : (world.entities.network[network]?.name ?? ''),
     },
-    text('Address', 'address'),
-    text('SubnetMask', 'mask'),
-    boolean('EnableNetBIOS', 'enableNetbios', 1),
+    stringProperty('Address', 'address'),
+    stringProperty('SubnetMask', 'mask'),
+    booleanProperty('EnableNetBIOS', 'enableNetbios', 1),
   ],
   'Network Name': [
-    text('Name', 'networkName'),
-    boolean('RequireDNS', 'requireDns', 0), // R-58
-    boolean('RequireKerberos', 'requireKerberos', 0),
+    stringProperty('Name', 'networkName'),
+    booleanProperty('RequireDNS', 'requireDns', 0), // R-58
+    booleanProperty('RequireKerberos', 'requireKerberos', 0),
   ],
   'Physical Disk': [
     {
-      ...text('Drive', 'disk'),
+      ...stringProperty('Drive', 'disk'),
       read: (world, { parameters: { disk } }) => driveOf(world, disk),
       write: (value: string) => ({ parameters: { disk: value.replace(/:?\\?$/, '').toUpperCase() } }),
     },
   ],
   'File Share': [
-    text('ShareName', 'shareName'),
-    text('Path', 'sharePath'),
-    text('Remark', 'remark'),
+    stringProperty('ShareName', 'shareName'),
+    stringProperty('Path', 'sharePath'),
+    stringProperty('Remark', 'remark'),
     {
       name: 'MaxUsers',
       kind: 'D',
@@ -176,7 +180,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
     },
   ],
   'Print Spooler': [
-    text('DefaultSpoolDirectory', 'spoolDirectory'),
+    stringProperty('DefaultSpoolDirectory', 'spoolDirectory'),
     {
       name: 'JobCompletionTimeout',
       kind: 'D',
@@ -186,28 +190,28 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
     },
   ],
   'Generic Application': [
-    text('CommandLine', 'commandLine'),
-    text('CurrentDirectory', 'currentDirectory'),
-    boolean('InteractWithDesktop', 'interactWithDesktop', 0),
-    boolean('UseNetworkName', 'useNetworkName', 0),
+    stringProperty('CommandLine', 'commandLine'),
+    stringProperty('CurrentDirectory', 'currentDirectory'),
+    booleanProperty('InteractWithDesktop', 'interactWithDesktop', 0),
+    booleanProperty('UseNetworkName', 'useNetworkName', 0),
   ],
   'Generic Service': [
-    text('ServiceName', 'serviceName'),
-    text('StartupParameters', 'startupParameters'),
-    boolean('UseNetworkName', 'useNetworkName', 0),
+    stringProperty('ServiceName', 'serviceName'),
+    stringProperty('StartupParameters', 'startupParameters'),
+    booleanProperty('UseNetworkName', 'useNetworkName', 0),
   ],
-  'Generic Script': [text('ScriptFilepath', 'scriptFilePath')],
-  'Majority Node Set': [text('MNSFileShare', 'mnsFileShare')], // Q-37
+  'Generic Script': [stringProperty('ScriptFilepath', 'scriptFilePath')],
+  'Majority Node Set': [stringProperty('MNSFileShare', 'mnsFileShare')], // Q-37
   'Microsoft Exchange System Attendant': [
-    text('AdministrativeGroup', 'administrativeGroup'),
-    text('RoutingGroup', 'routingGroup'),
-    text('DataDirectory', 'dataDirectory'),
+    stringProperty('AdministrativeGroup', 'administrativeGroup'),
+    stringProperty('RoutingGroup', 'routingGroup'),
+    stringProperty('DataDirectory', 'dataDirectory'),
     isAliveTimeout,
   ],
 };
 
 /** Returns the private properties for a resource type. */
-export function privateProperties(resourceType: ResourceTypeName): readonly ResourceProperty[] {
+export function getPrivateProperties(resourceType: ResourceTypeName): readonly ResourceProperty[] {
   const own = privateByType[resourceType];
   if (own !== undefined) return own;
   return resourceType.startsWith('Microsoft Exchange') ? [isAliveTimeout] : [];

@@ -1,36 +1,38 @@
-import { diskHolders, diskResource, diskWithLetter, nodeNamed } from '#domain';
-import { blank, printed, say } from '../answers.ts';
+import { findDiskByLetter, findDiskResource, findNodeByName, nodesMountingDisk } from '#domain';
 import type { Program } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import { blankLine, messageLine, outputResponse } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 
 /** The reported size of drive C. */
-const localMb = 34_700;
+const SYSTEM_DRIVE_MB = 34_700;
 
 /** Simulates `chkdsk [drive:] [/f]`. A volume that is online in the cluster cannot be locked for repair. */
 export const chkdsk: Program = ({ world, at, words }) => {
-  const plain = words.map((word) => bare(word).toLowerCase());
-  if (plain.includes('/?')) return printed([say('help.chkdsk')]);
-  const strange = plain.find((word) => !/^([a-z]:|\/[frxvic])$/.test(word));
-  if (strange !== undefined) return printed([say('chkdsk.badParameter', { word: strange })], 3);
-  const drive = plain.find((word) => word.endsWith(':')) ?? at.cwd.slice(0, 2).toLowerCase();
+  const args = words.map((word) => stripQuotes(word).toLowerCase());
+  if (args.includes('/?')) return outputResponse([messageLine('help.chkdsk')]);
+  const invalidArg = args.find((word) => !/^([a-z]:|\/[frxvic])$/.test(word));
+  if (invalidArg !== undefined)
+    return outputResponse([messageLine('chkdsk.badParameter', { word: invalidArg })], 3);
+  const drive = args.find((word) => word.endsWith(':')) ?? at.cwd.slice(0, 2).toLowerCase();
   const letter = drive.slice(0, 1).toUpperCase();
-  const repairs = plain.some((word) => ['/f', '/r', '/x'].includes(word));
-  const node = nodeNamed(world, at.node);
-  const disk = letter === 'C' ? undefined : diskWithLetter(world, letter);
-  const held = disk !== undefined && node !== undefined && diskHolders(world, disk.id).includes(node.id);
-  if (letter !== 'C' && !held) return printed([say('chkdsk.noVolume')], 3);
+  const repairs = args.some((word) => ['/f', '/r', '/x'].includes(word));
+  const node = findNodeByName(world, at.node);
+  const disk = letter === 'C' ? undefined : findDiskByLetter(world, letter);
+  const isMounted =
+    disk !== undefined && node !== undefined && nodesMountingDisk(world, disk.id).includes(node.id);
+  if (letter !== 'C' && !isMounted) return outputResponse([messageLine('chkdsk.noVolume')], 3);
   const { fileSystem = 'NTFS', label = 'System' } = disk?.volume ?? {};
-  const heading = [say('chkdsk.type', { fileSystem }), say('chkdsk.label', { label })];
-  if (repairs && (disk === undefined || diskResource(world, disk.id) !== undefined))
-    return printed([...heading, say('chkdsk.inUse')], 3);
-  const kb = (disk?.sizeMb ?? localMb) * 1024;
-  return printed([
+  const heading = [messageLine('chkdsk.type', { fileSystem }), messageLine('chkdsk.label', { label })];
+  if (repairs && (disk === undefined || findDiskResource(world, disk.id) !== undefined))
+    return outputResponse([...heading, messageLine('chkdsk.inUse')], 3);
+  const kb = (disk?.sizeMb ?? SYSTEM_DRIVE_MB) * 1024;
+  return outputResponse([
     ...heading,
-    ...(repairs ? [] : [blank, say('chkdsk.readOnly')]),
-    blank,
-    ...[1, 2, 3].map((stage) => say(`chkdsk.stage${stage as 1 | 2 | 3}`)),
-    blank,
-    say('chkdsk.clean'),
-    say('chkdsk.total', { kb }),
+    ...(repairs ? [] : [blankLine, messageLine('chkdsk.readOnly')]),
+    blankLine,
+    ...[1, 2, 3].map((stage) => messageLine(`chkdsk.stage${stage as 1 | 2 | 3}`)),
+    blankLine,
+    messageLine('chkdsk.clean'),
+    messageLine('chkdsk.total', { kb }),
   ]);
 };

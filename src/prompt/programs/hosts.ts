@@ -1,24 +1,24 @@
 import {
-  addressesOf,
+  arePartitionedOnNetwork,
   type ComputerNode,
-  isCut,
+  canReachDomainController,
+  findNicOnNetwork,
+  findNodeByName,
+  isNicOperational,
+  isReachableByUsers,
+  isWindowsResponsive,
   type Nic,
   networkAddress,
   networkNameOf,
-  nicOn,
-  nicReachesDirectory,
+  nicAddresses,
+  nicReachesDomainController,
   nicsInBindingOrder,
   nicsOf,
   nicsReachEachOther,
-  nicWorks,
-  nodeNamed,
   type Resource,
-  reachesDirectory,
-  reachesUsers,
   resourceState,
   rows,
   type World,
-  windowsAlive,
 } from '#domain';
 
 /** An online IP Address resource and the adapter that it is bound to. */
@@ -38,42 +38,44 @@ export function clusterAddressesOn(world: World, node: ComputerNode): readonly C
     const owner = world.entities.group[resource.group]?.owner;
     const row = network === undefined ? undefined : world.entities.network[network];
     if (address === undefined || row === undefined || owner !== node.id) return [];
-    const nic = nicOn(world, node.id, row);
+    const nic = findNicOnNetwork(world, node.id, row);
     if (nic === undefined || resourceState(world, resource.id) !== 'Online') return [];
     return [{ resource, address, mask, nic, name: nameOn(world, resource) }];
   });
 }
 
 function nameOn(world: World, address: Resource): string | null {
-  const named = rows(world, 'resource').find(
+  const nameResource = rows(world, 'resource').find(
     (resource) =>
       resource.dependsOn.includes(address.id) &&
       resource.parameters.networkName !== undefined &&
       resourceState(world, resource.id) === 'Online',
   );
-  return named === undefined ? null : (networkNameOf(named) ?? null);
+  return nameResource === undefined ? null : (networkNameOf(nameResource) ?? null);
 }
 
-export const isQuad = (text: string): boolean =>
+export const isDottedQuad = (text: string): boolean =>
   /^\d{1,3}(\.\d{1,3}){3}$/.test(text) && text.split('.').every((part) => Number(part) <= 255);
 
 /** Resolves a host name from the given node. Returns null if resolution fails. */
-export function resolve(world: World, from: ComputerNode, typed: string): string | null {
+export function resolveHostName(world: World, from: ComputerNode, typed: string): string | null {
   const host = typed.toLowerCase();
-  if (isQuad(host)) return host;
+  if (isDottedQuad(host)) return host;
   if (host === 'localhost') return '127.0.0.1';
   const { directory } = world;
   const [short = ''] = host.split('.');
   if (host !== short && host !== `${short}.${directory.domain.toLowerCase()}`) return null;
   if (short === from.name.toLowerCase()) return firstBound(world, from) ?? '127.0.0.1';
-  if (!reachesDirectory(world, from.id)) return null;
+  if (!canReachDomainController(world, from.id)) return null;
   if (short === world.entities.device[directory.controller]?.name.toLowerCase())
     return directory.controllerAddress;
-  const node = nodeNamed(world, short);
+  const node = findNodeByName(world, short);
   if (node !== undefined) return firstAddress(world, node);
-  const named = rows(world, 'resource').find((resource) => networkNameOf(resource)?.toLowerCase() === short);
-  const under = named?.dependsOn.map((id) => world.entities.resource[id]?.parameters.address);
-  return under?.find((address) => address !== undefined) ?? null;
+  const nameResource = rows(world, 'resource').find(
+    (resource) => networkNameOf(resource)?.toLowerCase() === short,
+  );
+  const addresses = nameResource?.dependsOn.map((id) => world.entities.resource[id]?.parameters.address);
+  return addresses?.find((address) => address !== undefined) ?? null;
 }
 
 /** A computer's own name resolves to the first connection in its binding order (W-37). */
@@ -86,32 +88,39 @@ function firstAddress(world: World, node: ComputerNode): string | null {
   return (nics.find((nic) => nic.registerInDns) ?? nics[0])?.address ?? null;
 }
 
-export type Echo = 'replies' | 'timedOut' | 'unreachable';
+export type EchoResult = 'replies' | 'timedOut' | 'unreachable';
 
 /** Simulates an ICMP echo request. */
-export function echoTo(world: World, from: ComputerNode, address: string): Echo {
+export function sendEchoRequest(world: World, from: ComputerNode, address: string): EchoResult {
   if (address === '127.0.0.1') return 'replies';
-  const own = nicsOf(world, from);
-  const mine = [...own.flatMap(addressesOf), ...clusterAddressesOn(world, from).map((one) => one.address)];
+  const localNics = nicsOf(world, from);
+  const mine = [
+    ...localNics.flatMap(nicAddresses),
+    ...clusterAddressesOn(world, from).map((one) => one.address),
+  ];
   if (mine.includes(address)) return 'replies';
   const { controllerAddress, gateway } = world.directory;
   if (address === controllerAddress)
-    return own.some((nic) => nicReachesDirectory(world, nic)) ? 'replies' : missing(world, own);
+    return localNics.some((nic) => nicReachesDomainController(world, nic))
+      ? 'replies'
+      : noReplyResult(world, localNics);
   if (address === gateway)
-    return own.some((nic) => reachesUsers(world, nic)) ? 'replies' : missing(world, own);
+    return localNics.some((nic) => isReachableByUsers(world, nic))
+      ? 'replies'
+      : noReplyResult(world, localNics);
   if (
     world.surroundings.foreignAddresses.includes(address) &&
-    own.some((nic) => reachesOutside(world, nic, address))
+    localNics.some((nic) => reachesOutside(world, nic, address))
   )
     return 'replies';
   const theirs = rows(world, 'node').flatMap((node) => [
-    ...nicsOf(world, node).filter((nic) => addressesOf(nic).includes(address)),
+    ...nicsOf(world, node).filter((nic) => nicAddresses(nic).includes(address)),
     ...clusterAddressesOn(world, node)
       .filter((one) => one.address === address)
       .map((one) => one.nic),
   ]);
-  const heard = theirs.some((nic) => own.some((mineNic) => hears(world, mineNic, nic)));
-  return heard ? 'replies' : missing(world, own);
+  const isReachable = theirs.some((nic) => localNics.some((mineNic) => canCommunicate(world, mineNic, nic)));
+  return isReachable ? 'replies' : noReplyResult(world, localNics);
 }
 
 /**
@@ -119,29 +128,33 @@ export function echoTo(world: World, from: ComputerNode, address: string): Echo 
  * (F-21).
  */
 const reachesOutside = (world: World, nic: Nic, address: string): boolean =>
-  reachesUsers(world, nic) && networkAddress(nic.address, nic.mask) === networkAddress(address, nic.mask);
+  isReachableByUsers(world, nic) &&
+  networkAddress(nic.address, nic.mask) === networkAddress(address, nic.mask);
 
 /**
  * Whether two adapters can communicate, given their cabling, their addresses and any network partition (W-9).
  */
-function hears(world: World, mine: Nic, theirs: Nic): boolean {
+function canCommunicate(world: World, mine: Nic, theirs: Nic): boolean {
   const subnet = networkAddress(mine.address, mine.mask);
-  return nicsReachEachOther(world, mine, theirs) && !isCut(world, mine.node, theirs.node, { subnet });
+  return (
+    nicsReachEachOther(world, mine, theirs) &&
+    !arePartitionedOnNetwork(world, mine.node, theirs.node, { subnet })
+  );
 }
 
 /**
  * An unanswered request times out if the sender has a working adapter. Otherwise, the destination is
  * unreachable.
  */
-function missing(world: World, own: readonly Nic[]): Echo {
-  return own.some((nic) => nicWorks(world, nic)) ? 'timedOut' : 'unreachable';
+function noReplyResult(world: World, localNics: readonly Nic[]): EchoResult {
+  return localNics.some((nic) => isNicOperational(world, nic)) ? 'timedOut' : 'unreachable';
 }
 
 /** Whether Windows is running on `other` and is reachable from `from`, which can be the same node. */
-export function reachesWindows(world: World, from: ComputerNode, other: ComputerNode): boolean {
-  if (!windowsAlive(world, other.id)) return false;
+export function canReachServer(world: World, from: ComputerNode, other: ComputerNode): boolean {
+  if (!isWindowsResponsive(world, other.id)) return false;
   if (from.id === other.id) return true;
   return nicsOf(world, from).some((mine) =>
-    nicsOf(world, other).some((theirs) => hears(world, mine, theirs)),
+    nicsOf(world, other).some((theirs) => canCommunicate(world, mine, theirs)),
   );
 }

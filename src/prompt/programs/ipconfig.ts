@@ -1,19 +1,26 @@
-import { type ComputerNode, type Nic, nicLinked, nicsInBindingOrder, nodeNamed, type World } from '#domain';
-import { blank, printed, raw, say } from '../answers.ts';
+import {
+  type ComputerNode,
+  findNodeByName,
+  type Nic,
+  nicHasLink,
+  nicsInBindingOrder,
+  type World,
+} from '#domain';
 import type { Program, PromptLine, PromptText } from '../prompt-types.ts';
-import type { PromptKey } from '../text-keys.ts';
+import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
+import type { PromptMessageKey } from '../text-keys.ts';
 import { clusterAddressesOn } from './hosts.ts';
 
 /** Simulates `ipconfig [/all]`. The output includes the addresses of online cluster resources. */
 export const ipconfig: Program = ({ world, at, words }) => {
   const [option = ''] = words.map((word) => word.toLowerCase().replace('-', '/'));
-  const node = nodeNamed(world, at.node);
+  const node = findNodeByName(world, at.node);
   if (node === undefined || words.length > 1 || !['', '/all'].includes(option))
-    return printed([say('help.ipconfig')], option === '/?' ? 0 : 1);
+    return outputResponse([messageLine('help.ipconfig')], option === '/?' ? 0 : 1);
   const all = option === '/all';
-  return printed([
-    blank,
-    say('ipconfig.heading'),
+  return outputResponse([
+    blankLine,
+    messageLine('ipconfig.heading'),
     ...(all ? hostLines(world, node) : []),
     ...nicsInBindingOrder(world, node)
       .filter(({ disabled }) => disabled !== true)
@@ -21,29 +28,29 @@ export const ipconfig: Program = ({ world, at, words }) => {
   ]);
 };
 
-function field(key: PromptKey, value: string | PromptText): PromptLine {
-  return { kind: 'field', label: key, value: typeof value === 'string' ? raw(value) : value };
+function field(key: PromptMessageKey, value: string | PromptText): PromptLine {
+  return { kind: 'field', label: key, value: typeof value === 'string' ? rawLine(value) : value };
 }
 
 function hostLines(world: World, node: ComputerNode): readonly PromptLine[] {
   const domain = node.domain ?? '';
   return [
-    blank,
+    blankLine,
     field('ipconfig.hostName', node.name.toLowerCase()),
     field('ipconfig.dnsSuffix', domain),
-    field('ipconfig.nodeType', say('ipconfig.unknown')),
-    field('ipconfig.routing', say('ipconfig.no')),
+    field('ipconfig.nodeType', messageLine('ipconfig.unknown')),
+    field('ipconfig.routing', messageLine('ipconfig.no')),
     field('ipconfig.suffixList', domain === '' ? '' : world.directory.domain),
   ];
 }
 
 function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean): readonly PromptLine[] {
-  const heading = [blank, say('ipconfig.adapter', { name: nic.name }), blank];
+  const heading = [blankLine, messageLine('ipconfig.adapter', { name: nic.name }), blankLine];
   const details = all
-    ? [field('ipconfig.dhcp', say(nic.address === '' ? 'ipconfig.yes' : 'ipconfig.no'))]
+    ? [field('ipconfig.dhcp', messageLine(nic.address === '' ? 'ipconfig.yes' : 'ipconfig.no'))]
     : [];
-  if (!nicLinked(world, nic))
-    return [...heading, field('ipconfig.media', say('ipconfig.disconnected')), ...details];
+  if (!nicHasLink(world, nic))
+    return [...heading, field('ipconfig.media', messageLine('ipconfig.disconnected')), ...details];
   const shared = clusterAddressesOn(world, node).filter((one) => one.nic.id === nic.id);
   const addresses = [
     ...shared,
@@ -61,7 +68,7 @@ function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean):
     field('ipconfig.gateway', nic.gateway),
     ...(all ? nic.dns.map((server) => field('ipconfig.dns', server)) : []),
     ...(all ? winsLines(nic) : []),
-    ...(all && !nic.netbios ? [field('ipconfig.netbios', say('ipconfig.disabled'))] : []),
+    ...(all && !nic.netbios ? [field('ipconfig.netbios', messageLine('ipconfig.disabled'))] : []),
   ];
 }
 

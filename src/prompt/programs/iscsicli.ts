@@ -2,22 +2,22 @@ import {
   type Command,
   type ComputerNode,
   type DeviceId,
+  findNodeByName,
   initiatorOf,
-  knownTargets,
-  nodeNamed,
-  targetName,
+  listDiscoveredTargets,
+  targetIqn,
   type World,
 } from '#domain';
-import { deed, printed, raw, say } from '../answers.ts';
-import type { Answer, Program, PromptLine } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import { commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 
 /** The TCP port that iSCSI target portals listen on. */
 const socket = '3260';
-const done = [say('iscsi.done')];
+const successOutput = [messageLine('iscsi.done')];
 
 const deviceName = (world: World, array: DeviceId): string => world.entities.device[array]?.name ?? '';
-const nameOf = (world: World, array: DeviceId): string => targetName(deviceName(world, array));
+const nameOf = (world: World, array: DeviceId): string => targetIqn(deviceName(world, array));
 
 /** Returns the storage arrays that the initiator is logged on to, with their session IDs. */
 function sessionsOf({
@@ -30,42 +30,48 @@ function sessionsOf({
   }));
 }
 
-const listed = (lines: readonly PromptLine[]): Answer => printed([...lines, ...done]);
-const asked = (command: Command): Answer => deed({ commands: [command], shows: () => done });
+const listResponse = (lines: readonly PromptLine[]): ProgramResponse =>
+  outputResponse([...lines, ...successOutput]);
+const issueCommand = (command: Command): ProgramResponse =>
+  commandResponse({ commands: [command], getOutput: () => successOutput });
 
-type Verb = (world: World, node: ComputerNode, words: readonly string[]) => Answer | null;
+type Verb = (world: World, node: ComputerNode, words: readonly string[]) => ProgramResponse | null;
 
 const verbs: Readonly<Record<string, Verb>> = {
   qaddtargetportal: (_world, { name: node }, [address, ...rest]) =>
-    address === undefined || rest.length > 0 ? null : asked({ type: 'addTargetPortal', node, address }),
+    address === undefined || rest.length > 0
+      ? null
+      : issueCommand({ type: 'addTargetPortal', node, address }),
   removetargetportal: (_world, { name: node }, [address, port, ...rest]) =>
     address === undefined || port !== socket || rest.length > 0
       ? null
-      : asked({ type: 'removeTargetPortal', node, address }),
+      : issueCommand({ type: 'removeTargetPortal', node, address }),
   listtargetportals: (_world, node, words) =>
     words.length > 0
       ? null
-      : listed(initiatorOf(node).portals.map((address) => say('iscsi.portal', { address, socket }))),
+      : listResponse(
+          initiatorOf(node).portals.map((address) => messageLine('iscsi.portal', { address, socket })),
+        ),
   listtargets: (world, node, words) =>
     words.length > 0
       ? null
-      : listed([
-          say('iscsi.targets'),
-          ...knownTargets(world, node).map((id) => raw(`    ${nameOf(world, id)}`)),
+      : listResponse([
+          messageLine('iscsi.targets'),
+          ...listDiscoveredTargets(world, node).map((id) => rawLine(`    ${nameOf(world, id)}`)),
         ]),
   listpersistenttargets: (world, node, words) =>
     words.length > 0
       ? null
-      : listed(
+      : listResponse(
           initiatorOf(node)
             .targets.filter(({ persistent }) => persistent)
-            .map(({ array }) => raw(`    ${nameOf(world, array)}`)),
+            .map(({ array }) => rawLine(`    ${nameOf(world, array)}`)),
         ),
   // This logon lasts only until a restart. A persistent logon requires the check box in iSCSI Initiator.
   qlogintarget: (_world, { name: node }, [target, ...rest]) =>
     target === undefined || rest.length > 0
       ? null
-      : asked({
+      : issueCommand({
           type: 'logOnTarget',
           node,
           target: target.slice(target.lastIndexOf(':') + 1),
@@ -74,24 +80,24 @@ const verbs: Readonly<Record<string, Verb>> = {
   sessionlist: (world, node, words) =>
     words.length > 0
       ? null
-      : listed(
+      : listResponse(
           sessionsOf(node).map(({ array, session }) =>
-            say('iscsi.session', { session, target: nameOf(world, array) }),
+            messageLine('iscsi.session', { session, target: nameOf(world, array) }),
           ),
         ),
   logouttarget: (world, node, [session, ...rest]) => {
     const found = sessionsOf(node).find((one) => one.session === session?.toLowerCase());
     if (found === undefined || rest.length > 0) return null;
-    return asked({ type: 'logOffTarget', node: node.name, target: deviceName(world, found.array) });
+    return issueCommand({ type: 'logOffTarget', node: node.name, target: deviceName(world, found.array) });
   },
 };
 
 /** Simulates `iscsicli`, which manages iSCSI target portals, targets and sessions (T-18). */
 export const iscsicli: Program = ({ world, at, words }) => {
-  const [verb = '', ...rest] = words.map(bare);
-  const node = nodeNamed(world, at.node);
-  const usage = [say('help.iscsicli')];
-  if (verb === '' || verb === '/?') return printed(usage);
+  const [verb = '', ...rest] = words.map(stripQuotes);
+  const node = findNodeByName(world, at.node);
+  const usage = [messageLine('help.iscsicli')];
+  if (verb === '' || verb === '/?') return outputResponse(usage);
   const answer = node === undefined ? null : (verbs[verb.toLowerCase()]?.(world, node, rest) ?? null);
-  return answer ?? printed(usage, 87);
+  return answer ?? outputResponse(usage, 87);
 };

@@ -1,17 +1,17 @@
 import {
   type ComputerNode,
+  canModifyDisk,
   type Disk,
-  diskAt,
-  diskHolders,
+  findDiskByLetterOrMountPath,
+  findNodeByName,
   mountPath,
-  nodeNamed,
-  ownsDisk,
+  nodesMountingDisk,
   visibleDisks,
   type World,
 } from '#domain';
-import { blank, deed, printed, raw, say } from '../answers.ts';
-import type { Answer, Program, PromptLine } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 
 /** Returns the volume GUID path for a disk number. The system volume is number 0. */
 function volumeId(number: number): string {
@@ -19,15 +19,15 @@ function volumeId(number: number): string {
 }
 
 /** Returns the volumes that this node can access, excluding disks owned by another cluster node. */
-function volumesHere(world: World, node: ComputerNode): readonly Disk[] {
+function accessibleVolumes(world: World, node: ComputerNode): readonly Disk[] {
   return visibleDisks(world, node.id).filter(
-    (disk) => disk.volume !== null && ownsDisk(world, node.id, disk.id),
+    (disk) => disk.volume !== null && canModifyDisk(world, node.id, disk.id),
   );
 }
 
 /** Returns the volume's drive letter and mount point on this node. */
-function placesOf(world: World, node: ComputerNode, disk: Disk): readonly string[] {
-  if (!diskHolders(world, disk.id).includes(node.id)) return [];
+function mountPointsOf(world: World, node: ComputerNode, disk: Disk): readonly string[] {
+  if (!nodesMountingDisk(world, disk.id).includes(node.id)) return [];
   const letter = disk.volume?.letter ?? '';
   const path = mountPath(world, disk);
   return [...(letter === '' ? [] : [`${letter}:\\`]), ...(path === '' ? [] : [`${path}\\`])];
@@ -36,55 +36,60 @@ function placesOf(world: World, node: ComputerNode, disk: Disk): readonly string
 function listing(world: World, node: ComputerNode): readonly PromptLine[] {
   const rows = [
     { number: 0, places: ['C:\\'] },
-    ...volumesHere(world, node).map((disk) => ({ number: disk.number, places: placesOf(world, node, disk) })),
+    ...accessibleVolumes(world, node).map((disk) => ({
+      number: disk.number,
+      places: mountPointsOf(world, node, disk),
+    })),
   ];
-  return rows.flatMap(({ number, places }) => [
-    raw(`    ${volumeId(number)}`),
-    ...(places.length === 0 ? [say('mountvol.noPlace')] : places.map((place) => raw(`        ${place}`))),
-    blank,
+  return rows.flatMap(({ number, places: mountPoints }) => [
+    rawLine(`    ${volumeId(number)}`),
+    ...(mountPoints.length === 0
+      ? [messageLine('mountvol.noPlace')]
+      : mountPoints.map((mountPoint) => rawLine(`        ${mountPoint}`))),
+    blankLine,
   ]);
 }
 
-const isRoot = (place: string): boolean => /^[A-Za-z]:\\?$/.test(place);
+const isRoot = (mountPoint: string): boolean => /^[A-Za-z]:\\?$/.test(mountPoint);
 
 /** Returns the disk number of the volume mounted at a path, or null if there is none. */
-function volumeAt(world: World, node: ComputerNode, place: string): number | null {
-  if (/^c:\\?$/i.test(place)) return 0;
-  const disk = diskAt(world, place.replace(/:?\\?$/, ''));
-  return disk === undefined || !diskHolders(world, disk.id).includes(node.id) ? null : disk.number;
+function volumeAt(world: World, node: ComputerNode, mountPoint: string): number | null {
+  if (/^c:\\?$/i.test(mountPoint)) return 0;
+  const disk = findDiskByLetterOrMountPath(world, mountPoint.replace(/:?\\?$/, ''));
+  return disk === undefined || !nodesMountingDisk(world, disk.id).includes(node.id) ? null : disk.number;
 }
 
-function remove(world: World, node: ComputerNode, place: string): Answer {
-  const number = volumeAt(world, node, place);
-  if (number === null) return printed([say('mountvol.noVolume')], 1);
-  if (number === 0) return printed([say('mountvol.systemVolume')], 1);
-  const type = isRoot(place) ? 'removeDriveLetter' : 'removeMountPoint';
-  return deed({
+function remove(world: World, node: ComputerNode, mountPoint: string): ProgramResponse {
+  const number = volumeAt(world, node, mountPoint);
+  if (number === null) return outputResponse([messageLine('mountvol.noVolume')], 1);
+  if (number === 0) return outputResponse([messageLine('mountvol.systemVolume')], 1);
+  const type = isRoot(mountPoint) ? 'removeDriveLetter' : 'removeMountPoint';
+  return commandResponse({
     commands: [{ type, node: node.name, disk: number }],
     tellsWarnings: true,
-    refusal: () => [],
+    formatError: () => [],
   });
 }
 
-function mount(world: World, node: ComputerNode, place: string, volume: string): Answer {
+function mount(world: World, node: ComputerNode, mountPoint: string, volume: string): ProgramResponse {
   const wanted = volume.replace(/\\?$/, '\\').toLowerCase();
-  const disk = volumesHere(world, node).find(({ number }) => volumeId(number).toLowerCase() === wanted);
+  const disk = accessibleVolumes(world, node).find(({ number }) => volumeId(number).toLowerCase() === wanted);
   if (disk === undefined && wanted !== volumeId(0).toLowerCase())
-    return printed([say('mountvol.noVolume')], 1);
-  if (disk === undefined) return printed([say('mountvol.systemVolume')], 1);
+    return outputResponse([messageLine('mountvol.noVolume')], 1);
+  if (disk === undefined) return outputResponse([messageLine('mountvol.systemVolume')], 1);
   const on = { node: node.name, disk: disk.number };
-  if (!isRoot(place))
-    return deed({
-      commands: [{ type: 'addMountPoint', ...on, path: place }],
+  if (!isRoot(mountPoint))
+    return commandResponse({
+      commands: [{ type: 'addMountPoint', ...on, path: mountPoint }],
       tellsWarnings: true,
-      refusal: () => [],
+      formatError: () => [],
     });
-  const hasLetter = placesOf(world, node, disk).some(isRoot);
-  if (hasLetter) return printed([say('mountvol.hasLetter')], 1);
-  return deed({
-    commands: [{ type: 'changeDriveLetter', ...on, letter: place.slice(0, 1).toUpperCase() }],
+  const hasLetter = mountPointsOf(world, node, disk).some(isRoot);
+  if (hasLetter) return outputResponse([messageLine('mountvol.hasLetter')], 1);
+  return commandResponse({
+    commands: [{ type: 'changeDriveLetter', ...on, letter: mountPoint.slice(0, 1).toUpperCase() }],
     tellsWarnings: true,
-    refusal: () => [],
+    formatError: () => [],
   });
 }
 
@@ -93,15 +98,23 @@ function mount(world: World, node: ComputerNode, place: string, volume: string):
  * name (L-14).
  */
 export const mountvol: Program = ({ world, at, words }) => {
-  const node = nodeNamed(world, at.node);
-  const [place = '', what = '', ...more] = words.map(bare);
-  if (node === undefined) return printed([], 1);
-  if (place === '')
-    return printed([say('help.mountvol'), blank, say('mountvol.heading'), blank, ...listing(world, node)]);
-  if (place === '/?') return printed([say('help.mountvol')]);
-  if (what === '' || more.length > 0) return printed([say('help.mountvol')], 1);
-  if (/^\/d$/i.test(what)) return remove(world, node, place);
-  if (!/^\/l$/i.test(what)) return mount(world, node, place, what);
-  const number = volumeAt(world, node, place);
-  return number === null ? printed([say('mountvol.noVolume')], 1) : printed([raw(`    ${volumeId(number)}`)]);
+  const node = findNodeByName(world, at.node);
+  const [mountPoint = '', volumeOrSwitch = '', ...more] = words.map(stripQuotes);
+  if (node === undefined) return outputResponse([], 1);
+  if (mountPoint === '')
+    return outputResponse([
+      messageLine('help.mountvol'),
+      blankLine,
+      messageLine('mountvol.heading'),
+      blankLine,
+      ...listing(world, node),
+    ]);
+  if (mountPoint === '/?') return outputResponse([messageLine('help.mountvol')]);
+  if (volumeOrSwitch === '' || more.length > 0) return outputResponse([messageLine('help.mountvol')], 1);
+  if (/^\/d$/i.test(volumeOrSwitch)) return remove(world, node, mountPoint);
+  if (!/^\/l$/i.test(volumeOrSwitch)) return mount(world, node, mountPoint, volumeOrSwitch);
+  const number = volumeAt(world, node, mountPoint);
+  return number === null
+    ? outputResponse([messageLine('mountvol.noVolume')], 1)
+    : outputResponse([rawLine(`    ${volumeId(number)}`)]);
 };

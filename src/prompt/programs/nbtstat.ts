@@ -1,8 +1,8 @@
-import { type ComputerNode, nicsOf, nicWorks, nodeNamed, rows, type World } from '#domain';
-import { blank, printed, say, table } from '../answers.ts';
-import type { Answer, Program, PromptLine } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
-import { clusterAddressesOn, reachesWindows } from './hosts.ts';
+import { type ComputerNode, findNodeByName, isNicOperational, nicsOf, rows, type World } from '#domain';
+import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import { blankLine, messageLine, outputResponse, tableOutput } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
+import { canReachServer, clusterAddressesOn } from './hosts.ts';
 
 const columns = [
   { header: 'nbtstat.name', width: 19 },
@@ -15,24 +15,24 @@ const columns = [
  * resources.
  */
 export const nbtstat: Program = ({ world, at, words }) => {
-  const [option = '', target] = words.map(bare);
-  const node = nodeNamed(world, at.node);
-  if (node === undefined) return printed([say('help.nbtstat')], 1);
+  const [option = '', target] = words.map(stripQuotes);
+  const node = findNodeByName(world, at.node);
+  if (node === undefined) return outputResponse([messageLine('help.nbtstat')], 1);
   if (option === '-n' || option === '/n') return nameTables(world, node);
   if (/^[-/][aA]$/.test(option) && target !== undefined) return remote(world, node, target);
-  return printed([say('help.nbtstat')], option === '/?' ? 0 : 1);
+  return outputResponse([messageLine('help.nbtstat')], option === '/?' ? 0 : 1);
 };
 
-function nameTables(world: World, node: ComputerNode): Answer {
+function nameTables(world: World, node: ComputerNode): ProgramResponse {
   const nics = nicsOf(world, node);
-  return printed(
+  return outputResponse(
     nics.flatMap((nic) => [
-      blank,
-      say('nbtstat.adapter', { name: nic.name }),
-      say('nbtstat.address', { address: nic.address || '0.0.0.0' }),
-      ...(nic.netbios && nicWorks(world, nic)
-        ? [blank, say('nbtstat.localTable'), blank, namesOf(world, node, nic.id)]
-        : [blank, say('nbtstat.noNames')]),
+      blankLine,
+      messageLine('nbtstat.adapter', { name: nic.name }),
+      messageLine('nbtstat.address', { address: nic.address || '0.0.0.0' }),
+      ...(nic.netbios && isNicOperational(world, nic)
+        ? [blankLine, messageLine('nbtstat.localTable'), blankLine, namesOf(world, node, nic.id)]
+        : [blankLine, messageLine('nbtstat.noNames')]),
     ]),
   );
 }
@@ -48,10 +48,10 @@ function namesOf(world: World, node: ComputerNode, nic?: string): PromptLine {
     [`${name.toUpperCase().padEnd(15)}<20>`, 'UNIQUE', 'Registered'],
   ]);
   const domain = node.domain === null ? 'WORKGROUP' : world.directory.netbiosName;
-  return table(columns, [...unique, [`${domain.padEnd(15)}<00>`, 'GROUP', 'Registered']]);
+  return tableOutput(columns, [...unique, [`${domain.padEnd(15)}<00>`, 'GROUP', 'Registered']]);
 }
 
-function remote(world: World, from: ComputerNode, target: string): Answer {
+function remote(world: World, from: ComputerNode, target: string): ProgramResponse {
   const wanted = target.toLowerCase();
   const host = rows(world, 'node').find((node) => {
     const shared = clusterAddressesOn(world, node);
@@ -59,7 +59,7 @@ function remote(world: World, from: ComputerNode, target: string): Answer {
     const addresses = [...nicsOf(world, node).map((nic) => nic.address), ...shared.map((one) => one.address)];
     return names.includes(wanted) || addresses.includes(wanted);
   });
-  if (host === undefined || !reachesWindows(world, from, host))
-    return printed([blank, say('nbtstat.notFound')], 1);
-  return printed([blank, say('nbtstat.remoteTable'), blank, namesOf(world, host)]);
+  if (host === undefined || !canReachServer(world, from, host))
+    return outputResponse([blankLine, messageLine('nbtstat.notFound')], 1);
+  return outputResponse([blankLine, messageLine('nbtstat.remoteTable'), blankLine, namesOf(world, host)]);
 }

@@ -1,54 +1,56 @@
 import {
   type Command,
+  findNodeByName,
   isLocalUser,
   localAdministrators,
   localAdministratorsGroup,
-  nodeNamed,
   sameName,
 } from '#domain';
-import { blank, deed, printed, raw, say } from '../answers.ts';
-import type { Answer, ProgramCall } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';
+import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 import { netError } from './net-service.ts';
 
 /** The group names in German Windows. They are always accepted, so scripts work in any interface language. */
-const german: Readonly<Record<string, string>> = {
+const englishByGermanName: Readonly<Record<string, string>> = {
   administratoren: localAdministratorsGroup,
   'domänen-admins': 'Domain Admins',
   'organisations-admins': 'Enterprise Admins',
   'schema-admins': 'Schema Admins',
 };
 
-const inEnglish = (word: string): string =>
-  word.replace(/[^\\]+$/, (name) => german[name.toLowerCase()] ?? name);
+const toEnglishName = (word: string): string =>
+  word.replace(/[^\\]+$/, (name) => englishByGermanName[name.toLowerCase()] ?? name);
 
 /** Simulates `net localgroup [Administrators [account ... {/ADD | /DELETE}]]` on the local server (L-47). */
-export function localGroup({ world, at }: ProgramCall, words: readonly string[]): Answer {
-  const plain = words.map((word) => inEnglish(bare(word)));
-  const switches = plain.filter((word) => word.startsWith('/'));
-  const [group, ...accounts] = plain.filter((word) => !word.startsWith('/'));
-  const node = nodeNamed(world, at.node);
+export function netLocalGroup({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
+  const args = words.map((word) => toEnglishName(stripQuotes(word)));
+  const switches = args.filter((word) => word.startsWith('/'));
+  const [group, ...accounts] = args.filter((word) => !word.startsWith('/'));
+  const node = findNodeByName(world, at.node);
   if (node === undefined) return netError(53);
   if (group === undefined)
-    return printed([
-      say('net.groupsOf', { node: node.name }),
-      blank,
-      say('net.alias', { group: localAdministratorsGroup }),
+    return outputResponse([
+      messageLine('net.groupsOf', { node: node.name }),
+      blankLine,
+      messageLine('net.alias', { group: localAdministratorsGroup }),
     ]);
   if (!sameName(group, localAdministratorsGroup)) return netError(1376);
   if (accounts.length === 0 && switches.length === 0)
-    return printed([
-      say('net.membersOf', { group: localAdministratorsGroup }),
-      blank,
+    return outputResponse([
+      messageLine('net.membersOf', { group: localAdministratorsGroup }),
+      blankLine,
       ...localAdministrators(world, node).map((name) =>
-        isLocalUser(name) ? raw(name) : say('net.member', { domain: world.directory.netbiosName, name }),
+        isLocalUser(name)
+          ? rawLine(name)
+          : messageLine('net.member', { domain: world.directory.netbiosName, name }),
       ),
-      say('net.done'),
+      messageLine('net.done'),
     ]);
   const [word = ''] = switches;
   const isAdd = /^\/add$/i.test(word);
   if (switches.length !== 1 || accounts.length === 0 || !(isAdd || /^\/del(ete)?$/i.test(word)))
-    return printed([say('help.net')], 1);
+    return outputResponse([messageLine('help.net')], 1);
   const commands = accounts.map(
     (account): Command => ({
       type: isAdd ? 'addToGroup' : 'removeFromGroup',
@@ -57,5 +59,5 @@ export function localGroup({ world, at }: ProgramCall, words: readonly string[])
       node: node.name,
     }),
   );
-  return deed({ commands, shows: () => [say('net.done')] });
+  return commandResponse({ commands, getOutput: () => [messageLine('net.done')] });
 }

@@ -1,9 +1,9 @@
-import { chartPath, nodeNamed, type World } from '#domain';
-import { blank, deed, printed, say } from '../answers.ts';
-import { serviceSettled } from '../cluster/node-object.ts';
+import { chartStatePath, findNodeByName, type World } from '#domain';
+import { isClusterServiceSettled } from '../cluster/node-subcommand.ts';
 import type { WindowsErrorCode } from '../errors.ts';
-import type { Answer, ProgramCall, PromptLine } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import type { ProgramCall, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 
 /**
  * Cluster service startup switches and their Windows Server 2003 abbreviations (Q-41 to Q-45). A `list`
@@ -28,13 +28,14 @@ const switches: Readonly<Record<string, 'alone' | 'list' | 'number'>> = {
 };
 
 /** Formats an error as net.exe does. System errors get a heading, and NET errors refer to NET HELPMSG. */
-export function netError(code: WindowsErrorCode, ...params: readonly PromptLine[]): Answer {
-  return printed([...netErrorLines(code), ...params], code);
+export function netError(code: WindowsErrorCode, ...params: readonly PromptLine[]): ProgramResponse {
+  return outputResponse([...netErrorLines(code), ...params], code);
 }
 
 function netErrorLines(code: WindowsErrorCode): readonly PromptLine[] {
-  if (code >= 2100 && code < 4000) return [say(`error.e${code}`), blank, say('net.moreHelp', { code })];
-  return [say('error.netHeading', { code }), blank, say(`error.e${code}`)];
+  if (code >= 2100 && code < 4000)
+    return [messageLine(`error.e${code}`), blankLine, messageLine('net.moreHelp', { code })];
+  return [messageLine('error.netHeading', { code }), blankLine, messageLine(`error.e${code}`)];
 }
 
 /** Maps errors to the codes that net.exe uses when a service is already running, not running or disabled. */
@@ -45,54 +46,54 @@ function netCode(code: WindowsErrorCode): WindowsErrorCode {
 }
 
 const isClusterService = (word: string | undefined): boolean =>
-  ['clussvc', 'cluster service'].includes(bare(word ?? '').toLowerCase());
+  ['clussvc', 'cluster service'].includes(stripQuotes(word ?? '').toLowerCase());
 
 /** Simulates `net start clussvc [/switch]`. */
-export function startService(call: ProgramCall, words: readonly string[]): Answer {
+export function startService(call: ProgramCall, args: readonly string[]): ProgramResponse {
   const { world, at } = call;
-  const [service, ...rest] = words;
+  const [service, ...rest] = args;
   if (!isClusterService(service)) return otherService(service, 2182);
-  const read = readSwitches(rest);
+  const read = parseSwitches(rest);
   if (read === null) return netError(3506);
-  const node = nodeNamed(world, at.node);
+  const node = findNodeByName(world, at.node);
   if (node === undefined) return netError(1058);
-  const settled = (now: World): boolean => serviceSettled(now, node);
-  return deed({
+  const settled = (now: World): boolean => isClusterServiceSettled(now, node);
+  return commandResponse({
     commands: [{ type: 'startClusterService', node: node.name, ...(read === '' ? {} : { switches: read }) }],
-    opening: [say('net.starting')],
+    opening: [messageLine('net.starting')],
     wait: { timeoutMs: null, done: settled },
-    refusal: netErrorLines,
-    ownCode: netCode,
-    shows: (now) => {
-      if (!settled(now)) return [say('net.stillStarting')];
-      return isStarted(now, at.node) ? [say('net.startedWell')] : [];
+    formatError: netErrorLines,
+    mapErrorCode: netCode,
+    getOutput: (now) => {
+      if (!settled(now)) return [messageLine('net.stillStarting')];
+      return isStarted(now, at.node) ? [messageLine('net.startedWell')] : [];
     },
-    fails: (now) => (settled(now) && !isStarted(now, at.node) ? 1067 : null),
+    getFailureCode: (now) => (settled(now) && !isStarted(now, at.node) ? 1067 : null),
   });
 }
 
 /** Simulates `net stop clussvc`. */
-export function stopService(call: ProgramCall, words: readonly string[]): Answer {
+export function stopService(call: ProgramCall, args: readonly string[]): ProgramResponse {
   const { world, at } = call;
-  const [service, ...rest] = words;
+  const [service, ...rest] = args;
   if (!isClusterService(service)) return otherService(service, 1051);
   if (rest.some((word) => !/^\/y(es)?$/i.test(word))) return netError(3506);
-  const node = nodeNamed(world, at.node);
+  const node = findNodeByName(world, at.node);
   if (node === undefined || !node.clusterMember) return netError(3521);
-  const settled = (now: World): boolean => serviceSettled(now, node);
-  return deed({
+  const settled = (now: World): boolean => isClusterServiceSettled(now, node);
+  return commandResponse({
     commands: [{ type: 'stopClusterService', node: node.name }],
-    opening: [say('net.stopping')],
+    opening: [messageLine('net.stopping')],
     wait: { timeoutMs: null, done: settled },
-    refusal: netErrorLines,
-    ownCode: netCode,
-    shows: (now) => [say(settled(now) ? 'net.stoppedWell' : 'net.stillStopping')],
+    formatError: netErrorLines,
+    mapErrorCode: netCode,
+    getOutput: (now) => [messageLine(settled(now) ? 'net.stoppedWell' : 'net.stillStopping')],
   });
 }
 
 function isStarted(world: World, name: string): boolean {
-  const node = nodeNamed(world, name);
-  const path = node === undefined ? '' : chartPath(world, `clussvc:${node.id}`);
+  const node = findNodeByName(world, name);
+  const path = node === undefined ? '' : chartStatePath(world, `clussvc:${node.id}`);
   return !['stopped', 'waitingForRestart', ''].includes(path);
 }
 
@@ -100,7 +101,7 @@ function isStarted(world: World, name: string): boolean {
  * Handles services other than the Cluster service. They are always running and cannot be stopped, because
  * other services depend on them (C-13).
  */
-function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): Answer {
+function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): ProgramResponse {
   const known = [
     'rpcss',
     'eventlog',
@@ -110,16 +111,16 @@ function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): A
     'workstation',
     'netlogon',
   ];
-  return known.includes(bare(typed ?? '').toLowerCase()) ? netError(whenKnown) : netError(2185);
+  return known.includes(stripQuotes(typed ?? '').toLowerCase()) ? netError(whenKnown) : netError(2185);
 }
 
 /**
  * Normalizes startup switches to a form such as `/forcequorum NODE1,NODE2`. Returns null if any switch is
  * invalid.
  */
-function readSwitches(words: readonly string[]): string | null {
-  const parts = words
-    .map(bare)
+function parseSwitches(args: readonly string[]): string | null {
+  const parts = args
+    .map(stripQuotes)
     .flatMap((word) => word.split(/[:=]/))
     .filter((part) => part !== '');
   const read: string[] = [];

@@ -1,15 +1,15 @@
-import { isActive, nodeNamed } from '#domain';
-import { blank, printed, raw, say } from '../answers.ts';
-import { type WindowsErrorCode, windowsErrors } from '../errors.ts';
-import type { Answer, Program, ProgramCall } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
-import { echoTo, resolve } from './hosts.ts';
-import { localGroup } from './net-local-group.ts';
+import { findNodeByName, isClusterServiceActive } from '#domain';
+import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
+import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
+import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
+import { resolveHostName, sendEchoRequest } from './hosts.ts';
+import { netLocalGroup } from './net-local-group.ts';
 import { netError, startService, stopService } from './net-service.ts';
 import { netTime } from './time.ts';
 
 /** Services that run on every server. */
-const usualServices = [
+const standardServices = [
   'COM+ Event System',
   'Computer Browser',
   'DNS Client',
@@ -24,60 +24,68 @@ const usualServices = [
 const exchangeServices = ['Microsoft Exchange System Attendant', 'Microsoft Exchange Information Store'];
 
 /** The supported net.exe subcommands. */
-const parts: Readonly<Record<string, (call: ProgramCall, words: readonly string[]) => Answer>> = {
-  start: (call, words) => (words.length === 0 ? started(call) : startService(call, words)),
+const subcommands: Readonly<
+  Record<string, (call: ProgramCall, words: readonly string[]) => ProgramResponse>
+> = {
+  start: (call, words) => (words.length === 0 ? listStartedServices(call) : startService(call, words)),
   stop: (call, words) => stopService(call, words),
-  localgroup: (call, words) => localGroup(call, words),
-  use: (call, words) => use(call, words),
+  localgroup: (call, words) => netLocalGroup(call, words),
+  use: (call, words) => netUse(call, words),
   time: (call, words) => netTime(call, words),
   helpmsg: (_, words) => helpMessage(words),
-  help: () => printed([say('help.net')]),
+  help: () => outputResponse([messageLine('help.net')]),
 };
 
 /** Simulates `net start`, `net stop`, `net use`, `net localgroup`, `net time` and `net helpmsg`. */
-export const net: Program = (call) => {
-  const [part = '', ...words] = call.words;
-  const known = Object.hasOwn(parts, part.toLowerCase()) ? parts[part.toLowerCase()] : undefined;
-  const asks = words.some((word) => /^[-/](\?|help)$/i.test(word));
-  if (known === undefined || asks) return printed([say('help.net')], part === '' || !asks ? 1 : 0);
+export const netProgram: Program = (call) => {
+  const [subcommand = '', ...words] = call.words;
+  const known = Object.hasOwn(subcommands, subcommand.toLowerCase())
+    ? subcommands[subcommand.toLowerCase()]
+    : undefined;
+  const isHelpRequest = words.some((word) => /^[-/](\?|help)$/i.test(word));
+  if (known === undefined || isHelpRequest)
+    return outputResponse([messageLine('help.net')], subcommand === '' || !isHelpRequest ? 1 : 0);
   return known(call, words);
 };
 
-function started({ world, at }: ProgramCall): Answer {
-  const node = nodeNamed(world, at.node);
+function listStartedServices({ world, at }: ProgramCall): ProgramResponse {
+  const node = findNodeByName(world, at.node);
   if (node === undefined) return netError(53);
   const services = [
-    ...usualServices.filter((name) => name !== 'Net Logon' || node.domain !== null),
-    ...(isActive(world, node.id) ? ['Cluster Service'] : []),
-    ...(isActive(world, node.id) && node.exchange !== null ? exchangeServices.slice(0, 1) : []),
+    ...standardServices.filter((name) => name !== 'Net Logon' || node.domain !== null),
+    ...(isClusterServiceActive(world, node.id) ? ['Cluster Service'] : []),
+    ...(isClusterServiceActive(world, node.id) && node.exchange !== null ? exchangeServices.slice(0, 1) : []),
   ].toSorted();
-  return printed([
-    say('net.started'),
-    blank,
-    ...services.map((name) => raw(`   ${name}`)),
-    blank,
-    say('net.done'),
+  return outputResponse([
+    messageLine('net.started'),
+    blankLine,
+    ...services.map((name) => rawLine(`   ${name}`)),
+    blankLine,
+    messageLine('net.done'),
   ]);
 }
 
 /** The simulated `net use` only checks that the share is reachable. It does not store a mapping. */
-function use({ world, at }: ProgramCall, words: readonly string[]): Answer {
-  const plain = words.map(bare);
-  if (plain.length === 0) return printed([say('net.noEntries')]);
+function netUse({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
+  const plain = words.map(stripQuotes);
+  if (plain.length === 0) return outputResponse([messageLine('net.noEntries')]);
   if (plain.some((word) => /^\/d(elete)?$/i.test(word))) return netError(2250);
   const share = plain.find((word) => word.startsWith('\\\\'));
   const parsed = /^\\\\([^\\]+)\\([^\\]+)$/.exec(share ?? '');
-  if (parsed === null) return share === undefined ? printed([say('help.net')], 1) : netError(67);
-  const node = nodeNamed(world, at.node);
+  if (parsed === null)
+    return share === undefined ? outputResponse([messageLine('help.net')], 1) : netError(67);
+  const node = findNodeByName(world, at.node);
   const [, host = '', name = ''] = parsed;
-  const address = node === undefined ? null : resolve(world, node, host);
-  if (node === undefined || address === null || echoTo(world, node, address) !== 'replies')
+  const address = node === undefined ? null : resolveHostName(world, node, host);
+  if (node === undefined || address === null || sendEchoRequest(world, node, address) !== 'replies')
     return netError(53);
-  return /^(ipc\$|admin\$|[a-z]\$|netlogon|sysvol)$/i.test(name) ? printed([say('net.done')]) : netError(67);
+  return /^(ipc\$|admin\$|[a-z]\$|netlogon|sysvol)$/i.test(name)
+    ? outputResponse([messageLine('net.done')])
+    : netError(67);
 }
 
-function helpMessage(words: readonly string[]): Answer {
+function helpMessage(words: readonly string[]): ProgramResponse {
   const code = Number(words[0]);
-  const known = windowsErrors.find((one): one is WindowsErrorCode => one === code);
-  return known === undefined ? netError(2351) : printed([blank, say(`error.e${known}`)]);
+  const known = windowsErrorCodes.find((one): one is WindowsErrorCode => one === code);
+  return known === undefined ? netError(2351) : outputResponse([blankLine, messageLine(`error.e${known}`)]);
 }

@@ -1,34 +1,34 @@
 import { clusterProgram } from '../cluster/cluster-program.ts';
 import type { Program } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import { stripQuotes } from '../tokens.ts';
 import { chkdsk } from './chkdsk.ts';
-import { convert } from './convert.ts';
+import { convertProgram } from './convert.ts';
 import { ipconfig } from './ipconfig.ts';
 import { iscsicli } from './iscsicli.ts';
 import { mountvol } from './mountvol.ts';
 import { nbtstat } from './nbtstat.ts';
-import { net } from './net.ts';
+import { netProgram } from './net.ts';
 import { nlb } from './nlb.ts';
 import { ntbackup } from './ntbackup.ts';
 import { ping } from './ping.ts';
-import { reg } from './reg.ts';
-import { sc } from './sc.ts';
-import { setup } from './setup.ts';
-import { changeDrive, shellWords } from './shell-words.ts';
+import { regProgram } from './reg.ts';
+import { scProgram } from './sc.ts';
+import { exchangeSetupProgram } from './setup.ts';
+import { changeDrive, shellBuiltins } from './shell-builtins.ts';
 import { shutdown } from './shutdown.ts';
 import { systeminfo } from './systeminfo.ts';
-import { find, more, typeFile } from './text-files.ts';
-import { time, w32tm } from './time.ts';
+import { findProgram, moreProgram, typeProgram } from './text-files.ts';
+import { timeProgram, w32tm } from './time.ts';
 
 const letters = [...'abcdefghijklmnopqrstuvwxyz'];
 
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programs: Readonly<Record<string, Program>> = {
-  ...shellWords,
+  ...shellBuiltins,
   ...Object.fromEntries(letters.map((letter) => [`${letter}:`, changeDrive(letter.toUpperCase())])),
   cluster: clusterProgram,
-  net,
-  net1: net,
+  net: netProgram,
+  net1: netProgram,
   ntbackup,
   ping,
   ipconfig,
@@ -37,21 +37,21 @@ export const programs: Readonly<Record<string, Program>> = {
   nlb,
   wlbs: nlb,
   chkdsk,
-  convert,
+  convert: convertProgram,
   mountvol,
-  reg,
-  sc,
-  setup,
+  reg: regProgram,
+  sc: scProgram,
+  setup: exchangeSetupProgram,
   shutdown,
   systeminfo,
-  time,
+  time: timeProgram,
   w32tm,
-  type: typeFile,
-  find,
-  more,
+  type: typeProgram,
+  find: findProgram,
+  more: moreProgram,
 };
 
 /** The program names that tab completion offers. */
 export const programNames: readonly string[] = Object.keys(programs).filter((name) =>
-  /^[a-z]+$/.test(bare(name)),
+  /^[a-z]+$/.test(stripQuotes(name)),
 );

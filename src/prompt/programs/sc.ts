@@ -1,7 +1,7 @@
-import { nodeNamed, protocolServices, sameName } from '#domain';
-import { blank, deed, printed, say } from '../answers.ts';
+import { findNodeByName, protocolServices, sameName } from '#domain';
 import type { Program } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 
 /** Maps sc.exe keywords to service startup types. */
 const startTypes: Readonly<Record<string, 'automatic' | 'manual' | 'disabled'>> = {
@@ -14,22 +14,26 @@ const startTypes: Readonly<Record<string, 'automatic' | 'manual' | 'disabled'>> 
  * Simulates `sc config POP3Svc start= demand`, which sets a service's startup type (E-23). The space after
  * the equals sign is required.
  */
-export const sc: Program = ({ world, at, words }) => {
-  const [verb = '', typed = '', option = '', value = '', ...more] = words.map(bare);
-  const usage = [say('help.sc')];
-  if (verb === '' || verb === '/?') return printed(usage);
+export const scProgram: Program = ({ world, at, words }) => {
+  const [verb = '', typed = '', option = '', value = '', ...more] = words.map(stripQuotes);
+  const usage = [messageLine('help.sc')];
+  if (verb === '' || verb === '/?') return outputResponse(usage);
   const startType = Object.hasOwn(startTypes, value.toLowerCase())
     ? startTypes[value.toLowerCase()]
     : undefined;
   if (verb.toLowerCase() !== 'config' || option.toLowerCase() !== 'start=' || more.length > 0)
-    return printed(usage, 87);
-  if (startType === undefined) return printed([say('sc.badStart', { word: value }), blank, ...usage], 87);
+    return outputResponse(usage, 87);
+  if (startType === undefined)
+    return outputResponse([messageLine('sc.badStart', { word: value }), blankLine, ...usage], 87);
   const service = protocolServices.find((name) => sameName(name, typed));
-  const isThere = nodeNamed(world, at.node)?.exchange != null;
-  if (service === undefined || !isThere)
-    return printed([say('sc.openFailed', { code: 1060 }), blank, say('error.e1060')], 1060);
-  return deed({
+  const hasExchange = findNodeByName(world, at.node)?.exchange != null;
+  if (service === undefined || !hasExchange)
+    return outputResponse(
+      [messageLine('sc.openFailed', { code: 1060 }), blankLine, messageLine('error.e1060')],
+      1060,
+    );
+  return commandResponse({
     commands: [{ type: 'setServiceStartType', node: at.node, service, startType }],
-    shows: () => [say('sc.done')],
+    getOutput: () => [messageLine('sc.done')],
   });
 };

@@ -1,8 +1,14 @@
-import { blank, deed, printed, say, systemError } from '../answers.ts';
-import type { Answer, Program, ProgramCall } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
-import { answerFileAt } from './answer-files.ts';
-import { fullPath } from './folders.ts';
+import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
+import {
+  blankLine,
+  commandResponse,
+  messageLine,
+  outputResponse,
+  systemErrorResponse,
+} from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
+import { findAnswerFile } from './answer-files.ts';
+import { resolveWindowsPath } from './folders.ts';
 
 /** Maps Exchange Setup's preparation switches to engine commands (E-39b). */
 const preparations: Readonly<Record<string, 'prepareForest' | 'prepareDomain'>> = {
@@ -14,7 +20,7 @@ const preparations: Readonly<Record<string, 'prepareForest' | 'prepareDomain'>> 
  * The Setup defaults that are written to an answer file: both components, at the same path on every node
  * (E-3).
  */
-const typical = {
+const setupDefaults = {
   components: ['messaging' as const, 'systemManagement' as const],
   path: 'C:\\Program Files\\Exchsrvr',
 };
@@ -23,50 +29,56 @@ const typical = {
  * Handles `setup /CreateUnattend:FILE`, which writes the defaults to an answer file without installing
  * anything.
  */
-function record({ at }: ProgramCall, typed: string): Answer {
-  const file = fullPath(at, typed);
-  const { components, path } = typical;
-  return deed({
+function createAnswerFile({ at }: ProgramCall, typed: string): ProgramResponse {
+  const file = resolveWindowsPath(at, typed);
+  const { components, path } = setupDefaults;
+  return commandResponse({
     commands: [{ type: 'recordSetup', node: at.node, file, components: [...components], path }],
-    shows: () => [say('setup.recorded', { file })],
+    getOutput: () => [messageLine('setup.recorded', { file })],
   });
 }
 
 /** Handles `setup /UnattendFile:FILE`, which performs an unattended installation. */
-function unattended({ world, at }: ProgramCall, typed: string): Answer {
-  const answers = answerFileAt(world, at, typed);
-  if (answers === undefined) return systemError(2, say('setup.noAnswers', { file: typed }));
+function installUnattended({ world, at }: ProgramCall, typed: string): ProgramResponse {
+  const answers = findAnswerFile(world, at, typed);
+  if (answers === undefined) return systemErrorResponse(2, messageLine('setup.noAnswers', { file: typed }));
   const { components, path } = answers;
-  return deed({
+  return commandResponse({
     commands: [{ type: 'installExchange', node: at.node, components: [...components], path }],
-    shows: () => [say('setup.begun', { node: at.node })],
+    getOutput: () => [messageLine('setup.begun', { node: at.node })],
   });
 }
 
 /** Switches that take a file name after a colon. */
-const withFile: Readonly<Record<string, (call: ProgramCall, file: string) => Answer>> = {
-  createunattend: record,
-  unattendfile: unattended,
+const fileSwitches: Readonly<Record<string, (call: ProgramCall, file: string) => ProgramResponse>> = {
+  createunattend: createAnswerFile,
+  unattendfile: installUnattended,
 };
 
 /**
  * Simulates Exchange Setup with `/ForestPrep`, `/DomainPrep`, `/CreateUnattend:FILE` or `/UnattendFile:FILE`.
  * Setup is a GUI program, so the prompt returns immediately.
  */
-export const setup: Program = (call) => {
+export const exchangeSetupProgram: Program = (call) => {
   const { at, words } = call;
-  const [word, ...more] = words.map(bare);
-  if (word === undefined) return printed([say('setup.window'), blank, say('help.setup')]);
-  if (/^[/-](\?|help)$/i.test(word)) return printed([say('help.setup')]);
+  const [word, ...more] = words.map(stripQuotes);
+  if (word === undefined)
+    return outputResponse([messageLine('setup.window'), blankLine, messageLine('help.setup')]);
+  if (/^[/-](\?|help)$/i.test(word)) return outputResponse([messageLine('help.setup')]);
   const [, option = '', file] = /^[/-]([a-z]+):(.+)$/i.exec(word) ?? [];
-  const deal = Object.hasOwn(withFile, option.toLowerCase()) ? withFile[option.toLowerCase()] : undefined;
-  if (deal !== undefined && file !== undefined && more.length === 0) return deal(call, file);
+  const handler = Object.hasOwn(fileSwitches, option.toLowerCase())
+    ? fileSwitches[option.toLowerCase()]
+    : undefined;
+  if (handler !== undefined && file !== undefined && more.length === 0) return handler(call, file);
   const name = /^[/-](.+)$/.exec(word)?.[1]?.toLowerCase() ?? '';
   const type = Object.hasOwn(preparations, name) ? preparations[name] : undefined;
   if (type === undefined || more.length > 0)
-    return printed([say('setup.badSwitch', { word: more[0] ?? word }), blank, say('help.setup')], 87);
-  return deed({
+    return outputResponse(
+      [messageLine('setup.badSwitch', { word: more[0] ?? word }), blankLine, messageLine('help.setup')],
+      87,
+    );
+  return commandResponse({
     commands: [{ type, node: at.node }],
-    shows: () => [say('setup.begun', { node: at.node })],
+    getOutput: () => [messageLine('setup.begun', { node: at.node })],
   });
 };

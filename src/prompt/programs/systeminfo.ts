@@ -1,24 +1,24 @@
-import { nodeNamed } from '#domain';
-import { blank, printed, raw, say } from '../answers.ts';
+import { findNodeByName } from '#domain';
 import type { Program, PromptLine, PromptText } from '../prompt-types.ts';
-import type { PromptKey } from '../text-keys.ts';
+import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
+import type { PromptMessageKey } from '../text-keys.ts';
 
-const row = (label: PromptKey, value: PromptText): PromptLine => ({ kind: 'field', label, value });
+const row = (label: PromptMessageKey, value: PromptText): PromptLine => ({ kind: 'field', label, value });
 
 /** Simulates `systeminfo`, which prints the host name, Windows edition, service pack and domain. */
 export const systeminfo: Program = ({ world, at, words }) => {
-  const node = nodeNamed(world, at.node);
-  if (node === undefined || node.edition === 'none') return printed([], 1);
-  if (words.length > 0) return printed([say('help.systeminfo')], words[0] === '/?' ? 0 : 1);
+  const node = findNodeByName(world, at.node);
+  if (node === undefined || node.edition === 'none') return outputResponse([], 1);
+  if (words.length > 0) return outputResponse([messageLine('help.systeminfo')], words[0] === '/?' ? 0 : 1);
   const version =
     node.servicePack === undefined
-      ? raw('5.2.3790 Build 3790')
-      : say('systeminfo.version', { pack: node.servicePack });
-  return printed([
-    blank,
-    row('systeminfo.host', raw(node.name)),
-    row('systeminfo.system', say(`systeminfo.edition.${node.edition}`)),
+      ? rawLine('5.2.3790 Build 3790')
+      : messageLine('systeminfo.version', { pack: node.servicePack });
+  return outputResponse([
+    blankLine,
+    row('systeminfo.host', rawLine(node.name)),
+    row('systeminfo.system', messageLine(`systeminfo.edition.${node.edition}`)),
     row('systeminfo.versionLabel', version),
-    row('systeminfo.domain', raw(node.domain ?? node.workgroup ?? 'WORKGROUP')),
+    row('systeminfo.domain', rawLine(node.domain ?? node.workgroup ?? 'WORKGROUP')),
   ]);
 };

@@ -1,7 +1,13 @@
-import { clockOffset, nodeNamed, secondsAhead, secondsOfDay, type World } from '#domain';
-import { blank, deed, printed, raw, say } from '../answers.ts';
-import type { Answer, Program, ProgramCall } from '../prompt-types.ts';
-import { bare } from '../tokens.ts';
+import {
+  clockOffset,
+  findNodeByName,
+  parseTimeOfDaySeconds,
+  secondsAheadOfDomain,
+  type World,
+} from '#domain';
+import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
+import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
 import { netError } from './net-service.ts';
 
 const daySeconds = 86_400;
@@ -16,16 +22,17 @@ function timeOfDay(atMs: number): string {
 const domainTime = (world: World): number => world.startsAtMs + world.now;
 
 /** Simulates `time`, which displays or sets the server's clock. */
-export const time: Program = ({ world, at, words }) => {
-  const node = nodeNamed(world, at.node);
-  if (node === undefined) return printed([], 1);
-  const typed = words.map(bare).filter((word) => !/^\/t$/i.test(word));
-  const [wanted] = typed;
-  if (wanted === undefined) return printed([raw(timeOfDay(domainTime(world) + clockOffset(node)))]);
-  const seconds = typed.length > 1 ? null : secondsOfDay(wanted);
-  if (seconds === null) return printed([say('time.invalid')], 1);
-  return deed({
-    commands: [{ type: 'setClock', node: node.name, aheadSeconds: secondsAhead(world, seconds) }],
+export const timeProgram: Program = ({ world, at, words }) => {
+  const node = findNodeByName(world, at.node);
+  if (node === undefined) return outputResponse([], 1);
+  const typed = words.map(stripQuotes).filter((word) => !/^\/t$/i.test(word));
+  const [newTime] = typed;
+  if (newTime === undefined)
+    return outputResponse([rawLine(timeOfDay(domainTime(world) + clockOffset(node)))]);
+  const seconds = typed.length > 1 ? null : parseTimeOfDaySeconds(newTime);
+  if (seconds === null) return outputResponse([messageLine('time.invalid')], 1);
+  return commandResponse({
+    commands: [{ type: 'setClock', node: node.name, aheadSeconds: secondsAheadOfDomain(world, seconds) }],
     tellsWarnings: true,
   });
 };
@@ -34,37 +41,37 @@ export const time: Program = ({ world, at, words }) => {
  * Simulates `net time [\\computer | /domain] [/set] [/y]`, which displays the domain controller's time or
  * synchronizes with it.
  */
-export function netTime({ world, at }: ProgramCall, words: readonly string[]): Answer {
-  const node = nodeNamed(world, at.node);
+export function netTime({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
+  const node = findNodeByName(world, at.node);
   const controller = world.entities.device[world.directory.controller]?.name ?? '';
-  const plain = words.map((word) => bare(word).toLowerCase());
-  const host = plain.find((word) => word.startsWith('\\\\'))?.slice(2);
-  const sets = plain.includes('/set');
-  const strange = plain.find((word) => !/^(\\\\.+|\/set|\/y|\/yes|\/domain(:.+)?)$/.test(word));
-  if (node === undefined || strange !== undefined) return printed([say('help.netTime')], 1);
+  const args = words.map((word) => stripQuotes(word).toLowerCase());
+  const host = args.find((word) => word.startsWith('\\\\'))?.slice(2);
+  const sets = args.includes('/set');
+  const invalidArg = args.find((word) => !/^(\\\\.+|\/set|\/y|\/yes|\/domain(:.+)?)$/.test(word));
+  if (node === undefined || invalidArg !== undefined) return outputResponse([messageLine('help.netTime')], 1);
   if (host !== undefined && host !== controller.toLowerCase() && host !== world.directory.controllerAddress)
     return netError(53);
-  const current = say('netTime.current', { host: controller, time: timeOfDay(domainTime(world)) });
-  if (!sets) return printed([current, blank, say('net.done')]);
-  return deed({
+  const current = messageLine('netTime.current', { host: controller, time: timeOfDay(domainTime(world)) });
+  if (!sets) return outputResponse([current, blankLine, messageLine('net.done')]);
+  return commandResponse({
     commands: [
       { type: 'synchronizeClock', node: node.name, source: host === undefined ? 'domain' : 'controller' },
     ],
     opening: [current],
-    shows: () => [blank, say('net.done')],
+    getOutput: () => [blankLine, messageLine('net.done')],
   });
 }
 
 /** Simulates `w32tm /resync`, which immediately synchronizes the clock with the domain. */
 export const w32tm: Program = ({ world, at, words }) => {
-  const node = nodeNamed(world, at.node);
-  const [what = ''] = words.map((word) => bare(word).toLowerCase());
-  if (node === undefined || !/^[-/]resync$/.test(what))
-    return printed([say('help.w32tm')], what === '/?' ? 0 : 1);
-  return deed({
+  const node = findNodeByName(world, at.node);
+  const [option = ''] = words.map((word) => stripQuotes(word).toLowerCase());
+  if (node === undefined || !/^[-/]resync$/.test(option))
+    return outputResponse([messageLine('help.w32tm')], option === '/?' ? 0 : 1);
+  return commandResponse({
     commands: [{ type: 'synchronizeClock', node: node.name, source: 'domain' }],
-    opening: [say('w32tm.sending')],
-    shows: () => [say('w32tm.done')],
-    refusal: () => [say('w32tm.noData')],
+    opening: [messageLine('w32tm.sending')],
+    getOutput: () => [messageLine('w32tm.done')],
+    formatError: () => [messageLine('w32tm.noData')],
   });
 };

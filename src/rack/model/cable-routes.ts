@@ -1,5 +1,5 @@
 import type { CableId, CableKind } from '#domain';
-import { type PlacedPort, type RoomLayout, rackMeasures } from './layout.ts';
+import { type PlacedPort, type RoomLayout, rackDimensions } from './layout.ts';
 import type { CableView, RackViewModel } from './view-model.ts';
 
 /** A point in room coordinates (mm). */
@@ -26,7 +26,7 @@ export const cableThickness: Readonly<Record<CableKind, number>> = {
 
 type Channel = 'left' | 'right';
 
-interface Plan {
+interface RoutePlan {
   readonly cable: CableView;
   readonly ends: readonly [PlacedPort, PlacedPort];
   readonly channel: Channel;
@@ -42,8 +42,8 @@ interface Span {
 
 const LANE_PITCH = 6.4;
 const STRIP_PITCH = 6.4;
-const LANE_ROOM = 32;
-const CORNER = 14;
+const LANES_WIDTH = 32;
+const CORNER_RADIUS = 14;
 /** Line segments per bend. This is enough for a bend to look smooth at maximum zoom. */
 const BEND_STEPS = 14;
 
@@ -55,11 +55,11 @@ const BEND_STEPS = 14;
 export function routeCables(viewModel: RackViewModel, layout: RoomLayout): readonly CableRoute[] {
   const plans = viewModel.cables
     .toSorted((a, b) => (a.id < b.id ? -1 : 1))
-    .flatMap((cable): Plan[] => {
+    .flatMap((cable): RoutePlan[] => {
       const from = layout.ports.get(cable.from);
       const to = layout.ports.get(cable.to);
       if (from === undefined || to === undefined) return [];
-      return [{ cable, ends: [from, to], channel: channelOf(cable, from, to, layout) }];
+      return [{ cable, ends: [from, to], channel: chooseChannel(cable, from, to, layout) }];
     });
   const lanes = assignLanes(plans, layout);
   const strips = assignStrips(plans, lanes);
@@ -67,16 +67,16 @@ export function routeCables(viewModel: RackViewModel, layout: RoomLayout): reado
   return plans.map((plan) => ({
     cable: plan.cable.id,
     cableKind: plan.cable.cableKind,
-    points: roundCorners(cornersOf(plan, lanes, strips, trays.get(plan.cable.id) ?? 0)),
+    points: roundCorners(getCorners(plan, lanes, strips, trays.get(plan.cable.id) ?? 0)),
   }));
 }
 
 /** Returns a sagging curve between two points, used to draw the cable that is being dragged. */
-export function hangingCurve(from: Point, to: Point, pieces = 24): readonly Point[] {
+export function createHangingCurve(from: Point, to: Point, segments = 24): readonly Point[] {
   const distance = Math.hypot(to.x - from.x, to.y - from.y);
   const sag = Math.min(150, 24 + distance * 0.28);
-  return Array.from({ length: pieces + 1 }, (_, index) => {
-    const t = index / pieces;
+  return Array.from({ length: segments + 1 }, (_, index) => {
+    const t = index / segments;
     return { x: from.x + (to.x - from.x) * t, y: from.y + (to.y - from.y) * t + 4 * sag * t * (1 - t) };
   });
 }
@@ -85,7 +85,7 @@ export function hangingCurve(from: Point, to: Point, pieces = 24): readonly Poin
  * Routes network cables on the left and storage cables on the right. The second power supply's cable also
  * runs on the right, to keep the power feeds apart.
  */
-function channelOf(cable: CableView, from: PlacedPort, to: PlacedPort, layout: RoomLayout): Channel {
+function chooseChannel(cable: CableView, from: PlacedPort, to: PlacedPort, layout: RoomLayout): Channel {
   if (cable.cableKind === 'fc' || cable.cableKind === 'scsi') return 'right';
   if (cable.cableKind !== 'power') return 'left';
   const inlet = /\/psu/.test(from.id) ? from : to;
@@ -94,18 +94,18 @@ function channelOf(cable: CableView, from: PlacedPort, to: PlacedPort, layout: R
   return inlet.id.endsWith('/psu2') || farRight ? 'right' : 'left';
 }
 
-function crossesRacks(plan: Plan): boolean {
+function crossesRacks(plan: RoutePlan): boolean {
   return plan.ends[0].rack !== plan.ends[1].rack;
 }
 
-const laneKey = (plan: Plan, end: PlacedPort): string => `${plan.cable.id}|${end.rack}`;
-const stripKey = (plan: Plan, end: PlacedPort): string => `${plan.cable.id}|${end.id}`;
+const laneKey = (plan: RoutePlan, end: PlacedPort): string => `${plan.cable.id}|${end.rack}`;
+const stripKey = (plan: RoutePlan, end: PlacedPort): string => `${plan.cable.id}|${end.id}`;
 
 /**
  * Returns the x coordinate of each lane, keyed by cable and rack. The longest spans are outermost, and spans
  * that do not overlap share a lane.
  */
-function assignLanes(plans: readonly Plan[], layout: RoomLayout): ReadonlyMap<string, number> {
+function assignLanes(plans: readonly RoutePlan[], layout: RoomLayout): ReadonlyMap<string, number> {
   const spans = plans.flatMap((plan): Span[] => {
     const [a, b] = plan.ends;
     const group = (end: PlacedPort) => `${end.rack}|${plan.channel}`;
@@ -122,7 +122,7 @@ function assignLanes(plans: readonly Plan[], layout: RoomLayout): ReadonlyMap<st
     return plan.ends.map((end) => ({
       key: laneKey(plan, end),
       group: group(end),
-      top: rackMeasures.trayY,
+      top: rackDimensions.trayY,
       bottom: end.laneY,
     }));
   });
@@ -132,8 +132,8 @@ function assignLanes(plans: readonly Plan[], layout: RoomLayout): ReadonlyMap<st
     const rack = layout.racks.find((each) => each.id === rackId);
     if (rack === undefined) continue;
     const lanes = packLanes(spans.filter((span) => span.group === group));
-    const pitch = Math.min(LANE_PITCH, LANE_ROOM / Math.max(1, lanes.length - 1));
-    const outer = rackMeasures.channelX + 8;
+    const pitch = Math.min(LANE_PITCH, LANES_WIDTH / Math.max(1, lanes.length - 1));
+    const outer = rackDimensions.channelX + 8;
     lanes.forEach((lane, index) => {
       const inset = outer + index * pitch;
       for (const span of lane)
@@ -159,7 +159,7 @@ function packLanes(spans: readonly Span[]): readonly (readonly Span[])[] {
 }
 
 /** A horizontal cable run below a device, from the port to the side channel. */
-interface Stretch {
+interface HorizontalRun {
   readonly key: string;
   readonly end: PlacedPort;
   readonly channel: Channel;
@@ -172,49 +172,49 @@ interface Stretch {
  * the same side never cross. A run to the right is moved below any run to the left that it would overlap.
  */
 function assignStrips(
-  plans: readonly Plan[],
+  plans: readonly RoutePlan[],
   lanes: ReadonlyMap<string, number>,
 ): ReadonlyMap<string, number> {
-  const strips = new Map<string, Stretch[]>();
+  const strips = new Map<string, HorizontalRun[]>();
   for (const plan of plans) {
     for (const end of plan.ends) {
       const laneX = lanes.get(laneKey(plan, end)) ?? end.cx;
       const strip = `${end.device}|${end.laneY}`;
-      const stretch = {
+      const run = {
         key: stripKey(plan, end),
         end,
         channel: plan.channel,
         left: Math.min(laneX, end.cx),
         right: Math.max(laneX, end.cx),
       };
-      strips.set(strip, [...(strips.get(strip) ?? []), stretch]);
+      strips.set(strip, [...(strips.get(strip) ?? []), run]);
     }
   }
   return new Map([...strips.values()].flatMap(heightsInStrip));
 }
 
-function heightsInStrip(stretches: readonly Stretch[]): readonly (readonly [string, number])[] {
-  const nearestFirst = (channel: Channel): readonly Stretch[] =>
-    stretches
-      .filter((stretch) => stretch.channel === channel)
+function heightsInStrip(runs: readonly HorizontalRun[]): readonly (readonly [string, number])[] {
+  const nearestFirst = (channel: Channel): readonly HorizontalRun[] =>
+    runs
+      .filter((run) => run.channel === channel)
       .toSorted((a, b) => a.right - a.left - (b.right - b.left) || (a.key < b.key ? -1 : 1));
-  const levels = new Map<Stretch, number>();
+  const levels = new Map<HorizontalRun, number>();
   const lefts = nearestFirst('left');
-  for (const [level, stretch] of lefts.entries()) levels.set(stretch, level);
+  for (const [level, run] of lefts.entries()) levels.set(run, level);
   let level = -1;
-  for (const stretch of nearestFirst('right')) {
+  for (const run of nearestFirst('right')) {
     level += 1;
-    while (lefts.some((other, index) => index === level && other.right > stretch.left)) level += 1;
-    levels.set(stretch, level);
+    while (lefts.some((other, index) => index === level && other.right > run.left)) level += 1;
+    levels.set(run, level);
   }
   const deepest = Math.max(1, ...levels.values());
-  const room = stretches[0]?.end.laneRoom ?? 0;
+  const room = runs[0]?.end.laneRoom ?? 0;
   const pitch = Math.min(STRIP_PITCH, room / deepest);
-  return [...levels].map(([stretch, depth]) => [stretch.key, stretch.end.laneY + depth * pitch]);
+  return [...levels].map(([run, depth]) => [run.key, run.end.laneY + depth * pitch]);
 }
 
-function cornersOf(
-  plan: Plan,
+function getCorners(
+  plan: RoutePlan,
   lanes: ReadonlyMap<string, number>,
   strips: ReadonlyMap<string, number>,
   trayIndex: number,
@@ -232,7 +232,7 @@ function cornersOf(
   const out = leave(a);
   const back = leave(b).reverse();
   if (!crossesRacks(plan)) return [...out, ...back];
-  const trayY = rackMeasures.trayY - 6 + (trayIndex % 5) * 3.2;
+  const trayY = rackDimensions.trayY - 6 + (trayIndex % 5) * 3.2;
   const up = { x: out[2]?.x ?? a.cx, y: trayY };
   const down = { x: back[0]?.x ?? b.cx, y: trayY };
   return [...out, up, down, ...back];
@@ -248,10 +248,10 @@ function roundCorners(corners: readonly Point[]): readonly Point[] {
       points.push(corner);
       return;
     }
-    const radius = Math.min(CORNER, distance(before, corner) * 0.48, distance(corner, after) * 0.48);
+    const radius = Math.min(CORNER_RADIUS, distance(before, corner) * 0.48, distance(corner, after) * 0.48);
     const start = towards(corner, before, radius);
     const end = towards(corner, after, radius);
-    addStretch(points, start);
+    addSegment(points, start);
     for (let step = 1; step <= BEND_STEPS; step += 1)
       points.push(bend(start, corner, end, step / BEND_STEPS));
   });
@@ -259,7 +259,7 @@ function roundCorners(corners: readonly Point[]): readonly Point[] {
 }
 
 /** Appends a segment. Long horizontal segments sag, and all others are straight. */
-function addStretch(points: Point[], to: Point): void {
+function addSegment(points: Point[], to: Point): void {
   const from = points.at(-1);
   const length = from === undefined ? 0 : distance(from, to);
   if (from === undefined || length < 60 || Math.abs(to.y - from.y) > length * 0.3) {

@@ -1,14 +1,14 @@
 import { assign, enqueueActions, setup } from 'xstate';
 import type { CableId, CableKind, DeviceId, PortId } from '#domain';
 import type { Point } from './cable-routes.ts';
-import type { RoomHit } from './layout.ts';
-import type { RackIntent, ShelfCable } from './view-model.ts';
+import type { HitTestResult } from './layout.ts';
+import type { RackIntent, SelectedCableKind } from './view-model.ts';
 
 /** The distance in CSS pixels that turns a press into a drag. Smaller movements are treated as jitter. */
 export const DRAG_THRESHOLD = 6;
 
 /** How long the power button must be held to force the power off, in wall-clock milliseconds. */
-export const HOLD_MS = 4_000;
+export const POWER_BUTTON_HOLD_MS = 4_000;
 
 /** A cable end that is plugged into a port. */
 export interface PluggedEnd {
@@ -18,18 +18,18 @@ export interface PluggedEnd {
 }
 
 /** Pointer events include their hit test result, so the state machine does not need the room layout. */
-interface PointerFacts {
-  readonly hit: RoomHit;
+interface PointerInfo {
+  readonly hit: HitTestResult;
   readonly at: Point;
 }
 
 /** Pointer input. `refusal` is the reason why the port under the pointer rejects the plug, or null. */
 export type GestureEvent =
-  | ({ readonly type: 'DOWN'; readonly plugged: PluggedEnd | null } & PointerFacts)
-  | ({ readonly type: 'MOVE' } & PointerFacts)
-  | ({ readonly type: 'UP'; readonly refusal: string | null } & PointerFacts)
+  | ({ readonly type: 'DOWN'; readonly plugged: PluggedEnd | null } & PointerInfo)
+  | ({ readonly type: 'MOVE' } & PointerInfo)
+  | ({ readonly type: 'UP'; readonly refusal: string | null } & PointerInfo)
   | { readonly type: 'CANCEL' }
-  | { readonly type: 'SHELF'; readonly cable: ShelfCable };
+  | { readonly type: 'SHELF'; readonly cable: SelectedCableKind };
 
 /** An event that the gesture machine emits. */
 export type GestureOutput =
@@ -38,20 +38,20 @@ export type GestureOutput =
 
 /** The state of a cabling gesture, including the fixed end, the unplugged end and the pointer position. */
 export interface GestureContext {
-  readonly shelf: ShelfCable;
+  readonly shelf: SelectedCableKind;
   readonly origin: Point;
-  readonly pressed: RoomHit;
+  readonly pressed: HitTestResult;
   readonly fixedPort: PortId | null;
   readonly lifted: { readonly cable: CableId; readonly cableKind: CableKind; readonly port: PortId } | null;
   readonly pointer: Point;
-  readonly over: RoomHit;
+  readonly over: HitTestResult;
 }
 
-const nowhere: RoomHit = { kind: 'background' };
+const NO_HIT: HitTestResult = { kind: 'background' };
 
-const emptyHand = { fixedPort: null, lifted: null, pressed: nowhere } as const;
+const NO_GESTURE = { fixedPort: null, lifted: null, pressed: NO_HIT } as const;
 
-const samePort = (hit: RoomHit, port: PortId | null | undefined): boolean =>
+const samePort = (hit: HitTestResult, port: PortId | null | undefined): boolean =>
   hit.kind === 'port' && hit.port === port;
 
 /**
@@ -64,7 +64,7 @@ export const gestureMachine = setup({
     context: {} as GestureContext,
     events: {} as GestureEvent,
     emitted: {} as GestureOutput,
-    input: {} as { shelf: ShelfCable },
+    input: {} as { shelf: SelectedCableKind },
   },
   guards: {
     onPort: ({ event }) => event.type === 'DOWN' && event.hit.kind === 'port',
@@ -94,7 +94,7 @@ export const gestureMachine = setup({
       const { cable, cableKind, otherPort } = event.plugged;
       return { fixedPort: otherPort, lifted: { cable, cableKind, port: event.hit.port } };
     }),
-    resetGesture: assign(emptyHand),
+    resetGesture: assign(NO_GESTURE),
     setShelf: assign(({ event }) => (event.type === 'SHELF' ? { shelf: event.cable } : {})),
     plugIn: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP' || event.hit.kind !== 'port' || context.fixedPort === null) return;
@@ -143,19 +143,19 @@ export const gestureMachine = setup({
     }),
     emitClick: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP') return;
-      const intent = intentOfPress(context.pressed, event.hit);
+      const intent = getClickIntent(context.pressed, event.hit);
       if (intent !== null) enqueue.emit({ type: 'intent', intent });
     }),
   },
-  delays: { holdMs: HOLD_MS },
+  delays: { holdMs: POWER_BUTTON_HOLD_MS },
 }).createMachine({
   id: 'gesture',
   context: ({ input }) => ({
     shelf: input.shelf,
     origin: { x: 0, y: 0 },
     pointer: { x: 0, y: 0 },
-    over: nowhere,
-    ...emptyHand,
+    over: NO_HIT,
+    ...NO_GESTURE,
   }),
   initial: 'idle',
   on: { SHELF: { actions: 'setShelf' } },
@@ -234,37 +234,40 @@ export const gestureMachine = setup({
 });
 
 /** Whether the user is holding a cable in this state. */
-export function holdsCable(state: string): boolean {
+export function isHoldingCable(state: string): boolean {
   return (
     state === 'dragging' || state === 'carrying' || state === 'carryingPressed' || state === 'carryingMoved'
   );
 }
 
 /** Whether the pointer is pressed on anything other than a port in this state. */
-export function pressesThing(state: string): boolean {
+export function isPressingNonPort(state: string): boolean {
   return state === 'pressingNonPort';
 }
 
 /** Returns the progress of a power button hold, from 0 to 1. With reduced motion, it advances in quarters. */
-export function heldShare(heldMs: number, reducedMotion: boolean): number {
-  const share = Math.min(1, Math.max(0, heldMs / HOLD_MS));
-  return reducedMotion ? Math.floor(share * 4) / 4 : share;
+export function getHoldProgress(heldMs: number, reducedMotion: boolean): number {
+  const progress = Math.min(1, Math.max(0, heldMs / POWER_BUTTON_HOLD_MS));
+  return reducedMotion ? Math.floor(progress * 4) / 4 : progress;
 }
 
 /** Whether pointer movement pans the view in this state. */
-export function pansRoom(state: string): boolean {
+export function isPanningState(state: string): boolean {
   return state === 'panning' || state === 'carryingMoved';
 }
 
-function intentOfPress(pressed: RoomHit, released: RoomHit): RackIntent | null {
+function getClickIntent(pressed: HitTestResult, released: HitTestResult): RackIntent | null {
   if (pressed.kind !== released.kind) return null;
   if (pressed.kind === 'background') return { type: 'select', device: null };
   if (pressed.kind === 'port' || released.kind === 'port' || released.kind === 'background') return null;
   if (pressed.device !== released.device) return null;
-  return pressOn(pressed.kind, pressed.device);
+  return getDeviceIntent(pressed.kind, pressed.device);
 }
 
-function pressOn(kind: Exclude<RoomHit['kind'], 'port' | 'background'>, device: DeviceId): RackIntent {
+function getDeviceIntent(
+  kind: Exclude<HitTestResult['kind'], 'port' | 'background'>,
+  device: DeviceId,
+): RackIntent {
   if (kind === 'systemDisk') return { type: 'replaceDisk', device };
   if (kind === 'console') return { type: 'openConsole', device };
   if (kind === 'power') return { type: 'pressPower', device };

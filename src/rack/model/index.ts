@@ -1,54 +1,66 @@
 export type { CableId, CableKind, DeviceId, PortId } from '#domain';
-export { artKeyOf, artSideOf, type DrawnDevice, socketsOf, UNIT_HEIGHT } from './art.ts';
-export type { Box } from './art-types.ts';
-export { type CableRoute, cableThickness, hangingCurve, type Point, routeCables } from './cable-routes.ts';
+export type { Box } from './anchor-types.ts';
+export { buildRackViewModel } from './build-view-model.ts';
 export {
-  deviceDrawing,
-  devicePicture,
-  type RoomDrawing,
-  roomDrawing,
-  roomDrawings,
+  type CableRoute,
+  cableThickness,
+  createHangingCurve,
+  type Point,
+  routeCables,
+} from './cable-routes.ts';
+export {
+  type DrawableDevice,
+  getDeviceAnchors,
+  getDeviceDrawingKey,
+  getPortAnchors,
+  UNIT_HEIGHT,
+} from './device-anchors.ts';
+export {
+  getDeviceDrawing,
+  getRoomDrawing,
+  ROOM_DRAWING_NAMES,
+  type RoomDrawingName,
+  renderDeviceSvg,
 } from './drawings/drawings.ts';
-export type { Attributes, Drawing, Shape } from './drawings/svg.ts';
-export { viewModelOf } from './from-world.ts';
-export { createGesture, type Gesture } from './gesture.ts';
+export type { Drawing, Shape, SvgAttributes } from './drawings/svg.ts';
 export type { GestureEvent, GestureOutput, PluggedEnd } from './gesture-machine.ts';
-export { HOLD_MS, heldShare } from './gesture-machine.ts';
-export { BLINK_STEP_MS, blinks, isLit, type Lamp, lampsOf } from './lamps.ts';
+export { getHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
+export { createGestureTracker, type GestureTracker } from './gesture-tracker.ts';
 export {
-  hitAt,
+  type ClickableArea,
+  type HitTestResult,
+  hitTest,
   layoutRoom,
-  type PlacedHit,
   type PlacedPort,
   type PlacedRack,
-  type RoomHit,
   type RoomLayout,
-  rackMeasures,
+  rackDimensions,
 } from './layout.ts';
+export { BLINK_STEP_MS, hasBlinkingLeds, isLit, type Led, listActiveLeds } from './leds.ts';
 export type {
   CableView,
+  ConnectionTarget,
   DeviceStatus,
   DeviceView,
   DiskView,
-  LampState,
-  LegalTarget,
-  PortLink,
+  LedState,
+  PortLinkState,
   PortView,
   RackIntent,
   RackSide,
   RackView,
   RackViewModel,
-  ShelfCable,
+  SelectedCableKind,
 } from './view-model.ts';
 export {
-  between,
+  canvasToRoom,
   clampViewport,
   fitBox,
   fitRoom,
+  interpolateViewport,
   MAX_ZOOM,
+  roomToCanvas,
   type Size,
-  toCanvas,
-  toRoom,
   type Viewport,
-  zoomAbout,
+  zoomAtPoint,
 } from './viewport.ts';

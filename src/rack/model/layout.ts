@@ -1,10 +1,10 @@
 import type { DeviceId, PortId } from '#domain';
-import { artSideOf, DEVICE_WIDTH, socketsOf, UNIT_HEIGHT } from './art.ts';
-import type { ArtPort, Box } from './art-types.ts';
+import type { Box, PortAnchor } from './anchor-types.ts';
+import { DEVICE_WIDTH, getDeviceAnchors, getPortAnchors, UNIT_HEIGHT } from './device-anchors.ts';
 import type { DeviceView, RackSide, RackViewModel } from './view-model.ts';
 
 /** Rack dimensions in mm. They must match `drawings/rack.ts`. */
-export const rackMeasures = {
+export const rackDimensions = {
   width: 632,
   top: 40,
   base: 26,
@@ -24,7 +24,7 @@ export const rackMeasures = {
 } as const;
 
 /** Minimum clearance between cables that hang into an empty unit and the device below, in mm. */
-const GAP_EDGE = 6;
+const CABLE_CLEARANCE = 6;
 
 /** A rack's position in the room. `unitsBottom` is the bottom edge of unit 1. */
 export interface PlacedRack extends Box {
@@ -48,7 +48,7 @@ export interface PlacedPort extends Box {
 }
 
 /** A clickable area: the server screen button, the power button or a failed system disk. */
-export interface PlacedHit extends Box {
+export interface ClickableArea extends Box {
   readonly device: DeviceId;
   readonly action: 'console' | 'power' | 'systemDisk';
 }
@@ -62,18 +62,18 @@ export interface RoomLayout {
   readonly devices: ReadonlyMap<DeviceId, Box>;
   /** The ports that are visible from this side. */
   readonly ports: ReadonlyMap<PortId, PlacedPort>;
-  readonly hits: readonly PlacedHit[];
+  readonly hits: readonly ClickableArea[];
 }
 
 /** The result of a hit test. */
-export type RoomHit =
+export type HitTestResult =
   | { readonly kind: 'port'; readonly port: PortId; readonly device: DeviceId }
-  | { readonly kind: PlacedHit['action'] | 'device'; readonly device: DeviceId }
+  | { readonly kind: ClickableArea['action'] | 'device'; readonly device: DeviceId }
   | { readonly kind: 'background' };
 
 /** Arranges the racks side by side and positions their devices, ports and buttons. */
 export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout {
-  const m = rackMeasures;
+  const m = rackDimensions;
   const tallest = Math.max(1, ...viewModel.racks.map((rack) => rack.units)) * UNIT_HEIGHT;
   const ceiling = viewModel.racks.length > 1 ? m.ceilingWithTray : m.ceiling;
   const floorY = ceiling + m.top + tallest + m.base;
@@ -93,12 +93,12 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
   });
   const devices = new Map<DeviceId, Box>();
   const ports = new Map<PortId, PlacedPort>();
-  const hits: PlacedHit[] = [];
+  const hits: ClickableArea[] = [];
   for (const device of viewModel.devices) {
     const box = deviceBox(device, racks);
     if (box === null) continue;
     devices.set(device.id, box);
-    if (side === 'rear') placePorts(device, box, freeBelow(device, viewModel.devices), ports);
+    if (side === 'rear') placePorts(device, box, getFreeSpaceBelow(device, viewModel.devices), ports);
     placeHits(device, box, side, hits);
   }
   const count = Math.max(1, racks.length);
@@ -114,12 +114,13 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
 }
 
 /** Returns the object at a point in the room. Ports are enlarged by `reach` to make them easier to hit. */
-export function hitAt(layout: RoomLayout, x: number, y: number, reach = 3): RoomHit {
+export function hitTest(layout: RoomLayout, x: number, y: number, reach = 3): HitTestResult {
   const port = nearestPort(layout, x, y, reach);
   if (port !== null) return { kind: 'port', port: port.id, device: port.device };
-  const button = layout.hits.find((hit) => inside(hit, x, y, 0));
+  const button = layout.hits.find((hit) => containsPoint(hit, x, y, 0));
   if (button !== undefined) return { kind: button.action, device: button.device };
-  for (const [device, box] of layout.devices) if (inside(box, x, y, 0)) return { kind: 'device', device };
+  for (const [device, box] of layout.devices)
+    if (containsPoint(box, x, y, 0)) return { kind: 'device', device };
   return { kind: 'background' };
 }
 
@@ -127,7 +128,7 @@ function nearestPort(layout: RoomLayout, x: number, y: number, reach: number): P
   let best: PlacedPort | null = null;
   let bestDistance = Number.POSITIVE_INFINITY;
   for (const port of layout.ports.values()) {
-    if (!inside(port, x, y, reach)) continue;
+    if (!containsPoint(port, x, y, reach)) continue;
     const distance = (port.cx - x) ** 2 + (port.cy - y) ** 2;
     if (distance < bestDistance) {
       best = port;
@@ -137,7 +138,7 @@ function nearestPort(layout: RoomLayout, x: number, y: number, reach: number): P
   return best;
 }
 
-function inside(box: Box, x: number, y: number, reach: number): boolean {
+function containsPoint(box: Box, x: number, y: number, reach: number): boolean {
   return (
     x >= box.x - reach &&
     x <= box.x + box.width + reach &&
@@ -150,7 +151,7 @@ function deviceBox(device: DeviceView, racks: readonly PlacedRack[]): Box | null
   const rack = racks.find((each) => each.id === device.rack);
   if (rack === undefined) return null;
   return {
-    x: rack.x + rackMeasures.deviceX,
+    x: rack.x + rackDimensions.deviceX,
     y: rack.unitsBottom - (device.unit - 1 + device.heightUnits) * UNIT_HEIGHT,
     width: DEVICE_WIDTH,
     height: device.heightUnits * UNIT_HEIGHT - 1,
@@ -158,7 +159,7 @@ function deviceBox(device: DeviceView, racks: readonly PlacedRack[]): Box | null
 }
 
 /** Returns the height of the empty units directly below a device, in mm. */
-function freeBelow(device: DeviceView, devices: readonly DeviceView[]): number {
+function getFreeSpaceBelow(device: DeviceView, devices: readonly DeviceView[]): number {
   const tops = devices
     .filter((other) => other.rack === device.rack && other.unit < device.unit)
     .map((other) => other.unit + other.heightUnits);
@@ -166,7 +167,7 @@ function freeBelow(device: DeviceView, devices: readonly DeviceView[]): number {
 }
 
 function placePorts(device: DeviceView, box: Box, free: number, ports: Map<PortId, PlacedPort>): void {
-  const sockets = socketsOf(device);
+  const sockets = getPortAnchors(device);
   for (const port of device.ports) {
     const socket = sockets[port.key];
     if (socket === undefined) continue;
@@ -183,18 +184,18 @@ function placePorts(device: DeviceView, box: Box, free: number, ports: Map<PortI
       cx: x + socket.width / 2,
       cy: y + socket.height / 2,
       laneY: box.y + socket.laneY,
-      laneRoom: socket.laneRoom + (isLowest(socket, box) ? Math.max(0, free - GAP_EDGE) : 0),
+      laneRoom: socket.laneRoom + (isLowest(socket, box) ? Math.max(0, free - CABLE_CLEARANCE) : 0),
     });
   }
 }
 
 /** Whether the port's cables run along the device's bottom edge and can hang into an empty unit below. */
-function isLowest(socket: ArtPort, box: Box): boolean {
+function isLowest(socket: PortAnchor, box: Box): boolean {
   return socket.laneY + socket.laneRoom > box.height - 6;
 }
 
-function placeHits(device: DeviceView, box: Box, side: RackSide, hits: PlacedHit[]): void {
-  for (const [key, hit] of Object.entries(artSideOf(device, side).hits)) {
+function placeHits(device: DeviceView, box: Box, side: RackSide, hits: ClickableArea[]): void {
+  for (const [key, hit] of Object.entries(getDeviceAnchors(device, side).hits)) {
     if (key === 'console' && !device.hasConsole) continue;
     if (key === 'power' && !device.hasPowerButton) continue;
     if (key === 'systemDisk' && device.systemDisk !== 'dead') continue;

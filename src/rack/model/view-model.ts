@@ -4,7 +4,7 @@ import type { CableId, CableKind, DeviceId, DeviceKind, PortId, PortKind } from 
 export type RackSide = 'front' | 'rear';
 
 /** A port's link state. `empty` means that no cable is connected. */
-export type PortLink = 'empty' | 'down' | 'up' | 'off' | 'noPower';
+export type PortLinkState = 'empty' | 'down' | 'up' | 'off' | 'noPower';
 
 /** The status shown next to a device's status LED. Each value has a translation in the `rack` namespace. */
 export type DeviceStatus =
@@ -20,7 +20,7 @@ export type DeviceStatus =
   | 'on';
 
 /** An LED's appearance. Shapes and blink patterns supplement the colors. */
-export type LampState = 'off' | 'good' | 'activity' | 'warning' | 'fault';
+export type LedState = 'off' | 'good' | 'activity' | 'warning' | 'fault';
 
 export interface PortView {
   readonly id: PortId;
@@ -31,7 +31,7 @@ export interface PortView {
   readonly connection: string;
   readonly portKind: PortKind;
   readonly cable: CableId | null;
-  readonly link: PortLink;
+  readonly link: PortLinkState;
   /** Whether the link carries traffic, which makes its activity LED blink. */
   readonly active: boolean;
   readonly broken: boolean;
@@ -42,7 +42,7 @@ export interface DiskView {
   readonly number: number;
   /** The drive letter without the colon. Empty if none is assigned. */
   readonly letter: string;
-  readonly lamp: LampState;
+  readonly lamp: LedState;
 }
 
 export interface DeviceView {
@@ -54,7 +54,7 @@ export interface DeviceView {
   readonly unit: number;
   readonly heightUnits: number;
   readonly status: DeviceStatus;
-  readonly lamp: LampState;
+  readonly lamp: LedState;
   /** Whether the device is receiving power. */
   readonly powered: boolean;
   readonly hasPowerButton: boolean;
@@ -89,7 +89,7 @@ export interface RackViewModel {
 }
 
 /** The engine's verdict on connecting a cable to a port. */
-export interface LegalTarget {
+export interface ConnectionTarget {
   readonly port: PortId;
   readonly ok: boolean;
   /** The cable type that would be used, with `auto` resolved. */
@@ -99,11 +99,16 @@ export interface LegalTarget {
 }
 
 /** The cable type that the trainee selected. `auto` chooses a type that fits the ports. */
-export type ShelfCable = CableKind | 'auto';
+export type SelectedCableKind = CableKind | 'auto';
 
 /** A user action in the rack room, which the application converts to commands. */
 export type RackIntent =
-  | { readonly type: 'connect'; readonly from: PortId; readonly to: PortId; readonly cableKind: ShelfCable }
+  | {
+      readonly type: 'connect';
+      readonly from: PortId;
+      readonly to: PortId;
+      readonly cableKind: SelectedCableKind;
+    }
   | { readonly type: 'disconnect'; readonly cable: CableId; readonly port: PortId }
   | { readonly type: 'pressPower'; readonly device: DeviceId }
   /** The power button was held long enough to force the power off. */

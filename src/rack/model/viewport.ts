@@ -1,4 +1,4 @@
-import type { Box } from './art-types.ts';
+import type { Box } from './anchor-types.ts';
 import type { Point } from './cable-routes.ts';
 
 /** The transform from room coordinates to canvas pixels: `canvas = room * zoom + offset`. */
@@ -45,7 +45,7 @@ export function fitBox(box: Box, room: Size, canvas: Size, maxZoom: number): Vie
 }
 
 /** Zooms while keeping the canvas point `at` fixed. */
-export function zoomAbout(
+export function zoomAtPoint(
   view: Viewport,
   factor: number,
   at: Point,
@@ -53,8 +53,8 @@ export function zoomAbout(
   canvas: Size,
   maxZoom: number,
 ): Viewport {
-  const least = fitRoom(room, canvas).zoom;
-  const zoom = Math.min(Math.max(view.zoom * factor, least), Math.max(maxZoom, least));
+  const min = fitRoom(room, canvas).zoom;
+  const zoom = Math.min(Math.max(view.zoom * factor, min), Math.max(maxZoom, min));
   const scale = zoom / view.zoom;
   return clampViewport(
     { zoom, x: at.x - (at.x - view.x) * scale, y: at.y - (at.y - view.y) * scale },
@@ -81,27 +81,27 @@ export function clampViewport(view: Viewport, room: Size, canvas: Size, maxZoom:
 }
 
 /** Converts canvas pixels to room coordinates (mm). */
-export function toRoom(view: Viewport, point: Point): Point {
+export function canvasToRoom(view: Viewport, point: Point): Point {
   return { x: (point.x - view.x) / view.zoom, y: (point.y - view.y) / view.zoom };
 }
 
 /** Converts room coordinates (mm) to canvas pixels. */
-export function toCanvas(view: Viewport, point: Point): Point {
+export function roomToCanvas(view: Viewport, point: Point): Point {
   return { x: point.x * view.zoom + view.x, y: point.y * view.zoom + view.y };
 }
 
 /**
  * Interpolates between viewports for `t` from 0 to 1. Zoom changes geometrically so that it looks uniform.
  */
-export function between(from: Viewport, to: Viewport, t: number): Viewport {
+export function interpolateViewport(from: Viewport, to: Viewport, t: number): Viewport {
   const eased = t * t * (3 - 2 * t);
   const zoom = from.zoom * (to.zoom / from.zoom) ** eased;
-  const share = to.zoom === from.zoom ? eased : (zoom - from.zoom) / (to.zoom - from.zoom);
-  return { zoom, x: from.x + (to.x - from.x) * share, y: from.y + (to.y - from.y) * share };
+  const fraction = to.zoom === from.zoom ? eased : (zoom - from.zoom) / (to.zoom - from.zoom);
+  return { zoom, x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }
 
 /** `origin` is the room's offset within the whole-room view after that view is enlarged by `scale`. */
 function clampAxis(offset: number, origin: number, canvas: number, scale: number): number {
-  const least = Math.round(origin + canvas - canvas * scale);
-  return Math.min(Math.round(origin), Math.max(least, Math.round(offset)));
+  const min = Math.round(origin + canvas - canvas * scale);
+  return Math.min(Math.round(origin), Math.max(min, Math.round(offset)));
 }

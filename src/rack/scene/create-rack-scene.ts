@@ -1,25 +1,25 @@
 import type { Game } from 'phaser';
 import type {
+  ClickableArea,
+  ConnectionTarget,
   DeviceId,
-  LegalTarget,
-  PlacedHit,
   Point,
   PortId,
   RackIntent,
   RackSide,
   RackViewModel,
-  ShelfCable,
+  SelectedCableKind,
 } from '#rack/model';
 import { listenToPointers } from './pointer-input.ts';
-import { RackRoom } from './rack-room.ts';
-import type { RackText } from './rack-text.ts';
+import { RackRoomRenderer } from './rack-room-renderer.ts';
+import type { RackTranslator } from './rack-text.ts';
 import { pixelRatio } from './room-canvas.ts';
 import {
-  lacksShaders,
-  type PhaserGround,
+  acquirePhaser,
+  activateCompiledShaders,
+  hasPendingShaders,
+  type PhaserInstance,
   startPhaserEarly,
-  takePhaser,
-  takeShaders,
 } from './start-phaser.ts';
 
 export interface RackSceneOptions {
@@ -27,7 +27,7 @@ export interface RackSceneOptions {
   readonly parent: HTMLElement;
   /** The initial view model. */
   readonly viewModel: RackViewModel;
-  readonly text: RackText;
+  readonly text: RackTranslator;
   /** A function, so that the setting can change while the scene is displayed. */
   readonly reducedMotion: () => boolean;
   readonly onIntent: (intent: RackIntent) => void;
@@ -39,19 +39,19 @@ export interface RackSceneOptions {
    */
   readonly getLegalTargets: (
     port: PortId,
-    cable: ShelfCable,
+    cable: SelectedCableKind,
     lifted: string | null,
-  ) => readonly LegalTarget[];
+  ) => readonly ConnectionTarget[];
   /**
    * Called with true if a lost WebGL context is not restored in time, and with false once it is restored. In
    * between, the application should show the wiring list.
    */
-  readonly onAway?: (isAway: boolean) => void;
+  readonly onUnavailable?: (isUnavailable: boolean) => void;
   /**
    * Called when the device pixel ratio changes, for example after zooming. The scene is blurry until it is
    * recreated.
    */
-  readonly onBlurred?: () => void;
+  readonly onPixelRatioChange?: () => void;
 }
 
 /** The interface through which the application controls the rack room. */
@@ -60,10 +60,10 @@ export interface RackScene {
   update(viewModel: RackViewModel): void;
   /** Redraws everything. The result is identical to that of `update`. */
   rebuild(viewModel: RackViewModel): void;
-  setText(text: RackText): void;
+  setText(text: RackTranslator): void;
   setView(side: RackSide): void;
   view(): RackSide;
-  setCable(cable: ShelfCable): void;
+  setCable(cable: SelectedCableKind): void;
   /** Outlines a device and moves the camera to it. Pass null to remove the outline. */
   focusDevice(device: DeviceId | null): void;
   zoomToPort(port: PortId): void;
@@ -73,7 +73,7 @@ export interface RackScene {
   /** Returns the center of a port on the page, in CSS pixels, or null if it is not on the visible side. */
   portScreenPosition(port: PortId): { x: number; y: number } | null;
   /** Like `portScreenPosition`, but for a clickable area on a device. */
-  hitScreenPosition(device: DeviceId, action: PlacedHit['action']): { x: number; y: number } | null;
+  hitScreenPosition(device: DeviceId, action: ClickableArea['action']): { x: number; y: number } | null;
   /** Resolves when the room is fully rendered and the camera has stopped. */
   screenshotReady(): Promise<void>;
   /** Requests one frame. */
@@ -91,21 +91,21 @@ export function prepareRackScene(): void {
 
 /** Creates the scene inside `options.parent`. Rejects if WebGL is unavailable. */
 export async function createRackScene(options: RackSceneOptions): Promise<RackScene> {
-  const [ground] = await Promise.all([takePhaser(), loadFonts()]);
-  return new RoomOnPage(ground, options);
+  const [phaser] = await Promise.all([acquirePhaser(), loadFonts()]);
+  return new PhaserRackScene(phaser, options);
 }
 
 /** A GPU reset normally completes within this time. After that, the user needs a fallback. */
-const PATIENCE_MS = 5000;
+const CONTEXT_RESTORE_TIMEOUT_MS = 5000;
 
 /** Owns the Phaser instance and its canvas, and schedules frames. */
-class RoomOnPage implements RackScene {
+class PhaserRackScene implements RackScene {
   readonly #game: Game;
   /** Contains the static layers and, above them, the Phaser canvas with the animated content. */
   readonly #container = document.createElement('div');
   readonly #options: RackSceneOptions;
   readonly #pixelRatio = pixelRatio();
-  readonly #room: RackRoom;
+  readonly #room: RackRoomRenderer;
   readonly #cleanups: (() => void)[] = [];
   #viewModel: RackViewModel = { racks: [], devices: [], cables: [] };
   #frameRequest: number | null = null;
@@ -113,7 +113,7 @@ class RoomOnPage implements RackScene {
   #frames = 0;
   #contextLost = false;
 
-  constructor({ game, scene }: PhaserGround, options: RackSceneOptions) {
+  constructor({ game, scene }: PhaserInstance, options: RackSceneOptions) {
     this.#game = game;
     this.#options = options;
     // Count frames in Phaser's render event so that unrequested frames are included.
@@ -124,7 +124,7 @@ class RoomOnPage implements RackScene {
     let pointer = '';
     this.#container.style.cssText = 'position:relative;width:100%;height:100%;overflow:hidden';
     options.parent.append(this.#container);
-    this.#room = new RackRoom(
+    this.#room = new RackRoomRenderer(
       scene,
       {
         backstage: this.#container,
@@ -162,7 +162,7 @@ class RoomOnPage implements RackScene {
     this.#room.rebuild(viewModel);
   }
 
-  setText(text: RackText): void {
+  setText(text: RackTranslator): void {
     this.#room.setText(text);
   }
 
@@ -174,7 +174,7 @@ class RoomOnPage implements RackScene {
     return this.#room.view;
   }
 
-  setCable(cable: ShelfCable): void {
+  setCable(cable: SelectedCableKind): void {
     this.#room.setCable(cable);
   }
 
@@ -202,7 +202,7 @@ class RoomOnPage implements RackScene {
     return this.#toPagePosition(this.#room.portPosition(port));
   }
 
-  hitScreenPosition(device: DeviceId, action: PlacedHit['action']): { x: number; y: number } | null {
+  hitScreenPosition(device: DeviceId, action: ClickableArea['action']): { x: number; y: number } | null {
     return this.#toPagePosition(this.#room.hitPosition(device, action));
   }
 
@@ -213,8 +213,8 @@ class RoomOnPage implements RackScene {
   }
 
   async screenshotReady(): Promise<void> {
-    await this.#room.whenStill();
-    while (lacksShaders(this.#game)) await new Promise(requestAnimationFrame);
+    await this.#room.whenIdle();
+    while (hasPendingShaders(this.#game)) await new Promise(requestAnimationFrame);
   }
 
   redraw(): void {
@@ -244,22 +244,22 @@ class RoomOnPage implements RackScene {
   #draw(): void {
     this.#frameRequest = null;
     const now = performance.now();
-    const goesOn = this.#room.frame(now);
-    takeShaders(this.#game);
+    const isAnimating = this.#room.frame(now);
+    activateCompiledShaders(this.#game);
     this.#game.step(now, Math.min(100, now - this.#lastFrameAt));
     this.#lastFrameAt = now;
-    if (goesOn || lacksShaders(this.#game)) this.redraw();
+    if (isAnimating || hasPendingShaders(this.#game)) this.redraw();
   }
 
   #watchSize(): void {
     const { parent } = this.#options;
-    let shown = '';
+    let lastSize = '';
     const apply = (): void => {
       const width = Math.max(1, Math.round(parent.clientWidth * this.#pixelRatio));
       const height = Math.max(1, Math.round(parent.clientHeight * this.#pixelRatio));
       // ResizeObserver also fires for the initial size.
-      if (shown === `${width} ${height}`) return;
-      shown = `${width} ${height}`;
+      if (lastSize === `${width} ${height}`) return;
+      lastSize = `${width} ${height}`;
       this.#growCanvas(width, height);
       this.#room.resize({ width, height });
     };
@@ -289,7 +289,7 @@ class RoomOnPage implements RackScene {
       up: (at) => this.#room.up(scaled(at)),
       cancel: () => this.#room.cancel(),
       leave: () => this.#room.leave(),
-      doubleClick: (at) => this.#room.lookCloser(scaled(at), performance.now()),
+      doubleClick: (at) => this.#room.toggleZoomAt(scaled(at), performance.now()),
       wheel: (at, factor) => this.#room.zoomBy(factor, scaled(at), performance.now(), false),
       pinch: (at, factor, dx, dy) => {
         this.#room.pan(dx * ratio, dy * ratio, performance.now());
@@ -303,61 +303,61 @@ class RoomOnPage implements RackScene {
    * Redraws the room after a lost WebGL context is restored, even though Phaser restores its own textures.
    */
   #watchContext(canvas: HTMLCanvasElement): void {
-    let isAway = false;
-    let patience: ReturnType<typeof setTimeout> | undefined;
-    const tell = (next: boolean): void => {
-      if (next !== isAway) this.#options.onAway?.(next);
-      isAway = next;
+    let isUnavailable = false;
+    let timer: ReturnType<typeof setTimeout> | undefined;
+    const setUnavailable = (next: boolean): void => {
+      if (next !== isUnavailable) this.#options.onUnavailable?.(next);
+      isUnavailable = next;
     };
     const lost = (): void => {
       this.#contextLost = true;
-      clearTimeout(patience);
-      patience = setTimeout(() => tell(true), PATIENCE_MS);
+      clearTimeout(timer);
+      timer = setTimeout(() => setUnavailable(true), CONTEXT_RESTORE_TIMEOUT_MS);
     };
     const restored = (): void => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       this.#contextLost = false;
       // Let Phaser's listener restore its state first.
-      patience = setTimeout(() => {
+      timer = setTimeout(() => {
         this.#room.rebuild(this.#viewModel);
-        tell(false);
+        setUnavailable(false);
       }, 0);
     };
     canvas.addEventListener('webglcontextlost', lost);
     canvas.addEventListener('webglcontextrestored', restored);
     this.#cleanups.push(() => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       canvas.removeEventListener('webglcontextlost', lost);
       canvas.removeEventListener('webglcontextrestored', restored);
     });
   }
 
   #watchPixelRatio(): void {
-    const gone = new AbortController();
+    const controller = new AbortController();
     const watch = (): void => {
-      const { signal } = gone;
+      const { signal } = controller;
       const now = matchMedia(`(resolution: ${window.devicePixelRatio}dppx)`);
-      now.addEventListener('change', look, { once: true, signal });
+      now.addEventListener('change', onChange, { once: true, signal });
     };
-    const look = (): void => {
+    const onChange = (): void => {
       if (pixelRatio() === this.#pixelRatio) watch();
-      else this.#options.onBlurred?.();
+      else this.#options.onPixelRatioChange?.();
     };
-    this.#cleanups.push(() => gone.abort());
+    this.#cleanups.push(() => controller.abort());
     watch();
   }
 
   #watchVisibility(): void {
-    const seen = (): void => this.redraw();
-    document.addEventListener('visibilitychange', seen);
-    this.#cleanups.push(() => document.removeEventListener('visibilitychange', seen));
+    const onVisibilityChange = (): void => this.redraw();
+    document.addEventListener('visibilitychange', onVisibilityChange);
+    this.#cleanups.push(() => document.removeEventListener('visibilitychange', onVisibilityChange));
   }
 }
 
 /** Loads the fonts for device labels, with a timeout so that a missing font does not block the scene. */
 async function loadFonts(): Promise<void> {
-  const wanted = ['500 10px "IBM Plex Mono"', '600 10px "IBM Plex Mono"', '600 13px "IBM Plex Sans"'];
-  const loaded = Promise.all(wanted.map((font) => document.fonts.load(font))).then(
+  const fonts = ['500 10px "IBM Plex Mono"', '600 10px "IBM Plex Mono"', '600 13px "IBM Plex Sans"'];
+  const loaded = Promise.all(fonts.map((font) => document.fonts.load(font))).then(
     () => undefined,
     () => undefined,
   );

@@ -1,14 +1,14 @@
 import {
-  artKeyOf,
+  type DrawableDevice,
   type Drawing,
-  type DrawnDevice,
-  deviceDrawing,
+  getDeviceDrawing,
+  getDeviceDrawingKey,
+  getRoomDrawing,
   type RackSide,
-  type RoomDrawing,
-  roomDrawing,
-  roomDrawings,
+  ROOM_DRAWING_NAMES,
+  type RoomDrawingName,
 } from '#rack/model';
-import { type Painter, painterOf } from './drawing-painter.ts';
+import { compileDrawing, type Painter } from './drawing-painter.ts';
 
 export { openSheets } from './room-sheets.ts';
 
@@ -18,14 +18,14 @@ type Context = CanvasRenderingContext2D;
 const painters = new Map<string, Painter>();
 
 /** Draws a room fixture with its top-left corner at (x, y), in mm. */
-export function drawPart(context: Context, name: RoomDrawing, x: number, y: number): void {
-  drawAt(context, partPainter(name), x, y);
+export function drawRoomFixture(context: Context, name: RoomDrawingName, x: number, y: number): void {
+  drawAt(context, fixturePainter(name), x, y);
 }
 
 /** Draws one side of a device with its top-left corner at (x, y), in mm. */
 export function drawDevice(
   context: Context,
-  device: DrawnDevice,
+  device: DrawableDevice,
   side: RackSide,
   x: number,
   y: number,
@@ -34,8 +34,8 @@ export function drawDevice(
 }
 
 /** Precompiles the drawings for these devices. It can run before the rest of the application has loaded. */
-export function prepareDrawings(devices: readonly DrawnDevice[]): void {
-  for (const name of roomDrawings) partPainter(name);
+export function prepareDrawings(devices: readonly DrawableDevice[]): void {
+  for (const name of ROOM_DRAWING_NAMES) fixturePainter(name);
   for (const device of devices) devicePainter(device, 'rear');
 }
 
@@ -46,18 +46,18 @@ function drawAt(context: Context, paint: Painter, x: number, y: number): void {
   context.translate(-x, -y);
 }
 
-const partPainter = (name: RoomDrawing): Painter => once(name, () => roomDrawing(name));
+const fixturePainter = (name: RoomDrawingName): Painter => getOrCompile(name, () => getRoomDrawing(name));
 
-function devicePainter(device: DrawnDevice, side: RackSide): Painter {
-  const key = artKeyOf(device);
-  return once(`${key}-${side}`, () => deviceDrawing(key, side));
+function devicePainter(device: DrawableDevice, side: RackSide): Painter {
+  const key = getDeviceDrawingKey(device);
+  return getOrCompile(`${key}-${side}`, () => getDeviceDrawing(key, side));
 }
 
-function once(name: string, drawing: () => Drawing | undefined): Painter {
-  const known = painters.get(name);
-  if (known !== undefined) return known;
+function getOrCompile(name: string, drawing: () => Drawing | undefined): Painter {
+  const cached = painters.get(name);
+  if (cached !== undefined) return cached;
   const drawn = drawing();
-  const painter = drawn === undefined ? () => {} : painterOf(drawn);
+  const painter = drawn === undefined ? () => {} : compileDrawing(drawn);
   painters.set(name, painter);
   return painter;
 }

@@ -1,5 +1,5 @@
-import type { Attributes, Drawing, Shape } from '#rack/model';
-import { softCanvas } from './painted-texture.ts';
+import type { Drawing, Shape, SvgAttributes } from '#rack/model';
+import { createCpuCanvas } from './painted-texture.ts';
 
 type Context = CanvasRenderingContext2D;
 
@@ -7,7 +7,7 @@ type Context = CanvasRenderingContext2D;
 export type Painter = (context: Context) => void;
 
 /** Creates the fill style for a shape with the given bounding box. */
-type Ink = (boxOfShape: () => Box) => (context: Context) => string | CanvasGradient | CanvasPattern;
+type FillFactory = (boxOfShape: () => Box) => (context: Context) => string | CanvasGradient | CanvasPattern;
 
 interface Box {
   readonly x: number;
@@ -17,8 +17,8 @@ interface Box {
 }
 
 /** The fills and reusable shapes that a drawing refers to, by ID. */
-interface Shelf {
-  readonly inks: Map<string, Ink>;
+interface Definitions {
+  readonly inks: Map<string, FillFactory>;
   readonly stamps: Map<string, readonly Painter[]>;
 }
 
@@ -27,10 +27,10 @@ interface Shelf {
  * an SVG image instead would be asynchronous and several times slower, because the browser treats it as a
  * separate document with its own styles and layout.
  */
-export function painterOf({ definitions, shapes }: Drawing): Painter {
-  const shelf: Shelf = { inks: new Map(), stamps: new Map() };
-  for (const each of definitions) define(each, shelf);
-  const painters = paintersOf(shapes, shelf);
+export function compileDrawing({ definitions, shapes }: Drawing): Painter {
+  const defs: Definitions = { inks: new Map(), stamps: new Map() };
+  for (const each of definitions) define(each, defs);
+  const painters = compileShapes(shapes, defs);
   return (context) => {
     context.lineCap = 'butt';
     context.lineJoin = 'miter';
@@ -39,23 +39,24 @@ export function painterOf({ definitions, shapes }: Drawing): Painter {
   };
 }
 
-function paintersOf(shapes: readonly Shape[], shelf: Shelf): readonly Painter[] {
+function compileShapes(shapes: readonly Shape[], defs: Definitions): readonly Painter[] {
   return shapes.flatMap((shape) => {
-    if (shape.name !== 'use') return paintersOfShape(shape, shelf);
+    if (shape.name !== 'use') return compileShape(shape, defs);
     const { attributes } = shape;
-    const stamp = shelf.stamps.get(textOf(attributes, 'href').slice(1)) ?? [];
-    return [stamped(stamp, numberOf(attributes, 'x'), numberOf(attributes, 'y'))];
+    const stamp = defs.stamps.get(readString(attributes, 'href').slice(1)) ?? [];
+    return [translated(stamp, readNumber(attributes, 'x'), readNumber(attributes, 'y'))];
   });
 }
 
-function define({ name, attributes, children }: Shape, shelf: Shelf): void {
-  const id = textOf(attributes, 'id');
-  if (name === 'g') shelf.stamps.set(id, paintersOf(children, shelf));
-  else if (name === 'pattern') shelf.inks.set(id, patternOf(attributes, paintersOf(children, shelf)));
-  else shelf.inks.set(id, gradientOf(name, attributes, children));
+function define({ name, attributes, children }: Shape, defs: Definitions): void {
+  const id = readString(attributes, 'id');
+  if (name === 'g') defs.stamps.set(id, compileShapes(children, defs));
+  else if (name === 'pattern')
+    defs.inks.set(id, createPatternFill(attributes, compileShapes(children, defs)));
+  else defs.inks.set(id, createGradientFill(name, attributes, children));
 }
 
-function stamped(painters: readonly Painter[], x: number, y: number): Painter {
+function translated(painters: readonly Painter[], x: number, y: number): Painter {
   return (context) => {
     context.translate(x, y);
     for (const paint of painters) paint(context);
@@ -63,8 +64,8 @@ function stamped(painters: readonly Painter[], x: number, y: number): Painter {
   };
 }
 
-function paintersOfShape({ name, attributes }: Shape, shelf: Shelf): readonly Painter[] {
-  const [fill, stroke] = [textOf(attributes, 'fill', 'none'), textOf(attributes, 'stroke', 'none')];
+function compileShape({ name, attributes }: Shape, defs: Definitions): readonly Painter[] {
+  const [fill, stroke] = [readString(attributes, 'fill', 'none'), readString(attributes, 'stroke', 'none')];
   // Anchors only mark positions and are invisible.
   if (fill === 'none' && stroke === 'none') return [];
   const box = boxOf(name, attributes);
@@ -72,11 +73,14 @@ function paintersOfShape({ name, attributes }: Shape, shelf: Shelf): readonly Pa
   const isPlain = name === 'rect' && attributes['rx'] === undefined;
   const path = isPlain && stroke === 'none' ? null : pathOf(name, attributes, box);
   if (fill !== 'none') {
-    const ink = inkOf(fill, shelf)(() => (name === 'path' ? boxOfPath(textOf(attributes, 'd')) : box));
+    const getFill = resolveFill(
+      fill,
+      defs,
+    )(() => (name === 'path' ? boxOfPath(readString(attributes, 'd')) : box));
     const alpha = Number(attributes['fill-opacity'] ?? 1);
     painters.push((context) => {
       context.globalAlpha = alpha;
-      context.fillStyle = ink(context);
+      context.fillStyle = getFill(context);
       if (path === null) context.fillRect(box.x, box.y, box.width, box.height);
       else context.fill(path);
     });
@@ -96,21 +100,21 @@ function paintersOfShape({ name, attributes }: Shape, shelf: Shelf): readonly Pa
   return painters;
 }
 
-function inkOf(fill: string, { inks }: Shelf): Ink {
+function resolveFill(fill: string, { inks }: Definitions): FillFactory {
   const id = /^url\(#(.+)\)$/.exec(fill)?.[1];
   return (id === undefined ? undefined : inks.get(id)) ?? (() => () => fill);
 }
 
 /** Creates a gradient that spans the bounding box of the shape it fills. */
-function gradientOf(name: string, attributes: Attributes, stops: readonly Shape[]): Ink {
-  const at = (key: string) => numberOf(attributes, key);
+function createGradientFill(name: string, attributes: SvgAttributes, stops: readonly Shape[]): FillFactory {
+  const at = (key: string) => readNumber(attributes, key);
   return (boxOfShape) => {
-    let made: CanvasGradient | null = null;
+    let cached: CanvasGradient | null = null;
     return (context) => {
-      if (made !== null) return made;
+      if (cached !== null) return cached;
       const { x, y, width, height } = boxOfShape();
       const [cx, cy] = [x + at('cx') * width, y + at('cy') * height];
-      made =
+      cached =
         name === 'radialGradient'
           ? context.createRadialGradient(cx, cy, 0, cx, cy, at('r') * width)
           : context.createLinearGradient(
@@ -121,10 +125,10 @@ function gradientOf(name: string, attributes: Attributes, stops: readonly Shape[
             );
       for (const { attributes: stop } of stops) {
         const alpha = Math.round(Number(stop['stop-opacity'] ?? 1) * 255);
-        const colour = `${stop['stop-color']}${alpha.toString(16).padStart(2, '0')}`;
-        made.addColorStop(numberOf(stop, 'offset'), colour);
+        const color = `${stop['stop-color']}${alpha.toString(16).padStart(2, '0')}`;
+        cached.addColorStop(readNumber(stop, 'offset'), color);
       }
-      return made;
+      return cached;
     };
   };
 }
@@ -132,34 +136,34 @@ function gradientOf(name: string, attributes: Attributes, stops: readonly Shape[
 /**
  * Creates a pattern whose tile is rendered at the current scale and rendered again when the scale changes.
  */
-function patternOf(attributes: Attributes, painters: readonly Painter[]): Ink {
-  const [width, height] = [numberOf(attributes, 'width'), numberOf(attributes, 'height')];
-  let made: CanvasPattern | null = null;
-  let madeFor = 0;
-  const ink = (context: Context): CanvasPattern | string => {
+function createPatternFill(attributes: SvgAttributes, painters: readonly Painter[]): FillFactory {
+  const [width, height] = [readNumber(attributes, 'width'), readNumber(attributes, 'height')];
+  let cached: CanvasPattern | null = null;
+  let cachedScale = 0;
+  const getFill = (context: Context): CanvasPattern | string => {
     const scale = context.getTransform().a;
-    if (made !== null && madeFor === scale) return made;
-    const tile = softCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
+    if (cached !== null && cachedScale === scale) return cached;
+    const tile = createCpuCanvas(Math.ceil(width * scale), Math.ceil(height * scale));
     const [across, down] = [tile.canvas.width / width, tile.canvas.height / height];
     tile.context?.scale(across, down);
     if (tile.context !== null) for (const paint of painters) paint(tile.context);
-    made = context.createPattern(tile.canvas, 'repeat');
-    made?.setTransform(new DOMMatrix().scale(1 / across, 1 / down));
-    madeFor = scale;
-    return made ?? 'transparent';
+    cached = context.createPattern(tile.canvas, 'repeat');
+    cached?.setTransform(new DOMMatrix().scale(1 / across, 1 / down));
+    cachedScale = scale;
+    return cached ?? 'transparent';
   };
-  return () => ink;
+  return () => getFill;
 }
 
-function boxOf(name: string, attributes: Attributes): Box {
+function boxOf(name: string, attributes: SvgAttributes): Box {
   if (name !== 'circle') {
-    const [x, y] = [numberOf(attributes, 'x'), numberOf(attributes, 'y')];
-    return { x, y, width: numberOf(attributes, 'width'), height: numberOf(attributes, 'height') };
+    const [x, y] = [readNumber(attributes, 'x'), readNumber(attributes, 'y')];
+    return { x, y, width: readNumber(attributes, 'width'), height: readNumber(attributes, 'height') };
   }
-  const r = numberOf(attributes, 'r');
+  const r = readNumber(attributes, 'r');
   return {
-    x: numberOf(attributes, 'cx') - r,
-    y: numberOf(attributes, 'cy') - r,
+    x: readNumber(attributes, 'cx') - r,
+    y: readNumber(attributes, 'cy') - r,
     width: 2 * r,
     height: 2 * r,
   };
@@ -185,27 +189,28 @@ function boxOfPath(path: string): Box {
   return { x: left, y: top, width: Math.max(...xs) - left, height: Math.max(...ys) - top };
 }
 
-function pathOf(name: string, attributes: Attributes, box: Box): Path2D {
-  if (name === 'path') return turned(new Path2D(textOf(attributes, 'd')), textOf(attributes, 'transform'));
+function pathOf(name: string, attributes: SvgAttributes, box: Box): Path2D {
+  if (name === 'path')
+    return applyRotation(new Path2D(readString(attributes, 'd')), readString(attributes, 'transform'));
   const path = new Path2D();
   if (name === 'line') {
-    path.moveTo(numberOf(attributes, 'x1'), numberOf(attributes, 'y1'));
-    path.lineTo(numberOf(attributes, 'x2'), numberOf(attributes, 'y2'));
+    path.moveTo(readNumber(attributes, 'x1'), readNumber(attributes, 'y1'));
+    path.lineTo(readNumber(attributes, 'x2'), readNumber(attributes, 'y2'));
   } else if (name === 'circle') {
     path.arc(box.x + box.width / 2, box.y + box.height / 2, box.width / 2, 0, 2 * Math.PI);
     path.closePath();
-  } else path.roundRect(box.x, box.y, box.width, box.height, numberOf(attributes, 'rx'));
+  } else path.roundRect(box.x, box.y, box.width, box.height, readNumber(attributes, 'rx'));
   return path;
 }
 
-function turned(path: Path2D, transform: string): Path2D {
+function applyRotation(path: Path2D, transform: string): Path2D {
   const degrees = /^rotate\((.+)\)$/.exec(transform)?.[1];
   if (degrees === undefined) return path;
-  const whole = new Path2D();
-  whole.addPath(path, new DOMMatrix().rotate(Number(degrees)));
-  return whole;
+  const rotated = new Path2D();
+  rotated.addPath(path, new DOMMatrix().rotate(Number(degrees)));
+  return rotated;
 }
 
-const numberOf = (attributes: Attributes, name: string): number => Number(attributes[name] ?? 0);
-const textOf = (attributes: Attributes, name: string, otherwise = ''): string =>
-  String(attributes[name] ?? otherwise);
+const readNumber = (attributes: SvgAttributes, name: string): number => Number(attributes[name] ?? 0);
+const readString = (attributes: SvgAttributes, name: string, fallback = ''): string =>
+  String(attributes[name] ?? fallback);

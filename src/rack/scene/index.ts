@@ -4,4 +4,4 @@ export {
   type RackScene,
   type RackSceneOptions,
 } from './create-rack-scene.ts';
-export type { RackText, RackTextKey } from './rack-text.ts';
+export type { RackTextKey, RackTranslator } from './rack-text.ts';

@@ -2,15 +2,15 @@ import {
   type PlacedRack,
   type RackViewModel,
   type RoomLayout,
-  rackMeasures,
+  rackDimensions,
   type Size,
   UNIT_HEIGHT,
   type Viewport,
 } from '#rack/model';
-import { MONO } from './colours.ts';
-import { drawDevice, drawPart } from './draw-art.ts';
-import { softCanvas } from './painted-texture.ts';
-import type { RackText } from './rack-text.ts';
+import { MONO_FONT } from './colors.ts';
+import { drawDevice, drawRoomFixture } from './draw-art.ts';
+import { createCpuCanvas } from './painted-texture.ts';
+import type { RackTranslator } from './rack-text.ts';
 
 type Context = CanvasRenderingContext2D;
 
@@ -22,54 +22,56 @@ interface Area {
   readonly height: number;
 }
 
-export interface BackdropParts {
+export interface BackdropInput {
   readonly viewModel: RackViewModel;
   readonly layout: RoomLayout;
-  readonly text: RackText;
+  readonly text: RackTranslator;
 }
 
 /**
  * Paints the wall, lights, racks and device chassis, which change only when the layout does. The same input
  * always produces the same pixels, regardless of the previous canvas content.
  */
-export function paintBackdrop(context: Context, size: Size, parts: BackdropParts, view: Viewport): void {
+export function paintBackdrop(context: Context, size: Size, parts: BackdropInput, view: Viewport): void {
   const { layout } = parts;
-  const shown = {
+  const visibleArea = {
     x: -view.x / view.zoom,
     y: -view.y / view.zoom,
     width: size.width / view.zoom,
     height: size.height / view.zoom,
   };
   context.setTransform(view.zoom, 0, 0, view.zoom, view.x, view.y);
-  const floorY = layout.height - rackMeasures.floor - 20;
-  paintWall(context, layout, shown, floorY);
-  paintFloor(context, layout, shown, floorY);
-  const seen = layout.racks.filter((rack) => rack.x < shown.x + shown.width && rack.x + rack.width > shown.x);
-  for (const rack of seen) paintRackShadow(context, rack, floorY);
+  const floorY = layout.height - rackDimensions.floor - 20;
+  paintWall(context, layout, visibleArea, floorY);
+  paintFloor(context, layout, visibleArea, floorY);
+  const visibleRacks = layout.racks.filter(
+    (rack) => rack.x < visibleArea.x + visibleArea.width && rack.x + rack.width > visibleArea.x,
+  );
+  for (const rack of visibleRacks) paintRackShadow(context, rack, floorY);
   paintTray(context, layout);
   paintLights(context, layout);
-  for (const rack of seen) paintRack(context, rack, parts, shown, view.zoom);
-  paintDevices(context, parts, shown);
-  for (const rack of seen) paintLightOn(context, rack);
-  for (const rack of seen) paintReflection(context, rack, view.zoom);
+  for (const rack of visibleRacks) paintRack(context, rack, parts, visibleArea, view.zoom);
+  paintDevices(context, parts, visibleArea);
+  for (const rack of visibleRacks) paintRackLighting(context, rack);
+  for (const rack of visibleRacks) paintReflection(context, rack, view.zoom);
   paintVignette(context, size);
 }
 
 /** Fills the canvas with the wall and adds the fading light from the ceiling fixtures. */
-function paintWall(context: Context, layout: RoomLayout, shown: Area, floorY: number): void {
+function paintWall(context: Context, layout: RoomLayout, visibleArea: Area, floorY: number): void {
   const wall = context.createLinearGradient(0, 0, 0, floorY);
   wall.addColorStop(0, '#1a232b');
   wall.addColorStop(0.25, '#2a3742');
   wall.addColorStop(0.7, '#222d36');
   wall.addColorStop(1, '#182027');
   context.fillStyle = wall;
-  context.fillRect(shown.x, shown.y, shown.width, shown.height);
+  context.fillRect(visibleArea.x, visibleArea.y, visibleArea.width, visibleArea.height);
   const seam = 240;
-  for (let x = Math.floor(shown.x / seam) * seam; x < shown.x + shown.width; x += seam) {
+  for (let x = Math.floor(visibleArea.x / seam) * seam; x < visibleArea.x + visibleArea.width; x += seam) {
     context.fillStyle = 'rgba(0,0,0,0.26)';
-    context.fillRect(x, shown.y, 1.6, floorY - shown.y);
+    context.fillRect(x, visibleArea.y, 1.6, floorY - visibleArea.y);
     context.fillStyle = 'rgba(255,255,255,0.035)';
-    context.fillRect(x + 1.6, shown.y, 1.4, floorY - shown.y);
+    context.fillRect(x + 1.6, visibleArea.y, 1.4, floorY - visibleArea.y);
   }
   for (const rack of layout.racks) {
     const middle = rack.x + rack.width / 2;
@@ -78,7 +80,7 @@ function paintWall(context: Context, layout: RoomLayout, shown: Area, floorY: nu
     pool.addColorStop(0.45, 'rgba(176,210,240,0.12)');
     pool.addColorStop(1, 'rgba(170,205,235,0)');
     context.fillStyle = pool;
-    context.fillRect(middle - 760, shown.y, 1520, floorY - shown.y);
+    context.fillRect(middle - 760, visibleArea.y, 1520, floorY - visibleArea.y);
     paintLightCone(context, middle, floorY);
   }
 }
@@ -101,14 +103,14 @@ function paintLightCone(context: Context, middle: number, floorY: number): void 
   context.globalAlpha = 1;
 }
 
-function paintFloor(context: Context, layout: RoomLayout, shown: Area, floorY: number): void {
-  const bottom = Math.max(shown.y + shown.height, floorY + 1);
+function paintFloor(context: Context, layout: RoomLayout, visibleArea: Area, floorY: number): void {
+  const bottom = Math.max(visibleArea.y + visibleArea.height, floorY + 1);
   const floor = context.createLinearGradient(0, floorY, 0, layout.height + 60);
   floor.addColorStop(0, '#303c46');
   floor.addColorStop(0.4, '#212a32');
   floor.addColorStop(1, '#131920');
   context.fillStyle = floor;
-  context.fillRect(shown.x, floorY, shown.width, bottom - floorY);
+  context.fillRect(visibleArea.x, floorY, visibleArea.width, bottom - floorY);
   const middle = layout.width / 2;
   context.lineWidth = 1.2;
   context.strokeStyle = 'rgba(165,200,225,0.12)';
@@ -118,14 +120,14 @@ function paintFloor(context: Context, layout: RoomLayout, shown: Area, floorY: n
     context.lineTo(middle + index * 118 * 2.1, floorY + 240);
   }
   for (const depth of [10, 24, 44, 72, 112, 168]) {
-    context.moveTo(shown.x, floorY + depth);
-    context.lineTo(shown.x + shown.width, floorY + depth);
+    context.moveTo(visibleArea.x, floorY + depth);
+    context.lineTo(visibleArea.x + visibleArea.width, floorY + depth);
   }
   context.stroke();
   context.fillStyle = 'rgba(0,0,0,0.45)';
-  context.fillRect(shown.x, floorY - 5, shown.width, 5);
+  context.fillRect(visibleArea.x, floorY - 5, visibleArea.width, 5);
   context.fillStyle = 'rgba(200,225,245,0.16)';
-  context.fillRect(shown.x, floorY - 6.2, shown.width, 1.2);
+  context.fillRect(visibleArea.x, floorY - 6.2, visibleArea.width, 1.2);
 }
 
 /** Paints the overhead tray that carries cables between racks. */
@@ -135,13 +137,13 @@ function paintTray(context: Context, layout: RoomLayout): void {
   if (first === undefined || last === undefined || first === last) return;
   context.fillStyle = '#2c363e';
   for (let x = first.x + 60; x < last.x + last.width; x += 320)
-    context.fillRect(x, -2000, 4, 2000 + rackMeasures.trayY - 10);
+    context.fillRect(x, -2000, 4, 2000 + rackDimensions.trayY - 10);
   context.save();
   context.beginPath();
   context.rect(first.x + 6, 0, last.x + last.width - first.x - 12, 200);
   context.clip();
   for (let x = first.x + 6; x < last.x + last.width; x += 80)
-    drawPart(context, 'cable-tray', x, rackMeasures.trayY - 12);
+    drawRoomFixture(context, 'cable-tray', x, rackDimensions.trayY - 12);
   context.restore();
 }
 
@@ -153,7 +155,7 @@ function paintLights(context: Context, layout: RoomLayout): void {
     halo.addColorStop(1, 'rgba(215,238,255,0)');
     context.fillStyle = halo;
     context.fillRect(x - 340, -60, 680, 260);
-    drawPart(context, 'ceiling-light', x - 230, 4);
+    drawRoomFixture(context, 'ceiling-light', x - 230, 4);
   }
 }
 
@@ -178,17 +180,18 @@ function paintRackShadow(context: Context, rack: PlacedRack, floorY: number): vo
 function paintRack(
   context: Context,
   rack: PlacedRack,
-  parts: BackdropParts,
-  shown: Area,
+  parts: BackdropInput,
+  visibleArea: Area,
   zoom: number,
 ): void {
   const { layout, text } = parts;
   for (let index = 0; index < rack.units; index += 1) {
     const y = rack.unitsTop + index * UNIT_HEIGHT;
-    if (y < shown.y + shown.height && y + UNIT_HEIGHT > shown.y) drawPart(context, 'rack-unit', rack.x, y);
+    if (y < visibleArea.y + visibleArea.height && y + UNIT_HEIGHT > visibleArea.y)
+      drawRoomFixture(context, 'rack-unit', rack.x, y);
   }
-  drawPart(context, 'rack-top', rack.x, rack.y);
-  drawPart(context, 'rack-base', rack.x, rack.unitsBottom);
+  drawRoomFixture(context, 'rack-top', rack.x, rack.y);
+  drawRoomFixture(context, 'rack-base', rack.x, rack.unitsBottom);
   const inner = context.createLinearGradient(0, rack.unitsTop, 0, rack.unitsTop + 60);
   inner.addColorStop(0, 'rgba(0,0,0,0.7)');
   inner.addColorStop(1, 'rgba(0,0,0,0)');
@@ -197,7 +200,7 @@ function paintRack(
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   context.fillStyle = '#e3ecf2';
-  context.font = `600 16px ${MONO}`;
+  context.font = `600 16px ${MONO_FONT}`;
   context.fillText(
     text('rack.title', { rack: rack.id, side: text(`side.${layout.side}`) }),
     rack.x + rack.width / 2,
@@ -209,7 +212,7 @@ function paintRack(
 /** Paints the unit numbers on the outer frame, where cables cannot cover them. */
 function paintUnitNumbers(context: Context, rack: PlacedRack, zoom: number): void {
   if (zoom * 9.6 < 5) return;
-  context.font = `600 9.6px ${MONO}`;
+  context.font = `600 9.6px ${MONO_FONT}`;
   context.fillStyle = 'rgba(238,245,250,0.85)';
   for (let unit = 1; unit <= rack.units; unit += 1) {
     const y = rack.unitsBottom - (unit - 0.5) * UNIT_HEIGHT;
@@ -218,11 +221,11 @@ function paintUnitNumbers(context: Context, rack: PlacedRack, zoom: number): voi
   }
 }
 
-function paintDevices(context: Context, { viewModel, layout }: BackdropParts, shown: Area): void {
+function paintDevices(context: Context, { viewModel, layout }: BackdropInput, visibleArea: Area): void {
   for (const device of viewModel.devices) {
     const box = layout.devices.get(device.id);
     if (box === undefined) continue;
-    if (box.y > shown.y + shown.height || box.y + box.height < shown.y) continue;
+    if (box.y > visibleArea.y + visibleArea.height || box.y + box.height < visibleArea.y) continue;
     context.fillStyle = 'rgba(0,0,0,0.5)';
     context.fillRect(box.x + 2, box.y + box.height, box.width - 4, 2.5);
     drawDevice(context, device, layout.side, box.x, box.y);
@@ -230,7 +233,7 @@ function paintDevices(context: Context, { viewModel, layout }: BackdropParts, sh
 }
 
 /** Adds overhead lighting to a rack, fading toward the floor. */
-function paintLightOn(context: Context, rack: PlacedRack): void {
+function paintRackLighting(context: Context, rack: PlacedRack): void {
   const light = context.createLinearGradient(0, rack.y, 0, rack.y + rack.height);
   light.addColorStop(0, 'rgba(215,235,255,0.14)');
   light.addColorStop(0.35, 'rgba(215,235,255,0.04)');
@@ -246,12 +249,12 @@ function paintLightOn(context: Context, rack: PlacedRack): void {
  */
 function paintReflection(context: Context, rack: PlacedRack, zoom: number): void {
   const depth = 70;
-  const mirror = softCanvas(Math.ceil(rack.width * zoom), Math.ceil(depth * zoom));
+  const mirror = createCpuCanvas(Math.ceil(rack.width * zoom), Math.ceil(depth * zoom));
   if (mirror.context === null) return;
   const foot = rack.y + rack.height;
   mirror.context.setTransform(zoom, 0, 0, -zoom, -rack.x * zoom, foot * zoom);
-  drawPart(mirror.context, 'rack-unit', rack.x, rack.unitsBottom - UNIT_HEIGHT);
-  drawPart(mirror.context, 'rack-base', rack.x, rack.unitsBottom);
+  drawRoomFixture(mirror.context, 'rack-unit', rack.x, rack.unitsBottom - UNIT_HEIGHT);
+  drawRoomFixture(mirror.context, 'rack-base', rack.x, rack.unitsBottom);
   const fade = mirror.context.createLinearGradient(0, foot, 0, foot - depth);
   fade.addColorStop(0, 'rgba(0,0,0,0.24)');
   fade.addColorStop(0.5, 'rgba(0,0,0,0.08)');

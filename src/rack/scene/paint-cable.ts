@@ -1,40 +1,46 @@
 import { type CableKind, type CableRoute, cableThickness, type PlacedPort } from '#rack/model';
-import { cableColours } from './colours.ts';
+import { cableColors } from './colors.ts';
 
 type Context = CanvasRenderingContext2D;
 
 /** A port's center and size. */
-type Socket = Pick<PlacedPort, 'cx' | 'cy' | 'width' | 'height'>;
+type PortBounds = Pick<PlacedPort, 'cx' | 'cy' | 'width' | 'height'>;
 
 /** Paints a connected cable with its shadow and highlight. The context must use room coordinates (mm). */
 export function paintCable(context: Context, route: CableRoute): void {
-  const colours = cableColours[route.cableKind];
+  const colors = cableColors[route.cableKind];
   const thickness = cableThickness[route.cableKind];
   context.lineCap = 'round';
   context.lineJoin = 'round';
   stroke(context, route, 'rgba(0,0,0,0.16)', thickness + 5, 2.2, 5);
   stroke(context, route, 'rgba(0,0,0,0.34)', thickness + 2, 1.2, 3);
-  stroke(context, route, colours.dark, thickness, 0, 0);
-  stroke(context, route, colours.body, thickness - 1.6, -0.3, -0.3);
+  stroke(context, route, colors.dark, thickness, 0, 0);
+  stroke(context, route, colors.body, thickness - 1.6, -0.3, -0.3);
   context.globalAlpha = 0.75;
-  stroke(context, route, colours.gloss, thickness * 0.2, -thickness * 0.16, -thickness * 0.2);
+  stroke(context, route, colors.gloss, thickness * 0.2, -thickness * 0.16, -thickness * 0.2);
   context.globalAlpha = 1;
 }
 
 /** Paints a plug in a port. Its shape depends on the cable type. */
-export function paintPlug(context: Context, port: Socket, kind: CableKind): void {
-  const colours = cableColours[kind];
+export function paintPlug(context: Context, port: PortBounds, kind: CableKind): void {
+  const colors = cableColors[kind];
   const { cx, cy, width, height } = port;
   context.fillStyle = 'rgba(0,0,0,0.45)';
   roundRect(context, cx - width * 0.36, cy - height * 0.34, width * 0.72, height * 0.95, 2);
   if (kind === 'lan' || kind === 'crossover')
-    paintModularPlug(context, port, colours.body, colours.gloss, colours.dark);
-  else if (kind === 'fc') paintFibrePlug(context, port, colours.body, colours.gloss, colours.dark);
-  else paintBlockPlug(context, port, colours.body, colours.gloss, colours.dark);
+    paintModularPlug(context, port, colors.body, colors.gloss, colors.dark);
+  else if (kind === 'fc') paintFibrePlug(context, port, colors.body, colors.gloss, colors.dark);
+  else paintBlockPlug(context, port, colors.body, colors.gloss, colors.dark);
 }
 
 /** Paints an RJ-45 plug with a clear tip, a latch and a colored boot. */
-function paintModularPlug(context: Context, port: Socket, body: string, gloss: string, dark: string): void {
+function paintModularPlug(
+  context: Context,
+  port: PortBounds,
+  body: string,
+  gloss: string,
+  dark: string,
+): void {
   const { cx, cy, width, height } = port;
   const w = width * 0.62;
   context.fillStyle = '#cfdbe4';
@@ -53,7 +59,7 @@ function paintModularPlug(context: Context, port: Socket, body: string, gloss: s
 }
 
 /** Paints a duplex fiber plug with two ferrules joined by a clip. */
-function paintFibrePlug(context: Context, port: Socket, body: string, gloss: string, dark: string): void {
+function paintFibrePlug(context: Context, port: PortBounds, body: string, gloss: string, dark: string): void {
   const { cx, cy, width, height } = port;
   for (const part of [-0.2, 0.2]) {
     const x = cx + width * part;
@@ -70,7 +76,7 @@ function paintFibrePlug(context: Context, port: Socket, body: string, gloss: str
 }
 
 /** Paints a molded power or SCSI plug with grip ribs. */
-function paintBlockPlug(context: Context, port: Socket, body: string, gloss: string, dark: string): void {
+function paintBlockPlug(context: Context, port: PortBounds, body: string, gloss: string, dark: string): void {
   const { cx, cy, width, height } = port;
   const w = width * 0.74;
   context.fillStyle = dark;

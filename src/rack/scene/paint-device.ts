@@ -1,14 +1,14 @@
-import { artSideOf, type Box, type DeviceView, type RackSide, socketsOf } from '#rack/model';
-import { MONO, statusColours } from './colours.ts';
-import type { RackText } from './rack-text.ts';
+import { type Box, type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide } from '#rack/model';
+import { MONO_FONT, statusColors } from './colors.ts';
+import type { RackTranslator } from './rack-text.ts';
 
 type Context = CanvasRenderingContext2D;
 
 /** Text smaller than this would be illegible, so it is not drawn. */
-const LEAST_LETTER_PX = 5;
+const MIN_FONT_PX = 5;
 /** A name smaller than this is enlarged to replace the status text. The LED still shows the status. */
-const LEAST_NAME_PX = 8.5;
-const LARGEST_NAME = 20;
+const MIN_NAME_PX = 8.5;
+const MAX_NAME_SIZE = 20;
 
 /**
  * Dims an unpowered device and covers any ports that it lacks. The context must use room coordinates (mm).
@@ -24,7 +24,7 @@ export function paintDeviceState(context: Context, device: DeviceView, box: Box,
 
 /** Outlines the bay of a failed disk, because its LED is off while the server has no power. */
 function paintDeadDisk(context: Context, device: DeviceView, box: Box): void {
-  const bay = artSideOf(device, 'front').hits['systemDisk'];
+  const bay = getDeviceAnchors(device, 'front').hits['systemDisk'];
   if (bay === undefined) return;
   context.strokeStyle = '#ff9d1c';
   context.lineWidth = 2;
@@ -35,7 +35,7 @@ function paintDeadDisk(context: Context, device: DeviceView, box: Box): void {
  * Covers drawn ports that the device lacks, and adds a generic socket for each port that the drawing lacks.
  */
 function paintSockets(context: Context, device: DeviceView, box: Box): void {
-  const drawn = artSideOf(device, 'rear').ports;
+  const drawn = getDeviceAnchors(device, 'rear').ports;
   const present = new Set(device.ports.map((port) => port.key));
   for (const [key, socket] of Object.entries(drawn)) {
     if (present.has(key)) continue;
@@ -48,7 +48,7 @@ function paintSockets(context: Context, device: DeviceView, box: Box): void {
     context.fillStyle = 'rgba(255,255,255,0.16)';
     context.fillRect(x + 0.6, y + 0.6, socket.width - 1.2, 0.8);
   }
-  const all = socketsOf(device);
+  const all = getPortAnchors(device);
   for (const port of device.ports) {
     const socket = all[port.key];
     if (socket === undefined || drawn[port.key] !== undefined) continue;
@@ -63,31 +63,31 @@ function paintSockets(context: Context, device: DeviceView, box: Box): void {
  * Paints a device's labels. `zoom` is in pixels per mm. Call it after painting the cables, whose shadows
  * would otherwise dim the text.
  */
-export function paintPrint(
+export function paintDeviceLabels(
   context: Context,
   device: DeviceView,
   box: Box,
   side: RackSide,
   zoom: number,
-  text: RackText,
+  text: RackTranslator,
 ): void {
-  const { labels, slots } = artSideOf(device, side);
+  const { labels, slots } = getDeviceAnchors(device, side);
   context.textBaseline = 'middle';
   context.textAlign = 'center';
   const shown = new Map(device.ports.map((port) => [port.key, port.label]));
   for (const [key, label] of Object.entries(labels)) {
-    const word = shown.get(key);
-    if (word !== undefined)
-      print(context, word, box.x + label.x, box.y + label.y, label.size, '#e3ecf2', zoom, 500);
+    const caption = shown.get(key);
+    if (caption !== undefined)
+      drawText(context, caption, box.x + label.x, box.y + label.y, label.size, '#e3ecf2', zoom, 500);
   }
   context.textAlign = 'left';
   paintPlate(context, device, box, slots, zoom, text);
   if (slots['lcd'] !== undefined && device.powered)
     paintLcd(context, device, at(box, slots['lcd']), zoom, text);
   device.disks.forEach((disk, index) => {
-    const place = slots[`disk${index + 1}`];
-    if (place !== undefined && disk.letter !== '')
-      printIn(context, `${disk.letter}:`, at(box, place), '#e3ecf2', zoom, 600, 11);
+    const area = slots[`disk${index + 1}`];
+    if (area !== undefined && disk.letter !== '')
+      drawFittedText(context, `${disk.letter}:`, at(box, area), '#e3ecf2', zoom, 600, 11);
   });
 }
 
@@ -98,29 +98,29 @@ function paintPlate(
   box: Box,
   slots: Readonly<Record<string, Box>>,
   zoom: number,
-  text: RackText,
+  text: RackTranslator,
 ): void {
   const { name, status, screen } = slots;
   const fault = device.lamp === 'fault';
-  const colour = fault ? '#ff9b9b' : device.powered ? '#f4f9fc' : '#aebdc8';
+  const color = fault ? '#ff9b9b' : device.powered ? '#f4f9fc' : '#aebdc8';
   if (name !== undefined) {
-    const isTiny = sizeIn(device.name, name, LARGEST_NAME) * zoom < LEAST_NAME_PX;
+    const isTiny = fitFontSize(device.name, name, MAX_NAME_SIZE) * zoom < MIN_NAME_PX;
     if (isTiny && status !== undefined && status.x === name.x) {
       const both = { ...name, height: status.y + status.height - name.y };
-      printIn(context, device.name, at(box, both), colour, zoom, 600, LARGEST_NAME);
+      drawFittedText(context, device.name, at(box, both), color, zoom, 600, MAX_NAME_SIZE);
     } else {
-      printIn(context, device.name, at(box, name), colour, zoom, 600, LARGEST_NAME);
+      drawFittedText(context, device.name, at(box, name), color, zoom, 600, MAX_NAME_SIZE);
       if (status !== undefined) {
-        const word = text(`status.${device.status}`);
-        printIn(context, word, at(box, status), statusColours[device.status], zoom, 600, 12);
+        const caption = text(`status.${device.status}`);
+        drawFittedText(context, caption, at(box, status), statusColors[device.status], zoom, 600, 12);
       }
     }
   }
-  if (screen !== undefined && device.hasConsole) paintScreenKey(context, at(box, screen), zoom, text);
+  if (screen !== undefined && device.hasConsole) paintScreenButton(context, at(box, screen), zoom, text);
 }
 
 /** Paints the button that opens the server screen. It has a monitor icon, and a label if there is space. */
-function paintScreenKey(context: Context, box: Box, zoom: number, text: RackText): void {
+function paintScreenButton(context: Context, box: Box, zoom: number, text: RackTranslator): void {
   context.fillStyle = '#15384f';
   context.strokeStyle = '#6db9e8';
   context.lineWidth = 0.9;
@@ -138,11 +138,11 @@ function paintScreenKey(context: Context, box: Box, zoom: number, text: RackText
   context.fillRect(x + width / 2 - 0.7, y + height, 1.4, 1.6);
   context.fillRect(x + 2, y + height + 1.5, width - 4, 1.1);
   if (box.width < 20) return;
-  const place = { x: box.x + 17, y: box.y, width: box.width - 18, height: box.height };
-  printIn(context, text('plate.screen'), place, '#c9eaff', zoom, 600, 8.4);
+  const area = { x: box.x + 17, y: box.y, width: box.width - 18, height: box.height };
+  drawFittedText(context, text('plate.screen'), area, '#c9eaff', zoom, 600, 8.4);
 }
 
-function paintLcd(context: Context, device: DeviceView, box: Box, zoom: number, text: RackText): void {
+function paintLcd(context: Context, device: DeviceView, box: Box, zoom: number, text: RackTranslator): void {
   const glow = context.createLinearGradient(0, box.y, 0, box.y + box.height);
   glow.addColorStop(0, 'rgba(70,255,150,0.14)');
   glow.addColorStop(1, 'rgba(70,255,150,0.05)');
@@ -150,7 +150,7 @@ function paintLcd(context: Context, device: DeviceView, box: Box, zoom: number, 
   context.fillRect(box.x - 4, box.y - 2, box.width + 8, box.height + 4);
   const half = { ...box, height: box.height / 2 };
   const load = device.loadPercent ?? 0;
-  printIn(context, text('lcd.load', { percent: load }), half, '#6dffae', zoom, 600, 13);
+  drawFittedText(context, text('lcd.load', { percent: load }), half, '#6dffae', zoom, 600, 13);
   const bars = 12;
   const lit = Math.round((load / 100) * bars);
   for (let bar = 0; bar < bars; bar += 1) {
@@ -164,41 +164,41 @@ function paintLcd(context: Context, device: DeviceView, box: Box, zoom: number, 
   }
 }
 
-function at(box: Box, place: Box): Box {
-  return { x: box.x + place.x, y: box.y + place.y, width: place.width, height: place.height };
+function at(box: Box, area: Box): Box {
+  return { x: box.x + area.x, y: box.y + area.y, width: area.width, height: area.height };
 }
 
 /** Returns the largest font size at which the text fits. IBM Plex Mono characters are 0.6 em wide. */
-function sizeIn(word: string, place: Box, largest: number): number {
-  return Math.min(largest, place.height * 0.82, place.width / (Math.max(1, word.length) * 0.602));
+function fitFontSize(caption: string, area: Box, maxSize: number): number {
+  return Math.min(maxSize, area.height * 0.82, area.width / (Math.max(1, caption.length) * 0.602));
 }
 
 /** Draws text at the largest size that fits the area. */
-function printIn(
+function drawFittedText(
   context: Context,
-  word: string,
-  place: Box,
-  colour: string,
+  caption: string,
+  area: Box,
+  color: string,
   zoom: number,
   weight: number,
-  largest: number,
+  maxSize: number,
 ): void {
-  const size = sizeIn(word, place, largest);
-  print(context, word, place.x, place.y + place.height / 2, size, colour, zoom, weight);
+  const size = fitFontSize(caption, area, maxSize);
+  drawText(context, caption, area.x, area.y + area.height / 2, size, color, zoom, weight);
 }
 
-function print(
+function drawText(
   context: Context,
-  word: string,
+  caption: string,
   x: number,
   y: number,
   size: number,
-  colour: string,
+  color: string,
   zoom: number,
   weight: number,
 ): void {
-  if (size * zoom < LEAST_LETTER_PX) return;
-  context.font = `${weight} ${size}px ${MONO}`;
-  context.fillStyle = colour;
-  context.fillText(word, x, y + size * 0.04);
+  if (size * zoom < MIN_FONT_PX) return;
+  context.font = `${weight} ${size}px ${MONO_FONT}`;
+  context.fillStyle = color;
+  context.fillText(caption, x, y + size * 0.04);
 }

@@ -1,35 +1,35 @@
 import { type Box, type DeviceId, type DeviceView, routeCables, type Size, type Viewport } from '#rack/model';
-import type { BackdropParts } from './paint-backdrop.ts';
+import type { BackdropInput } from './paint-backdrop.ts';
 import { paintCable, paintPlug } from './paint-cable.ts';
-import { paintDeviceState, paintPrint } from './paint-device.ts';
+import { paintDeviceLabels, paintDeviceState } from './paint-device.ts';
 
 type Context = CanvasRenderingContext2D;
 
-export interface RoomPicture extends BackdropParts {
+export interface RoomPaintInput extends BackdropInput {
   /** The device to outline, if any. */
   readonly focused: DeviceId | null;
 }
 
 /** Paints the static content above the backdrop: device states, cables, labels and the focus outline. */
-export function paintRoom(context: Context, size: Size, picture: RoomPicture, view: Viewport): void {
+export function paintRoom(context: Context, size: Size, input: RoomPaintInput, view: Viewport): void {
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, size.width, size.height);
   context.setTransform(view.zoom, 0, 0, view.zoom, view.x, view.y);
   const [top, bottom] = [-view.y / view.zoom, (size.height - view.y) / view.zoom];
-  const { devices } = picture.viewModel;
-  const { side } = picture.layout;
-  const seen = devices.flatMap((device): [DeviceView, Box][] => {
-    const box = picture.layout.devices.get(device.id);
+  const { devices } = input.viewModel;
+  const { side } = input.layout;
+  const visible = devices.flatMap((device): [DeviceView, Box][] => {
+    const box = input.layout.devices.get(device.id);
     return box === undefined || box.y > bottom || box.y + box.height < top ? [] : [[device, box]];
   });
-  for (const [device, box] of seen) paintDeviceState(context, device, box, side);
-  if (side === 'rear') paintCables(context, picture);
-  for (const [device, box] of seen) paintPrint(context, device, box, side, view.zoom, picture.text);
-  paintFocus(context, picture);
+  for (const [device, box] of visible) paintDeviceState(context, device, box, side);
+  if (side === 'rear') paintCables(context, input);
+  for (const [device, box] of visible) paintDeviceLabels(context, device, box, side, view.zoom, input.text);
+  paintFocus(context, input);
 }
 
-function paintFocus(context: Context, picture: RoomPicture): void {
-  const box = picture.focused === null ? undefined : picture.layout.devices.get(picture.focused);
+function paintFocus(context: Context, input: RoomPaintInput): void {
+  const box = input.focused === null ? undefined : input.layout.devices.get(input.focused);
   if (box === undefined) return;
   for (const [width, alpha] of [
     [12, 0.14],
@@ -46,8 +46,8 @@ function paintFocus(context: Context, picture: RoomPicture): void {
   context.globalAlpha = 1;
 }
 
-function paintCables(context: Context, picture: RoomPicture): void {
-  const { layout, viewModel } = picture;
+function paintCables(context: Context, input: RoomPaintInput): void {
+  const { layout, viewModel } = input;
   for (const route of routeCables(viewModel, layout)) paintCable(context, route);
   for (const cable of viewModel.cables) {
     for (const end of [cable.from, cable.to]) {

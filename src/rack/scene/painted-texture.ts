@@ -1,7 +1,7 @@
 import type { Scene, Textures } from 'phaser';
 
 /** A canvas and its 2D context. The context is null if the browser does not provide one. */
-export interface SoftCanvas {
+export interface CpuCanvas {
   readonly canvas: HTMLCanvasElement;
   readonly context: CanvasRenderingContext2D | null;
 }
@@ -11,7 +11,7 @@ export interface SoftCanvas {
  * which takes seconds with software WebGL. Its antialiasing also changes if the browser switches it to the
  * CPU.
  */
-export function softCanvas(width: number, height: number): SoftCanvas {
+export function createCpuCanvas(width: number, height: number): CpuCanvas {
   const canvas = document.createElement('canvas');
   canvas.width = Math.max(1, Math.round(width));
   canvas.height = Math.max(1, Math.round(height));
@@ -31,15 +31,15 @@ export class PaintedTexture {
     key: string,
     width: number,
     height: number,
-    paint: (soft: SoftCanvas) => void = () => {},
+    paint: (surface: CpuCanvas) => void = () => {},
   ) {
-    const soft = softCanvas(width, height);
-    paint(soft);
+    const surface = createCpuCanvas(width, height);
+    paint(surface);
     this.key = key;
-    this.canvas = soft.canvas;
-    this.context = soft.context;
-    this.#texture = scene.textures.create(key, soft.canvas, soft.canvas.width, soft.canvas.height);
-    this.addFrame('__BASE', 0, 0, soft.canvas.width, soft.canvas.height);
+    this.canvas = surface.canvas;
+    this.context = surface.context;
+    this.#texture = scene.textures.create(key, surface.canvas, surface.canvas.width, surface.canvas.height);
+    this.addFrame('__BASE', 0, 0, surface.canvas.width, surface.canvas.height);
   }
 
   /** Defines a named region of the texture that can be drawn separately. */

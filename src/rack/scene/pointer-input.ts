@@ -1,7 +1,7 @@
 import type { Point } from '#rack/model';
 
 /** Pointer event handlers. Points are in CSS pixels relative to the canvas. */
-export interface PointerSink {
+export interface PointerHandlers {
   /** `coarse` is true for touch input. */
   down(at: Point, coarse: boolean): void;
   move(at: Point): void;
@@ -17,11 +17,11 @@ export interface PointerSink {
  * Handles mouse, pen and touch input. A single pointer connects cables and pans, a pinch or the wheel zooms,
  * and Escape cancels. Returns a function that removes the listeners.
  */
-export function listenToPointers(canvas: HTMLCanvasElement, sink: PointerSink): () => void {
+export function listenToPointers(canvas: HTMLCanvasElement, handlers: PointerHandlers): () => void {
   const fingers = new Map<number, Point>();
   const stop = new AbortController();
   const options = { signal: stop.signal } as const;
-  const place = (event: MouseEvent): Point => {
+  const getPosition = (event: MouseEvent): Point => {
     const box = canvas.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   };
@@ -30,33 +30,33 @@ export function listenToPointers(canvas: HTMLCanvasElement, sink: PointerSink): 
   const onDown = (event: PointerEvent): void => {
     if (event.pointerType === 'mouse' && event.button !== 0) return;
     canvas.setPointerCapture(event.pointerId);
-    fingers.set(event.pointerId, place(event));
-    if (fingers.size === 1) sink.down(place(event), event.pointerType === 'touch');
+    fingers.set(event.pointerId, getPosition(event));
+    if (fingers.size === 1) handlers.down(getPosition(event), event.pointerType === 'touch');
     else if (!pinching) {
       pinching = true;
-      sink.cancel();
+      handlers.cancel();
     }
   };
   const onMove = (event: PointerEvent): void => {
     const before = fingers.get(event.pointerId);
-    const now = place(event);
+    const now = getPosition(event);
     if (pinching && before !== undefined) {
-      pinchBy(fingers, event.pointerId, before, now, sink);
+      pinchBy(fingers, event.pointerId, before, now, handlers);
       fingers.set(event.pointerId, now);
       return;
     }
     if (before !== undefined) fingers.set(event.pointerId, now);
-    if (before !== undefined || fingers.size === 0) sink.move(now);
+    if (before !== undefined || fingers.size === 0) handlers.move(now);
   };
   const onUp = (event: PointerEvent): void => {
     if (!fingers.delete(event.pointerId)) return;
     if (pinching) pinching = fingers.size > 0;
-    else sink.up(place(event));
+    else handlers.up(getPosition(event));
   };
   const onWheel = (event: WheelEvent): void => {
     event.preventDefault();
     const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? event.deltaY * 24 : event.deltaY;
-    sink.wheel(place(event), 2 ** (-Math.max(-240, Math.min(240, lines)) / 260));
+    handlers.wheel(getPosition(event), 2 ** (-Math.max(-240, Math.min(240, lines)) / 260));
   };
   canvas.style.touchAction = 'none';
   canvas.addEventListener('pointerdown', onDown, options);
@@ -67,17 +67,17 @@ export function listenToPointers(canvas: HTMLCanvasElement, sink: PointerSink): 
     (event) => {
       fingers.delete(event.pointerId);
       pinching = false;
-      sink.cancel();
+      handlers.cancel();
     },
     options,
   );
-  canvas.addEventListener('pointerleave', () => sink.leave(), options);
-  canvas.addEventListener('dblclick', (event) => sink.doubleClick(place(event)), options);
+  canvas.addEventListener('pointerleave', () => handlers.leave(), options);
+  canvas.addEventListener('dblclick', (event) => handlers.doubleClick(getPosition(event)), options);
   canvas.addEventListener('wheel', onWheel, { ...options, passive: false });
   window.addEventListener(
     'keydown',
     (event) => {
-      if (event.key === 'Escape') sink.cancel();
+      if (event.key === 'Escape') handlers.cancel();
     },
     options,
   );
@@ -89,12 +89,12 @@ function pinchBy(
   id: number,
   before: Point,
   now: Point,
-  sink: PointerSink,
+  handlers: PointerHandlers,
 ): void {
   const other = [...fingers].find(([finger]) => finger !== id)?.[1];
   if (other === undefined) return;
   const old = Math.hypot(before.x - other.x, before.y - other.y);
   const fresh = Math.hypot(now.x - other.x, now.y - other.y);
   const middle = { x: (now.x + other.x) / 2, y: (now.y + other.y) / 2 };
-  sink.pinch(middle, old > 8 ? fresh / old : 1, (now.x - before.x) / 2, (now.y - before.y) / 2);
+  handlers.pinch(middle, old > 8 ? fresh / old : 1, (now.x - before.x) / 2, (now.y - before.y) / 2);
 }

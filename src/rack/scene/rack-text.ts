@@ -1,11 +1,11 @@
-import type { CableKind, DeviceStatus, PortLink } from '#rack/model';
+import type { CableKind, DeviceStatus, PortLinkState } from '#rack/model';
 
 /** Keys in the `rack` translation namespace for text that is drawn on the canvas. */
 export type RackTextKey =
   | `status.${DeviceStatus}`
   | `side.${'front' | 'rear'}`
   | `cable.${CableKind}`
-  | `link.${PortLink}`
+  | `link.${PortLinkState}`
   | 'lcd.load'
   | 'plate.screen'
   | 'rack.title'
@@ -23,4 +23,4 @@ export type RackTextKey =
   | 'tip.drop';
 
 /** Translates canvas text. The application supplies it so that a language change can redraw the room. */
-export type RackText = (key: RackTextKey, values?: Readonly<Record<string, string | number>>) => string;
+export type RackTranslator = (key: RackTextKey, values?: Readonly<Record<string, string | number>>) => string;

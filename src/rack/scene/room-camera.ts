@@ -1,17 +1,17 @@
 import {
   type Box,
-  between,
   clampViewport,
   fitBox,
   fitRoom,
+  interpolateViewport,
   MAX_ZOOM,
   type Point,
   type Size,
   type Viewport,
-  zoomAbout,
+  zoomAtPoint,
 } from '#rack/model';
 
-const GLIDE_MS = 420;
+const TRANSITION_MS = 420;
 /** The view is considered settled after this long without movement. */
 const SETTLE_MS = 130;
 
@@ -27,9 +27,9 @@ export class RoomCamera {
   #followsFit = true;
 
   /** Transitions are instantaneous while `reducedMotion` returns true. */
-  constructor(pixelRatio: number, still: () => boolean) {
+  constructor(pixelRatio: number, reducedMotion: () => boolean) {
     this.#maxZoom = MAX_ZOOM * pixelRatio;
-    this.#reducedMotion = still;
+    this.#reducedMotion = reducedMotion;
   }
 
   get view(): Viewport {
@@ -76,7 +76,7 @@ export class RoomCamera {
   zoom(factor: number, at: Point, now: number, smooth: boolean): void {
     this.#followsFit = false;
     const from = smooth && this.#transition !== null ? this.#transition.to : this.#view;
-    const to = zoomAbout(from, factor, at, this.#room, this.#canvas, this.#maxZoom);
+    const to = zoomAtPoint(from, factor, at, this.#room, this.#canvas, this.#maxZoom);
     if (smooth) this.#animateTo(to, now);
     else this.#jump(to, now);
   }
@@ -88,10 +88,10 @@ export class RoomCamera {
 
   /** Advances the current transition and returns whether it is still in progress. */
   advance(now: number): boolean {
-    const glide = this.#transition;
-    if (glide === null) return false;
-    const t = Math.min(1, Math.max(0, (now - glide.startedAt) / GLIDE_MS));
-    this.#view = t >= 1 ? glide.to : between(glide.from, glide.to, t);
+    const transition = this.#transition;
+    if (transition === null) return false;
+    const t = Math.min(1, Math.max(0, (now - transition.startedAt) / TRANSITION_MS));
+    this.#view = t >= 1 ? transition.to : interpolateViewport(transition.from, transition.to, t);
     this.#movedAt = now;
     if (t >= 1) {
       this.#transition = null;

@@ -6,16 +6,16 @@ export interface RoomCanvas {
 
 declare global {
   interface Window {
-    /** The canvas that the preload script creates for the first scene. See `scripts/vite/early-room.ts`. */
+    /** The canvas that the preload script creates for the first scene. See `scripts/vite/preload-rack-room.ts`. */
     clusterRoomCanvas?: RoomCanvas | null;
   }
 }
 
 /** Returns the preloaded canvas or creates a new one. Returns null if WebGL is unavailable. */
-export function takeCanvas(): RoomCanvas | null {
-  const early = window.clusterRoomCanvas;
+export function acquireWebGlCanvas(): RoomCanvas | null {
+  const preloaded = window.clusterRoomCanvas;
   delete window.clusterRoomCanvas;
-  return early ?? openCanvas(pixelRatio());
+  return preloaded ?? createWebGlCanvas(pixelRatio());
 }
 
 /**
@@ -29,7 +29,7 @@ export function pixelRatio(): number {
  * Creates a canvas as large as the window, which is the maximum size of a scene. This function is serialized
  * into the preload script, so it cannot refer to anything else in this module.
  */
-export function openCanvas(ratio: number): RoomCanvas | null {
+export function createWebGlCanvas(ratio: number): RoomCanvas | null {
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(window.innerWidth * ratio);
   canvas.height = Math.round(window.innerHeight * ratio);

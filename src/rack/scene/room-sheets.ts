@@ -1,21 +1,21 @@
 import type { Size } from '#rack/model';
-import { type SoftCanvas, softCanvas } from './painted-texture.ts';
+import { type CpuCanvas, createCpuCanvas } from './painted-texture.ts';
 
 /** Canvases preallocated for the whole-room layer. */
-const opened: SoftCanvas[] = [];
+const pool: CpuCanvas[] = [];
 
 /**
  * Preallocates two window-sized canvases for the first scene. The browser allocates canvas memory on the
  * first draw call, which takes a few milliseconds, so the preload script does this while the page is idle.
  */
 export function openSheets({ width, height }: Size): void {
-  for (const sheet of [softCanvas(width, height), softCanvas(width, height)]) {
-    sheet.context?.clearRect(0, 0, 1, 1);
-    opened.push(sheet);
+  for (const surface of [createCpuCanvas(width, height), createCpuCanvas(width, height)]) {
+    surface.context?.clearRect(0, 0, 1, 1);
+    pool.push(surface);
   }
 }
 
 /** Returns a preallocated canvas, or a new one if none is left. */
-export function takeSheet(): SoftCanvas {
-  return opened.pop() ?? softCanvas(1, 1);
+export function acquireLayerCanvas(): CpuCanvas {
+  return pool.pop() ?? createCpuCanvas(1, 1);
 }

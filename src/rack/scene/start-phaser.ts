@@ -1,54 +1,54 @@
 import { Game, Scene } from 'phaser';
-import { type RoomCanvas, takeCanvas } from './room-canvas.ts';
+import { acquireWebGlCanvas, type RoomCanvas } from './room-canvas.ts';
 
 /** A booted Phaser game with a detached canvas and a stopped render loop. */
-export interface PhaserGround {
+export interface PhaserInstance {
   readonly game: Game;
   readonly scene: Scene;
 }
 
-let early: Promise<PhaserGround> | null = null;
+let prestarted: Promise<PhaserInstance> | null = null;
 
 /** Starts Phaser in advance for the next scene. Never throws. */
 export function startPhaserEarly(): void {
-  early ??= startPhaser();
-  early.catch(() => {});
+  prestarted ??= startPhaser();
+  prestarted.catch(() => {});
 }
 
 /** Returns the prestarted Phaser instance or starts a new one. Rejects if WebGL is unavailable. */
-export function takePhaser(): Promise<PhaserGround> {
-  const taken = early ?? startPhaser();
-  early = null;
-  return taken;
+export function acquirePhaser(): Promise<PhaserInstance> {
+  const instance = prestarted ?? startPhaser();
+  prestarted = null;
+  return instance;
 }
 
-async function startPhaser(): Promise<PhaserGround> {
-  const opened = takeCanvas();
+async function startPhaser(): Promise<PhaserInstance> {
+  const opened = acquireWebGlCanvas();
   if (opened === null) throw new Error('Cannot create a WebGL context');
-  await pageIsParsed();
+  await waitForDom();
   const started = await bootPhaser(opened);
   // The scene renders on demand, so stop Phaser's 60 fps loop. The loop starts after the scene's `create`
   // method returns and cannot be stopped from there.
   started.game.loop.stop();
-  touchShader(started);
+  warmUpShader(started);
   return started;
 }
 
 /** Triggers compilation of the sprite shader, so that the GPU compiles it while the page does other work. */
-function touchShader({ game, scene }: PhaserGround): void {
-  const touch = scene.add.blitter(0, 0, '__WHITE');
-  touch.create(0, 0);
+function warmUpShader({ game, scene }: PhaserInstance): void {
+  const blitter = scene.add.blitter(0, 0, '__WHITE');
+  blitter.create(0, 0);
   game.step(performance.now(), 0);
-  touch.destroy();
+  blitter.destroy();
 }
 
 /** Activates any shader programs that have finished compiling. */
-export function takeShaders(game: Game): void {
+export function activateCompiledShaders(game: Game): void {
   for (const program of unfinishedShaders(game)) program.checkParallelCompile();
 }
 
 /** Whether a shader is still compiling, in which case a frame may be incomplete. */
-export const lacksShaders = (game: Game): boolean => unfinishedShaders(game).length > 0;
+export const hasPendingShaders = (game: Game): boolean => unfinishedShaders(game).length > 0;
 
 function unfinishedShaders({ renderer }: Game) {
   return 'glProgramWrappers' in renderer
@@ -57,12 +57,12 @@ function unfinishedShaders({ renderer }: Game) {
 }
 
 /** Phaser defers booting until the DOM is ready. Wait for that first so that boot errors can be caught. */
-async function pageIsParsed(): Promise<void> {
+async function waitForDom(): Promise<void> {
   if (document.readyState !== 'loading') return;
   await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve, { once: true }));
 }
 
-function bootPhaser({ canvas, context }: RoomCanvas): Promise<PhaserGround> {
+function bootPhaser({ canvas, context }: RoomCanvas): Promise<PhaserInstance> {
   return new Promise((resolve, reject) => {
     class RoomScene extends Scene {
       create(): void {

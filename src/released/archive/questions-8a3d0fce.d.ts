@@ -1,3 +1,3 @@
 // @generated from commit 8a3d0fce by scripts/release/archive-release.ts. Do not edit.
-import type { Stock } from '#exam';
-export const questions: Stock;
+import type { QuestionBank } from '#exam';
+export const questions: QuestionBank;

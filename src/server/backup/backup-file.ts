@@ -3,13 +3,14 @@ import { createInterface } from 'node:readline';
 import { pipeline } from 'node:stream/promises';
 import { createGunzip, createGzip } from 'node:zlib';
 import { z } from 'zod/mini';
-import { OWNER_ONLY } from '../store/data-folder.ts';
+import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
 import { StorageError } from '../store/storage-error.ts';
 
 /** The files and folders in the data folder that a backup includes. */
-export const CONTENT_PATH = /^(?:lti\.json|levels|exams|items)(?:\/|$)/i;
+export const CONTENT_PATH_PATTERN = /^(?:lti\.json|levels|exams|items)(?:\/|$)/i;
 
-const isContentPath = (path: string) => CONTENT_PATH.test(path) && !path.split(/[/\\]/).includes('..');
+const isContentPath = (path: string) =>
+  CONTENT_PATH_PATTERN.test(path) && !path.split(/[/\\]/).includes('..');
 
 const recordSchema = z.union([
   z.object({ table: z.string(), row: z.record(z.string(), z.nullable(z.union([z.string(), z.number()]))) }),
@@ -31,7 +32,7 @@ export async function writeBackupFile(file: string, records: AsyncIterable<Backu
     await pipeline(
       lines,
       createGzip(),
-      createWriteStream(partial, { mode: OWNER_ONLY.file, flags: 'wx', flush: true }),
+      createWriteStream(partial, { mode: OWNER_ONLY_MODES.file, flags: 'wx', flush: true }),
     );
     renameSync(partial, file);
   } catch (error) {
@@ -52,7 +53,7 @@ export async function* readBackupFile(file: string): AsyncGenerator<BackupRecord
   } catch (error) {
     const { syscall, code } = error as NodeJS.ErrnoException;
     throw syscall === undefined
-      ? invalidBackup(file)
+      ? invalidBackupError(file)
       : new StorageError(`${file} cannot be read (${code}). Check its path and permissions.`);
   } finally {
     // Readline re-emits errors from its input, even after the loop has ended.
@@ -63,7 +64,7 @@ export async function* readBackupFile(file: string): AsyncGenerator<BackupRecord
   }
 }
 
-export const invalidBackup = (file: string): StorageError =>
+export const invalidBackupError = (file: string): StorageError =>
   new StorageError(
     `${file} is damaged or is not a backup. Use a file created by "cluster-room class backup".`,
   );

@@ -1,22 +1,22 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { BASELINE, schemaVersion } from '../store/migrate.ts';
+import { BASELINE_MIGRATION, schemaVersion } from '../store/migrate.ts';
 import type { Database } from '../store/sql.ts';
 import { DATA_TABLES } from '../store/tables.ts';
-import { type BackupRecord, CONTENT_PATH, writeBackupFile } from './backup-file.ts';
+import { type BackupRecord, CONTENT_PATH_PATTERN, writeBackupFile } from './backup-file.ts';
 
 export const existingDataTables = async (database: Database): Promise<readonly string[]> =>
   (await database.tables()).filter((table) => DATA_TABLES.includes(table));
 
 /** Backs up the database and the data folder's custom content. It changes neither, so the server can keep running. */
 export async function createBackup(database: Database, folder: string, file: string): Promise<void> {
-  const schema = (await schemaVersion(database)) ?? BASELINE;
+  const schema = (await schemaVersion(database)) ?? BASELINE_MIGRATION;
   const tables = await existingDataTables(database);
   async function* records(): AsyncGenerator<BackupRecord> {
     yield { format: 'cluster-room-backup', version: 1, schema };
     for await (const [table, row] of database.snapshot(tables)) yield { table, row };
     for (const name of existsSync(folder) ? readdirSync(folder) : [])
-      if (CONTENT_PATH.test(name)) yield* filesAt(folder, name);
+      if (CONTENT_PATH_PATTERN.test(name)) yield* filesAt(folder, name);
   }
   await writeBackupFile(file, records());
 }

@@ -1,19 +1,19 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sql } from 'kysely';
-import { OWNER_ONLY } from '../store/data-folder.ts';
+import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
 import { MIGRATIONS, migrate, requireKnownSchema, schemaVersion } from '../store/migrate.ts';
 import type { Database } from '../store/sql.ts';
 import { StorageError } from '../store/storage-error.ts';
 import { DATA_TABLES } from '../store/tables.ts';
-import { invalidBackup, readBackupFile } from './backup-file.ts';
+import { invalidBackupError, readBackupFile } from './backup-file.ts';
 import { existingDataTables } from './create-backup.ts';
 
 /**
  * Browsers may have received instructor commands that were issued after the backup, and would ignore new
  * commands that reused those numbers. Numbering therefore resumes after a gap.
  */
-const ORDER_NUMBER_GAP = 100_000;
+const COMMAND_NUMBER_GAP = 100_000;
 
 /** Restores a backup into an empty database of either kind. It never overwrites data. */
 export async function restoreBackup(database: Database, folder: string, file: string): Promise<void> {
@@ -26,7 +26,7 @@ export async function restoreBackup(database: Database, folder: string, file: st
         if ('table' in record) await transaction.insertInto(record.table).values(record.row).execute();
         if ('path' in record) writeContent(join(folder, record.path), record.base64);
       }
-      await sql`update classes set orders = orders + ${ORDER_NUMBER_GAP}`.execute(transaction);
+      await sql`update classes set orders = orders + ${COMMAND_NUMBER_GAP}`.execute(transaction);
     });
   } catch (error) {
     throw new StorageError(
@@ -47,9 +47,9 @@ async function validate(file: string, folder: string): Promise<string> {
       const path = join(folder, record.path);
       if (existsSync(path) && readFileSync(path, 'base64') !== record.base64)
         throw new StorageError(`${path} differs from the backup. Restore into a new --data folder.`);
-    } else if (!DATA_TABLES.includes(record.table)) throw invalidBackup(file);
+    } else if (!DATA_TABLES.includes(record.table)) throw invalidBackupError(file);
   }
-  if (schema === null) throw invalidBackup(file);
+  if (schema === null) throw invalidBackupError(file);
   return schema;
 }
 
@@ -63,6 +63,6 @@ async function requireEmpty(database: Database, schema: string): Promise<void> {
 }
 
 function writeContent(path: string, base64: string): void {
-  mkdirSync(dirname(path), { recursive: true, mode: OWNER_ONLY.folder });
-  writeFileSync(path, base64, { encoding: 'base64', mode: OWNER_ONLY.file });
+  mkdirSync(dirname(path), { recursive: true, mode: OWNER_ONLY_MODES.folder });
+  writeFileSync(path, base64, { encoding: 'base64', mode: OWNER_ONLY_MODES.file });
 }

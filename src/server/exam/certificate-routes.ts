@@ -1,9 +1,9 @@
 import type { FastifyInstance } from 'fastify';
-import type { CertificateAnswer } from '#exam';
-import { Guard } from '../guard.ts';
+import type { CertificateLookupResult } from '#exam';
+import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import type { HeldExams } from './held-exams.ts';
-import type { Marks } from './marks.ts';
+import type { ExamGrader } from './exam-grader.ts';
+import type { HostedExamService } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
 
 interface ByCode {
@@ -14,15 +14,19 @@ interface ByCode {
 export function addCertificateRoutes(
   app: FastifyInstance,
   store: ClassStore,
-  { exams, marks, key }: { readonly exams: HeldExams; readonly marks: Marks; readonly key: SigningKey },
+  {
+    exams,
+    marks,
+    key,
+  }: { readonly exams: HostedExamService; readonly marks: ExamGrader; readonly key: SigningKey },
 ): void {
-  const guard = new Guard();
+  const limiter = new GuessRateLimiter();
   app.get('/class/key', async () => ({ key: key.open }));
 
-  app.get<ByCode>('/class/certificates/:code', async (request): Promise<CertificateAnswer> => {
+  app.get<ByCode>('/class/certificates/:code', async (request): Promise<CertificateLookupResult> => {
     const code = request.params.code.toLowerCase().replace(/[^a-z0-9]/g, '');
-    const seat = await guard.check(request, 'noCertificate', async () => {
-      const id = await exams.store.seatOfCode(code);
+    const seat = await limiter.check(request, 'noCertificate', async () => {
+      const id = await exams.store.findSeatByCode(code);
       return id === null ? null : store.seatBy('id', id);
     });
     // Withdrawing a question may have changed the result since the certificate was printed.

@@ -1,6 +1,12 @@
 import { z } from 'zod/mini';
-import { entrySchema, LONGEST_NAME, LONGEST_TEXT, lineOf, rulesFields } from '#classroom';
-import type { HeldNews, NewHeldExam } from '#exam';
+import {
+  logEntrySchema,
+  MAX_DISPLAY_NAME_LENGTH,
+  MAX_TEXT_LENGTH,
+  rulesVersionFields,
+  textLineSchema,
+} from '#classroom';
+import type { ExamProgressUpdate, ExamSessionSettings } from '#exam';
 
 const count = z.int().check(z.nonnegative());
 const name = z.string().check(z.maxLength(200));
@@ -15,22 +21,22 @@ const act = z.discriminatedUnion('act', [
 ]);
 
 const run = z.strictObject({
-  entries: z.array(entrySchema).check(z.maxLength(20_000)),
-  ...rulesFields,
+  entries: z.array(logEntrySchema).check(z.maxLength(20_000)),
+  ...rulesVersionFields,
   now: count,
   hash: z.string().check(z.regex(/^[0-9a-f]{16}$/)),
 });
 
 /** Validates a progress update from a candidate's browser. */
-export const newsSchema: z.ZodMiniType<HeldNews> = z.strictObject({
+export const progressUpdateSchema: z.ZodMiniType<ExamProgressUpdate> = z.strictObject({
   from: count,
   acts: z.array(z.strictObject({ at: count, act })).check(z.maxLength(5000)),
   rooms: z.record(name, run),
 });
 
 /** Validates a request to create an exam session. */
-export const newExamSchema: z.ZodMiniType<NewHeldExam> = z.strictObject({
-  title: lineOf(LONGEST_NAME),
+export const newExamSessionSchema: z.ZodMiniType<ExamSessionSettings> = z.strictObject({
+  title: textLineSchema(MAX_DISPLAY_NAME_LENGTH),
   examId: name,
   from: count,
   until: count,
@@ -43,11 +49,11 @@ export const newExamSchema: z.ZodMiniType<NewHeldExam> = z.strictObject({
 export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum(['exclude', 'noCredit']) });
 
 /** A candidate's total extra time, which replaces any previous value. */
-export const extraSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });
+export const extraTimeSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });
 
 /** A candidate's objection to how a task was graded. */
-export const appealSchema = z.strictObject({ task: name, said: lineOf(LONGEST_TEXT) });
+export const appealSchema = z.strictObject({ task: name, said: textLineSchema(MAX_TEXT_LENGTH) });
 /** The instructor's reply to an appeal. */
-export const answerSchema = z.strictObject({ task: name, answer: lineOf(LONGEST_TEXT) });
+export const appealReplySchema = z.strictObject({ task: name, answer: textLineSchema(MAX_TEXT_LENGTH) });
 /** A request to exclude a task from grading for all candidates, with the reason. */
-export const withdrawSchema = z.strictObject({ task: name, why: lineOf(LONGEST_TEXT) });
+export const withdrawTaskSchema = z.strictObject({ task: name, why: textLineSchema(MAX_TEXT_LENGTH) });

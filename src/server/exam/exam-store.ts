@@ -1,15 +1,15 @@
 import type {
   Appeal,
-  ArrivedAct,
   Evidence,
-  HeldNews,
+  ExamProgressUpdate,
+  ExamSessionSettings,
   LabDecision,
-  NewHeldExam,
-  RoomRun,
-  TimedAct,
-  Withdrawn,
+  LabRun,
+  ReceivedExamAction,
+  TimedExamAction,
+  WithdrawnTask,
 } from '#exam';
-import { type Database, insertsOf, type Row, type Statement } from '../store/sql.ts';
+import { buildInserts, type Database, type Row, type Statement } from '../store/sql.ts';
 
 /** A candidate's enrollment and timing. Their actions are stored separately. */
 export interface CandidateRecord {
@@ -24,13 +24,13 @@ export interface CandidateRecord {
 }
 
 /** Records when the server received a run of a lab. */
-export interface RunArrival {
+export interface LabRunReceipt {
   readonly room: string;
   readonly arrived: number;
 }
 
-export interface ArrivedRun extends RunArrival {
-  readonly run: RoomRun;
+export interface ReceivedLabRun extends LabRunReceipt {
+  readonly run: LabRun;
 }
 
 /** One version of a candidate's graded result. */
@@ -57,10 +57,10 @@ const candidateOf = (row: Row): CandidateRecord => ({
   countsLate: Number(row['late']) === 1,
 });
 
-const arrivalOf = (row: Row): RunArrival => ({ room: text(row, 'room'), arrived: Number(row['arrived']) });
+const arrivalOf = (row: Row): LabRunReceipt => ({ room: text(row, 'room'), arrived: Number(row['arrived']) });
 
-const actOf = (row: Row): ArrivedAct => ({
-  ...(JSON.parse(text(row, 'act')) as TimedAct),
+const actionOf = (row: Row): ReceivedExamAction => ({
+  ...(JSON.parse(text(row, 'act')) as TimedExamAction),
   arrived: Number(row['arrived']),
 });
 
@@ -72,7 +72,7 @@ const resultOf = (row: Row): ResultRecord => ({
 });
 
 /** Enrolls a seat as a candidate. It has no effect if the seat does not exist or is already enrolled. */
-export const insertCandidate = (seat: string, seed: number, salt: number): Statement => ({
+export const insertCandidateStatement = (seat: string, seed: number, salt: number): Statement => ({
   text: `insert into exam_seats (seat, class, seed, salt, extra, late)
     select id, class, cast($2 as bigint), cast($3 as bigint), 0, 0 from seats where id = $1 on conflict do nothing`,
   values: [seat, seed, salt],
@@ -86,7 +86,7 @@ export class ExamStore {
     this.database = database;
   }
 
-  async addExam(classId: string, settings: NewHeldExam, paper: string): Promise<void> {
+  async addExam(classId: string, settings: ExamSessionSettings, paper: string): Promise<void> {
     await this.database.all(
       'insert into exams values ($1, $2, $3) on conflict do nothing',
       classId,
@@ -95,9 +95,9 @@ export class ExamStore {
     );
   }
 
-  async settings(classId: string): Promise<NewHeldExam | null> {
+  async settings(classId: string): Promise<ExamSessionSettings | null> {
     const [row] = await this.database.all('select settings from exams where class = $1', classId);
-    return row === undefined ? null : (JSON.parse(text(row, 'settings')) as NewHeldExam);
+    return row === undefined ? null : (JSON.parse(text(row, 'settings')) as ExamSessionSettings);
   }
 
   async paper(classId: string): Promise<string> {
@@ -106,8 +106,8 @@ export class ExamStore {
   }
 
   /** Releases the review and locks admission together, so that nobody can join after reading the answers. */
-  async releaseReview(classId: string, settings: NewHeldExam): Promise<void> {
-    await this.database.together([
+  async releaseReview(classId: string, settings: ExamSessionSettings): Promise<void> {
+    await this.database.transaction([
       {
         text: 'update exams set settings = $2 where class = $1',
         values: [classId, JSON.stringify({ ...settings, holdReview: false })],
@@ -148,28 +148,28 @@ export class ExamStore {
     await this.database.all('update exam_seats set begun = $2 where seat = $1 and begun is null', seat, at);
   }
 
-  async giveExtra(seat: string, minutes: number): Promise<void> {
+  async setExtraTime(seat: string, minutes: number): Promise<void> {
     await this.database.all('update exam_seats set extra = $2 where seat = $1', seat, minutes);
   }
 
-  async letLateCount(seat: string): Promise<void> {
+  async acceptLateSubmissions(seat: string): Promise<void> {
     await this.database.all('update exam_seats set late = 1 where seat = $1', seat);
   }
 
   /** Stores a progress update. Existing actions are never overwritten. */
-  async add(
+  async addUpdate(
     { classId, seat }: { readonly classId: string; readonly seat: string },
-    { from, acts, rooms }: HeldNews,
+    { from, acts, rooms }: ExamProgressUpdate,
     { arrived, isLate }: { readonly arrived: number; readonly isLate: boolean },
   ): Promise<void> {
-    await this.database.together([
-      ...insertsOf(
+    await this.database.transaction([
+      ...buildInserts(
         'exam_acts',
         ['seat', 'seq', 'class', 'arrived', 'act'],
         acts.map((act, index) => [seat, from + index, classId, arrived, JSON.stringify(act)]),
         'on conflict do nothing',
       ),
-      ...insertsOf(
+      ...buildInserts(
         'exam_runs',
         ['seat', 'room', 'late', 'class', 'arrived', 'run'],
         Object.entries(rooms).map(([room, run]) => [
@@ -186,13 +186,13 @@ export class ExamStore {
     ]);
   }
 
-  async acts(seat: string): Promise<readonly ArrivedAct[]> {
+  async actions(seat: string): Promise<readonly ReceivedExamAction[]> {
     const rows = await this.database.all('select * from exam_acts where seat = $1 order by seq', seat);
-    return rows.map(actOf);
+    return rows.map(actionOf);
   }
 
   /** Returns when each lab run was received, oldest first within each lab. */
-  async runArrivals(seat: string): Promise<readonly RunArrival[]> {
+  async runArrivals(seat: string): Promise<readonly LabRunReceipt[]> {
     const rows = await this.database.all(
       'select room, arrived from exam_runs where seat = $1 order by room, late',
       seat,
@@ -200,13 +200,13 @@ export class ExamStore {
     return rows.map(arrivalOf);
   }
 
-  async runs(seat: string): Promise<readonly ArrivedRun[]> {
+  async runs(seat: string): Promise<readonly ReceivedLabRun[]> {
     const rows = await this.database.all('select * from exam_runs where seat = $1 order by room, late', seat);
-    return rows.map((row) => ({ ...arrivalOf(row), run: JSON.parse(text(row, 'run')) as RoomRun }));
+    return rows.map((row) => ({ ...arrivalOf(row), run: JSON.parse(text(row, 'run')) as LabRun }));
   }
 
   /** Returns the tasks that are excluded from grading, with the reasons. */
-  async withdrawn(classId: string): Promise<readonly Withdrawn[]> {
+  async withdrawn(classId: string): Promise<readonly WithdrawnTask[]> {
     const rows = await this.database.all(
       'select * from exam_withdrawn where class = $1 order by task',
       classId,
@@ -214,12 +214,12 @@ export class ExamStore {
     return rows.map((row) => ({ task: text(row, 'task'), why: text(row, 'why') }));
   }
 
-  async withdraw(classId: string, task: string, why: string, made: number): Promise<void> {
+  async withdraw(classId: string, task: string, why: string, createdAt: number): Promise<void> {
     await this.database.all(
       'insert into exam_withdrawn values ($1, $2, $3, $4) on conflict do nothing',
       classId,
       task,
-      made,
+      createdAt,
       why,
     );
   }
@@ -228,14 +228,14 @@ export class ExamStore {
   async appeal(
     { classId, seat }: { readonly classId: string; readonly seat: string },
     { task, said }: Pick<Appeal, 'task' | 'said'>,
-    made: number,
+    createdAt: number,
   ): Promise<boolean> {
     const rows = await this.database.all(
       'insert into exam_appeals values ($1, $2, $3, $4, $5, null) on conflict do nothing returning seat',
       seat,
       task,
       classId,
-      made,
+      createdAt,
       said,
     );
     return rows.length === 1;
@@ -274,7 +274,7 @@ export class ExamStore {
   }
 
   /** Returns the ID of the seat whose result has this verification code. */
-  async seatOfCode(code: string): Promise<string | null> {
+  async findSeatByCode(code: string): Promise<string | null> {
     const [row] = await this.database.all('select seat from exam_results where code = $1', code);
     return row === undefined ? null : text(row, 'seat');
   }
@@ -283,7 +283,7 @@ export class ExamStore {
   async addResult(
     { classId, seat }: { readonly classId: string; readonly seat: string },
     { version, code, basis, evidence }: ResultRecord,
-    made: number,
+    createdAt: number,
   ): Promise<void> {
     await this.database.all(
       'insert into exam_results values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing',
@@ -291,7 +291,7 @@ export class ExamStore {
       version,
       classId,
       code,
-      made,
+      createdAt,
       basis,
       JSON.stringify(evidence),
     );

@@ -1,12 +1,12 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
-import type { HeldEvidence } from '#exam';
+import type { SignedEvidence } from '#exam';
 import type { ClassStore } from '../store/class-store.ts';
 
 /** The key with which the server signs evidence files. */
 export interface SigningKey {
   /** The 32-byte Ed25519 public key, in base64url. */
   readonly open: string;
-  sign(text: string): HeldEvidence['signature'];
+  sign(text: string): SignedEvidence['signature'];
 }
 
 const newKey = (): string =>
@@ -15,11 +15,14 @@ const newKey = (): string =>
 /**
  * Loads or creates the key. It is stored in the database, so all servers share it and it survives restarts.
  */
-export async function signingKey(store: ClassStore): Promise<SigningKey> {
-  const secret = createPrivateKey(await store.fact('examKey', newKey));
-  const open = String(createPublicKey(secret).export({ format: 'jwk' }).x);
+export async function loadSigningKey(store: ClassStore): Promise<SigningKey> {
+  const privateKey = createPrivateKey(await store.getOrCreateSetting('examKey', newKey));
+  const publicKey = String(createPublicKey(privateKey).export({ format: 'jwk' }).x);
   return {
-    open,
-    sign: (text) => ({ key: open, value: sign(null, Buffer.from(text), secret).toString('base64url') }),
+    open: publicKey,
+    sign: (text) => ({
+      key: publicKey,
+      value: sign(null, Buffer.from(text), privateKey).toString('base64url'),
+    }),
   };
 }

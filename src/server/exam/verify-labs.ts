@@ -1,28 +1,28 @@
 import type { FastifyBaseLogger } from 'fastify';
-import type { Evidence, RoomReport, Sitting } from '#exam';
+import type { Evidence, ExamAttempt, LabReport } from '#exam';
 import type { SaveFile } from '#session';
-import { type JudgeProcess, ReplayError } from '../judge/judge-process.ts';
-import type { LivedRoom } from '../judge/live-room.ts';
-import type { ArrivedRun } from './exam-store.ts';
-import type { FullPaper } from './full-paper.ts';
+import type { LabReplayResult } from '../verifier/replay-exam-lab.ts';
+import { ReplayError, type VerifierProcess } from '../verifier/verifier-process.ts';
+import type { ExamContent } from './exam-content.ts';
+import type { ReceivedLabRun } from './exam-store.ts';
 
 export interface VerifiedLabs {
   readonly saves: Record<string, unknown>;
-  readonly reports: Map<string, RoomReport>;
+  readonly reports: Map<string, LabReport>;
   /** The labs whose runs could not be verified. */
   readonly failed: string[];
 }
 
 interface Submission {
-  readonly paper: FullPaper;
-  readonly sitting: Sitting;
-  readonly runs: readonly ArrivedRun[];
+  readonly paper: ExamContent;
+  readonly sitting: ExamAttempt;
+  readonly runs: readonly ReceivedLabRun[];
   /** The candidate's previous evidence. The labs that it contains are not replayed again. */
   readonly previous: Evidence | undefined;
 }
 
 export async function verifyLabs(
-  judge: JudgeProcess,
+  verifier: VerifierProcess,
   log: FastifyBaseLogger,
   { paper, sitting, runs, previous }: Submission,
 ): Promise<VerifiedLabs> {
@@ -31,7 +31,7 @@ export async function verifyLabs(
     const level = paper.levels[task.id];
     const latest = runs.findLast(({ room }) => room === task.id);
     if (task.kind !== 'room' || level === undefined || latest === undefined) continue;
-    const question = {
+    const request = {
       t: 'room',
       level,
       seed: task.seed,
@@ -40,7 +40,7 @@ export async function verifyLabs(
     } as const;
     const lab =
       storedLab(previous, latest) ??
-      (await judge.ask<LivedRoom>(question).catch((error: unknown) => {
+      (await verifier.request<LabReplayResult>(request).catch((error: unknown) => {
         if (error instanceof ReplayError) return { ok: false, doubt: error.message } as const;
         throw error;
       }));
@@ -55,7 +55,10 @@ export async function verifyLabs(
   return labs;
 }
 
-function storedLab(evidence: Evidence | undefined, { room, arrived }: ArrivedRun): LivedRoom | null {
+function storedLab(
+  evidence: Evidence | undefined,
+  { room, arrived }: ReceivedLabRun,
+): LabReplayResult | null {
   const save = evidence?.rooms[room] as SaveFile | undefined;
   if (save === undefined || evidence?.version !== 2 || evidence.held.arrived[room] !== arrived) return null;
   const objectives = save.world.goal.objectives.map(({ metAt }) => ({ metAtMs: metAt }));

@@ -1,6 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
-import { hashOfToken, newId } from '../secrets.ts';
-import { LOG_ON_MS } from './read-launch.ts';
+import { hashToken, newId } from '../secrets.ts';
+import { LOGIN_TIMEOUT_MS } from './verify-launch.ts';
 
 /**
  * Runs on both pages below. A frame that is denied storage falls back to its window name. Other sites can set that name,
@@ -44,8 +44,8 @@ export class BrowserBinding {
   /** Gives the browser a proof and sends it to the platform. */
   start(reply: FastifyReply, loginUrl: (nonce: string) => string): FastifyReply {
     const proof = newId();
-    const nonce = hashOfToken(proof);
-    this.setCookie(reply, nonce, proof, LOG_ON_MS);
+    const nonce = hashToken(proof);
+    this.setCookie(reply, nonce, proof, LOGIN_TIMEOUT_MS);
     const next = loginUrl(nonce);
     if (!acceptsHtml(reply.request)) return reply.redirect(next, 303);
     return this.sendPage(reply, { key: keyOf(nonce), proof, next });
@@ -62,7 +62,7 @@ export class BrowserBinding {
     // Any site can post a form, so only our own page may supply the proof.
     const proof = stored ?? (origin === this.address.origin ? posted : undefined);
     this.setCookie(reply, nonce, '', 0);
-    if (proof !== undefined && hashOfToken(proof) === nonce) return 'valid';
+    if (proof !== undefined && hashToken(proof) === nonce) return 'valid';
     return posted === undefined && acceptsHtml(reply.request) ? 'ask' : 'invalid';
   }
 

@@ -1,10 +1,10 @@
-const PATIENCE_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** Key sets and tokens are small, so larger responses are rejected. */
-const LONGEST_ANSWER = 256_000;
+const MAX_RESPONSE_BYTES = 256_000;
 
 /** Sends a request to a platform, with a timeout and a response size limit. Redirects are not followed. */
 export async function callPlatform(address: string, request: RequestInit): Promise<Response> {
-  const signal = AbortSignal.timeout(PATIENCE_MS);
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
   const response = await fetch(address, { ...request, redirect: 'manual', signal });
   const parts: Uint8Array[] = [];
   let length = 0;
@@ -13,7 +13,7 @@ export async function callPlatform(address: string, request: RequestInit): Promi
     const { value } = (await reader?.read()) ?? {};
     if (value === undefined) break;
     length += value.length;
-    if (length > LONGEST_ANSWER) {
+    if (length > MAX_RESPONSE_BYTES) {
       await reader?.cancel();
       throw new Error(`The response from ${address} is too long`);
     }

@@ -1,6 +1,6 @@
 import { describeError } from './call-platform.ts';
-import { takesGradesAt } from './platforms.ts';
-import type { Launch } from './read-launch.ts';
+import { isAllowedGradeUrl } from './platforms.ts';
+import type { Launch } from './verify-launch.ts';
 
 interface SetupProblem {
   /** Selects the text on the instructor's page. */
@@ -21,7 +21,7 @@ export async function checkGradeSetup({
     const logMessage = `${subject} has no grade column. To send grades, enable them for the tool and for the activity.`;
     return { code: 'noColumn', detail: '', logMessage };
   }
-  if (!takesGradesAt(line.platform, lineItem)) {
+  if (!isAllowedGradeUrl(line.platform, lineItem)) {
     const detail = new URL(lineItem).origin;
     const logMessage = `${subject} accepts grades at ${detail}. Add this address to "grades" in lti.json.`;
     return { code: 'gradeHost', detail, logMessage };

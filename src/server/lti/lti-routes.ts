@@ -1,32 +1,32 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { CompiledLevel } from '#levels';
-import type { Overview } from '../overview.ts';
+import type { ClassOverviewService } from '../overview.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { assignLtiSeat, getOrCreateLtiClass, seatIdOf } from './assign-seat.ts';
 import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
-import { GradeReturn } from './grade-return.ts';
+import { GradePassback } from './grade-passback.ts';
 import { checkGradeSetup } from './grade-setup.ts';
+import { LtiClient } from './lti-client.ts';
 import { LtiStore } from './lti-store.ts';
-import { PlatformLine } from './platform-line.ts';
-import { type LtiSettings, toolAddresses } from './platforms.ts';
+import { getToolUrls, type LtiSettings } from './platforms.ts';
+import { loadToolKey } from './tool-key.ts';
 import {
+  createLoginState,
   type Launch,
+  LaunchError,
   type LaunchProblem,
-  LOG_ON_MS,
-  NoLaunch,
-  newState,
-  readLaunch,
-  unregisteredText,
-} from './read-launch.ts';
-import { openClass, seatIdOf, takeSeat } from './take-seat.ts';
-import { toolKey } from './tool-key.ts';
+  LOGIN_TIMEOUT_MS,
+  unregisteredPlatformMessage,
+  verifyLaunch,
+} from './verify-launch.ts';
 
-export interface LtiParts {
+export interface LtiOptions {
   readonly settings: LtiSettings;
   /** Loads the level that a link specifies. Returns null if the ID is unknown. */
   readonly loadLevel: (id: string) => CompiledLevel | null;
   /** Receives warnings for the administrator instead of the server log. */
-  readonly tell?: (text: string) => void;
+  readonly onWarning?: (text: string) => void;
 }
 
 const statusOf: Readonly<Record<LaunchProblem, number>> = {
@@ -68,23 +68,24 @@ function logIn(settings: LtiSettings, secret: string, fields: Fields, reply: Fas
   const found = settings.platforms.find(
     (platform) => platform.issuer === iss && (clientId === undefined || platform.clientId === clientId),
   );
-  if (found === undefined) throw new NoLaunch('unknownPlatform', unregisteredText(iss, clientId));
-  if (hint === undefined) throw new NoLaunch('malformed');
+  if (found === undefined)
+    throw new LaunchError('unknownPlatform', unregisteredPlatformMessage(iss, clientId));
+  if (hint === undefined) throw new LaunchError('malformed');
   return new BrowserBinding(settings.address).start(reply, (nonce) => {
     const address = new URL(found.login);
-    const asked = {
+    const parameters = {
       scope: 'openid',
       response_type: 'id_token',
       response_mode: 'form_post',
       prompt: 'none',
       client_id: found.clientId,
-      redirect_uri: toolAddresses(settings).launch,
+      redirect_uri: getToolUrls(settings).launch,
       login_hint: hint,
       ...(messageHint === undefined ? {} : { lti_message_hint: messageHint }),
       nonce,
-      state: newState(secret, found, nonce),
+      state: createLoginState(secret, found, nonce),
     };
-    for (const [name, text] of Object.entries(asked)) address.searchParams.set(name, text);
+    for (const [name, text] of Object.entries(parameters)) address.searchParams.set(name, text);
     return address.href;
   });
 }
@@ -102,32 +103,32 @@ function sendProblem(reply: FastifyReply, { address }: LtiSettings, problem: Lau
 export async function addLtiRoutes(
   app: FastifyInstance,
   store: ClassStore,
-  overview: Overview,
-  { settings, loadLevel, tell = (text) => app.log.warn(text) }: LtiParts,
+  overview: ClassOverviewService,
+  { settings, loadLevel, onWarning = (text) => app.log.warn(text) }: LtiOptions,
 ): Promise<() => Promise<void>> {
   const lti = await LtiStore.open(store.database);
-  const key = await toolKey(store);
-  const secret = await store.fact('secret', newId);
-  const lines = settings.platforms.map((platform) => new PlatformLine(platform, key));
+  const key = await loadToolKey(store);
+  const secret = await store.getOrCreateSetting('secret', newId);
+  const clients = settings.platforms.map((platform) => new LtiClient(platform, key));
   const binding = new BrowserBinding(settings.address);
-  const warn = withoutRepeats(tell);
-  const grades = new GradeReturn(lines, { store, lti, overview }, warn);
+  const warn = withoutRepeats(onWarning);
+  const grades = new GradePassback(clients, { store, lti, overview }, warn);
 
   /** Returns the route that a verified launch leads to. */
   const admit = async (launch: Launch): Promise<string> => {
     // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
-    if (!(await lti.useNonce(launch.nonce, Date.now() + LOG_ON_MS))) throw new NoLaunch('old');
-    const room = await openClass({ store, lti, secret }, loadLevel, launch);
+    if (!(await lti.useNonce(launch.nonce, Date.now() + LOGIN_TIMEOUT_MS))) throw new LaunchError('old');
+    const classRecord = await getOrCreateLtiClass({ store, lti, secret }, loadLevel, launch);
     const problem = await checkGradeSetup(launch);
     if (problem !== null) warn(problem.logMessage);
     if (launch.isLearner) {
-      const seat = await takeSeat({ store, lti, secret }, room, launch);
+      const seat = await assignLtiSeat({ store, lti, secret }, classRecord, launch);
       return `#/class/${seat.pin}?seat=${seat.token}`;
     }
-    await lti.instructorLaunched(room.id, seatIdOf(room, launch));
+    await lti.instructorLaunched(classRecord.id, seatIdOf(classRecord, launch));
     grades.retryNow();
     const { code = 'ready', detail = '' } = problem ?? {};
-    return `#/class?${new URLSearchParams({ instructor: room.id, level: launch.level, grades: code, detail })}`;
+    return `#/class?${new URLSearchParams({ instructor: classRecord.id, level: launch.level, grades: code, detail })}`;
   };
 
   await app.register(async (tool) => {
@@ -138,7 +139,7 @@ export async function addLtiRoutes(
         Object.fromEntries(new URLSearchParams(String(body))),
     );
     tool.setErrorHandler((error, _request, reply) => {
-      if (!(error instanceof NoLaunch)) throw error;
+      if (!(error instanceof LaunchError)) throw error;
       if (error.remedy !== '') warn(error.remedy);
       return sendProblem(reply, settings, error.problem);
     });
@@ -149,16 +150,19 @@ export async function addLtiRoutes(
     tool.post('/lti/login', async ({ body }, reply) => logIn(settings, secret, fieldsOf(body), reply));
     // Reloading the page sends a GET request without the platform's launch data.
     tool.get('/lti/launch', async () => {
-      throw new NoLaunch('old');
+      throw new LaunchError('old');
     });
     tool.post('/lti/launch', async ({ body }, reply) => {
       const { id_token: token = '', state = '', proof } = fieldsOf(body);
-      const launch = await readLaunch(lines, secret, { token, state });
+      const launch = await verifyLaunch(clients, secret, { token, state });
       const verdict = binding.verify(reply, launch.nonce, proof);
       if (verdict === 'ask') return binding.ask(reply, launch.nonce, { id_token: token, state });
       if (verdict === 'invalid') {
-        const remedy = `If this affects all users, check that the platform's login URL is ${toolAddresses(settings).login}.`;
-        throw new NoLaunch('wrongBrowser', `A launch came from a browser that did not start it. ${remedy}`);
+        const remedy = `If this affects all users, check that the platform's login URL is ${getToolUrls(settings).login}.`;
+        throw new LaunchError(
+          'wrongBrowser',
+          `A launch came from a browser that did not start it. ${remedy}`,
+        );
       }
       return reply.redirect(settings.address + (await admit(launch)), 303);
     });

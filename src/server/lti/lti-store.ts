@@ -60,7 +60,7 @@ export class LtiStore {
 
   /** Retries the class's rejected grades, and stops grading any seat that the instructor had as a learner. */
   async instructorLaunched(classId: string, seat: string): Promise<void> {
-    await this.database.together([
+    await this.database.transaction([
       { text: 'delete from lti_seats where seat = $1', values: [seat] },
       { text: `update lti_seats set ${RETRY} where ${IN_CLASS}`, values: [classId] },
       postponeExpiry(classId),
@@ -75,7 +75,7 @@ export class LtiStore {
     { seat, platform, learner, lineItem }: Pick<LtiSeat, 'seat' | 'platform' | 'learner' | 'lineItem'>,
     { classId, tokenHash }: { readonly classId: string; readonly tokenHash: string },
   ): Promise<void> {
-    await this.database.together([
+    await this.database.transaction([
       {
         text: `insert into lti_seats (seat, platform, learner, line_item, seen, result, sent)
           values ($1, $2, $3, $4, '', '', '')
@@ -91,7 +91,7 @@ export class LtiStore {
    * Returns the seats whose result may have changed or has not been delivered. Also removes the rows of
    * deleted seats.
    */
-  async news(): Promise<readonly LtiSeat[]> {
+  async listPendingSeats(): Promise<readonly LtiSeat[]> {
     await this.database.all('delete from lti_seats where seat not in (select id from seats)');
     const rows = await this.database.all(
       `select lti_seats.*, states.body from lti_seats join states on states.seat = lti_seats.seat
@@ -113,8 +113,8 @@ export class LtiStore {
     }));
   }
 
-  async keepResult(seat: string, seen: string, result: string, submittedAt = Date.now()): Promise<void> {
-    await this.database.together([
+  async saveResult(seat: string, seen: string, result: string, submittedAt = Date.now()): Promise<void> {
+    await this.database.transaction([
       {
         text: `update lti_seats set result = $2, submitted = $3, ${RETRY}
           where seat = $1 and (result <> $2 or submitted = 0)`,
@@ -125,7 +125,7 @@ export class LtiStore {
   }
 
   /** @param lineItem the column that received the result. The call has no effect if it has since been replaced. */
-  async keepSent(seat: string, sent: string, lineItem: string | null = null): Promise<void> {
+  async markSent(seat: string, sent: string, lineItem: string | null = null): Promise<void> {
     await this.database.all(
       'update lti_seats set sent = $2 where seat = $1 and line_item = coalesce($3, line_item)',
       seat,
@@ -134,7 +134,7 @@ export class LtiStore {
     );
   }
 
-  async keepRejection({ seat, lineItem, result, rejections }: LtiSeat, retryAt: number): Promise<void> {
+  async recordRejection({ seat, lineItem, result, rejections }: LtiSeat, retryAt: number): Promise<void> {
     await this.database.all(
       'update lti_seats set rejections = $4, retry_at = $5 where seat = $1 and line_item = $2 and result = $3',
       seat,

@@ -54,7 +54,7 @@ export function readLtiSettings(text: string): Result<LtiSettings, string> {
 }
 
 /** Returns the tool URLs that an administrator registers with a platform. */
-export const toolAddresses = ({ address }: Pick<LtiSettings, 'address'>) => ({
+export const getToolUrls = ({ address }: Pick<LtiSettings, 'address'>) => ({
   login: `${address}lti/login`,
   launch: `${address}lti/launch`,
   keys: `${address}lti/keys`,
@@ -62,7 +62,7 @@ export const toolAddresses = ({ address }: Pick<LtiSettings, 'address'>) => ({
 
 /** The lines that the server prints at startup. */
 export function ltiStartupText(settings: LtiSettings): string {
-  const { login, launch, keys } = toolAddresses(settings);
+  const { login, launch, keys } = getToolUrls(settings);
   return `
 LTI 1.3 tool URLs (platforms registered: ${settings.platforms.length}):
   login ${login}  launch ${launch}  keys ${keys}
@@ -71,7 +71,7 @@ LTI 1.3 tool URLs (platforms registered: ${settings.platforms.length}):
 }
 
 /** Identifies a registration. One platform can register this tool under several client IDs. */
-export const keyOf = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'>): string =>
+export const getRegistrationId = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'>): string =>
   JSON.stringify([issuer, clientId]);
 
 /** Hosted Canvas has one login host for all institutions, but accepts grades on each institution's own host. */
@@ -79,7 +79,7 @@ const CANVAS_LOGIN = /^https:\/\/[\w.-]+\.(?:canvaslms|instructure)\.com$/;
 const CANVAS_INSTITUTION = /^https:\/\/[\w.-]+\.instructure\.com$/;
 
 /** Whether grades may be sent to a URL from a launch. The server contacts only registered hosts. */
-export function takesGradesAt(platform: Platform, address: string): boolean {
+export function isAllowedGradeUrl(platform: Platform, address: string): boolean {
   const { login, token, keys, grades = [] } = platform;
   if (!isWebAddress(address)) return false;
   const { origin } = new URL(address);

@@ -1,4 +1,4 @@
-import type { Grade } from '../judge/run-verifier.ts';
+import type { Grade } from '../verifier/run-verifier.ts';
 
 /** A score to send to a platform, from 0 to 100 points. */
 export interface Score {
@@ -7,9 +7,9 @@ export interface Score {
 }
 
 /** Serializes a score for storage. Equal scores produce equal strings. */
-const textOf = ({ points, progress }: Score): string => `${points} ${progress}`;
+const serializeScore = ({ points, progress }: Score): string => `${points} ${progress}`;
 
-export function scoreOf(text: string): Score {
+export function parseStoredScore(text: string): Score {
   const [points, progress] = text.split(' ');
   return { points: Number(points), progress: progress === 'Completed' ? progress : 'InProgress' };
 }
@@ -18,9 +18,9 @@ export function scoreOf(text: string): Score {
  * Returns the serialized score that now applies, or an empty string if there is none. A finished run's score
  * remains until the next run finishes. An unverified run has no effect.
  */
-export function newestResult(before: string, grade: Grade | null): string {
+export function selectCurrentScore(before: string, grade: Grade | null): string {
   if (grade === null) return before;
-  if (grade.isOver) return textOf({ points: grade.points, progress: 'Completed' });
-  const isWorthless = grade.points === 0 || before.endsWith('Completed');
-  return isWorthless ? before : textOf({ points: grade.points, progress: 'InProgress' });
+  if (grade.isOver) return serializeScore({ points: grade.points, progress: 'Completed' });
+  const keepsPrevious = grade.points === 0 || before.endsWith('Completed');
+  return keepsPrevious ? before : serializeScore({ points: grade.points, progress: 'InProgress' });
 }

@@ -23,8 +23,8 @@ const newKey = (): string =>
 /**
  * Loads or creates the key. It is stored in the database, so all servers share it and it survives restarts.
  */
-export async function toolKey(store: ClassStore): Promise<ToolKey> {
-  const secret = createPrivateKey(await store.fact('ltiKey', newKey));
+export async function loadToolKey(store: ClassStore): Promise<ToolKey> {
+  const secret = createPrivateKey(await store.getOrCreateSetting('ltiKey', newKey));
   const jwk = createPublicKey(secret).export({ format: 'jwk' }) as JWK;
   const id = await calculateJwkThumbprint(jwk);
   const pem = createPublicKey(secret).export({ type: 'spki', format: 'pem' }) as string;

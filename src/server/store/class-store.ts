@@ -1,17 +1,17 @@
 import {
   type ClassRecord,
-  type Kept,
+  getLevelStorageKey,
+  type InstructorCommand,
+  type InstructorCommandBody,
+  type LogAck,
   type LogEntry,
   type LogMessage,
-  levelKeyOf,
-  type Order,
-  type OrderBody,
   type Seat,
 } from '#classroom';
 import type { RecordedRun } from '#session';
 import { migrate } from './migrate.ts';
 import { ResultStore } from './result-store.ts';
-import { type Database, insertsOf, type Row, type Statement, type Value } from './sql.ts';
+import { buildInserts, type Database, type Row, type SqlValue, type Statement } from './sql.ts';
 import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
 /** The last state that a desk reported. */
@@ -24,7 +24,7 @@ export type DeskState = Omit<LogMessage, 't' | 'from' | 'entries'> & {
 };
 
 /** A chunk of a desk's log that is waiting to be stored. */
-export interface Piece extends DeskState {
+export interface LogChunk extends DeskState {
   readonly seat: string;
   readonly classId: string;
   readonly entries: readonly LogEntry[];
@@ -33,9 +33,9 @@ export interface Piece extends DeskState {
 }
 
 /** A class and all its data are deleted after this time. Exam sessions have their own retention setting. */
-const KEPT_MS = 30 * 24 * 3_600_000;
-const keptUntil = ({ created, settings }: ClassRecord): number =>
-  settings.exam?.keptUntil ?? created + KEPT_MS;
+const RETENTION_MS = 30 * 24 * 3_600_000;
+const expiresAt = ({ created, settings }: ClassRecord): number =>
+  settings.exam?.keptUntil ?? created + RETENTION_MS;
 
 const text = (row: Row | undefined, column: string): string => String(row?.[column] ?? '');
 const parsed = <T>(row: Row, column = 'body'): T => JSON.parse(text(row, column)) as T;
@@ -50,8 +50,8 @@ function classOf(row: Row): ClassRecord {
   };
 }
 
-const orderOf = (row: Row): Order => ({
-  ...parsed<OrderBody>(row),
+const commandOf = (row: Row): InstructorCommand => ({
+  ...parsed<InstructorCommandBody>(row),
   n: Number(row['n']),
   given: Number(row['given']),
 });
@@ -74,13 +74,17 @@ export class ClassStore {
   /**
    * Returns a setting, creating it if necessary. If several servers try to create it, the first value wins.
    */
-  async fact(name: string, make: () => string): Promise<string> {
-    await this.database.all('insert into facts values ($1, $2) on conflict (name) do nothing', name, make());
+  async getOrCreateSetting(name: string, create: () => string): Promise<string> {
+    await this.database.all(
+      'insert into facts values ($1, $2) on conflict (name) do nothing',
+      name,
+      create(),
+    );
     const [row] = await this.database.all('select value from facts where name = $1', name);
     return text(row, 'value');
   }
 
-  async keepLevel(hash: string, body: string): Promise<void> {
+  async saveLevel(hash: string, body: string): Promise<void> {
     await this.database.all('insert into levels values ($1, $2) on conflict (hash) do nothing', hash, body);
   }
 
@@ -116,7 +120,7 @@ export class ClassStore {
   }
 
   async removeClass(id: string): Promise<void> {
-    await this.database.together(
+    await this.database.transaction(
       [...CLASS_TABLES, 'classes'].map((table) => ({
         text: `delete from ${table} where ${table === 'classes' ? 'id' : 'class'} = $1`,
         values: [id],
@@ -126,10 +130,10 @@ export class ClassStore {
 
   /** Deletes expired classes, and any levels that are no longer used. */
   async removeOldClasses(now: number): Promise<void> {
-    const old = (await this.classes()).filter((one) => keptUntil(one) < now);
+    const old = (await this.classes()).filter((one) => expiresAt(one) < now);
     if (old.length === 0) return;
     for (const { id } of old) await this.removeClass(id);
-    const played = new Set((await this.classes()).map(({ settings }) => levelKeyOf(settings)));
+    const played = new Set((await this.classes()).map(({ settings }) => getLevelStorageKey(settings)));
     for (const row of await this.database.all('select hash from levels'))
       if (!played.has(text(row, 'hash')))
         await this.database.all('delete from levels where hash = $1', text(row, 'hash'));
@@ -142,7 +146,7 @@ export class ClassStore {
     joined: number,
     related: readonly Statement[] = [],
   ): Promise<boolean> {
-    await this.database.together([
+    await this.database.transaction([
       {
         text: 'insert into seats values ($1, $2, $3, $4, $5, $6, $7, null) on conflict do nothing',
         values: [seat.id, seat.classId, seat.name, seat.name.toLowerCase(), tokenHash, seat.seed, joined],
@@ -183,7 +187,7 @@ export class ClassStore {
   }
 
   /** Records another browser's request for the seat with this name. Returns false if there is no such seat. */
-  async askForSeat(classId: string, name: string, tokenHash: string): Promise<boolean> {
+  async requestSeat(classId: string, name: string, tokenHash: string): Promise<boolean> {
     const rows = await this.database.all(
       'update seats set asks = $3 where class = $1 and called = $2 returning id',
       classId,
@@ -194,7 +198,7 @@ export class ClassStore {
   }
 
   /** Moves the seat to the browser that last requested it. Returns false if no request is pending. */
-  async giveSeat(id: string): Promise<boolean> {
+  async grantSeatRequest(id: string): Promise<boolean> {
     const rows = await this.database.all(
       'update seats set token = asks, asks = null where id = $1 and asks is not null returning id',
       id,
@@ -207,7 +211,7 @@ export class ClassStore {
   }
 
   /** Returns the IDs of the seats that another browser has requested. */
-  async askedFor(classId: string): Promise<ReadonlySet<string>> {
+  async requestedSeats(classId: string): Promise<ReadonlySet<string>> {
     const rows = await this.database.all(
       'select id from seats where class = $1 and asks is not null',
       classId,
@@ -216,7 +220,7 @@ export class ClassStore {
   }
 
   async removeSeat(id: string): Promise<void> {
-    await this.database.together(
+    await this.database.transaction(
       [...SEAT_TABLES, 'seats'].map((table) => ({
         text: `delete from ${table} where ${table === 'seats' ? 'id' : 'seat'} = $1`,
         values: [id],
@@ -225,7 +229,7 @@ export class ClassStore {
   }
 
   /** Stores an instructor command and returns its number. A duplicate returns the existing number. */
-  async addOrder(classId: string, body: OrderBody, given: number): Promise<number> {
+  async addCommand(classId: string, body: InstructorCommandBody, receivedAt: number): Promise<number> {
     const known = () =>
       this.database.all('select n from orders where class = $1 and id = $2', classId, body.id);
     const [before] = await known();
@@ -233,48 +237,48 @@ export class ClassStore {
     const count = 'update classes set orders = orders + 1 where id = $1';
     const add = `insert into orders select $1, orders, $2, cast($3 as bigint), $4 from classes where id = $1
       on conflict do nothing`;
-    await this.database.together([
+    await this.database.transaction([
       { text: count, values: [classId] },
-      { text: add, values: [classId, body.id, given, JSON.stringify(body)] },
+      { text: add, values: [classId, body.id, receivedAt, JSON.stringify(body)] },
     ]);
     const [row] = await known();
     return Number(row?.['n']);
   }
 
-  async ordersAfter(classId: string, n: number): Promise<readonly Order[]> {
+  async commandsAfter(classId: string, n: number): Promise<readonly InstructorCommand[]> {
     const rows = await this.database.all(
       'select * from orders where class = $1 and n > $2 order by n',
       classId,
       n,
     );
-    return rows.map(orderOf);
+    return rows.map(commandOf);
   }
 
   /** Stores log chunks from many desks in one transaction. */
-  async addPieces(pieces: readonly Piece[]): Promise<void> {
-    const newest = new Map(pieces.map((piece) => [piece.seat, piece]));
+  async addChunks(batch: readonly LogChunk[]): Promise<void> {
+    const newest = new Map(batch.map((chunk) => [chunk.seat, chunk]));
     const chunks = new Map(
-      pieces
+      batch
         .filter(({ entries }) => entries.length > 0)
-        .map((piece) => [`${piece.seat} ${piece.attempt} ${piece.entries[0]?.seq}`, piece]),
+        .map((chunk) => [`${chunk.seat} ${chunk.attempt} ${chunk.entries[0]?.seq}`, chunk]),
     );
     const statements: Statement[] = [
-      ...pieces
+      ...batch
         .filter(({ isAnew }) => isAnew)
         .map(({ seat, attempt }) => ({
           text: `insert into past_states select seat, cast($2 as integer), class, body from states where seat = $1
           on conflict do nothing`,
           values: [seat, attempt],
         })),
-      ...insertsOf(
+      ...buildInserts(
         'pieces',
         ['seat', 'attempt', 'first', 'last', 'class', 'entries'],
-        [...chunks.values()].map(pieceValues),
+        [...chunks.values()].map(chunkValues),
         // After a lost acknowledgment, a desk resends from the same entry and may have added more.
         `on conflict (seat, attempt, first) do update set last = excluded.last, entries = excluded.entries
           where excluded.last > pieces.last`,
       ),
-      ...insertsOf(
+      ...buildInserts(
         'states',
         ['seat', 'class', 'body'],
         [...newest.values()].map(({ seat, classId, entries: _, isAnew: __, ...state }) => [
@@ -285,7 +289,7 @@ export class ClassStore {
         'on conflict (seat) do update set body = excluded.body',
       ),
     ];
-    await this.database.together(statements);
+    await this.database.transaction(statements);
   }
 
   async state(seat: string): Promise<DeskState | null> {
@@ -294,12 +298,12 @@ export class ClassStore {
   }
 
   /** How much of a seat's log has been stored. */
-  async kept(seat: string): Promise<Kept> {
+  async logPosition(seat: string): Promise<LogAck> {
     const { attempt = 1, seq = 0 } = (await this.state(seat)) ?? {};
     return { attempt, seq };
   }
 
-  async entries(seat: string, { attempt, seq }: Kept): Promise<readonly LogEntry[]> {
+  async entries(seat: string, { attempt, seq }: LogAck): Promise<readonly LogEntry[]> {
     const rows = await this.database.all(
       'select entries from pieces where seat = $1 and attempt = $2 and last > $3 order by first',
       seat,
@@ -353,7 +357,7 @@ function seatOf(row: Row): Seat {
   };
 }
 
-function pieceValues({ seat, attempt, classId, entries }: Piece): readonly Value[] {
+function chunkValues({ seat, attempt, classId, entries }: LogChunk): readonly SqlValue[] {
   const first = entries[0]?.seq ?? 0;
   return [seat, attempt, first, first + entries.length - 1, classId, JSON.stringify(entries)];
 }

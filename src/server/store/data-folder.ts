@@ -6,7 +6,7 @@ import { connectSqlite } from './sqlite-driver.ts';
 import { StorageError } from './storage-error.ts';
 
 /** Permissions are restricted because the database holds the signing keys and the trainees' names. */
-export const OWNER_ONLY = { file: 0o600, folder: 0o700 };
+export const OWNER_ONLY_MODES = { file: 0o600, folder: 0o700 };
 
 /**
  * Opens the SQLite database in a data folder. `exclusive` access creates it if necessary and keeps other servers out.
@@ -17,7 +17,7 @@ export async function openDataFolder(folder: string, access: 'exclusive' | 'shar
   let unlock = () => {};
   try {
     if (access === 'exclusive') {
-      mkdirSync(folder, { recursive: true, mode: OWNER_ONLY.folder });
+      mkdirSync(folder, { recursive: true, mode: OWNER_ONLY_MODES.folder });
       unlock = lockFolder(folder);
       restrict(file);
     } else accessSync(file, constants.R_OK | constants.W_OK);
@@ -45,11 +45,11 @@ function lockFolder(folder: string): () => void {
 
 /** Creates the file if necessary. SQLite gives new WAL files the permissions of the database file. */
 function restrict(file: string): void {
-  if (!existsSync(file)) closeSync(openSync(file, 'a', OWNER_ONLY.file));
+  if (!existsSync(file)) closeSync(openSync(file, 'a', OWNER_ONLY_MODES.file));
   accessSync(file, constants.R_OK | constants.W_OK);
   for (const path of [file, `${file}-wal`, `${file}-shm`].filter(existsSync)) {
     try {
-      chmodSync(path, OWNER_ONLY.file);
+      chmodSync(path, OWNER_ONLY_MODES.file);
     } catch (error) {
       // FAT drives and some network shares have no file modes.
       if (!['EPERM', 'ENOTSUP'].includes((error as NodeJS.ErrnoException).code ?? '')) throw error;

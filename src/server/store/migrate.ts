@@ -9,12 +9,12 @@ import { StorageError } from './storage-error.ts';
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
 export type Migrations = Readonly<Record<string, readonly string[]>>;
 
-export const BASELINE = '001-baseline';
+export const BASELINE_MIGRATION = '001-baseline';
 export const MIGRATION_TABLE = 'cluster_room_migrations';
 
 /** Never edit a migration after it has been released. Add a new one. */
 export const MIGRATIONS: Migrations = {
-  [BASELINE]: baseline,
+  [BASELINE_MIGRATION]: baseline,
   '002-verified-results': verifiedResults,
   '003-access-control': accessControl,
   '004-lti-grades': ltiGrades,

@@ -1,7 +1,7 @@
 import { Kysely, PostgresDialect } from 'kysely';
 import pg from 'pg';
 import { CHANNEL, listen } from './postgres-listener.ts';
-import type { Database, Row, Statement, Value } from './sql.ts';
+import type { Database, Row, SqlValue, Statement } from './sql.ts';
 import { DatabaseUnavailableError } from './storage-error.ts';
 
 const TIMEOUTS = {
@@ -18,7 +18,7 @@ pg.types.setTypeParser(pg.types.builtins.INT8, Number);
 /** Opens a database that several servers can share. */
 export async function openPostgres(address: string): Promise<Database> {
   const config = { connectionString: address, keepAlive: true, ...TIMEOUTS };
-  const listeners = new Set<(news: string) => void>();
+  const listeners = new Set<(message: string) => void>();
   const stopListening = await listen(config, (message) => {
     for (const listener of listeners) listener(message);
   }).catch(rethrow);
@@ -26,7 +26,7 @@ export async function openPostgres(address: string): Promise<Database> {
   // An unhandled `error` event would end the process. The failed query reports it, and the pool replaces the connection.
   pool.on('error', () => {});
   pool.on('connect', (client) => client.on('error', () => {}));
-  const all = async (text: string, ...values: readonly Value[]) =>
+  const all = async (text: string, ...values: readonly SqlValue[]) =>
     (await pool.query<Row>(text, [...values]).catch(rethrow)).rows;
   const [current] = await all('select current_schema() as name');
   const schema = String(current?.['name'] ?? 'public');
@@ -38,12 +38,12 @@ export async function openPostgres(address: string): Promise<Database> {
       (await all('select tablename from pg_tables where schemaname = $1', schema)).map((row) =>
         String(row['tablename']),
       ),
-    together: (statements) => transaction(pool, statements).catch(rethrow),
+    transaction: (statements) => transaction(pool, statements).catch(rethrow),
     snapshot: (tables) => snapshot(pool, tables),
-    async tell(news) {
-      await all('select pg_notify($1, $2)', CHANNEL, news);
+    async publish(message) {
+      await all('select pg_notify($1, $2)', CHANNEL, message);
     },
-    onNews(listener) {
+    subscribe(listener) {
       listeners.add(listener);
     },
     async close() {

@@ -1,12 +1,12 @@
 import type { Kysely } from 'kysely';
 
-export type Value = string | number | null;
-export type Row = Readonly<Record<string, Value>>;
+export type SqlValue = string | number | null;
+export type Row = Readonly<Record<string, SqlValue>>;
 
 /** A SQL statement and the values for its placeholders (`$1`, `$2` and so on). */
 export interface Statement {
   readonly text: string;
-  readonly values: readonly Value[];
+  readonly values: readonly SqlValue[];
 }
 
 /** A minimal interface that lets the same SQL run on SQLite and PostgreSQL. */
@@ -18,37 +18,37 @@ export interface Database {
   tables(): Promise<readonly string[]>;
   /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
   snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: Row]>;
-  all(text: string, ...values: readonly Value[]): Promise<readonly Row[]>;
+  all(text: string, ...values: readonly SqlValue[]): Promise<readonly Row[]>;
   /** Runs the statements atomically. */
-  together(statements: readonly Statement[]): Promise<void>;
+  transaction(statements: readonly Statement[]): Promise<void>;
   /** Notifies every process that uses this database, including this one. */
-  tell(news: string): Promise<void>;
+  publish(message: string): Promise<void>;
   /**
    * The listener also receives `disconnected` and `reconnected`. Notifications sent between the two are lost.
    */
-  onNews(listener: (news: string) => void): void;
+  subscribe(listener: (message: string) => void): void;
   close(): Promise<void>;
 }
 
 /** Databases limit the number of parameters in a statement. */
-const ROWS = 500;
+const MAX_ROWS_PER_INSERT = 500;
 
 /** Builds batched INSERT statements. `onConflict` is the clause that handles existing rows. */
-export function insertsOf(
+export function buildInserts(
   table: string,
   columns: readonly string[],
-  rows: readonly (readonly Value[])[],
-  rest: string,
+  rows: readonly (readonly SqlValue[])[],
+  onConflict: string,
 ): readonly Statement[] {
   const statements: Statement[] = [];
-  for (let first = 0; first < rows.length; first += ROWS) {
-    const some = rows.slice(first, first + ROWS);
-    const places = some.map(
-      (row, index) => `(${row.map((_, place) => `$${index * columns.length + place + 1}`).join(', ')})`,
+  for (let first = 0; first < rows.length; first += MAX_ROWS_PER_INSERT) {
+    const batch = rows.slice(first, first + MAX_ROWS_PER_INSERT);
+    const placeholders = batch.map(
+      (row, index) => `(${row.map((_, column) => `$${index * columns.length + column + 1}`).join(', ')})`,
     );
     statements.push({
-      text: `insert into ${table} (${columns.join(', ')}) values ${places.join(', ')} ${rest}`,
-      values: some.flat(),
+      text: `insert into ${table} (${columns.join(', ')}) values ${placeholders.join(', ')} ${onConflict}`,
+      values: batch.flat(),
     });
   }
   return statements;

@@ -1,5 +1,5 @@
 import { Kysely, SqliteAdapter, type SqliteDatabase, SqliteDialect, SqliteQueryCompiler } from 'kysely';
-import type { Database, Row, Value } from './sql.ts';
+import type { Database, Row, SqlValue } from './sql.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 
 type Execute = (text: string, values: readonly unknown[]) => Row[];
@@ -14,14 +14,14 @@ export function openSqlite(file: string): Database {
     'pragma busy_timeout = 5000; pragma journal_mode = wal; pragma synchronous = full; pragma secure_delete = on',
   );
   const execute = executor(connection);
-  const listeners = new Set<(news: string) => void>();
+  const listeners = new Set<(message: string) => void>();
   return {
     kysely: new Kysely({ dialect: new MigrationDialect(execute) }),
     schema: null,
     tables: async () =>
       execute("select name from sqlite_master where type = 'table'", []).map((row) => String(row['name'])),
     all: async (text, ...values) => execute(text, values),
-    async together(statements) {
+    async transaction(statements) {
       connection.exec('begin immediate');
       try {
         for (const { text, values } of statements) execute(text, values);
@@ -39,10 +39,10 @@ export function openSqlite(file: string): Database {
         rollBack(connection);
       }
     },
-    async tell(news) {
-      for (const listener of listeners) listener(news);
+    async publish(message) {
+      for (const listener of listeners) listener(message);
     },
-    onNews(listener) {
+    subscribe(listener) {
       listeners.add(listener);
     },
     async close() {
@@ -75,7 +75,7 @@ function rollBack(connection: SqliteConnection): void {
 
 function* rowsOf(execute: Execute, table: string): Generator<readonly [string, Row]> {
   const query = `select rowid as row_id, * from ${table} where rowid > $1 order by rowid limit ${SNAPSHOT_BATCH}`;
-  for (let after: Value | undefined = 0; after !== undefined; ) {
+  for (let after: SqlValue | undefined = 0; after !== undefined; ) {
     const rows = execute(query, [after]);
     for (const { row_id: _, ...row } of rows) yield [table, row];
     after = rows.at(-1)?.['row_id'];

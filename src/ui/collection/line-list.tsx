@@ -24,7 +24,7 @@ export interface LineListProps {
 /**
  * Tolerance for detecting that the list is scrolled to the end. Browsers round scroll positions differently.
  */
-const END_PX = 8;
+const END_TOLERANCE_PX = 8;
 
 /**
  * An append-only list of selectable monospace lines. It follows the newest line unless the user has scrolled
@@ -33,11 +33,11 @@ const END_PX = 8;
 export const LineList = memo(function LineList(props: LineListProps): ReactNode {
   const { lines, selectedId, wraps } = props;
   const box = useRef<HTMLDivElement>(null);
-  const onScroll = useFollowing(box, selectedId === null);
+  const onScroll = useAutoScroll(box, selectedId === null);
   useEffect(() => {
     if (selectedId === null) return;
-    const isInView = { block: 'nearest', inline: wraps ? 'nearest' : 'start' } as const;
-    box.current?.querySelector(`[data-key="${selectedId}"]`)?.scrollIntoView(isInView);
+    const scrollOptions = { block: 'nearest', inline: wraps ? 'nearest' : 'start' } as const;
+    box.current?.querySelector(`[data-key="${selectedId}"]`)?.scrollIntoView(scrollOptions);
   }, [selectedId, wraps]);
   const change = (selection: Selection) => {
     const [first] = selection === 'all' ? [] : selection;
@@ -77,7 +77,7 @@ export const LineList = memo(function LineList(props: LineListProps): ReactNode 
  * later than the list, so DOM observers detect the changes. Returns a scroll handler, which treats a scroll
  * as user-initiated only if the list's size has not changed.
  */
-function useFollowing(box: RefObject<HTMLElement | null>, mayFollow: boolean): () => void {
+function useAutoScroll(box: RefObject<HTMLElement | null>, mayFollow: boolean): () => void {
   const state = useRef({ isAtEnd: true, size: '' });
   const follow = useCallback(() => {
     const { current } = box;
@@ -111,5 +111,5 @@ function sizeOf({ scrollHeight, clientHeight, clientWidth }: HTMLElement): strin
 }
 
 function isAtEnd({ scrollTop, scrollHeight, clientHeight }: HTMLElement): boolean {
-  return scrollTop + clientHeight >= scrollHeight - END_PX;
+  return scrollTop + clientHeight >= scrollHeight - END_TOLERANCE_PX;
 }

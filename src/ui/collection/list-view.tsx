@@ -17,9 +17,9 @@ import { Icon } from '../icon/icon.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
 import { useText } from '../use-text.ts';
-import { keyOf } from './key-of.ts';
+import { findRowKey } from './find-row-key.ts';
 import { type ListColumn, type ListSort, type RowIcon, sortRows } from './list-model.ts';
-import { type HeadSize, useColumnSizes } from './use-column-sizes.ts';
+import { type ColumnSizeProps, useColumnSizes } from './use-column-sizes.ts';
 
 export interface ListViewProps<Row extends { readonly id: string }> {
   readonly label: string;
@@ -47,13 +47,13 @@ export interface ListViewProps<Row extends { readonly id: string }> {
 /** A list with sortable, resizable columns, as used in a console's details pane. */
 export function ListView<Row extends { readonly id: string }>(props: ListViewProps<Row>): ReactNode {
   const t = useText();
-  const [ownSort, setSort] = useState<ListSort | null>(props.defaultSort ?? null);
-  const sort = props.sort === undefined ? ownSort : props.sort;
+  const [internalSort, setSort] = useState<ListSort | null>(props.defaultSort ?? null);
+  const sort = props.sort === undefined ? internalSort : props.sort;
   const rows = sortRows(props.rows, props.columns, sort, currentLanguage().tag);
   const sizes = useColumnSizes(props.label, props.columns, rows, props.fitsColumns === true);
   const menu = useContextMenu((target) => {
     if (props.contextMenu === undefined || target.closest('.c-list-head') !== null) return [];
-    const id = keyOf(target);
+    const id = findRowKey(target);
     const isRow = id !== null && props.rows.some((row) => row.id === id);
     if (isRow) props.onSelect?.(id);
     return props.contextMenu(isRow ? id : null);
@@ -78,15 +78,15 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
           onSelectionChange={onSelection}
           {...(sort === null ? {} : { sortDescriptor: sort })}
           onSortChange={(next: SortDescriptor) => {
-            const asked = { column: String(next.column), direction: next.direction };
-            setSort(asked);
-            props.onSort?.(asked);
+            const requested = { column: String(next.column), direction: next.direction };
+            setSort(requested);
+            props.onSort?.(requested);
           }}
           {...(props.onOpen ? { onRowAction: (key: Key) => props.onOpen?.(String(key)) } : {})}
         >
           <TableHeader className="c-list-head">
             {props.columns.map((column, index) => (
-              <HeadCell key={column.id} column={column} isFirst={index === 0} size={sizes.of(column)} />
+              <HeaderCell key={column.id} column={column} isFirst={index === 0} size={sizes.of(column)} />
             ))}
           </TableHeader>
           <TableBody
@@ -120,9 +120,9 @@ function firstOf(selection: Selection): string | null {
 }
 
 /** Shows the full text as a tooltip if it is truncated. */
-function tellCut({ currentTarget }: PointerEvent<HTMLElement>): void {
-  const isCut = currentTarget.scrollWidth > currentTarget.clientWidth;
-  if (isCut) currentTarget.title = currentTarget.textContent;
+function showTitleIfTruncated({ currentTarget }: PointerEvent<HTMLElement>): void {
+  const isTruncated = currentTarget.scrollWidth > currentTarget.clientWidth;
+  if (isTruncated) currentTarget.title = currentTarget.textContent;
   else currentTarget.removeAttribute('title');
 }
 
@@ -135,21 +135,21 @@ function cellContent<Row>(
   return (
     <span className="c-list-cell-inner">
       {icon === undefined ? null : <Icon {...icon} />}
-      <span className="c-list-text" onPointerEnter={tellCut}>
+      <span className="c-list-text" onPointerEnter={showTitleIfTruncated}>
         {column.cell ? column.cell(row) : column.text(row)}
       </span>
     </span>
   );
 }
 
-function HeadCell<Row>({
+function HeaderCell<Row>({
   column,
   isFirst,
   size,
 }: {
   column: ListColumn<Row>;
   isFirst: boolean;
-  size: HeadSize;
+  size: ColumnSizeProps;
 }): ReactNode {
   const t = useText();
   return (
@@ -162,7 +162,11 @@ function HeadCell<Row>({
     >
       {({ sortDirection }) => (
         <div className="c-list-column-inner">
-          <span className="c-list-column-label" data-align={column.align} onPointerEnter={tellCut}>
+          <span
+            className="c-list-column-label"
+            data-align={column.align}
+            onPointerEnter={showTitleIfTruncated}
+          >
             {column.label}
             {sortDirection === undefined ? null : (
               <span className="c-list-sort" aria-hidden="true">

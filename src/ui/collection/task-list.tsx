@@ -90,8 +90,8 @@ const DETAIL_SUFFIX = /\/detail$/;
 
 function expandedIds(tasks: readonly Task[], toggled: ReadonlyMap<string, boolean>): readonly string[] {
   return tasks.flatMap((task) => {
-    const opensItself = task.status === 'warning' || task.status === 'error' || task.status === 'running';
-    const isOpen = toggled.get(task.id) ?? opensItself;
+    const autoExpands = task.status === 'warning' || task.status === 'error' || task.status === 'running';
+    const isOpen = toggled.get(task.id) ?? autoExpands;
     return [...(isOpen ? [task.id] : []), ...expandedIds(task.children ?? [], toggled)];
   });
 }

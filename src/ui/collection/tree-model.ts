@@ -11,17 +11,17 @@ export interface TreeNode {
 }
 
 /** Lists the IDs of all nodes that have children. Use it to expand an entire tree. */
-export function branchIds(nodes: readonly TreeNode[]): readonly string[] {
+export function listBranchIds(nodes: readonly TreeNode[]): readonly string[] {
   return nodes.flatMap((node) =>
-    node.children !== undefined && node.children.length > 0 ? [node.id, ...branchIds(node.children)] : [],
+    node.children !== undefined && node.children.length > 0 ? [node.id, ...listBranchIds(node.children)] : [],
   );
 }
 
 /** Finds a node by ID at any depth. */
-export function findNode(nodes: readonly TreeNode[], id: string): TreeNode | undefined {
+export function findTreeNode(nodes: readonly TreeNode[], id: string): TreeNode | undefined {
   for (const node of nodes) {
     if (node.id === id) return node;
-    const inside = findNode(node.children ?? [], id);
+    const inside = findTreeNode(node.children ?? [], id);
     if (inside !== undefined) return inside;
   }
   return undefined;

@@ -4,7 +4,7 @@ import { Icon } from '../icon/icon.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
-import { keyOf } from './key-of.ts';
+import { findRowKey } from './find-row-key.ts';
 import type { TreeNode } from './tree-model.ts';
 import { TreeToggle } from './tree-toggle.tsx';
 
@@ -31,7 +31,7 @@ export function TreeView(props: TreeViewProps): ReactNode {
   const [ownExpanded, setOwnExpanded] = useState<readonly string[]>(props.defaultExpandedIds ?? []);
   const expanded = props.expandedIds ?? ownExpanded;
   const menu = useContextMenu((target) => {
-    const id = keyOf(target);
+    const id = findRowKey(target);
     if (id === null || props.contextMenu === undefined) return [];
     props.onSelect?.(id);
     return props.contextMenu(id);
@@ -71,7 +71,7 @@ function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): Re
     const isLast = index === nodes.length - 1;
     const children = node.children ?? [];
     return (
-      <TreeItem key={node.id} id={node.id} textValue={nameOf(node)} className="c-tree-row">
+      <TreeItem key={node.id} id={node.id} textValue={getAccessibleName(node)} className="c-tree-row">
         <TreeItemContent>
           {({ isExpanded }) => (
             <Row
@@ -100,9 +100,9 @@ interface RowProps {
 function Row({ node, guides, isLast, isExpanded, hasChildren }: RowProps): ReactNode {
   return (
     <div className="c-tree-content">
-      {guides.map((goesOn, level) => (
+      {guides.map((continues, level) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: guides are identified by their level
-        <span key={level} className="c-tree-guide" data-line={(goesOn && level > 0) || undefined} />
+        <span key={level} className="c-tree-guide" data-line={(continues && level > 0) || undefined} />
       ))}
       <span
         className="c-tree-elbow"
@@ -118,6 +118,6 @@ function Row({ node, guides, isLast, isExpanded, hasChildren }: RowProps): React
   );
 }
 
-function nameOf(node: TreeNode): string {
+function getAccessibleName(node: TreeNode): string {
   return node.stateText ? `${node.label} (${node.stateText})` : node.label;
 }

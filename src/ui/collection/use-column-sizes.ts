@@ -5,9 +5,9 @@ import { useFittedColumns } from './use-fitted-columns.ts';
 
 type ColumnSize = NonNullable<ComponentProps<typeof Column>['width']>;
 type Widths = ReadonlyMap<Key, ColumnSize>;
-export type HeadSize = Pick<ComponentProps<typeof Column>, 'width' | 'minWidth' | 'defaultWidth'>;
+export type ColumnSizeProps = Pick<ComponentProps<typeof Column>, 'width' | 'minWidth' | 'defaultWidth'>;
 
-const NARROWEST = 40;
+const MIN_WIDTH = 40;
 const noRows: readonly never[] = [];
 
 /**
@@ -18,22 +18,22 @@ function columnsKey<Row>(label: string, columns: readonly ListColumn<Row>[]): st
 }
 
 /** Uses the declared width, but leaves enough space for the header text, whose length varies by language. */
-function ownSizeOf<Row>({ width }: ListColumn<Row>, heading: number | undefined): HeadSize {
-  return { minWidth: heading ?? NARROWEST, defaultWidth: width ?? '1fr' };
+function getDeclaredSize<Row>({ width }: ListColumn<Row>, heading: number | undefined): ColumnSizeProps {
+  return { minWidth: heading ?? MIN_WIDTH, defaultWidth: width ?? '1fr' };
 }
 
 /**
  * Uses the width set by the user, or else the content width. A column with no declared width fills the rest.
  */
-function sizeOf<Row>(
+function getFittedSize<Row>(
   { width }: ListColumn<Row>,
   fitted: number | undefined,
-  pulled: ColumnSize | undefined,
-): HeadSize {
-  if (pulled !== undefined) return { minWidth: NARROWEST, width: pulled };
+  userWidth: ColumnSize | undefined,
+): ColumnSizeProps {
+  if (userWidth !== undefined) return { minWidth: MIN_WIDTH, width: userWidth };
   return width === undefined
-    ? { minWidth: fitted ?? NARROWEST, width: '1fr' }
-    : { minWidth: NARROWEST, width: fitted ?? width };
+    ? { minWidth: fitted ?? MIN_WIDTH, width: '1fr' }
+    : { minWidth: MIN_WIDTH, width: fitted ?? width };
 }
 
 /** Computes column widths from the column definitions or, if `fits` is true, from the content. */
@@ -46,17 +46,19 @@ export function useColumnSizes<Row>(
   readonly box: RefObject<HTMLDivElement | null>;
   /** Props for the table container, which reports when the user resizes a column. */
   readonly container: { readonly onResize?: (widths: Widths) => void };
-  readonly of: (column: ListColumn<Row>) => HeadSize;
+  readonly of: (column: ListColumn<Row>) => ColumnSizeProps;
 } {
   const box = useRef<HTMLDivElement>(null);
   const list = columnsKey(label, columns);
   const fitted = useFittedColumns(box, list, columns, fits ? rows : noRows);
   const [resized, setResized] = useState<{ readonly list: string; readonly widths: Widths } | null>(null);
-  const own = resized?.list === list ? resized.widths : null;
+  const userWidths = resized?.list === list ? resized.widths : null;
   return {
     box,
     container: fits ? { onResize: (widths) => setResized({ list, widths }) } : {},
     of: (column) =>
-      fits ? sizeOf(column, fitted[column.id], own?.get(column.id)) : ownSizeOf(column, fitted[column.id]),
+      fits
+        ? getFittedSize(column, fitted[column.id], userWidths?.get(column.id))
+        : getDeclaredSize(column, fitted[column.id]),
   };
 }

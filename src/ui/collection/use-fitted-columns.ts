@@ -2,18 +2,18 @@ import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
 import type { ListColumn } from './list-model.ts';
 
 /** Maximum automatic column width, in pixels at the default text size. */
-const WIDEST = 260;
+const MAX_WIDTH = 260;
 /** Space that a cell needs in addition to its text. Only the first column has an icon. */
-const AROUND_TEXT = 22;
-const PICTURE = 22;
+const CELL_PADDING = 22;
+const ICON_WIDTH = 22;
 /** Width of the sort indicator after the header text. */
-const SORT_MARK = 14;
-const LOOKED_AT = 200;
+const SORT_INDICATOR_WIDTH = 14;
+const MAX_MEASURED_ROWS = 200;
 
 /** The width that each column's content needs, by column ID. Columns never shrink, to avoid layout shifts. */
-export type FittedColumns = Readonly<Record<string, number>>;
+export type FittedColumnWidths = Readonly<Record<string, number>>;
 
-const none: FittedColumns = {};
+const none: FittedColumnWidths = {};
 
 /** Measures columns using the container's font. The widths are reset when the `list` key changes. */
 export function useFittedColumns<Row>(
@@ -21,19 +21,19 @@ export function useFittedColumns<Row>(
   list: string,
   columns: readonly ListColumn<Row>[],
   rows: readonly Row[],
-): FittedColumns {
+): FittedColumnWidths {
   const [fitted, setFitted] = useState({ list, widths: none });
   const measured = useRef(new Map<string, number>());
   useLayoutEffect(() => {
     if (box.current === null) return;
-    const widthOf = measurer(box.current, measured.current);
+    const widthOf = createTextMeasurer(box.current, measured.current);
     const before = fitted.list === list ? fitted.widths : none;
     const widths: Record<string, number> = { ...before };
     columns.forEach((column, index) => {
-      const texts = rows.slice(0, LOOKED_AT).map((row) => widthOf(column.text(row)));
-      const extra = AROUND_TEXT + (index === 0 ? PICTURE : 0);
-      const needed = Math.ceil(Math.max(widthOf(column.label) + SORT_MARK, ...texts)) + extra;
-      widths[column.id] = Math.max(before[column.id] ?? 0, Math.min(WIDEST, needed));
+      const texts = rows.slice(0, MAX_MEASURED_ROWS).map((row) => widthOf(column.text(row)));
+      const extra = CELL_PADDING + (index === 0 ? ICON_WIDTH : 0);
+      const needed = Math.ceil(Math.max(widthOf(column.label) + SORT_INDICATOR_WIDTH, ...texts)) + extra;
+      widths[column.id] = Math.max(before[column.id] ?? 0, Math.min(MAX_WIDTH, needed));
     });
     const hasGrown = columns.some(({ id }) => widths[id] !== before[id]);
     if (hasGrown || fitted.list !== list) setFitted({ list, widths });
@@ -41,12 +41,12 @@ export function useFittedColumns<Row>(
   return fitted.list === list ? fitted.widths : none;
 }
 
-function measurer(box: HTMLElement, known: Map<string, number>): (text: string) => number {
-  const pencil = document.createElement('canvas').getContext('2d');
-  if (pencil !== null) pencil.font = getComputedStyle(box).font;
+function createTextMeasurer(box: HTMLElement, cache: Map<string, number>): (text: string) => number {
+  const context = document.createElement('canvas').getContext('2d');
+  if (context !== null) context.font = getComputedStyle(box).font;
   return (text) => {
-    const width = known.get(text) ?? pencil?.measureText(text).width ?? 0;
-    known.set(text, width);
+    const width = cache.get(text) ?? context?.measureText(text).width ?? 0;
+    cache.set(text, width);
     return width;
   };
 }

@@ -1,7 +1,7 @@
 import { Component, createContext, type ReactNode } from 'react';
 
 /** The retry count of the nearest error boundary. Lazy views reload after a failure when it changes. */
-export const AttemptContext = createContext(0);
+export const RetryCountContext = createContext(0);
 
 export interface CrashBoundaryProps {
   /** Renders the fallback after a crash. Call `retry` to render the view again. */
@@ -34,7 +34,7 @@ export class CrashBoundary extends Component<CrashBoundaryProps, State> {
   override render(): ReactNode {
     const { attempt, hasCrashed, problem } = this.state;
     if (hasCrashed) return this.props.fallback(() => this.#retry(), problem);
-    return <AttemptContext value={attempt}>{this.props.children}</AttemptContext>;
+    return <RetryCountContext value={attempt}>{this.props.children}</RetryCountContext>;
   }
 
   #retry(): void {

@@ -1,5 +1,5 @@
 import { type ComponentType, type LazyExoticComponent, lazy, type ReactNode, use } from 'react';
-import { AttemptContext } from './crash-boundary.tsx';
+import { RetryCountContext } from './crash-boundary.tsx';
 
 /** A code-split component that can be preloaded. */
 export type LazyView<Props extends object> = ((props: Props) => ReactNode) & {
@@ -18,37 +18,37 @@ interface Load<Props> {
  * enclosing error boundary retries.
  */
 export function lazyView<Props extends object>(load: () => Promise<ComponentType<Props>>): LazyView<Props> {
-  let arrived: ComponentType<Props> | null = null;
+  let preloaded: ComponentType<Props> | null = null;
   let current: Load<Props> | null = null;
-  const begin = (attempt: number): Load<Props> => {
-    const begun: Load<Props> = {
+  const startLoad = (attempt: number): Load<Props> => {
+    const started: Load<Props> = {
       attempt,
       hasFailed: false,
       View: lazy(async () => {
         try {
           return { default: await load() };
         } catch (error) {
-          begun.hasFailed = true;
+          started.hasFailed = true;
           throw error;
         }
       }),
     };
-    return begun;
+    return started;
   };
   // biome-ignore lint/correctness/noComponentHookFactories: called once at module scope, like React.lazy
   function View(props: Props): ReactNode {
-    const attempt = use(AttemptContext);
-    if (arrived !== null) {
-      const Arrived = arrived;
-      return <Arrived {...props} />;
+    const attempt = use(RetryCountContext);
+    if (preloaded !== null) {
+      const Preloaded = preloaded;
+      return <Preloaded {...props} />;
     }
-    if (current === null || (current.hasFailed && current.attempt !== attempt)) current = begin(attempt);
+    if (current === null || (current.hasFailed && current.attempt !== attempt)) current = startLoad(attempt);
     const { View: Fetched } = current;
     return <Fetched {...props} />;
   }
   return Object.assign(View, {
     preload: async () => {
-      arrived = await load();
+      preloaded = await load();
     },
   });
 }

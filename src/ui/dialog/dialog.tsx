@@ -13,10 +13,15 @@ import {
 } from 'react';
 import { createPortal } from 'react-dom';
 import { classNames } from '../class-names.ts';
-import { isNarrow } from '../use-narrow.ts';
+import { isNarrowScreen } from '../use-narrow-screen.ts';
 import { TitleBar } from '../window/title-bar.tsx';
 import { useLastFocus } from '../window/use-last-focus.ts';
-import { isCovered, type Modals, useModals, usePageModals } from '../window/use-modals.ts';
+import {
+  isCoveredByModal,
+  type ModalStack,
+  useModalStack,
+  usePageModalStack,
+} from '../window/use-modal-stack.ts';
 import { WindowContext, type WindowContextValue } from '../window/window-context.ts';
 
 export interface DialogProps {
@@ -44,29 +49,29 @@ export interface DialogProps {
 export function Dialog(props: DialogProps): ReactNode {
   const owner = use(WindowContext);
   const id = useId();
-  const page = usePageModals();
-  const around = owner?.modals ?? page;
-  useOwnerInert(owner, around.hold, id);
+  const page = usePageModalStack();
+  const ownerModals = owner?.modals ?? page;
+  useOwnerInert(owner, ownerModals.hold, id);
   const host = owner === null ? document.body : owner.dialogHost;
   if (host === null) return null;
-  return createPortal(<DialogFrame {...props} id={id} owner={owner} around={around} />, host);
+  return createPortal(<DialogFrame {...props} id={id} owner={owner} ownerModals={ownerModals} />, host);
 }
 
 interface DialogFrameProps extends DialogProps {
   readonly id: string;
   readonly owner: WindowContextValue | null;
   /** The modal stack of the owner, which is a window, another dialog or the page. */
-  readonly around: Modals;
+  readonly ownerModals: ModalStack;
 }
 
-function DialogFrame({ owner, around, id, ...props }: DialogFrameProps): ReactNode {
+function DialogFrame({ owner, ownerModals, id, ...props }: DialogFrameProps): ReactNode {
   const [element, setElement] = useState<HTMLElement | null>(null);
   const [dialogHost, setDialogHost] = useState<HTMLElement | null>(null);
-  const modals = useModals();
-  const isWaiting = modals.ids.length > 0 || isCovered(around.ids, id);
+  const modals = useModalStack();
+  const isBlocked = modals.ids.length > 0 || isCoveredByModal(ownerModals.ids, id);
   const titleId = useId();
   useInitialFocus(element);
-  const move = useDialogPlace(element);
+  const move = useDialogPosition(element);
   const focusLast = useLastFocus(element);
   const isCompact = owner?.isCompact ?? false;
   const close = props.onClose;
@@ -77,8 +82,8 @@ function DialogFrame({ owner, around, id, ...props }: DialogFrameProps): ReactNo
       modals,
       focusLast,
       isCompact,
-      setTitle: NOTHING,
-      close: close ?? NOTHING,
+      setTitle: noop,
+      close: close ?? noop,
     }),
     [element, dialogHost, modals, focusLast, isCompact, close],
   );
@@ -97,7 +102,7 @@ function DialogFrame({ owner, around, id, ...props }: DialogFrameProps): ReactNo
     <div className={classNames('classic', 'c-dialog-layer', owner === null && 'is-page')}>
       <section
         ref={setElement}
-        className={classNames('c-window c-dialog', !isWaiting && 'is-active', props.className)}
+        className={classNames('c-window c-dialog', !isBlocked && 'is-active', props.className)}
         role={props.isAlert ? 'alertdialog' : 'dialog'}
         aria-labelledby={titleId}
         aria-describedby={props.describedBy}
@@ -107,7 +112,7 @@ function DialogFrame({ owner, around, id, ...props }: DialogFrameProps): ReactNo
         onKeyDown={onKeyDown}
       >
         <WindowContext value={context}>
-          <form className="c-window-frame" noValidate inert={isWaiting} onSubmit={onSubmit}>
+          <form className="c-window-frame" noValidate inert={isBlocked} onSubmit={onSubmit}>
             <TitleBar
               title={props.title}
               titleId={titleId}
@@ -127,9 +132,9 @@ function DialogFrame({ owner, around, id, ...props }: DialogFrameProps): ReactNo
   );
 }
 
-const NOTHING = () => {};
+const noop = () => {};
 
-function useOwnerInert(owner: WindowContextValue | null, hold: Modals['hold'], id: string): void {
+function useOwnerInert(owner: WindowContextValue | null, hold: ModalStack['hold'], id: string): void {
   const focusLast = owner?.focusLast;
   const previous = useRef<HTMLElement | null>(null);
   // Capture the focused element during the first render. By the time effects run, focus has already moved.
@@ -179,12 +184,12 @@ function useInitialFocus(element: HTMLElement | null): void {
  * function that moves the dialog. The position is written directly to the DOM, so that two observers firing
  * in the same frame do not both apply the correction.
  */
-function useDialogPlace(element: HTMLElement | null): (dx: number, dy: number) => void {
+function useDialogPosition(element: HTMLElement | null): (dx: number, dy: number) => void {
   const at = useRef({ x: 0, y: 0 });
   const move = useCallback(
     (dx: number, dy: number) => {
       if (element === null) return;
-      place(element, at.current, { x: at.current.x + dx, y: at.current.y + dy });
+      setOffset(element, at.current, { x: at.current.x + dx, y: at.current.y + dy });
       keepInside(element, at.current);
     },
     [element],
@@ -195,7 +200,7 @@ function useDialogPlace(element: HTMLElement | null): (dx: number, dy: number) =
     const keep = () => keepInside(element, at.current);
     keep();
     // The dialog also moves when one of its owner windows is moved or resized.
-    const owners = ownersOf(element);
+    const owners = listOwners(element);
     const sizes = new ResizeObserver(keep);
     for (const box of [element, layer, ...owners]) sizes.observe(box);
     const places = new MutationObserver(keep);
@@ -208,39 +213,39 @@ function useDialogPlace(element: HTMLElement | null): (dx: number, dy: number) =
   return move;
 }
 
-interface Place {
+interface Offset {
   x: number;
   y: number;
 }
 
 /** Sets the dialog's offset from the center of its owner. */
-function place(element: HTMLElement, at: Place, to: Place): void {
+function setOffset(element: HTMLElement, at: Offset, to: Offset): void {
   Object.assign(at, to);
   // A CSS transform would displace fixed-position descendants, such as context menu anchors.
   element.style.setProperty('left', `${to.x}px`);
   element.style.setProperty('top', `${to.y}px`);
 }
 
-function keepInside(element: HTMLElement, at: Place): void {
+function keepInside(element: HTMLElement, at: Offset): void {
   const layer = element.closest('.c-desktop-layer');
   if (layer === null) return;
   const bounds = layer.getBoundingClientRect();
   element.style.maxHeight = `${bounds.height}px`;
   // On narrow screens, dialogs fill the screen and have no offset.
-  if (isNarrow()) {
-    place(element, at, { x: 0, y: 0 });
+  if (isNarrowScreen()) {
+    setOffset(element, at, { x: 0, y: 0 });
     return;
   }
   const box = element.getBoundingClientRect();
   const x = shiftInto(box.left, box.right, bounds.left, bounds.right);
   const y = shiftInto(box.top, box.bottom, bounds.top, bounds.bottom);
-  if (x !== 0 || y !== 0) place(element, at, { x: at.x + x, y: at.y + y });
+  if (x !== 0 || y !== 0) setOffset(element, at, { x: at.x + x, y: at.y + y });
 }
 
 /** Lists the windows and dialogs that contain a dialog. */
-function ownersOf(element: HTMLElement): readonly Element[] {
+function listOwners(element: HTMLElement): readonly Element[] {
   const owner = element.parentElement?.closest<HTMLElement>('.c-window');
-  return owner === null || owner === undefined ? [] : [owner, ...ownersOf(owner)];
+  return owner === null || owner === undefined ? [] : [owner, ...listOwners(owner)];
 }
 
 /** Returns the shift that brings a range within bounds. A range that is too long is aligned to `min`. */

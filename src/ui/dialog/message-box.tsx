@@ -30,7 +30,7 @@ export function MessageBox(props: MessageBoxProps): ReactNode {
   const t = useText();
   const textId = useId();
   const buttons = props.buttons ?? ['ok'];
-  const standard = props.defaultButton ?? buttons[0] ?? 'ok';
+  const defaultButton = props.defaultButton ?? buttons[0] ?? 'ok';
   const escapeAnswer = (['cancel', 'no'] as const).find((button) => buttons.includes(button));
   const closing = escapeAnswer ?? (buttons.includes('ok') ? 'ok' : undefined);
   return (
@@ -40,13 +40,13 @@ export function MessageBox(props: MessageBoxProps): ReactNode {
       isAlert
       describedBy={textId}
       onClose={closing === undefined ? undefined : () => props.onAnswer(closing)}
-      onSubmit={() => props.onAnswer(standard)}
+      onSubmit={() => props.onAnswer(defaultButton)}
       buttons={buttons.map((button) => (
         <Button
           key={button}
-          isDefault={button === standard}
-          type={button === standard ? 'submit' : 'button'}
-          {...(button === standard ? {} : { onPress: () => props.onAnswer(button) })}
+          isDefault={button === defaultButton}
+          type={button === defaultButton ? 'submit' : 'button'}
+          {...(button === defaultButton ? {} : { onPress: () => props.onAnswer(button) })}
         >
           {t(`ui:button.${button}`)}
         </Button>

@@ -1,5 +1,5 @@
 /** The interaction state of a field on a wizard page. */
-export interface FieldTouch {
+export interface FieldInteractionState {
   /** True for a text field, and false for a list, check box or button. */
   readonly isText: boolean;
   readonly isFilled: boolean;
@@ -12,11 +12,11 @@ export interface FieldTouch {
  * Whether to show a page's validation error. It is shown if the page has no fields, or once the user has
  * touched a field and no text field is still awaiting its first input.
  */
-export function isTimeToComplain(fields: readonly FieldTouch[]): boolean {
+export function shouldShowValidation(fields: readonly FieldInteractionState[]): boolean {
   if (fields.length === 0) return true;
-  const isToCome = (field: FieldTouch) =>
+  const awaitsInput = (field: FieldInteractionState) =>
     field.isText && !field.isTouched && (field.hasFocus || !field.isFilled);
-  return fields.some((field) => field.isTouched) && !fields.some(isToCome);
+  return fields.some((field) => field.isTouched) && !fields.some(awaitsInput);
 }
 
 const TEXT =
@@ -24,16 +24,19 @@ const TEXT =
 const OTHER = 'input:not([readonly], :disabled), button:not(:disabled), [role=listbox]';
 
 /** Returns the field component's root element for an event target, or null if it is not in a field. */
-export function fieldOf(target: EventTarget | null): Element | null {
+export function findEnclosingField(target: EventTarget | null): Element | null {
   return target instanceof Element ? target.closest('.c-field, .c-dual-box, .c-check-wrap') : null;
 }
 
-export function isTextPart(target: EventTarget | null): boolean {
+export function isEditableTextInput(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches(TEXT);
 }
 
 /** Reads the current state of every field on a page. */
-export function fieldsIn(page: Element, touched: ReadonlySet<Element>): readonly FieldTouch[] {
+export function readFieldStates(
+  page: Element,
+  touched: ReadonlySet<Element>,
+): readonly FieldInteractionState[] {
   const all = [...page.querySelectorAll('.c-field, .c-dual-box, .c-check-wrap')];
   return all.flatMap((field) => {
     const texts = [...field.querySelectorAll<HTMLInputElement>(TEXT)];

@@ -6,8 +6,13 @@ import {
   useRef,
   useState,
 } from 'react';
-import { fieldOf, fieldsIn, isTextPart, isTimeToComplain } from './touched-fields.ts';
-import { ComplaintContext } from './wizard-note.tsx';
+import {
+  findEnclosingField,
+  isEditableTextInput,
+  readFieldStates,
+  shouldShowValidation,
+} from './touched-fields.ts';
+import { ShowValidationContext } from './wizard-error.tsx';
 
 export interface WizardContentProps {
   readonly box: RefObject<HTMLDivElement | null>;
@@ -20,21 +25,23 @@ export interface WizardContentProps {
 /** Wraps a wizard page's fields and tracks which ones the user has touched. It is remounted for each page. */
 export function WizardContent({ box, titleId, wasTried, children }: WizardContentProps): ReactNode {
   const touched = useRef(new Set<Element>());
-  const [isTime, setTime] = useState(false);
-  const look = () => {
-    if (box.current !== null && isTimeToComplain(fieldsIn(box.current, touched.current))) setTime(true);
+  const [showValidation, setShowValidation] = useState(false);
+  const updateValidation = () => {
+    if (box.current !== null && shouldShowValidation(readFieldStates(box.current, touched.current)))
+      setShowValidation(true);
   };
   useLayoutEffect(() => {
-    if (box.current !== null && fieldsIn(box.current, touched.current).length === 0) setTime(true);
+    if (box.current !== null && readFieldStates(box.current, touched.current).length === 0)
+      setShowValidation(true);
   }, [box]);
-  useLayoutEffect(() => letScroll(box.current));
+  useLayoutEffect(() => enableKeyboardScroll(box.current));
   const touch = (field: Element | null) => {
     if (field === null) return;
     touched.current.add(field);
-    look();
+    updateValidation();
   };
-  const used = ({ target }: SyntheticEvent) => {
-    if (!isTextPart(target)) touch(fieldOf(target));
+  const onInteract = ({ target }: SyntheticEvent) => {
+    if (!isEditableTextInput(target)) touch(findEnclosingField(target));
   };
   return (
     <div
@@ -43,14 +50,14 @@ export function WizardContent({ box, titleId, wasTried, children }: WizardConten
       role="group"
       aria-labelledby={titleId}
       onBlur={({ target, relatedTarget }) => {
-        const field = fieldOf(target);
+        const field = findEnclosingField(target);
         // Switching to another browser window should not trigger validation.
         if (document.hasFocus() && field?.contains(relatedTarget) === false) touch(field);
       }}
-      onClickCapture={used}
-      onKeyDownCapture={(event) => event.key !== 'Tab' && event.key !== 'Shift' && used(event)}
+      onClickCapture={onInteract}
+      onKeyDownCapture={(event) => event.key !== 'Tab' && event.key !== 'Shift' && onInteract(event)}
     >
-      <ComplaintContext value={isTime || wasTried}>{children}</ComplaintContext>
+      <ShowValidationContext value={showValidation || wasTried}>{children}</ShowValidationContext>
     </div>
   );
 }
@@ -58,7 +65,7 @@ export function WizardContent({ box, titleId, wasTried, children }: WizardConten
 const FOCUSABLE = ':is(a[href], button, input, select, textarea, [tabindex]):not(:disabled, [tabindex="-1"])';
 
 /** Makes a page focusable if it has no focusable content, so that it can be scrolled with the keyboard. */
-function letScroll(box: HTMLElement | null): void {
+function enableKeyboardScroll(box: HTMLElement | null): void {
   if (box?.querySelector(FOCUSABLE) === null) box.tabIndex = 0;
   else box?.removeAttribute('tabindex');
 }

@@ -22,7 +22,7 @@ export interface WizardPage {
 }
 
 /** Returns the page that Back or Next leads to, or null if there is none. */
-export function neighbourPage(
+export function findAdjacentPage(
   pages: readonly WizardPage[],
   currentId: string,
   step: 1 | -1,

@@ -5,7 +5,7 @@ import { useText } from '../use-text.ts';
 import { Dialog } from './dialog.tsx';
 import { WizardHeaderArt, WizardWatermark } from './wizard-art.tsx';
 import { WizardContent } from './wizard-content.tsx';
-import { neighbourPage, type WizardPage } from './wizard-model.ts';
+import { findAdjacentPage, type WizardPage } from './wizard-model.ts';
 
 export interface WizardProps {
   readonly title: string;
@@ -79,8 +79,8 @@ function useWizard(props: WizardProps): WizardControl {
   const [triedId, setTriedId] = useState<string | null>(null);
   const currentId = props.pageId ?? ownId;
   const page = props.pages.find((candidate) => candidate.id === currentId) ?? first;
-  const following = neighbourPage(props.pages, page.id, 1);
-  const previous = neighbourPage(props.pages, page.id, -1);
+  const following = findAdjacentPage(props.pages, page.id, 1);
+  const previous = findAdjacentPage(props.pages, page.id, -1);
   const canNext = page.canNext !== false;
   const goTo = (id: string) => {
     setOwnId(id);
@@ -197,7 +197,7 @@ function WizardButtons({ wizard }: { wizard: WizardControl }): ReactNode {
           isDefault
           isDisabled={!canNext}
           reason={page.nextDisabledReason}
-          onRefused={wizard.next}
+          onDisabledPress={wizard.next}
         >
           {label}
         </Button>

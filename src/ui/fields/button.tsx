@@ -9,7 +9,7 @@ export interface ButtonProps {
   /** Why the button is disabled. A button with a reason stays focusable so that the reason can be read. */
   readonly reason?: string | undefined;
   /** Called when the button is pressed while it is disabled but still focusable. */
-  readonly onRefused?: () => void;
+  readonly onDisabledPress?: () => void;
   /** Keeps the button focusable while disabled. Use it for buttons that disable themselves when pressed. */
   readonly keepsFocus?: boolean;
   /** Draws the black border that marks the default button. */
@@ -40,7 +40,7 @@ export function Button(props: ButtonProps): ReactNode {
         onClick={(event) => {
           if (isDisabled) {
             event.preventDefault();
-            props.onRefused?.();
+            props.onDisabledPress?.();
           } else props.onPress?.();
         }}
       >

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import { ComboBox as AriaComboBox, Button, Group, Input, ListBox } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { FieldLabel } from './field-label.tsx';
-import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
-import { FieldText } from './field-text.tsx';
+import { FieldMessages } from './field-messages.tsx';
+import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
 import { type Option, OptionRow } from './options.tsx';
-import { DropArrow } from './select.tsx';
+import { DropDownArrow } from './select.tsx';
 
 export interface ComboBoxProps extends FieldProps {
   readonly options: readonly Option[];
@@ -18,8 +18,8 @@ export interface ComboBoxProps extends FieldProps {
 export function ComboBox(props: ComboBoxProps): ReactNode {
   return (
     <AriaComboBox
-      {...ariaProps(props)}
-      className={fieldClass(props, 'combo-box')}
+      {...toAriaFieldProps(props)}
+      className={getFieldClassName(props, 'combo-box')}
       inputValue={props.value}
       onInputChange={props.onChange}
       defaultItems={props.options}
@@ -31,10 +31,10 @@ export function ComboBox(props: ComboBoxProps): ReactNode {
       <Group className="c-combo">
         <Input className="c-input" spellCheck={false} />
         <Button className="c-combo-button">
-          <DropArrow />
+          <DropDownArrow />
         </Button>
       </Group>
-      <FieldText description={props.description} error={props.error} />
+      <FieldMessages description={props.description} error={props.error} />
       <DesktopPopover className="c-drop-list" offset={0}>
         <ListBox<Option> className="c-listbox">{(option) => <OptionRow option={option} />}</ListBox>
       </DesktopPopover>

@@ -10,8 +10,8 @@ export function addChosen(
 
 /** Removes `ids` from the chosen list. */
 export function removeChosen(chosen: readonly string[], ids: readonly string[]): readonly string[] {
-  const kept = chosen.filter((id) => !ids.includes(id));
-  return kept.length === chosen.length ? chosen : kept;
+  const remaining = chosen.filter((id) => !ids.includes(id));
+  return remaining.length === chosen.length ? chosen : remaining;
 }
 
 /** Moves `ids` up or down by one position. Items already at that end of the list do not move. */

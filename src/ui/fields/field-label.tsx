@@ -6,17 +6,17 @@ import { Label } from 'react-aria-components';
  */
 export function FieldLabel({ text }: { text: string }): ReactNode {
   return (
-    <Label className="c-label" data-ends={endsItself(text) || undefined}>
+    <Label className="c-label" data-ends={endsWithPunctuation(text) || undefined}>
       {text}
     </Label>
   );
 }
 
-export function endsItself(text: string): boolean {
+export function endsWithPunctuation(text: string): boolean {
   return /[:?.]$/.test(text);
 }
 
 /** Removes a label's trailing colon so that the label can be used in a longer name. */
-export function bareLabel(text: string): string {
+export function stripTrailingColon(text: string): string {
   return text.replace(/:$/, '');
 }

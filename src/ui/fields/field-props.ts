@@ -17,7 +17,7 @@ export interface FieldProps {
 }
 
 /** Converts {@link FieldProps} to the corresponding React Aria props. */
-export function ariaProps(props: FieldProps) {
+export function toAriaFieldProps(props: FieldProps) {
   return {
     isDisabled: props.isDisabled ?? false,
     isRequired: props.isRequired ?? false,
@@ -27,6 +27,6 @@ export function ariaProps(props: FieldProps) {
 }
 
 /** Returns the CSS classes for a field's type and label placement. */
-export function fieldClass(props: FieldProps, kind: string): string {
+export function getFieldClassName(props: FieldProps, kind: string): string {
   return `c-field c-${kind} is-label-${props.labelPlacement ?? 'top'}`;
 }

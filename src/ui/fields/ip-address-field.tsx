@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useText } from '../use-text.ts';
-import { bareLabel, endsItself } from './field-label.tsx';
-import { type FieldProps, fieldClass } from './field-props.ts';
+import { endsWithPunctuation, stripTrailingColon } from './field-label.tsx';
+import { type FieldProps, getFieldClassName } from './field-props.ts';
 import { editOctet, joinOctets, type Octets, parseOctets } from './ip-address.ts';
 
 export interface IpAddressFieldProps extends FieldProps {
@@ -37,14 +37,14 @@ export function IpAddressField(props: IpAddressFieldProps): ReactNode {
     if (result.focus !== null) focus(result.focus, 'all');
   };
   const onKeyDown = (index: number, event: KeyboardEvent<HTMLInputElement>) => {
-    const move = moveOf(index, event, octets);
+    const move = getFocusMove(index, event, octets);
     if (move === null) return;
     event.preventDefault();
     focus(move.to, move.end);
   };
   return (
-    <div className={fieldClass(props, 'ip-field')}>
-      <span id={ids.label} className="c-label" data-ends={endsItself(props.label) || undefined}>
+    <div className={getFieldClassName(props, 'ip-field')}>
+      <span id={ids.label} className="c-label" data-ends={endsWithPunctuation(props.label) || undefined}>
         {props.label}
       </span>
       <div
@@ -63,7 +63,7 @@ export function IpAddressField(props: IpAddressFieldProps): ReactNode {
               }}
               type="text"
               inputMode="decimal"
-              aria-label={`${bareLabel(props.label)}: ${t('ui:ip.octet', { position: index + 1 })}`}
+              aria-label={`${stripTrailingColon(props.label)}: ${t('ui:ip.octet', { position: index + 1 })}`}
               aria-invalid={error !== undefined}
               value={octets[index]}
               disabled={props.isDisabled}
@@ -90,7 +90,7 @@ export function IpAddressField(props: IpAddressFieldProps): ReactNode {
   );
 }
 
-interface Move {
+interface FocusMove {
   readonly to: number;
   readonly end: 'start' | 'end' | 'all';
 }
@@ -98,7 +98,11 @@ interface Move {
 /**
  * Returns the focus change that a key causes between octets, or null if the key needs no special handling.
  */
-function moveOf(index: number, event: KeyboardEvent<HTMLInputElement>, octets: Octets): Move | null {
+function getFocusMove(
+  index: number,
+  event: KeyboardEvent<HTMLInputElement>,
+  octets: Octets,
+): FocusMove | null {
   const { selectionStart, selectionEnd, value } = event.currentTarget;
   const isCollapsed = selectionStart === selectionEnd;
   const isAtStart = isCollapsed && selectionStart === 0;

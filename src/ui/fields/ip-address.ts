@@ -1,7 +1,7 @@
 /** The four octets of an IP address as typed. An octet can be empty during editing. */
 export type Octets = readonly [string, string, string, string];
 
-export const NO_OCTETS: Octets = ['', '', '', ''];
+export const EMPTY_OCTETS: Octets = ['', '', '', ''];
 
 /** Splits a complete or partial address (`10.0.0.1`, `10.0..`) into octets, dropping non-digit characters. */
 export function parseOctets(value: string): Octets {

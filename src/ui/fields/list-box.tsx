@@ -1,6 +1,6 @@
 import { type ReactNode, useId } from 'react';
 import { ListBox as AriaListBox, type Selection } from 'react-aria-components';
-import { endsItself } from './field-label.tsx';
+import { endsWithPunctuation } from './field-label.tsx';
 import { type Option, OptionRow } from './options.tsx';
 
 export interface ListBoxProps {
@@ -30,7 +30,7 @@ export function ListBox(props: ListBoxProps): ReactNode {
       <span
         id={labelId}
         className={props.labelPlacement === 'hidden' ? 'u-hidden' : 'c-label'}
-        data-ends={endsItself(props.label) || undefined}
+        data-ends={endsWithPunctuation(props.label) || undefined}
       >
         {props.label}
       </span>

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { NumberField as AriaNumberField, Button, Group, Input } from 'react-aria-components';
 import { FieldLabel } from './field-label.tsx';
-import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
-import { FieldText } from './field-text.tsx';
+import { FieldMessages } from './field-messages.tsx';
+import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
 
 export interface NumberFieldProps extends FieldProps {
   readonly value: number;
@@ -21,8 +21,8 @@ const plainNumbers = { useGrouping: false } as const;
 export function NumberField(props: NumberFieldProps): ReactNode {
   return (
     <AriaNumberField
-      {...ariaProps(props)}
-      className={fieldClass(props, 'number-field')}
+      {...toAriaFieldProps(props)}
+      className={getFieldClassName(props, 'number-field')}
       value={props.value}
       isReadOnly={props.isReadOnly ?? false}
       autoFocus={props.shouldFocus ?? false}
@@ -48,7 +48,7 @@ export function NumberField(props: NumberFieldProps): ReactNode {
         </Group>
         {props.unit ? <span>{props.unit}</span> : null}
       </span>
-      <FieldText description={props.description} error={props.error} />
+      <FieldMessages description={props.description} error={props.error} />
     </AriaNumberField>
   );
 }

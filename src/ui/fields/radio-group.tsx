@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 import { RadioGroup as AriaRadioGroup, Radio } from 'react-aria-components';
 import { FieldLabel } from './field-label.tsx';
-import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
-import { FieldText } from './field-text.tsx';
+import { FieldMessages } from './field-messages.tsx';
+import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
 import type { Option } from './options.tsx';
 
 export interface RadioGroupProps extends FieldProps {
@@ -14,8 +14,8 @@ export interface RadioGroupProps extends FieldProps {
 export function RadioGroup(props: RadioGroupProps): ReactNode {
   return (
     <AriaRadioGroup
-      {...ariaProps(props)}
-      className={fieldClass(props, 'radio-group')}
+      {...toAriaFieldProps(props)}
+      className={getFieldClassName(props, 'radio-group')}
       value={props.value}
       onChange={props.onChange}
     >
@@ -29,7 +29,7 @@ export function RadioGroup(props: RadioGroupProps): ReactNode {
           </span>
         </Radio>
       ))}
-      <FieldText description={props.description} error={props.error} />
+      <FieldMessages description={props.description} error={props.error} />
     </AriaRadioGroup>
   );
 }

@@ -3,8 +3,8 @@ import { Select as AriaSelect, Button, type Key, ListBox, SelectValue } from 're
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { useText } from '../use-text.ts';
 import { FieldLabel } from './field-label.tsx';
-import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
-import { FieldText } from './field-text.tsx';
+import { FieldMessages } from './field-messages.tsx';
+import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
 import { type Option, OptionRow } from './options.tsx';
 
 export interface SelectProps extends FieldProps {
@@ -19,8 +19,8 @@ export function Select(props: SelectProps): ReactNode {
   const t = useText();
   return (
     <AriaSelect
-      {...ariaProps(props)}
-      className={fieldClass(props, 'select')}
+      {...toAriaFieldProps(props)}
+      className={getFieldClassName(props, 'select')}
       value={props.value}
       onChange={(key: Key | null) => key !== null && props.onChange(String(key))}
       placeholder={props.placeholder ?? t('ui:select.placeholder')}
@@ -29,9 +29,9 @@ export function Select(props: SelectProps): ReactNode {
       <FieldLabel text={props.label} />
       <Button className="c-select-button">
         <SelectValue className="c-select-value" />
-        <DropArrow />
+        <DropDownArrow />
       </Button>
-      <FieldText description={props.description} error={props.error} />
+      <FieldMessages description={props.description} error={props.error} />
       <DesktopPopover className="c-drop-list" offset={0}>
         <ListBox className="c-listbox" items={props.options}>
           {(option) => <OptionRow option={option} />}
@@ -42,7 +42,7 @@ export function Select(props: SelectProps): ReactNode {
 }
 
 /** The arrow button on the right of a drop-down list. */
-export function DropArrow(): ReactNode {
+export function DropDownArrow(): ReactNode {
   return (
     <span className="c-drop-arrow" aria-hidden="true">
       <svg viewBox="0 0 7 4" width="7" height="4" aria-hidden="true">

@@ -1,8 +1,8 @@
 import { type ReactNode, type RefObject, useEffect, useRef } from 'react';
 import { TextField as AriaTextField, Input, TextArea } from 'react-aria-components';
 import { FieldLabel } from './field-label.tsx';
-import { ariaProps, type FieldProps, fieldClass } from './field-props.ts';
-import { FieldText } from './field-text.tsx';
+import { FieldMessages } from './field-messages.tsx';
+import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
 
 export interface TextFieldProps extends FieldProps {
   readonly value: string;
@@ -27,12 +27,12 @@ export function PasswordField(props: Omit<TextFieldProps, 'rows' | 'isMono'>): R
 function TextInput(props: TextFieldProps & { type: 'text' | 'password' }): ReactNode {
   const { rows = 1 } = props;
   const input = useRef<HTMLInputElement>(null);
-  useSelectedAtFirst(input, props.shouldFocus === true);
+  useSelectOnMount(input, props.shouldFocus === true);
   const className = props.isMono ? 'c-input is-mono' : 'c-input';
   return (
     <AriaTextField
-      {...ariaProps(props)}
-      className={fieldClass(props, 'text-field')}
+      {...toAriaFieldProps(props)}
+      className={getFieldClassName(props, 'text-field')}
       value={props.value}
       type={props.type}
       isReadOnly={props.isReadOnly ?? false}
@@ -53,13 +53,13 @@ function TextInput(props: TextFieldProps & { type: 'text' | 'password' }): React
           {...(props.shouldFocus === true ? { 'data-autofocus': true } : {})}
         />
       )}
-      <FieldText description={props.description} error={props.error} />
+      <FieldMessages description={props.description} error={props.error} />
     </AriaTextField>
   );
 }
 
 /** Selects the text of an autofocused field so that typing replaces it. */
-function useSelectedAtFirst(input: RefObject<HTMLInputElement | null>, shouldFocus: boolean): void {
+function useSelectOnMount(input: RefObject<HTMLInputElement | null>, shouldFocus: boolean): void {
   // biome-ignore lint/correctness/useExhaustiveDependencies: runs only on mount
   useEffect(() => {
     if (shouldFocus && input.current === document.activeElement) input.current?.select();

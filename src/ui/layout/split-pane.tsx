@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
-import { useNarrow } from '../use-narrow.ts';
+import { useNarrowScreen } from '../use-narrow-screen.ts';
 import { useText } from '../use-text.ts';
-import { followPointer } from '../window/drag.ts';
+import { trackPointerDrag } from '../window/drag.ts';
 
 export interface SplitPaneProps {
   readonly first: ReactNode;
@@ -22,7 +22,7 @@ const MAX_SHARE = 0.88;
 /** Two panes with a divider that can be dragged or moved with the arrow keys. */
 export function SplitPane(props: SplitPaneProps): ReactNode {
   const t = useText();
-  const isRow = !useNarrow() && props.direction !== 'column';
+  const isRow = !useNarrowScreen() && props.direction !== 'column';
   const [share, setShare] = useState(props.initialShare ?? 0.32);
   const frame = useRef<HTMLDivElement>(null);
   const paneId = useId();
@@ -56,7 +56,7 @@ export function SplitPane(props: SplitPaneProps): ReactNode {
         aria-valuemax={MAX_SHARE * 100}
         onKeyDown={onKeyDown}
         onPointerDown={(event) =>
-          followPointer(event, (dx, dy) => {
+          trackPointerDrag(event, (dx, dy) => {
             const box = frame.current?.getBoundingClientRect();
             if (box !== undefined) shift(isRow ? dx / box.width : dy / box.height);
           })

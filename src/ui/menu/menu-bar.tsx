@@ -3,7 +3,7 @@ import { Button, MenuTrigger } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { useText } from '../use-text.ts';
 import { useWindowElement } from '../window/window-context.ts';
-import { AccessLabel, MenuList } from './menu-list.tsx';
+import { AccessKeyLabel, MenuList } from './menu-list.tsx';
 import type { MenuEntry, MenuItem } from './menu-model.ts';
 
 export interface MenuBarProps {
@@ -81,7 +81,7 @@ export function MenuBar({ menus, label }: MenuBarProps): ReactNode {
               goTo(index);
             }}
           >
-            <AccessLabel label={menu.label} accessKey={menu.accessKey} />
+            <AccessKeyLabel label={menu.label} accessKey={menu.accessKey} />
           </Button>
           <DesktopPopover placement="bottom start" offset={0} isNonModal>
             <MenuList

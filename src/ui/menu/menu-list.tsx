@@ -2,9 +2,15 @@ import type { KeyboardEvent, ReactNode } from 'react';
 import { MenuItem as AriaMenuItem, Menu, Separator, SubmenuTrigger, Text } from 'react-aria-components';
 import { classNames } from '../class-names.ts';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
-import { useNarrow } from '../use-narrow.ts';
+import { useNarrowScreen } from '../use-narrow-screen.ts';
 import { useText } from '../use-text.ts';
-import { isSeparator, itemForAccessKey, type MenuEntry, type MenuItem, splitLabel } from './menu-model.ts';
+import {
+  findItemByAccessKey,
+  isSeparator,
+  type MenuEntry,
+  type MenuItem,
+  splitAtAccessKey,
+} from './menu-model.ts';
 
 export interface MenuListProps {
   readonly entries: readonly MenuEntry[];
@@ -16,10 +22,10 @@ export interface MenuListProps {
 
 /** Renders a menu's items, separators and submenus. Disabled items explain why they are unavailable. */
 export function MenuList({ entries, label, onClose, shouldFocusFirst }: MenuListProps): ReactNode {
-  const isNarrow = useNarrow();
+  const isNarrow = useNarrowScreen();
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key.length !== 1 || event.key === ' ' || event.ctrlKey || event.metaKey) return;
-    const item = itemForAccessKey(entries, event.key);
+    const item = findItemByAccessKey(entries, event.key);
     if (item === undefined || item.children !== undefined) return;
     event.preventDefault();
     event.stopPropagation();
@@ -27,7 +33,7 @@ export function MenuList({ entries, label, onClose, shouldFocusFirst }: MenuList
     item.onAction?.();
   };
   return (
-    <div className="c-menu-keys" ref={scrollUnlessAllFit} onKeyDownCapture={onKeyDown}>
+    <div className="c-menu-keys" ref={scrollOnOverflow} onKeyDownCapture={onKeyDown}>
       <Menu
         className="c-menu"
         aria-label={label}
@@ -44,7 +50,7 @@ export function MenuList({ entries, label, onClose, shouldFocusFirst }: MenuList
  * Enables scrolling only if the entries do not fit. Overflowing entries would cover the trigger button and
  * intercept its click. A menu that fits is not clipped, so its tooltips can extend beyond it.
  */
-function scrollUnlessAllFit(box: HTMLElement | null): (() => void) | undefined {
+function scrollOnOverflow(box: HTMLElement | null): (() => void) | undefined {
   if (box === null) return undefined;
   const observer = new ResizeObserver(() => {
     const menu = box.querySelector<HTMLElement>('.c-menu');
@@ -55,14 +61,14 @@ function scrollUnlessAllFit(box: HTMLElement | null): (() => void) | undefined {
 }
 
 /** A label with its access key underlined. */
-export function AccessLabel({
+export function AccessKeyLabel({
   label,
   accessKey,
 }: {
   label: string;
   accessKey?: string | undefined;
 }): ReactNode {
-  const [head, key, tail] = splitLabel(label, accessKey);
+  const [head, key, tail] = splitAtAccessKey(label, accessKey);
   if (key === '') return label;
   return (
     <span>
@@ -93,7 +99,7 @@ function renderEntry(entry: MenuEntry, isNarrow: boolean, onClose: (() => void) 
 function Item({ item, hasSubmenu = false }: { item: MenuItem; hasSubmenu?: boolean }): ReactNode {
   const t = useText();
   const blocked = item.isDisabled === true;
-  const isSwitch = item.isChecked !== undefined;
+  const isCheckable = item.isChecked !== undefined;
   const reason = blocked && item.reason ? t('ui:menu.unavailable', { reason: item.reason }) : '';
   return (
     <AriaMenuItem
@@ -110,8 +116,8 @@ function Item({ item, hasSubmenu = false }: { item: MenuItem; hasSubmenu?: boole
         return (
           <div
             {...domProps}
-            role={isSwitch ? 'menuitemcheckbox' : domProps.role}
-            {...(isSwitch ? { 'aria-checked': item.isChecked } : {})}
+            role={isCheckable ? 'menuitemcheckbox' : domProps.role}
+            {...(isCheckable ? { 'aria-checked': item.isChecked } : {})}
             {...(blocked ? { 'aria-disabled': true } : {})}
             {...(reason === '' ? {} : { 'data-reason': reason })}
             {...(item.shortcut === undefined ? {} : { 'aria-keyshortcuts': item.shortcut })}
@@ -123,7 +129,7 @@ function Item({ item, hasSubmenu = false }: { item: MenuItem; hasSubmenu?: boole
         {item.isChecked ? '✓' : item.icon}
       </span>
       <Text slot="label" className="c-menu-label">
-        <AccessLabel label={item.label} accessKey={item.accessKey} />
+        <AccessKeyLabel label={item.label} accessKey={item.accessKey} />
       </Text>
       {/* CSS draws the shortcut and reason, so that the visible text matches the accessible name. */}
       <span className="c-menu-shortcut" data-keys={item.shortcut} />

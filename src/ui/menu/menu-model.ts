@@ -32,7 +32,7 @@ export function isSeparator(entry: MenuEntry): entry is MenuSeparator {
 }
 
 /** Finds the enabled menu item that has the given access key. */
-export function itemForAccessKey(entries: readonly MenuEntry[], letter: string): MenuItem | undefined {
+export function findItemByAccessKey(entries: readonly MenuEntry[], letter: string): MenuItem | undefined {
   const wanted = letter.toLowerCase();
   for (const entry of entries) {
     if (isSeparator(entry) || entry.isDisabled) continue;
@@ -44,7 +44,10 @@ export function itemForAccessKey(entries: readonly MenuEntry[], letter: string):
 /**
  * Splits a label around its access key, as in `['', 'F', 'ile']`. With no match, returns `[label, '', '']`.
  */
-export function splitLabel(label: string, accessKey: string | undefined): readonly [string, string, string] {
+export function splitAtAccessKey(
+  label: string,
+  accessKey: string | undefined,
+): readonly [string, string, string] {
   const at = accessKey ? label.toLowerCase().indexOf(accessKey.toLowerCase()) : -1;
   if (at < 0) return [label, '', ''];
   return [label.slice(0, at), label.slice(at, at + 1), label.slice(at + 1)];

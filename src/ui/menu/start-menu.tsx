@@ -17,7 +17,7 @@ export function StartMenu({ entries, machineName }: StartMenuProps): ReactNode {
   const t = useText();
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
-  const stayClosed = useClosedByPointer(button, isOpen, () => setOpen(false));
+  const stayClosed = useCloseOnOutsidePress(button, isOpen, () => setOpen(false));
   return (
     <MenuTrigger isOpen={isOpen} onOpenChange={(next) => setOpen(next && !stayClosed.current)}>
       <Button ref={button} className="c-start-button">
@@ -38,7 +38,7 @@ export function StartMenu({ entries, machineName }: StartMenuProps): ReactNode {
  * Closes the non-modal menu on an outside press without blocking the click. If the press is on the Start
  * button, the returned ref stays true until release, so that the same press does not reopen the menu.
  */
-function useClosedByPointer(
+function useCloseOnOutsidePress(
   button: RefObject<HTMLButtonElement | null>,
   isOpen: boolean,
   close: () => void,

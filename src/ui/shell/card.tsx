@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Tone } from './tone.tsx';
-import { ToneSign } from './tone.tsx';
+import { ToneIcon } from './tone.tsx';
 
 export interface CardProps {
   readonly title?: string;
@@ -23,7 +23,7 @@ export function Card(props: CardProps): ReactNode {
       {props.title === undefined ? null : (
         <header className="s-card-head">
           <Heading className="s-card-title">
-            <ToneSign tone={tone} />
+            <ToneIcon tone={tone} />
             {props.title}
           </Heading>
           {props.aside === undefined ? null : <span className="s-card-aside">{props.aside}</span>}

@@ -12,7 +12,7 @@ const SIGNS: Readonly<Record<Tone, string>> = {
 };
 
 /** Shows the shape for a tone. It is decorative, because the adjacent text conveys the same information. */
-export function ToneSign({ tone }: { tone: Tone }): ReactNode {
+export function ToneIcon({ tone }: { tone: Tone }): ReactNode {
   const sign = SIGNS[tone];
   if (sign === '') return null;
   return (

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
-import { KitLanguage } from '../kit-language.tsx';
+import { AriaLocaleProvider } from '../aria-locale-provider.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useText } from '../use-text.ts';
 import { DesktopContext } from './desktop-context.ts';
@@ -75,7 +75,7 @@ export function Desktop(props: DesktopProps): ReactNode {
     ];
   });
   return (
-    <KitLanguage>
+    <AriaLocaleProvider>
       <section
         ref={setArea}
         className="classic c-desktop"
@@ -107,7 +107,7 @@ export function Desktop(props: DesktopProps): ReactNode {
           />
         </DesktopContext>
       </section>
-    </KitLanguage>
+    </AriaLocaleProvider>
   );
 }
 

@@ -3,7 +3,7 @@ import type { PointerEvent as ReactPointerEvent } from 'react';
 /**
  * Tracks a pointer until it is released. `onStep` receives the movement since its last call, in CSS pixels.
  */
-export function followPointer(event: ReactPointerEvent, onStep: (dx: number, dy: number) => void): void {
+export function trackPointerDrag(event: ReactPointerEvent, onStep: (dx: number, dy: number) => void): void {
   if (event.button !== 0) return;
   const target = event.currentTarget;
   let { clientX: x, clientY: y } = event;

@@ -3,7 +3,7 @@ import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useText } from '../use-text.ts';
-import { followPointer } from './drag.ts';
+import { trackPointerDrag } from './drag.ts';
 
 /** A window's help action, triggered by a title bar button or F1. */
 export interface WindowHelp {
@@ -73,7 +73,7 @@ export function TitleBar(props: TitleBarProps): ReactNode {
   };
   const onPointerDown = (event: PointerEvent<HTMLElement>) => {
     systemMenu.props.onPointerDown?.(event);
-    if (props.isMovable && !isMaximised) followPointer(event, props.onMove);
+    if (props.isMovable && !isMaximised) trackPointerDrag(event, props.onMove);
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the inner button provides keyboard access

@@ -5,7 +5,7 @@ import { useWindowElement } from './window-context.ts';
 const LISTS = '.c-list-scroll, .c-tree, .c-lines, .c-listbox';
 
 /** Flashes a window's lists as visual feedback for Refresh. Their content is always up to date. */
-export function redrawLists(window: Element | null): void {
+export function flashLists(window: Element | null): void {
   for (const list of window?.querySelectorAll(LISTS) ?? [])
     list.animate([{ opacity: 0 }, { opacity: 1 }], { duration: 150 });
 }
@@ -13,5 +13,5 @@ export function redrawLists(window: Element | null): void {
 /** Returns the handler for a window's Refresh command (F5). */
 export function useRefresh(): () => void {
   const window = useWindowElement();
-  return useCallback(() => redrawLists(window), [window]);
+  return useCallback(() => flashLists(window), [window]);
 }

@@ -1,17 +1,17 @@
 import { useMemo, useReducer } from 'react';
 import {
-  noWindows,
-  type OpenOptions,
+  INITIAL_WINDOW_STATE,
+  type OpenWindowOptions,
   type ResizeEdges,
-  reduceWindows,
+  type WindowManagerState,
   type WindowState,
-  type WindowsState,
+  windowReducer,
 } from './window-reducer.ts';
 
 /** Operations on a desktop's windows. The function references are stable across renders. */
 export interface WindowActions {
   /** Opens a window, or brings it to the front if it is already open. */
-  open(id: string, options: OpenOptions): void;
+  open(id: string, options: OpenWindowOptions): void;
   close(id: string): void;
   activate(id: string): void;
   /** Deactivates the active window, for example when the user clicks the desktop. */
@@ -25,7 +25,7 @@ export interface WindowActions {
 }
 
 export interface WindowManager {
-  readonly state: WindowsState;
+  readonly state: WindowManagerState;
   readonly actions: WindowActions;
   /** The IDs of the open windows, in the order in which they were opened. */
   readonly openIds: readonly string[];
@@ -35,8 +35,8 @@ export interface WindowManager {
  * Manages a desktop's windows. Call it in a parent component if the windows must survive unmounting the
  * desktop.
  */
-export function useWindowManager(initial: WindowsState = noWindows): WindowManager {
-  const [state, dispatch] = useReducer(reduceWindows, initial);
+export function useWindowManager(initial: WindowManagerState = INITIAL_WINDOW_STATE): WindowManager {
+  const [state, dispatch] = useReducer(windowReducer, initial);
   const actions = useMemo<WindowActions>(
     () => ({
       open: (id, options) => dispatch({ type: 'open', id, options }),
@@ -55,6 +55,6 @@ export function useWindowManager(initial: WindowsState = noWindows): WindowManag
   return { state, actions, openIds: state.opened };
 }
 
-export function windowOf(manager: WindowManager, id: string): WindowState | undefined {
+export function findOpenWindow(manager: WindowManager, id: string): WindowState | undefined {
   return manager.state.stack.find((entry) => entry.id === id);
 }

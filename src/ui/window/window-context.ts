@@ -1,5 +1,5 @@
 import { createContext, useContext, useEffect } from 'react';
-import type { Modals } from './use-modals.ts';
+import type { ModalStack } from './use-modal-stack.ts';
 
 /** The state and functions that a window provides to its content. */
 export interface WindowContextValue {
@@ -8,7 +8,7 @@ export interface WindowContextValue {
   /** The portal container for dialogs that this window owns. */
   readonly dialogHost: HTMLElement | null;
   /** The window's open dialogs. Each one makes the window and the dialogs below it inert. */
-  readonly modals: Modals;
+  readonly modals: ModalStack;
   /** Restores focus to the last focused element in this window, excluding its dialogs. */
   readonly focusLast: () => void;
   readonly isCompact: boolean;
@@ -34,7 +34,7 @@ export function useWindowTitle(title: string): void {
 
 /** Returns a function that closes the enclosing window (File ▸ Exit). It does nothing outside a window. */
 export function useCloseWindow(): () => void {
-  return useContext(WindowContext)?.close ?? NOTHING;
+  return useContext(WindowContext)?.close ?? noop;
 }
 
-const NOTHING = () => {};
+const noop = () => {};

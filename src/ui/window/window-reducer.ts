@@ -25,7 +25,7 @@ interface Bounds {
 }
 
 /** The state of all open windows. The active window, if any, is the topmost one that is not minimized. */
-export interface WindowsState {
+export interface WindowManagerState {
   /** Window IDs in the order in which they were opened, for the taskbar. */
   readonly opened: readonly string[];
   /** Windows in z-order, from back to front. */
@@ -40,7 +40,7 @@ export interface ResizeEdges {
   readonly vertical: 'top' | 'bottom' | null;
 }
 
-export interface OpenOptions {
+export interface OpenWindowOptions {
   readonly width: number;
   readonly height: number;
   readonly minWidth?: number;
@@ -50,8 +50,8 @@ export interface OpenOptions {
   readonly isMaximised?: boolean;
 }
 
-export type WindowsAction =
-  | { readonly type: 'open'; readonly id: string; readonly options: OpenOptions }
+export type WindowManagerAction =
+  | { readonly type: 'open'; readonly id: string; readonly options: OpenWindowOptions }
   | { readonly type: 'close'; readonly id: string }
   | { readonly type: 'activate'; readonly id: string }
   | { readonly type: 'deactivate' }
@@ -69,7 +69,7 @@ export type WindowsAction =
   | { readonly type: 'bounds'; readonly width: number; readonly height: number };
 
 /** A desktop with no open windows. The bounds are placeholders until the desktop is measured. */
-export const noWindows: WindowsState = {
+export const INITIAL_WINDOW_STATE: WindowManagerState = {
   opened: [],
   stack: [],
   activeId: null,
@@ -77,7 +77,7 @@ export const noWindows: WindowsState = {
 };
 
 /** At least this much of a title bar stays on the desktop, so that the user can drag the window back. */
-const GRIP_LEFT_PX = 64;
+const MIN_VISIBLE_TITLE_PX = 64;
 const TITLE_HEIGHT_PX = 28;
 const CASCADE_PX = 28;
 /** If space allows, the first window opens this far from the left so that the desktop icons stay visible. */
@@ -85,16 +85,16 @@ const ICONS_PX = 136;
 const CASCADE_STEPS = 6;
 
 type Handlers = {
-  readonly [T in WindowsAction['type']]: (
-    state: WindowsState,
-    action: Extract<WindowsAction, { type: T }>,
-  ) => WindowsState;
+  readonly [T in WindowManagerAction['type']]: (
+    state: WindowManagerState,
+    action: Extract<WindowManagerAction, { type: T }>,
+  ) => WindowManagerState;
 };
 
 const handlers: Handlers = {
   open: (state, { id, options }) => {
     if (state.stack.some((entry) => entry.id === id)) return restore(state, id);
-    const opened = makeWindow(state, id, options);
+    const opened = createWindow(state, id, options);
     return { ...state, opened: [...state.opened, id], stack: [...state.stack, opened], activeId: id };
   },
   close: (state, { id }) => {
@@ -105,24 +105,24 @@ const handlers: Handlers = {
   activate: (state, { id }) => restore(state, id),
   deactivate: (state) => (state.activeId === null ? state : { ...state, activeId: null }),
   minimise: (state, { id }) => {
-    const next = change(state, id, (entry) =>
+    const next = updateWindow(state, id, (entry) =>
       entry.mode === 'minimised' ? entry : { ...entry, mode: 'minimised', modeBeforeMinimise: entry.mode },
     );
     return { ...next, activeId: state.activeId === id ? topmost(next.stack) : state.activeId };
   },
   'toggle-maximise': (state, { id }) =>
-    change(restore(state, id), id, (entry) => ({
+    updateWindow(restore(state, id), id, (entry) => ({
       ...entry,
       mode: entry.mode === 'maximised' ? 'normal' : 'maximised',
     })),
   move: (state, { id, dx, dy }) =>
-    change(state, id, (entry) => {
+    updateWindow(state, id, (entry) => {
       if (entry.mode !== 'normal') return entry;
       const moved = { ...entry.rect, x: entry.rect.x + dx, y: entry.rect.y + dy };
       return { ...entry, rect: keepReachable(moved, state.bounds) };
     }),
   resize: (state, { id, edges, dx, dy }) =>
-    change(state, id, (entry) =>
+    updateWindow(state, id, (entry) =>
       entry.mode === 'normal' ? { ...entry, rect: resized(entry, edges, dx, dy, state.bounds) } : entry,
     ),
   cycle: (state, { step }) => {
@@ -143,12 +143,15 @@ const handlers: Handlers = {
 /**
  * Returns the next window state. The reducer is pure so that the movement and stacking rules are testable.
  */
-export function reduceWindows(state: WindowsState, action: WindowsAction): WindowsState {
-  const handler = handlers[action.type] as (s: WindowsState, a: WindowsAction) => WindowsState;
+export function windowReducer(state: WindowManagerState, action: WindowManagerAction): WindowManagerState {
+  const handler = handlers[action.type] as (
+    s: WindowManagerState,
+    a: WindowManagerAction,
+  ) => WindowManagerState;
   return handler(state, action);
 }
 
-function makeWindow(state: WindowsState, id: string, options: OpenOptions): WindowState {
+function createWindow(state: WindowManagerState, id: string, options: OpenWindowOptions): WindowState {
   const { bounds } = state;
   const minWidth = options.minWidth ?? 240;
   const minHeight = options.minHeight ?? 120;
@@ -167,7 +170,7 @@ function makeWindow(state: WindowsState, id: string, options: OpenOptions): Wind
   };
 }
 
-function restore(state: WindowsState, id: string): WindowsState {
+function restore(state: WindowManagerState, id: string): WindowManagerState {
   const entry = state.stack.find((other) => other.id === id);
   if (entry === undefined) return state;
   const shown: WindowState =
@@ -178,7 +181,11 @@ function restore(state: WindowsState, id: string): WindowsState {
   return { ...state, stack, activeId: id };
 }
 
-function change(state: WindowsState, id: string, update: (entry: WindowState) => WindowState): WindowsState {
+function updateWindow(
+  state: WindowManagerState,
+  id: string,
+  update: (entry: WindowState) => WindowState,
+): WindowManagerState {
   return { ...state, stack: state.stack.map((entry) => (entry.id === id ? update(entry) : entry)) };
 }
 
@@ -187,7 +194,10 @@ function topmost(stack: readonly WindowState[]): string | null {
 }
 
 function keepReachable(rect: WindowRect, bounds: Bounds): WindowRect {
-  const x = Math.min(Math.max(rect.x, GRIP_LEFT_PX - rect.width), bounds.width - GRIP_LEFT_PX);
+  const x = Math.min(
+    Math.max(rect.x, MIN_VISIBLE_TITLE_PX - rect.width),
+    bounds.width - MIN_VISIBLE_TITLE_PX,
+  );
   const y = Math.min(Math.max(rect.y, 0), Math.max(0, bounds.height - TITLE_HEIGHT_PX));
   return x === rect.x && y === rect.y ? rect : { ...rect, x, y };
 }
@@ -198,10 +208,10 @@ function resized(entry: WindowState, edges: ResizeEdges, dx: number, dy: number,
   const right = rect.x + rect.width;
   const bottom = rect.y + rect.height;
   let { x, y, width, height } = rect;
-  if (edges.horizontal === 'right') width = Math.max(minWidth, GRIP_LEFT_PX - x, width + dx);
+  if (edges.horizontal === 'right') width = Math.max(minWidth, MIN_VISIBLE_TITLE_PX - x, width + dx);
   if (edges.vertical === 'bottom') height = Math.max(minHeight, height + dy);
   if (edges.horizontal === 'left') {
-    x = Math.min(x + dx, right - minWidth, Math.max(x, bounds.width - GRIP_LEFT_PX));
+    x = Math.min(x + dx, right - minWidth, Math.max(x, bounds.width - MIN_VISIBLE_TITLE_PX));
     width = right - x;
   }
   if (edges.vertical === 'top') {

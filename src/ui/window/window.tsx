@@ -9,10 +9,10 @@ import {
   useState,
 } from 'react';
 import { classNames } from '../class-names.ts';
-import { followPointer } from './drag.ts';
+import { trackPointerDrag } from './drag.ts';
 import { TitleBar, type WindowHelp } from './title-bar.tsx';
 import { useLastFocus } from './use-last-focus.ts';
-import { useModals } from './use-modals.ts';
+import { useModalStack } from './use-modal-stack.ts';
 import type { WindowActions } from './use-window-manager.ts';
 import { WindowContext, type WindowContextValue } from './window-context.ts';
 import type { ResizeEdges, WindowState } from './window-reducer.ts';
@@ -39,8 +39,8 @@ export function Window(props: WindowProps): ReactNode {
   const { id } = state;
   const [element, setElement] = useState<HTMLElement | null>(null);
   const [dialogHost, setDialogHost] = useState<HTMLElement | null>(null);
-  const modals = useModals();
-  const isWaiting = modals.ids.length > 0;
+  const modals = useModalStack();
+  const isBlocked = modals.ids.length > 0;
   const titleId = useId();
   const focusLast = useLastFocus(element);
   useFocusWhenActive(element, isActive && state.mode !== 'minimised', focusLast);
@@ -57,7 +57,7 @@ export function Window(props: WindowProps): ReactNode {
       event.preventDefault();
       element
         ?.querySelector('.c-titlebar-grip')
-        ?.dispatchEvent(new MouseEvent('contextmenu', menuPlace(element)));
+        ?.dispatchEvent(new MouseEvent('contextmenu', getMenuEventInit(element)));
     }
     if (event.ctrlKey && event.key === 'F4') close();
   };
@@ -65,20 +65,20 @@ export function Window(props: WindowProps): ReactNode {
     <section
       ref={setElement}
       // A window that is blocked by a modal dialog is drawn as inactive.
-      className={classNames('c-window', isActive && !isWaiting && 'is-active', isMaximised && 'is-maximised')}
+      className={classNames('c-window', isActive && !isBlocked && 'is-active', isMaximised && 'is-maximised')}
       role="dialog"
       aria-labelledby={titleId}
       tabIndex={-1}
       hidden={state.mode === 'minimised'}
-      style={isMaximised ? { zIndex: props.zIndex } : { ...place(state), zIndex: props.zIndex }}
+      style={isMaximised ? { zIndex: props.zIndex } : { ...getPositionStyle(state), zIndex: props.zIndex }}
       onPointerDownCapture={() => !isActive && actions.activate(id)}
       onFocusCapture={() => !isActive && actions.activate(id)}
       onKeyDown={onKeyDown}
       // Use the capture phase, because dialogs stop key events from bubbling.
-      onKeyDownCapture={(event) => event.key === 'F1' && askForHelp(event, props.help)}
+      onKeyDownCapture={(event) => event.key === 'F1' && openHelp(event, props.help)}
     >
       <WindowContext value={context}>
-        <div className="c-window-frame" inert={isWaiting}>
+        <div className="c-window-frame" inert={isBlocked}>
           <TitleBar
             title={props.title}
             titleId={titleId}
@@ -101,7 +101,7 @@ export function Window(props: WindowProps): ReactNode {
   );
 }
 
-function askForHelp(event: KeyboardEvent, help: WindowHelp | undefined): void {
+function openHelp(event: KeyboardEvent, help: WindowHelp | undefined): void {
   event.preventDefault();
   help?.onPress();
 }
@@ -125,17 +125,17 @@ function ResizeHandles({ id, actions }: { id: string; actions: WindowActions }):
       className="c-resize"
       data-side={side}
       onPointerDown={(event: PointerEvent) =>
-        followPointer(event, (dx, dy) => actions.resize(id, edges, dx, dy))
+        trackPointerDrag(event, (dx, dy) => actions.resize(id, edges, dx, dy))
       }
     />
   ));
 }
 
-function place({ rect }: WindowState) {
+function getPositionStyle({ rect }: WindowState) {
   return { left: rect.x, top: rect.y, width: rect.width, height: rect.height };
 }
 
-function menuPlace(element: HTMLElement) {
+function getMenuEventInit(element: HTMLElement) {
   const box = element.getBoundingClientRect();
   return { bubbles: true, cancelable: true, clientX: box.left + 4, clientY: box.top + 28 };
 }

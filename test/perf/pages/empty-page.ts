@@ -1,3 +1,3 @@
-import { startPage } from './phaser-page.ts';
+import { startPhaserPage } from './phaser-page.ts';
 
-startPage(() => {});
+startPhaserPage(() => {});

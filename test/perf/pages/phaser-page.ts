@@ -2,7 +2,7 @@ import { Game, Scene } from 'phaser';
 import type { BenchPage } from '../bench-page.ts';
 
 /** Starts Phaser with its standard setup and render loop, and exposes frame statistics to the benchmark. */
-export function startPage(create: (scene: Scene) => void): void {
+export function startPhaserPage(create: (scene: Scene) => void): void {
   let readyAtMs: number | undefined;
   let drawnFrames = 0;
   class PageScene extends Scene {

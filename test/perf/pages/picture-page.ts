@@ -1,7 +1,7 @@
-import { startPage } from './phaser-page.ts';
+import { startPhaserPage } from './phaser-page.ts';
 
 /** Displays a full-screen striped gradient that is painted once and rendered as a single texture. */
-startPage((scene) => {
+startPhaserPage((scene) => {
   const canvas = document.createElement('canvas');
   canvas.width = innerWidth;
   canvas.height = innerHeight;

@@ -1,11 +1,11 @@
 import {
-  deviceDrawing,
-  drawnModels,
-  roomDrawing,
-  roomDrawings,
+  getDeviceDrawing,
+  getRoomDrawing,
+  MODELS_WITH_DRAWINGS,
+  ROOM_DRAWING_NAMES,
 } from '../../../src/rack/model/drawings/drawings.ts';
-import { type Drawing, svgOf } from '../../../src/rack/model/drawings/svg.ts';
-import { painterOf } from '../../../src/rack/scene/drawing-painter.ts';
+import { type Drawing, serializeSvg } from '../../../src/rack/model/drawings/svg.ts';
+import { compileDrawing } from '../../../src/rack/scene/drawing-painter.ts';
 
 /**
  * The mean channel difference (0 to 255) between a drawing's canvas rendering and the browser's SVG
@@ -24,32 +24,35 @@ declare global {
 }
 
 window.checkDrawings = (zoom) => {
-  const drawings = new Map<string, Drawing>(roomDrawings.map((name) => [name, roomDrawing(name)]));
-  for (const model of [...drawnModels, 'server-2u-pci_nic2_hba1_scsi1'])
+  const drawings = new Map<string, Drawing>(ROOM_DRAWING_NAMES.map((name) => [name, getRoomDrawing(name)]));
+  for (const model of [...MODELS_WITH_DRAWINGS, 'server-2u-pci_nic2_hba1_scsi1'])
     for (const side of ['front', 'rear'] as const) {
-      const drawing = deviceDrawing(model, side);
+      const drawing = getDeviceDrawing(model, side);
       if (drawing !== undefined) drawings.set(`${model}-${side}`, drawing);
     }
   return Promise.all(
-    [...drawings].map(async ([name, drawing]) => ({ name, difference: await differenceOf(drawing, zoom) })),
+    [...drawings].map(async ([name, drawing]) => ({
+      name,
+      difference: await measureDifference(drawing, zoom),
+    })),
   );
 };
 
-async function differenceOf(drawing: Drawing, zoom: number): Promise<number> {
+async function measureDifference(drawing: Drawing, zoom: number): Promise<number> {
   const image = new Image();
-  image.src = `data:image/svg+xml,${encodeURIComponent(svgOf(drawing))}`;
+  image.src = `data:image/svg+xml,${encodeURIComponent(serializeSvg(drawing))}`;
   await image.decode();
   const size = { width: Math.floor(image.width * zoom), height: Math.floor(image.height * zoom) };
-  const theirs = pixelsOf(size, zoom, (context) => context.drawImage(image, 0, 0));
-  const ours = pixelsOf(size, zoom, painterOf(drawing));
+  const expected = renderPixels(size, zoom, (context) => context.drawImage(image, 0, 0));
+  const actual = renderPixels(size, zoom, compileDrawing(drawing));
   let sum = 0;
-  ours.forEach((value, index) => {
-    sum += Math.abs(value - (theirs[index] ?? 0));
+  actual.forEach((value, index) => {
+    sum += Math.abs(value - (expected[index] ?? 0));
   });
-  return sum / ours.length;
+  return sum / actual.length;
 }
 
-function pixelsOf(
+function renderPixels(
   { width, height }: { readonly width: number; readonly height: number },
   zoom: number,
   paint: (context: CanvasRenderingContext2D) => void,

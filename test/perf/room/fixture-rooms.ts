@@ -1,17 +1,17 @@
 import type { CableKind, CableView, DeviceView, PortView, RackViewModel } from '#rack/model';
-import { artSideOf } from '#rack/model';
+import { getDeviceAnchors } from '#rack/model';
 
 /** Creates a device that has every port in its drawing, with no cables connected. */
-export function deviceOf(
+export function createDeviceView(
   name: string,
   deviceKind: DeviceView['deviceKind'],
   model: string,
   rack: string,
   unit: number,
   heightUnits: number,
-  more: Partial<DeviceView> = {},
+  overrides: Partial<DeviceView> = {},
 ): DeviceView {
-  const sockets = artSideOf({ model, heightUnits }, 'rear').ports;
+  const sockets = getDeviceAnchors({ model, heightUnits }, 'rear').ports;
   const ports = Object.entries(sockets).map(
     ([key, socket]): PortView => ({
       id: `${name}/${key}`,
@@ -44,12 +44,12 @@ export function deviceOf(
     disks: [],
     systemDisk: server ? 'good' : 'none',
     loadPercent: deviceKind === 'ups' ? 62 : null,
-    ...more,
+    ...overrides,
   };
 }
 
 /** Returns a copy of the room in which the server's system disk has failed. */
-export function withDeadDisk(room: RackViewModel, server: string): RackViewModel {
+export function withFailedSystemDisk(room: RackViewModel, server: string): RackViewModel {
   const devices = room.devices.map((device) =>
     device.name === server ? { ...device, systemDisk: 'dead' as const } : device,
   );
@@ -57,11 +57,11 @@ export function withDeadDisk(room: RackViewModel, server: string): RackViewModel
 }
 
 /** Creates a room with the given cables. Each link is up unless one of its ports is listed in `downPorts`. */
-export function plug(
+export function createCabledRoom(
   racks: RackViewModel['racks'],
   devices: readonly DeviceView[],
   list: readonly (readonly [CableKind, string, string])[],
-  dark: readonly string[] = [],
+  downPorts: readonly string[] = [],
 ): RackViewModel {
   const cables = list.map(
     ([cableKind, from, to], index): CableView => ({
@@ -79,12 +79,12 @@ export function plug(
     ports: device.ports.map((port) => {
       const cable = byPort.get(port.id);
       if (cable === undefined) return port;
-      const isDark = dark.includes(cable.from) || dark.includes(cable.to);
+      const isDown = downPorts.includes(cable.from) || downPorts.includes(cable.to);
       return {
         ...port,
         cable: cable.id,
-        link: isDark ? ('down' as const) : ('up' as const),
-        active: !isDark && port.portKind !== 'inlet' && port.portKind !== 'outlet',
+        link: isDown ? ('down' as const) : ('up' as const),
+        active: !isDown && port.portKind !== 'inlet' && port.portKind !== 'outlet',
       };
     }),
   }));
@@ -92,32 +92,32 @@ export function plug(
 }
 
 /** Creates a room like that of level 1 after NODE1 has lost power. */
-export function failureRoom(): RackViewModel {
+export function createPowerFailureRoom(): RackViewModel {
   const devices = [
-    deviceOf('LAN-SW1', 'lanSwitch', 'lan-switch-16', 'A', 19, 1),
-    deviceOf('HUB1', 'hub', 'hub-8', 'A', 17, 1),
-    deviceOf('FC-SW1', 'fcSwitch', 'fc-switch-8', 'A', 16, 1),
-    deviceOf('NODE1', 'server', 'server-2u', 'A', 13, 2, {
+    createDeviceView('LAN-SW1', 'lanSwitch', 'lan-switch-16', 'A', 19, 1),
+    createDeviceView('HUB1', 'hub', 'hub-8', 'A', 17, 1),
+    createDeviceView('FC-SW1', 'fcSwitch', 'fc-switch-8', 'A', 16, 1),
+    createDeviceView('NODE1', 'server', 'server-2u', 'A', 13, 2, {
       powered: false,
       status: 'noPower',
       lamp: 'fault',
     }),
-    deviceOf('NODE2', 'server', 'server-2u', 'A', 10, 2),
-    deviceOf('ARRAY1', 'storageArray', 'storage-array', 'A', 6, 3, {
+    createDeviceView('NODE2', 'server', 'server-2u', 'A', 10, 2),
+    createDeviceView('ARRAY1', 'storageArray', 'storage-array', 'A', 6, 3, {
       disks: [
         { number: 1, letter: 'Q', lamp: 'good' },
         { number: 2, letter: 'S', lamp: 'activity' },
       ],
     }),
-    deviceOf('PDU-A', 'powerStrip', 'power-strip-8', 'A', 4, 1),
-    deviceOf('UPS-A', 'ups', 'ups-2u', 'A', 1, 2),
-    deviceOf('LAN-SW2', 'lanSwitch', 'lan-switch-16', 'B', 19, 1),
-    deviceOf('DC1', 'domainController', 'server-1u', 'B', 16, 1),
-    deviceOf('FE1', 'server', 'server-2u', 'B', 13, 2),
-    deviceOf('FE2', 'server', 'server-2u-scsi', 'B', 10, 2),
-    deviceOf('PDU-B', 'powerStrip', 'power-strip-8', 'B', 4, 1),
+    createDeviceView('PDU-A', 'powerStrip', 'power-strip-8', 'A', 4, 1),
+    createDeviceView('UPS-A', 'ups', 'ups-2u', 'A', 1, 2),
+    createDeviceView('LAN-SW2', 'lanSwitch', 'lan-switch-16', 'B', 19, 1),
+    createDeviceView('DC1', 'domainController', 'server-1u', 'B', 16, 1),
+    createDeviceView('FE1', 'server', 'server-2u', 'B', 13, 2),
+    createDeviceView('FE2', 'server', 'server-2u-scsi', 'B', 10, 2),
+    createDeviceView('PDU-B', 'powerStrip', 'power-strip-8', 'B', 4, 1),
   ];
-  return plug(
+  return createCabledRoom(
     [
       { id: 'A', units: 20 },
       { id: 'B', units: 20 },
@@ -151,7 +151,7 @@ export function failureRoom(): RackViewModel {
 }
 
 /** Creates the benchmark's full room, with two racks, 32 devices, at least 448 ports and 60 cables. */
-export function fullRoom(): RackViewModel {
+export function createFullRoom(): RackViewModel {
   const devices: DeviceView[] = [];
   const switches: string[] = [];
   const servers: string[] = [];
@@ -159,12 +159,12 @@ export function fullRoom(): RackViewModel {
     for (let index = 0; index < 13; index += 1) {
       const name = `SW-${rack}${index + 1}`;
       switches.push(name);
-      devices.push(deviceOf(name, 'lanSwitch', 'lan-switch-16', rack, 20 - index, 1));
+      devices.push(createDeviceView(name, 'lanSwitch', 'lan-switch-16', rack, 20 - index, 1));
     }
     for (let index = 0; index < 3; index += 1) {
       const name = `N-${rack}${index + 1}`;
       servers.push(name);
-      devices.push(deviceOf(name, 'server', 'server-2u', rack, 1 + index * 2, 2));
+      devices.push(createDeviceView(name, 'server', 'server-2u', rack, 1 + index * 2, 2));
     }
   }
   const cables: (readonly [CableKind, string, string])[] = [];
@@ -178,7 +178,7 @@ export function fullRoom(): RackViewModel {
   servers.forEach((server, index) => {
     if (cables.length < 60) cables.push(['lan', `${server}/nic1`, `${switches[index]}/16`]);
   });
-  const room = plug(
+  const room = createCabledRoom(
     [
       { id: 'A', units: 20 },
       { id: 'B', units: 20 },

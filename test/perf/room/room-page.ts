@@ -2,10 +2,10 @@ import '@fontsource/ibm-plex-mono/latin-500.css';
 import '@fontsource/ibm-plex-mono/latin-600.css';
 import '@fontsource/ibm-plex-sans/latin-400.css';
 import '@fontsource/ibm-plex-sans/latin-600.css';
-import type { LegalTarget, RackIntent, RackViewModel } from '#rack/model';
-import { createRackScene, type RackScene, type RackText } from '#rack/scene';
+import type { ConnectionTarget, RackIntent, RackViewModel } from '#rack/model';
+import { createRackScene, type RackScene, type RackTranslator } from '#rack/scene';
 import texts from '../../../src/i18n/locales/en/rack.json';
-import { failureRoom, fullRoom } from './fixture-rooms.ts';
+import { createFullRoom, createPowerFailureRoom } from './fixture-rooms.ts';
 
 /** The objects that this page exposes to the benchmark and browser tests. */
 export interface RoomPage {
@@ -22,14 +22,14 @@ declare global {
   }
 }
 
-const words: RackText = (key, values = {}) => {
+const translate: RackTranslator = (key, values = {}) => {
   let found: unknown = texts;
   for (const part of key.split('.')) found = (found as Record<string, unknown>)[part];
   return String(found).replace(/\{\{(\w+)\}\}/g, (_, name: string) => String(values[name] ?? ''));
 };
 
 /** Approximates the engine's rules: a valid target is a free, compatible port on another device. */
-function targetsIn(viewModel: RackViewModel, from: string): LegalTarget[] {
+function listTargets(viewModel: RackViewModel, from: string): ConnectionTarget[] {
   const all = viewModel.devices.flatMap((device) => device.ports.map((port) => ({ device, port })));
   const start = all.find((each) => each.port.id === from);
   if (start === undefined) return [];
@@ -54,16 +54,16 @@ function targetsIn(viewModel: RackViewModel, from: string): LegalTarget[] {
 const query = new URLSearchParams(location.search);
 const parent = document.getElementById('rack');
 if (parent === null) throw new Error('no #rack');
-const viewModel = query.get('room') === 'full' ? fullRoom() : failureRoom();
+const viewModel = query.get('room') === 'full' ? createFullRoom() : createPowerFailureRoom();
 const intents: RackIntent[] = [];
-const still = query.get('motion') === 'none';
+const reducedMotion = query.get('motion') === 'none';
 const scene = await createRackScene({
   parent,
   viewModel,
-  text: words,
-  reducedMotion: () => still,
+  text: translate,
+  reducedMotion: () => reducedMotion,
   onIntent: (intent) => intents.push(intent),
-  getLegalTargets: (port) => targetsIn(viewModel, port),
+  getLegalTargets: (port) => listTargets(viewModel, port),
 });
 if (query.get('side') === 'front') scene.setView('front');
 await scene.screenshotReady();
@@ -72,5 +72,5 @@ window.__room = {
   viewModel,
   intents,
   readyAfterMs: performance.now(),
-  rooms: { failure: failureRoom, full: fullRoom },
+  rooms: { failure: createPowerFailureRoom, full: createFullRoom },
 };

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Browser, Page } from 'playwright-core';
-import { launchAsPlayed, newPage } from '../../support/browser.ts';
+import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
 import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
 
@@ -10,11 +10,11 @@ const COURSE_LIMIT_KB = 150;
 const ROOM_LIMIT_KB = 650;
 
 /** Measures the gzipped size of the scripts that the browser actually requests, so no chunk can be missed. */
-export const bundleSize: BenchSection = {
+export const bundleSizeBenchmark: BenchSection = {
   name: 'size',
   run: async () => {
     const site = await serveApp();
-    const browser = await launchAsPlayed();
+    const browser = await launchWithGpuCompositing();
     try {
       return await measureBundleSize(browser, site);
     } finally {
@@ -35,11 +35,11 @@ export async function measureBundleSize(browser: Browser, site: Build): Promise<
   await page.goto(`${site.url}#/course`);
   await page.getByRole('heading', { level: 1 }).first().waitFor();
   await page.waitForLoadState('networkidle');
-  const course = weigh(scripts, site);
+  const course = measureGzipSize(scripts, site);
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
   await page.locator('canvas').first().waitFor();
   await page.waitForLoadState('networkidle');
-  const room = weigh(scripts, site);
+  const room = measureGzipSize(scripts, site);
   await page.context().close();
   return [
     row('JavaScript for the title screen and course map', course, COURSE_LIMIT_KB),
@@ -47,7 +47,7 @@ export async function measureBundleSize(browser: Browser, site: Build): Promise<
   ];
 }
 
-interface Weight {
+interface ScriptSize {
   readonly kilobytes: number;
   readonly files: number;
 }
@@ -61,14 +61,14 @@ function watchScripts(page: Page, site: Build): Set<string> {
   return scripts;
 }
 
-function weigh(scripts: ReadonlySet<string>, site: Build): Weight {
+function measureGzipSize(scripts: ReadonlySet<string>, site: Build): ScriptSize {
   const bytes = [...scripts].map(
     (path) => gzipSync(readFileSync(join(site.folder, path)), { level: 9 }).length,
   );
   return { kilobytes: bytes.reduce((sum, size) => sum + size, 0) / 1000, files: scripts.size };
 }
 
-function row(name: string, { kilobytes, files }: Weight, limit: number): Measurement {
+function row(name: string, { kilobytes, files }: ScriptSize, limit: number): Measurement {
   // If the page requested no scripts, the measurement failed.
   const value = files === 0 ? Number.NaN : kilobytes;
   return { name, value, unit: 'kB gzip', limit, sense: 'at most', detail: `${files} files` };

@@ -1,33 +1,37 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { runCrashTest } from '../../support/class/crash-test.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
-import { runTrial } from '../../support/class/trial.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { buildProgram } from '../sites.ts';
 
 const DESKS = 30;
 const KILLS = 100;
-const ORDERS = 300;
+const COMMANDS = 300;
 
 /** Runs a class with 30 desks while killing the server 100 times. */
-export const classroom: BenchSection = {
+export const classroomBenchmark: BenchSection = {
   name: 'class',
   run: async () => {
     const program = await buildProgram();
     const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
-    const server = new ServerProcess(await freePort(), ['--data', folder], [program]);
+    const server = new ServerProcess(await findFreePort(), ['--data', folder], [program]);
     await server.start();
-    const result = await runTrial(server, { desks: DESKS, kills: KILLS, orders: ORDERS, everyMs: 200 });
+    const result = await runCrashTest(server, { desks: DESKS, kills: KILLS, orders: COMMANDS, everyMs: 200 });
     await server.kill();
     rmSync(folder, { recursive: true, force: true });
-    const detail = `${DESKS} desks, ${ORDERS} commands, server killed ${KILLS} times`;
-    const none = { unit: '', limit: 0, sense: 'at most', detail } as const;
+    const detail = `${DESKS} desks, ${COMMANDS} commands, server killed ${KILLS} times`;
+    const mustBeZero = { unit: '', limit: 0, sense: 'at most', detail } as const;
     return [
-      { name: 'Undelivered instructor commands', value: result.ordersWanted - result.ordersInLogs, ...none },
-      { name: 'Acknowledged log entries lost', value: result.entriesLost, ...none },
-      { name: 'Runs not verified', value: DESKS - result.confirmed, ...none },
+      {
+        name: 'Undelivered instructor commands',
+        value: result.ordersWanted - result.ordersInLogs,
+        ...mustBeZero,
+      },
+      { name: 'Acknowledged log entries lost', value: result.entriesLost, ...mustBeZero },
+      { name: 'Runs not verified', value: DESKS - result.confirmed, ...mustBeZero },
       {
         name: 'Median reconnection time after a server kill',
         value: quantile(result.outages, 0.5) / 1000,

@@ -1,16 +1,16 @@
-import { CrowdDesk, type CrowdTraffic } from '../../support/class/crowd.ts';
+import { pollUntil } from '../../support/class/crash-test.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
+import { LoadTestDesk, type LoadTestStats } from '../../support/class/load-test-desk.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
 import { TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { Trainer } from '../../support/class/trainer.ts';
-import { until } from '../../support/class/trial.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { buildProgram } from '../sites.ts';
 
 const DESKS = Number(process.env['CLUSTER_ROOM_CROWD'] ?? 2000);
 /** One instructor command is sent per second. The first server is killed halfway through. */
-const ORDERS = 40;
-const JOIN_TOGETHER = 50;
+const COMMANDS = 40;
+const JOIN_BATCH_SIZE = 50;
 
 const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
 
@@ -18,58 +18,65 @@ const pause = (ms: number) => new Promise((done) => setTimeout(done, ms));
  * Simulates a large training center. Two servers share a PostgreSQL database, and one is killed and
  * restarted.
  */
-export const crowd: BenchSection = {
+export const largeClassBenchmark: BenchSection = {
   name: 'crowd',
   run: async () => {
     const program = await buildProgram();
-    const database = new TemporaryPostgres(await freePort());
+    const database = new TemporaryPostgres(await findFreePort());
     const servers: ServerProcess[] = [];
     for (let count = 0; count < 2; count++) {
-      const server = new ServerProcess(await freePort(), ['--postgres', database.address], [program]);
+      const server = new ServerProcess(await findFreePort(), ['--postgres', database.address], [program]);
       await server.start();
       servers.push(server);
     }
     const [first, second] = servers as [ServerProcess, ServerProcess];
-    const trainer = new Trainer(second.url);
-    await trainer.logOn(first.password);
-    const { id, pin } = await trainer.makeClass();
-    const traffic: CrowdTraffic = { delays: [], outages: [], lost: 0 };
-    const desks: CrowdDesk[] = [];
+    const instructor = new InstructorClient(second.url);
+    await instructor.signIn(first.password);
+    const { id, pin } = await instructor.createClass();
+    const traffic: LoadTestStats = { delays: [], outages: [], lost: 0 };
+    const desks: LoadTestDesk[] = [];
     const join = async (index: number) => {
-      const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: `Desk ${index}` });
+      const { token } = await instructor.request<{ token: string }>('POST', 'join', {
+        pin,
+        name: `Desk ${index}`,
+      });
       const urls = servers.map(({ url }) => url);
-      desks.push(new CrowdDesk(token, urls, index, traffic));
+      desks.push(new LoadTestDesk(token, urls, index, traffic));
     };
-    for (let joined = 0; joined < DESKS; joined += JOIN_TOGETHER)
+    for (let joined = 0; joined < DESKS; joined += JOIN_BATCH_SIZE)
       await Promise.all(
-        Array.from({ length: Math.min(JOIN_TOGETHER, DESKS - joined) }, (_, i) => join(joined + i)),
+        Array.from({ length: Math.min(JOIN_BATCH_SIZE, DESKS - joined) }, (_, i) => join(joined + i)),
       );
     await pause(3000);
-    const before: number[] = [];
-    for (let order = 1; order <= ORDERS; order++) {
-      await trainer.order(id, { id: `order-${order}`, to: 'all', at: null, say: `Order ${order}` });
-      if (order === ORDERS / 2) {
+    const delaysBeforeKill: number[] = [];
+    for (let order = 1; order <= COMMANDS; order++) {
+      await instructor.sendCommand(id, { id: `order-${order}`, to: 'all', at: null, say: `Order ${order}` });
+      if (order === COMMANDS / 2) {
         await pause(1000);
-        before.push(...traffic.delays);
+        delaysBeforeKill.push(...traffic.delays);
         await first.kill();
       }
-      if (order === ORDERS / 2 + 5) await first.start();
+      if (order === COMMANDS / 2 + 5) await first.start();
       await pause(1000);
     }
-    await until(() => desks.every((desk) => desk.have === ORDERS), 'all commands');
-    await until(() => desks.every((desk) => desk.isAllKept()), 'all logs');
+    await pollUntil(() => desks.every((desk) => desk.have === COMMANDS), 'all commands');
+    await pollUntil(() => desks.every((desk) => desk.isFullyAcknowledged()), 'all logs');
     for (const desk of desks) desk.close();
     for (const server of servers) await server.kill();
     database.close();
-    const detail = `${DESKS} desks, ${ORDERS} commands, one of two servers killed`;
-    const none = { unit: '', limit: 0, sense: 'at most', detail } as const;
+    const detail = `${DESKS} desks, ${COMMANDS} commands, one of two servers killed`;
+    const mustBeZero = { unit: '', limit: 0, sense: 'at most', detail } as const;
     const seconds = { unit: 's', sense: 'at most', detail } as const;
     return [
-      { name: 'Undelivered instructor commands', value: DESKS * ORDERS - traffic.delays.length, ...none },
-      { name: 'Acknowledged log entries lost', value: traffic.lost, ...none },
+      {
+        name: 'Undelivered instructor commands',
+        value: DESKS * COMMANDS - traffic.delays.length,
+        ...mustBeZero,
+      },
+      { name: 'Acknowledged log entries lost', value: traffic.lost, ...mustBeZero },
       {
         name: 'Instructor command latency, 99th percentile',
-        value: quantile(before, 0.99) / 1000,
+        value: quantile(delaysBeforeKill, 0.99) / 1000,
         limit: 0.25,
         ...seconds,
       },

@@ -1,15 +1,15 @@
 import { measureCost } from '../baseline.ts';
+import { createIdleLevel, createIdleSession } from '../idle-level.ts';
 import type { BenchSection } from '../measure.ts';
-import { quietLevel, quietSession } from '../quiet-level.ts';
 import { dayRows, playIdleDay } from '../simulated-day.ts';
 
 /** Measures the cost of simulating a day with no failures. */
-export const engineIdle: BenchSection = {
+export const idleEngineBenchmark: BenchSection = {
   name: 'engine',
   run: async () => {
-    const level = quietLevel(1);
+    const level = createIdleLevel(1);
     const cost = measureCost(() => {
-      const session = quietSession(level, 1);
+      const session = createIdleSession(level, 1);
       return () =>
         playIdleDay(session.frame().world, (_, until) => {
           session.advanceTo(until);

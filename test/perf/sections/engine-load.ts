@@ -1,21 +1,28 @@
 import { type Command, drainUntil, rows, type World } from '#domain';
 import { measureCost } from '../baseline.ts';
-import { exchangeCluster, given, groupsCluster, measured, nodeNames, passTime } from '../cluster-load.ts';
+import {
+  advanceTime,
+  applyCommand,
+  buildClusterWithGroups,
+  buildExchangeCluster,
+  nodeNames,
+  timeRun,
+} from '../cluster-load.ts';
 import { type BenchSection, median } from '../measure.ts';
 import { DAY_MS, dayRows, playIdleDay } from '../simulated-day.ts';
 
 const ROUNDS = 3;
 const MINUTE_MS = 60_000;
 const BETWEEN_FAULTS_MS = 10 * MINUTE_MS;
-const UNTIL_MENDED_MS = 5 * MINUTE_MS;
+const REPAIR_DELAY_MS = 5 * MINUTE_MS;
 
 type Fault = Omit<Extract<Command, { type: 'injectFault' }>, 'type'>;
 
 /** Measures the simulation speed of the course's largest cluster over an idle day and a day of faults. */
-export const engineLoad: BenchSection = {
+export const engineLoadBenchmark: BenchSection = {
   name: 'load',
   run: async () => {
-    const cluster = exchangeCluster();
+    const cluster = buildExchangeCluster();
     const idle = measureCost(() => () => playIdleDay(cluster, drainUntil));
     const busy = measureCost(() => () => playBusyDay(cluster));
     return [
@@ -26,21 +33,21 @@ export const engineLoad: BenchSection = {
 };
 
 /** Reports the cost per event as clusters grow. This section has no limits. */
-export const engineGrowth: BenchSection = {
+export const engineScalingBenchmark: BenchSection = {
   name: 'growth',
   run: async () => {
     const sizes = [
       ...[2, 4, 6, 8].map((nodes) => [nodes, 10] as const),
       ...[1, 10, 30, 100].map((groups) => [4, groups] as const),
     ];
-    const lines = sizes.map(([nodes, groups]) => growthLine(nodes, groups));
+    const lines = sizes.map(([nodes, groups]) => measureScalingRow(nodes, groups));
     console.log(['nodes  groups  resources  events per node crash  ms per event', ...lines].join('\n'));
     return [];
   },
 };
 
 /** Cycles through the fault types, targeting the next node or Exchange Virtual Server each time. */
-function faultNumber(number: number): Fault {
+function getNthFault(number: number): Fault {
   const nodes = nodeNames(8);
   const node = nodes[number % nodes.length] ?? '';
   const evs = `EVS${(number % 7) + 1}`;
@@ -58,25 +65,28 @@ function faultNumber(number: number): Fault {
 function playBusyDay(cluster: World): void {
   let world = cluster;
   for (let number = 0; number < DAY_MS / BETWEEN_FAULTS_MS; number += 1) {
-    const fault = faultNumber(number);
-    world = passTime(given(world, { type: 'injectFault', ...fault }), UNTIL_MENDED_MS);
-    world = passTime(given(world, { type: 'healFault', ...fault }), BETWEEN_FAULTS_MS - UNTIL_MENDED_MS);
+    const fault = getNthFault(number);
+    world = advanceTime(applyCommand(world, { type: 'injectFault', ...fault }), REPAIR_DELAY_MS);
+    world = advanceTime(
+      applyCommand(world, { type: 'healFault', ...fault }),
+      BETWEEN_FAULTS_MS - REPAIR_DELAY_MS,
+    );
   }
-  const struck = world.events.filter(({ type }) => type === 'fault.struck').length;
-  if (world.now !== cluster.now + DAY_MS || struck !== DAY_MS / BETWEEN_FAULTS_MS)
-    throw new Error(`The busy day was incomplete: ${struck} faults injected by ${world.now} ms`);
+  const injected = world.events.filter(({ type }) => type === 'fault.struck').length;
+  if (world.now !== cluster.now + DAY_MS || injected !== DAY_MS / BETWEEN_FAULTS_MS)
+    throw new Error(`The busy day was incomplete: ${injected} faults injected by ${world.now} ms`);
 }
 
 /** Times a Cluster service crash on the node that owns all groups, which makes every group fail over. */
-function growthLine(nodes: number, groups: number): string {
-  const cluster = groupsCluster(nodes, groups);
+function measureScalingRow(nodes: number, groups: number): string {
+  const cluster = buildClusterWithGroups(nodes, groups);
   const crash: Command = {
     type: 'injectFault',
     fault: 'serviceCrash',
     target: { kind: 'node', node: 'A' },
   };
   const runs = Array.from({ length: ROUNDS }, () =>
-    measured(cluster, (world) => passTime(given(world, crash), BETWEEN_FAULTS_MS)),
+    timeRun(cluster, (world) => advanceTime(applyCommand(world, crash), BETWEEN_FAULTS_MS)),
   );
   const realMs = median(runs.map((run) => run.realMs));
   const events = runs[0]?.events ?? 0;

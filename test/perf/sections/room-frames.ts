@@ -1,5 +1,5 @@
 import type { Browser, CDPSession, Page } from 'playwright-core';
-import { launchAsPlayed, newPage } from '../../support/browser.ts';
+import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
 import { loopProbe, type PageProbe, roomProbe } from '../bench-page.ts';
 import { type BenchSection, type Measurement, median, quantile } from '../measure.ts';
 import { servePages } from '../sites.ts';
@@ -17,22 +17,22 @@ interface Subject {
 }
 
 /** Compares rendering a full room with an empty scene and a full-screen image, both using stock Phaser. */
-export const roomFrames: BenchSection = {
+export const roomRenderingBenchmark: BenchSection = {
   name: 'frames',
   run: async () => {
     const rooms = await servePages('room');
     const others = await servePages('pages', 'whole');
-    const browser = await launchAsPlayed();
+    const browser = await launchWithGpuCompositing();
     try {
       const room = { url: `${rooms.url}room.html?room=full`, probe: roomProbe };
-      const still = { url: `${room.url}&motion=none`, probe: roomProbe };
+      const reducedMotion = { url: `${room.url}&motion=none`, probe: roomProbe };
       const empty = { url: `${others.url}empty.html`, probe: loopProbe };
       const picture = { url: `${others.url}picture.html`, probe: loopProbe };
       return [
         await scriptRatio(browser, room, empty),
         await frameTimeRatio(browser, room, picture),
         await idleFrames(browser, room, 'Frames drawn while idle', 10),
-        await idleFrames(browser, still, 'Frames drawn while idle, reduced motion', 0),
+        await idleFrames(browser, reducedMotion, 'Frames drawn while idle, reduced motion', 0),
       ];
     } finally {
       await browser.close();
@@ -43,37 +43,37 @@ export const roomFrames: BenchSection = {
 };
 
 async function scriptRatio(browser: Browser, room: Subject, empty: Subject): Promise<Measurement> {
-  const [mine, bare] = await inTurns(
+  const [roomMs, baselineMs] = await measureAlternately(
     () => scriptMsPerFrame(browser, room),
     () => scriptMsPerFrame(browser, empty),
   );
   return {
     name: 'Script time per frame: full room vs. empty scene, CPU throttled 4x',
-    value: mine / bare,
+    value: roomMs / baselineMs,
     unit: 'x',
     limit: 4,
     sense: 'at most',
-    detail: `${mine.toFixed(2)} ms vs. ${bare.toFixed(2)} ms`,
+    detail: `${roomMs.toFixed(2)} ms vs. ${baselineMs.toFixed(2)} ms`,
   };
 }
 
 async function frameTimeRatio(browser: Browser, room: Subject, picture: Subject): Promise<Measurement> {
-  const [mine, bare] = await inTurns(
+  const [roomMs, baselineMs] = await measureAlternately(
     () => p95FrameMs(browser, room),
     () => p95FrameMs(browser, picture),
   );
   return {
     name: 'p95 frame time: full room vs. full-screen image',
-    value: mine / bare,
+    value: roomMs / baselineMs,
     unit: 'x',
     limit: 1.3,
     sense: 'at most',
-    detail: `${mine.toFixed(1)} ms vs. ${bare.toFixed(1)} ms`,
+    detail: `${roomMs.toFixed(1)} ms vs. ${baselineMs.toFixed(1)} ms`,
   };
 }
 
 /** Alternates two measurements so that machine load affects both equally, and returns their medians. */
-async function inTurns(
+async function measureAlternately(
   first: () => Promise<number>,
   second: () => Promise<number>,
 ): Promise<readonly [number, number]> {

@@ -1,5 +1,5 @@
 import type { Browser } from 'playwright-core';
-import { launchAsPlayed, newPage } from '../../support/browser.ts';
+import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
 import { loopProbe } from '../bench-page.ts';
 import { type BenchSection, median } from '../measure.ts';
 import { serveApp, servePages } from '../sites.ts';
@@ -8,7 +8,7 @@ const ROUNDS = 15;
 /**
  * Some browsers load hundreds of internal scripts for a new window. This delay excludes them from the timing.
  */
-const WINDOW_MS = 2500;
+const WINDOW_SETTLE_MS = 2500;
 /** The performance mark that the application sets when the room is rendered and accepts input. */
 const PLAYABLE_MARK = 'room-playable';
 
@@ -17,23 +17,23 @@ const PLAYABLE_MARK = 'room-playable';
  * both uncached. The baseline uses stock Phaser, because the game's trimmed build is one of the optimizations
  * being measured. The ratio to an empty page with the trimmed build is also reported.
  */
-export const roomStart: BenchSection = {
+export const roomStartupBenchmark: BenchSection = {
   name: 'start',
   run: async () => {
     const app = await serveApp();
     const whole = await servePages('pages', 'whole');
     const slim = await servePages('pages', 'slim');
-    const browser = await launchAsPlayed();
+    const browser = await launchWithGpuCompositing();
     try {
       const room: number[] = [];
       const bare: number[] = [];
-      const parts: number[] = [];
+      const trimmed: number[] = [];
       for (let round = 0; round < ROUNDS; round += 1) {
         room.push(await roomMs(browser, `${app.url}#/play/01-first-cluster?seed=7`));
         bare.push(await bareMs(browser, `${whole.url}empty.html`));
-        parts.push(await bareMs(browser, `${slim.url}empty.html`));
+        trimmed.push(await bareMs(browser, `${slim.url}empty.html`));
       }
-      const besideParts = (median(room) / median(parts)).toFixed(2);
+      const trimmedRatio = (median(room) / median(trimmed)).toFixed(2);
       return [
         {
           name: 'Time to a playable room: game vs. empty Phaser page',
@@ -41,7 +41,7 @@ export const roomStart: BenchSection = {
           unit: 'x',
           limit: 1.5,
           sense: 'at most',
-          detail: `${inMs(room)} vs. ${inMs(bare)}; ${besideParts} x vs. trimmed Phaser (${inMs(parts)})`,
+          detail: `${formatMedian(room)} vs. ${formatMedian(bare)}; ${trimmedRatio} x vs. trimmed Phaser (${formatMedian(trimmed)})`,
         },
       ];
     } finally {
@@ -51,21 +51,21 @@ export const roomStart: BenchSection = {
   },
 };
 
-const inMs = (times: readonly number[]): string => `${median(times).toFixed(0)} ms`;
+const formatMedian = (times: readonly number[]): string => `${median(times).toFixed(0)} ms`;
 
 async function roomMs(browser: Browser, url: string): Promise<number> {
   const entry = `performance.getEntriesByName('${PLAYABLE_MARK}')[0]`;
-  return measured(browser, url, `${entry} !== undefined`, `${entry}.startTime`);
+  return measurePageLoad(browser, url, `${entry} !== undefined`, `${entry}.startTime`);
 }
 
 async function bareMs(browser: Browser, url: string): Promise<number> {
-  return measured(browser, url, loopProbe.isReady, 'window.benchPage.readyAtMs');
+  return measurePageLoad(browser, url, loopProbe.isReady, 'window.benchPage.readyAtMs');
 }
 
 /** Uses a new browser context so that no script is served from the cache. */
-async function measured(browser: Browser, url: string, until: string, value: string): Promise<number> {
+async function measurePageLoad(browser: Browser, url: string, until: string, value: string): Promise<number> {
   const page = await newPage(browser);
-  await page.waitForTimeout(WINDOW_MS);
+  await page.waitForTimeout(WINDOW_SETTLE_MS);
   await page.goto(url);
   await page.waitForFunction(until);
   const ms = (await page.evaluate(value)) as number;

@@ -1,5 +1,5 @@
 import { minutes } from '#kernel';
-import { createSession, sparedIn } from '#session';
+import { computeCounterfactuals, createSession } from '#session';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection } from '../measure.ts';
@@ -10,7 +10,7 @@ const LEVEL = '06-somebody-elses-cluster';
  * Times the debrief's background analysis. The level has six weaknesses, and the mailbox server loses power
  * 45 minutes into a 90-minute run.
  */
-export const spared: BenchSection = {
+export const debriefAnalysisBenchmark: BenchSection = {
   name: 'spared',
   run: async () => {
     const level = loadLevel(LEVEL);
@@ -21,7 +21,7 @@ export const spared: BenchSection = {
     session.advanceTo(minutes(90));
     let found = 0;
     const cost = measureCost(() => () => {
-      const all = sparedIn(session).at(-1);
+      const all = computeCounterfactuals(session).at(-1);
       found = all?.weakness === 'all' ? all.parts.length : 0;
     });
     return [

@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { StoredSeat } from '../../support/class/desk-client.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
-import { Trainer } from '../../support/class/trainer.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { RecordedTrainee, recordMessages } from '../recorded-trainee.ts';
 import { buildProgram } from '../sites.ts';
@@ -25,7 +25,7 @@ const usageProbe = (folder: string): string =>
     const sample = () => ({ ...process.cpuUsage(), rss: process.memoryUsage.rss() });
     setInterval(() => appendFileSync(file, JSON.stringify(sample()) + '\\n'), 500).unref();`)}`;
 
-function usageIn(folder: string) {
+function readUsage(folder: string) {
   const total = { cpuMs: 0, peakMb: 0 };
   for (const name of readdirSync(folder).filter((file) => file.endsWith('.usage'))) {
     const lines = readFileSync(join(folder, name), 'utf8').split('\n').slice(0, -1);
@@ -37,16 +37,21 @@ function usageIn(folder: string) {
 }
 
 /** Creates a class in which every trainee has a different seed. Returns the function that runs it. */
-async function prepareClass(url: string, trainer: Trainer, levelId: string, size: number) {
-  const { id, pin } = await trainer.makeClass({ levelId, level: undefined });
+async function prepareClass(url: string, instructor: InstructorClient, levelId: string, size: number) {
+  const { id, pin } = await instructor.createClass({ levelId, level: undefined });
   const trainees = new Map<string, RecordedTrainee>();
   for (let index = 0; index < size; index++) {
-    const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name: `Trainee ${index}` });
-    const { seat, level } = await new Trainer(url).takeToken(token).ask<StoredSeat>('GET', 'seat');
+    const { token } = await instructor.request<{ token: string }>('POST', 'join', {
+      pin,
+      name: `Trainee ${index}`,
+    });
+    const { seat, level } = await new InstructorClient(url)
+      .setToken(token)
+      .request<StoredSeat>('GET', 'seat');
     trainees.set(seat.id, new RecordedTrainee(token, recordMessages(level, seat.seed, MAX_SECONDS)));
   }
   const poll = async (query?: '?live') => {
-    const desks = await trainer.desks(id, query);
+    const desks = await instructor.desks(id, query);
     for (const desk of desks)
       if (desk.row !== null && desk.doubt === null) trainees.get(desk.id)?.markVerified(desk.row.now);
     return desks;
@@ -64,21 +69,21 @@ async function prepareClass(url: string, trainer: Trainer, levelId: string, size
 async function measure(program: string, count: number) {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-bench-'));
   const server = new ServerProcess(
-    await freePort(),
+    await findFreePort(),
     ['--data', folder],
     ['--import', usageProbe(folder), program],
   );
   await server.start();
   try {
-    const trainer = new Trainer(server.url);
-    await trainer.logOn(server.password);
+    const instructor = new InstructorClient(server.url);
+    await instructor.signIn(server.password);
     const classes = [];
     for (const level of LEVELS)
-      classes.push(await prepareClass(server.url, trainer, level, count / LEVELS.length));
-    const before = usageIn(folder);
+      classes.push(await prepareClass(server.url, instructor, level, count / LEVELS.length));
+    const before = readUsage(folder);
     const results = await Promise.all(classes.map((run) => run()));
     await sleep(POLL_MS);
-    const { cpuMs, peakMb } = usageIn(folder);
+    const { cpuMs, peakMb } = readUsage(folder);
     const trainees = results.flatMap((result) => result.trainees);
     return {
       peakMb,
@@ -94,7 +99,7 @@ async function measure(program: string, count: number) {
 }
 
 /** One server on SQLite verifies real logs from 300 trainees. The baseline is the same workload with 30. */
-export const verification: BenchSection = {
+export const verificationBenchmark: BenchSection = {
   name: 'verification',
   async run() {
     const program = await buildProgram();

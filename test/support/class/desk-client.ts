@@ -1,18 +1,18 @@
 import WebSocket from 'ws';
 import {
   Desk,
-  DeskLine,
-  type DeskMemory,
-  type Down,
-  type LineHost,
+  DeskConnection,
+  type DisconnectReason,
+  type SavedDeskState,
   type Seat,
-  type WhyOver,
+  type ServerMessage,
+  type SocketHost,
 } from '#classroom';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, fullLog, type RecordedRun, runScript, type Session } from '#session';
+import type { InstructorClient } from './instructor-client.ts';
 import { play, type Solution } from './solution.ts';
-import type { Trainer } from './trainer.ts';
 
 export interface StoredSeat extends RecordedRun {
   readonly seat: Seat;
@@ -20,7 +20,7 @@ export interface StoredSeat extends RecordedRun {
 }
 
 /** Statistics for one desk's connection. */
-export interface Traffic {
+export interface ConnectionStats {
   /** The number of log entries that the server acknowledged and later lost. */
   lost: number;
   /** The delivery latency of each instructor command, in ms. */
@@ -33,13 +33,13 @@ export interface Traffic {
 export class DeskClient {
   readonly seat: Seat;
   readonly desk: Desk;
-  readonly traffic: Traffic = { lost: 0, delays: [], outages: [] };
-  over: WhyOver | null = null;
-  private readonly line: DeskLine;
+  readonly traffic: ConnectionStats = { lost: 0, delays: [], outages: [] };
+  over: DisconnectReason | null = null;
+  private readonly connection: DeskConnection;
   private acknowledged = { attempt: 1, seq: 0 };
-  private cutAt: number | null = null;
+  private disconnectedAt: number | null = null;
 
-  private constructor(url: string, token: string, seat: Seat, session: Session, memory: DeskMemory) {
+  private constructor(url: string, token: string, seat: Seat, session: Session, memory: SavedDeskState) {
     this.seat = seat;
     this.desk = new Desk(
       session,
@@ -49,16 +49,21 @@ export class DeskClient {
       },
       Date.now,
     );
-    this.line = new DeskLine(this.desk, token, this.host(url), {
+    this.connection = new DeskConnection(this.desk, token, this.createSocketHost(url), {
       onState: () => {},
-      onOver: (why) => {
+      onEnded: (why) => {
         this.over = why;
       },
     });
   }
 
-  static async sitDown(trainer: Trainer, url: string, pin: string, name: string): Promise<DeskClient> {
-    const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin, name });
+  static async join(
+    instructor: InstructorClient,
+    url: string,
+    pin: string,
+    name: string,
+  ): Promise<DeskClient> {
+    const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name });
     return DeskClient.open(url, token);
   }
 
@@ -66,7 +71,7 @@ export class DeskClient {
   static async open(
     url: string,
     token: string,
-    memory: DeskMemory = { orders: [], have: 0, restarts: 0 },
+    memory: SavedDeskState = { orders: [], have: 0, restarts: 0 },
     resume?: (stored: StoredSeat) => Promise<Session>,
   ): Promise<DeskClient> {
     const response = await fetch(`${url}/class/seat`, { headers: { authorization: `Bearer ${token}` } });
@@ -77,11 +82,11 @@ export class DeskClient {
   }
 
   /** Advances simulated time and then issues a harmless command. */
-  work(passedMs: number): void {
+  simulateActivity(elapsedMs: number): void {
     const { session, timed } = this.desk;
-    timed.advanceTo(ms(session.frame().world.now + passedMs));
+    timed.advanceTo(ms(session.frame().world.now + elapsedMs));
     session.submit({ type: session.log().length % 2 === 0 ? 'pauseNode' : 'resumeNode', node: 'NODE2' });
-    this.line.tell();
+    this.connection.sync();
   }
 
   /** Plays the reference solution until `untilMs`, or to the end by default. */
@@ -95,34 +100,34 @@ export class DeskClient {
       session.submit(command);
     }
     timed.advanceTo(other.frame().world.now);
-    this.line.tell();
+    this.connection.sync();
   }
 
   play(solution: Solution): void {
     play(this.desk.session, solution, this.desk.timed);
-    this.line.tell();
+    this.connection.sync();
   }
 
   /** Whether the server has acknowledged every log entry. */
-  isAllKept(): boolean {
+  isFullyAcknowledged(): boolean {
     return this.acknowledged.seq === fullLog(this.desk.session).length;
   }
 
   close(): void {
-    this.line.close();
+    this.connection.close();
   }
 
-  private host(url: string): LineHost {
+  private createSocketHost(url: string): SocketHost {
     return {
       open: ({ opened, heard, closed }) => {
         const socket = new WebSocket(`${url.replace('http', 'ws')}/class/line`);
         socket.on('open', opened);
         socket.on('message', (data) => {
-          this.note(JSON.parse(String(data)) as Down);
+          this.recordStats(JSON.parse(String(data)) as ServerMessage);
           heard(String(data));
         });
         socket.on('close', () => {
-          this.cutAt ??= Date.now();
+          this.disconnectedAt ??= Date.now();
           closed();
         });
         socket.on('error', () => {});
@@ -134,7 +139,7 @@ export class DeskClient {
         };
       },
       now: Date.now,
-      later: (callback, wait) => {
+      schedule: (callback, wait) => {
         const timer = setTimeout(callback, wait);
         return () => clearTimeout(timer);
       },
@@ -142,11 +147,11 @@ export class DeskClient {
     };
   }
 
-  private note(message: Down): void {
+  private recordStats(message: ServerMessage): void {
     if (message.t === 'welcome') {
       this.traffic.lost += Math.max(0, this.acknowledged.seq - message.kept.seq);
-      if (this.cutAt !== null) this.traffic.outages.push(Date.now() - this.cutAt);
-      this.cutAt = null;
+      if (this.disconnectedAt !== null) this.traffic.outages.push(Date.now() - this.disconnectedAt);
+      this.disconnectedAt = null;
     }
     if (message.t === 'kept') this.acknowledged = message;
   }

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runCli } from '../../../src/cli/run.ts';
+import { runSimCli } from '../../../src/cli/run.ts';
 
 /** Runs `sim evidence`, and returns its exit code followed by its output. */
 export async function evidenceVerdict(evidence: unknown, key?: string): Promise<string> {
@@ -10,7 +10,7 @@ export async function evidenceVerdict(evidence: unknown, key?: string): Promise<
   const lines: string[] = [];
   const print = (line: string) => lines.push(line);
   writeFileSync(file, JSON.stringify(evidence));
-  const code = await runCli(['evidence', file, ...(key === undefined ? [] : [`--key=${key}`])], {
+  const code = await runSimCli(['evidence', file, ...(key === undefined ? [] : [`--key=${key}`])], {
     line: print,
     error: print,
   });

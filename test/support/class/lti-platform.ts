@@ -9,18 +9,18 @@ import {
   jwtVerify,
   SignJWT,
 } from 'jose';
-import { Gradebook, type PostedScore, type Product } from '../lms/gradebook.ts';
+import { Gradebook, type LmsProduct, type PostedScore } from '../lms/gradebook.ts';
 
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 
 /** A score that the platform accepted. */
-export interface TakenScore extends PostedScore {
+export interface AcceptedScore extends PostedScore {
   readonly link: string;
 }
 
 /** Overrides for a default LTI launch. */
-export interface LaunchChange {
+export interface LaunchOverrides {
   /** Replaces default claims. Set a claim to undefined to omit it. */
   readonly claims?: Readonly<Record<string, unknown>>;
   readonly state?: string;
@@ -31,7 +31,7 @@ export interface LaunchChange {
 
 const signingKeys = { own: generateKeyPair('RS256'), other: generateKeyPair('RS256') };
 
-const bodyOf = async (request: IncomingMessage): Promise<string> => {
+const readBody = async (request: IncomingMessage): Promise<string> => {
   let text = '';
   for await (const part of request) text += String(part);
   return text;
@@ -40,12 +40,12 @@ const bodyOf = async (request: IncomingMessage): Promise<string> => {
 /** A mock LMS on the loopback address that implements LTI 1.3 and Assignment and Grade Services 2.0. */
 export class LtiPlatform {
   readonly url: string;
-  readonly scores: TakenScore[] = [];
+  readonly scores: AcceptedScore[] = [];
   readonly clientId = 'cluster-room-1';
   /** The HTTP status with which to reject scores, or 0 to process them normally. */
-  refuses = 0;
+  rejectionStatus = 0;
   /** The number of scores rejected so far. */
-  refused = 0;
+  rejectionCount = 0;
   readonly gradebook: Gradebook;
   /** Stores scores but answers like a proxy that has timed out. */
   losesResponses = false;
@@ -54,18 +54,20 @@ export class LtiPlatform {
   /** The tool's public key, if an administrator has pasted it. */
   pem: string | null = null;
   /** Applied to the launches of a real browser. */
-  browserLaunch: LaunchChange = {};
+  browserLaunch: LaunchOverrides = {};
   /** The cookie that each login has set, by state. */
   readonly cookies = new Map<string, string>();
   private readonly tokenPath: string;
   private readonly tool: string;
   private readonly server = createServer((request, response) => {
-    this.answer(request, response).catch((error: unknown) => response.writeHead(400).end(String(error)));
+    this.handleRequest(request, response).catch((error: unknown) =>
+      response.writeHead(400).end(String(error)),
+    );
   });
   private readonly port: number;
 
   /** @param tool The class server's URL. */
-  constructor(port: number, tool: string, product: Product = 'moodle') {
+  constructor(port: number, tool: string, product: LmsProduct = 'moodle') {
     this.gradebook = new Gradebook(product);
     this.tokenPath = product === 'moodle' ? '/mod/lti/token.php' : '/login/oauth2/token';
     this.port = port;
@@ -120,10 +122,10 @@ export class LtiPlatform {
   /** Creates the signed ID token for the tool's authentication request. */
   async sign(
     nonce: string,
-    { claims = {}, isForged = false, expires = '5m' }: LaunchChange,
+    { claims = {}, isForged = false, expires = '5m' }: LaunchOverrides,
   ): Promise<string> {
     const { privateKey } = await (isForged ? signingKeys.other : signingKeys.own);
-    const said: JWTPayload = {
+    const payload: JWTPayload = {
       iss: this.url,
       aud: this.clientId,
       sub: 'learner-1',
@@ -141,7 +143,7 @@ export class LtiPlatform {
       },
       ...claims,
     };
-    return new SignJWT(said)
+    return new SignJWT(payload)
       .setProtectedHeader({ alg: 'RS256', kid: 'own' })
       .setIssuedAt()
       .setExpirationTime(expires)
@@ -149,10 +151,10 @@ export class LtiPlatform {
   }
 
   /** Performs a complete launch and returns the tool's final response. */
-  async launch(change: LaunchChange = {}): Promise<Response> {
-    const asked = new URL((await this.logIn()).headers.get('location') ?? '').searchParams;
-    const token = await this.sign(asked.get('nonce') ?? '', change);
-    return this.post(token, change.state ?? asked.get('state') ?? '');
+  async launch(overrides: LaunchOverrides = {}): Promise<Response> {
+    const authParams = new URL((await this.logIn()).headers.get('location') ?? '').searchParams;
+    const token = await this.sign(authParams.get('nonce') ?? '', overrides);
+    return this.post(token, overrides.state ?? authParams.get('state') ?? '');
   }
 
   post(token: string, state: string): Promise<Response> {
@@ -161,7 +163,7 @@ export class LtiPlatform {
     return fetch(`${this.tool}lti/launch`, { method: 'POST', headers, body, redirect: 'manual' });
   }
 
-  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  private async handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const { pathname, searchParams } = new URL(request.url ?? '', this.url);
     const reply = (status: number, value: unknown) =>
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value));
@@ -188,25 +190,25 @@ export class LtiPlatform {
       const page = `<nav>${'Home '.repeat(200)}</nav><p class="errormessage">The keyset URL is blocked</p>`;
       response.writeHead(404, { 'content-type': 'text/html' }).end(page);
     } else if (pathname === this.tokenPath) {
-      await this.checkAssertion(new URLSearchParams(await bodyOf(request)));
+      await this.checkAssertion(new URLSearchParams(await readBody(request)));
       reply(200, { access_token: `token-${randomUUID()}`, token_type: 'Bearer', expires_in: 3600 });
     } else if (/^\/items\/[^/]+\/scores$/.test(pathname) && searchParams.get('type') === '3') {
       const { authorization = '', 'content-type': type } = request.headers;
       if (!authorization.startsWith('Bearer token-')) reply(401, {});
       else if (type !== 'application/vnd.ims.lis.v1.score+json') reply(415, {});
-      else if (this.refuses !== 0) {
-        this.refused += 1;
-        reply(this.refuses, {});
+      else if (this.rejectionStatus !== 0) {
+        this.rejectionCount += 1;
+        reply(this.rejectionStatus, {});
       } else {
-        reply(...this.takeScore(pathname.split('/')[2] ?? '', JSON.parse(await bodyOf(request))));
+        reply(...this.recordScore(pathname.split('/')[2] ?? '', JSON.parse(await readBody(request))));
       }
     } else reply(404, {});
   }
 
-  private takeScore(link: string, score: PostedScore): readonly [status: number, body: unknown] {
+  private recordScore(link: string, score: PostedScore): readonly [status: number, body: unknown] {
     const rejection = this.gradebook.post(link, score);
     if (rejection !== null) {
-      this.refused += 1;
+      this.rejectionCount += 1;
       return [rejection.status, rejection];
     }
     this.scores.push({ ...score, link });
@@ -226,11 +228,11 @@ export class LtiPlatform {
       audience: this.url + this.tokenPath,
       requiredClaims: ['exp', 'iat', 'jti'],
     });
-    const isRight =
+    const isValid =
       payload.jti !== undefined &&
       form.get('grant_type') === 'client_credentials' &&
       form.get('client_assertion_type') === 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer' &&
       form.get('scope') === SCORE_SCOPE;
-    if (!isRight) throw new Error('Invalid access token request');
+    if (!isValid) throw new Error('Invalid access token request');
   }
 }

@@ -11,7 +11,7 @@ export async function signInAsInstructor(browser: Browser, { url, password }: Se
   return page;
 }
 
-export const shownPin = async (page: Page): Promise<string> =>
+export const readDisplayedPin = async (page: Page): Promise<string> =>
   ((await page.locator('.class-pin').textContent()) ?? '').replace(/\s/g, '');
 
 export async function joinClass(

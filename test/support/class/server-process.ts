@@ -10,14 +10,14 @@ export class ServerProcess {
   /** Everything that the server has written to standard error. */
   log = '';
   private child: ChildProcess | null = null;
-  private readonly words: readonly string[];
+  private readonly args: readonly string[];
   private readonly program: readonly string[] | undefined;
 
   /** @param program the Node arguments that run a program other than the current sources */
-  constructor(port: number, words: readonly string[], program?: readonly string[]) {
+  constructor(port: number, args: readonly string[], program?: readonly string[]) {
     this.program = program;
     this.url = `http://127.0.0.1:${port}`;
-    this.words = ['--host', '127.0.0.1', '--port', String(port), '--no-open', ...words];
+    this.args = ['--host', '127.0.0.1', '--port', String(port), '--no-open', ...args];
   }
 
   /** Undefined once the process has exited. */
@@ -27,7 +27,7 @@ export class ServerProcess {
 
   async start(): Promise<void> {
     const program = this.program ?? [await compiledProgram()];
-    const child = spawn(process.execPath, [...program, 'class', ...this.words], {
+    const child = spawn(process.execPath, [...program, 'class', ...this.args], {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.child = child;

@@ -1,8 +1,8 @@
 import type { LogEntry } from '#classroom';
-import type { RoomRun } from '#exam';
+import type { LabRun } from '#exam';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, runScript, type Session, type Timed } from '#session';
+import { type AdvanceableSession, createSession, runScript, type Session } from '#session';
 
 export interface Solution {
   readonly entries: readonly LogEntry[];
@@ -25,7 +25,11 @@ export function splitSolution({ entries, endMs }: Solution): readonly [Solution,
 }
 
 /** Issues the commands as a trainee. In a class, `clock` also delivers instructor commands. */
-export function play(session: Session, { entries, endMs }: Solution, clock: Timed = session): Session {
+export function play(
+  session: Session,
+  { entries, endMs }: Solution,
+  clock: AdvanceableSession = session,
+): Session {
   for (const { at, command } of entries) {
     clock.advanceTo(at);
     session.submit(command);
@@ -35,11 +39,11 @@ export function play(session: Session, { entries, endMs }: Solution, clock: Time
 }
 
 /** An exam lab as a browser submits it. */
-export const labRunOf = (session: Session): RoomRun => ({
+export const labRunOf = (session: Session): LabRun => ({
   entries: session.log(),
   now: session.frame().world.now,
   hash: session.hash(),
 });
 
-export const solvedLab = (level: CompiledLevel, seed: number): RoomRun =>
+export const solvedLab = (level: CompiledLevel, seed: number): LabRun =>
   labRunOf(play(createSession({ level, seed }), solutionOf(level, seed)));

@@ -6,14 +6,14 @@ import { promisify } from 'node:util';
 import { isAvailable, type Prerequisite } from '../prerequisite.ts';
 
 /** Debian installs the PostgreSQL binaries here. On other systems, they are expected on the PATH. */
-const DEBIAN = '/usr/lib/postgresql';
+const DEBIAN_POSTGRES_DIR = '/usr/lib/postgresql';
 
-function programOf(name: string): string {
+function findBinary(name: string): string {
   const configured = process.env['POSTGRES_BIN'];
   if (configured) return join(configured, name);
-  const versions = existsSync(DEBIAN) ? readdirSync(DEBIAN).sort() : [];
+  const versions = existsSync(DEBIAN_POSTGRES_DIR) ? readdirSync(DEBIAN_POSTGRES_DIR).sort() : [];
   const newest = versions.at(-1);
-  return newest === undefined ? name : join(DEBIAN, newest, 'bin', name);
+  return newest === undefined ? name : join(DEBIAN_POSTGRES_DIR, newest, 'bin', name);
 }
 
 /** The server programs that tests need to start their own PostgreSQL instance. */
@@ -21,7 +21,7 @@ export const postgresPrerequisite: Prerequisite = {
   remedy:
     'PostgreSQL was not found. Install it (on Debian: apt install postgresql), ' +
     'or set POSTGRES_BIN to the folder that contains postgres, initdb and pg_ctl.',
-  isInstalled: () => spawnSync(programOf('postgres'), ['--version']).status === 0,
+  isInstalled: () => spawnSync(findBinary('postgres'), ['--version']).status === 0,
 };
 
 /** Whether PostgreSQL tests can run. Throws in CI if they cannot. */
@@ -29,7 +29,7 @@ export const hasPostgres = (): boolean => isAvailable(postgresPrerequisite);
 
 /** PostgreSQL refuses to run as root. */
 function commandLine(name: string, args: readonly string[]): readonly [string, readonly string[]] {
-  const program = programOf(name);
+  const program = findBinary(name);
   return process.getuid?.() === 0 ? ['runuser', ['-u', 'postgres', '--', program, ...args]] : [program, args];
 }
 

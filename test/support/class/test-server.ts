@@ -1,61 +1,64 @@
-import type { Stock } from '#exam';
-import { type ClassServer, ClassStore, JudgeProcess, makeClassServer, openSqlite } from '#server';
-import { readStock } from '../../../src/cli/items/read-stock.ts';
-import type { ClassServerParts } from '../../../src/server/class-server.ts';
-import { answer, type Question } from '../../../src/server/judge/questions.ts';
-import { RunVerifier } from '../../../src/server/judge/run-verifier.ts';
-import { levelCalled } from '../../levels/support.ts';
+import type { QuestionBank } from '#exam';
+import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
+import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import type { ClassServerOptions } from '../../../src/server/class-server.ts';
+import { RunVerifier } from '../../../src/server/verifier/run-verifier.ts';
+import {
+  handleVerifierRequest,
+  type VerifierRequest,
+} from '../../../src/server/verifier/verifier-requests.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { Candidate } from './candidate.ts';
-import { Refused, Trainer } from './trainer.ts';
+import { InstructorClient, RejectedRequestError } from './instructor-client.ts';
 
 /** Runs the verifier in the test's process, which saves loading the engine a second time. */
-export class InProcessVerifier extends JudgeProcess {
+export class InProcessVerifier extends VerifierProcess {
   private readonly verifier = new RunVerifier();
 
   constructor() {
     super('');
   }
 
-  override async ask<T>(question: Question): Promise<T> {
-    return (await answer(this.verifier, question)) as T;
+  override async request<T>(question: VerifierRequest): Promise<T> {
+    return (await handleVerifierRequest(this.verifier, question)) as T;
   }
 }
 
-let bank: Stock | undefined;
+let bank: QuestionBank | undefined;
 
-export function questionBank(): Stock {
-  bank ??= readStock();
+export function questionBank(): QuestionBank {
+  bank ??= readQuestionBank();
   return bank;
 }
 
 export interface TestServer extends ClassServer {
   readonly url: string;
   readonly store: ClassStore;
-  readonly trainer: Trainer;
+  readonly trainer: InstructorClient;
   readonly log: readonly string[];
 }
 
 /** A class server in this process, with an in-memory database and a signed-in instructor. */
-export async function startTestServer(parts: Partial<ClassServerParts> = {}): Promise<TestServer> {
+export async function startTestServer(parts: Partial<ClassServerOptions> = {}): Promise<TestServer> {
   const store = await ClassStore.open(openSqlite(':memory:'));
   const log: string[] = [];
-  const server = await makeClassServer({
+  const server = await createClassServer({
     store,
     judge: new InProcessVerifier(),
     serveFile: (_, response) => response.end(),
-    levels: { ids: () => [], load: levelCalled },
+    levels: { ids: () => [], load: getBuiltInLevel },
     exams: {
       exams: () => questionBank().exams,
-      stockOf: questionBank,
-      level: levelCalled,
-      prove: async () => null,
+      getQuestionBank: questionBank,
+      level: getBuiltInLevel,
+      validateQuestion: async () => null,
     },
     logStream: { write: (line) => log.push(line) },
     ...parts,
   });
   const url = await server.app.listen({ host: '127.0.0.1', port: 0 });
-  const trainer = new Trainer(url);
-  await trainer.logOn(server.password);
+  const trainer = new InstructorClient(url);
+  await trainer.signIn(server.password);
   return { ...server, url, store, trainer, log };
 }
 
@@ -76,5 +79,6 @@ export async function startSeededExam(
 export const outcomeOf = (request: Promise<unknown>): Promise<string> =>
   request.then(
     () => 'ok',
-    (error: unknown) => (error instanceof Refused ? `${error.status} ${error.message}` : String(error)),
+    (error: unknown) =>
+      error instanceof RejectedRequestError ? `${error.status} ${error.message}` : String(error),
   );

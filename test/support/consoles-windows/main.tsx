@@ -3,7 +3,7 @@ import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
 import { ServerDesktop } from '#consoles';
-import { i18n, initI18n, languageOf, loadTexts } from '#i18n';
+import { getLanguageById, i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import '#ui/shell.css';
@@ -17,8 +17,8 @@ import '#ui/console.css';
 const query = new URLSearchParams(location.search);
 
 async function start(): Promise<void> {
-  await initI18n(languageOf(query.get('lang') ?? 'en').id);
-  await loadTexts('game', 'consoles');
+  await initI18n(getLanguageById(query.get('lang') ?? 'en').id);
+  await loadTranslations('game', 'consoles');
   setI18n(i18n);
   const level = await loadLevel('01-first-cluster');
   const session = createSession({ level, seed: 7 });

@@ -1,6 +1,6 @@
 import type { CompiledLevel } from '#levels';
 import { createSession, runScript } from '#session';
-import type { RecordedRun } from './ways.ts';
+import type { RecordedRun } from './replay-strategies.ts';
 
 /** Plays the level's reference solution and returns its command log and final hash. */
 export function recordSolution(level: CompiledLevel, seed: number): RecordedRun & { readonly hash: string } {

@@ -1,14 +1,14 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { formatClock } from '#i18n';
 import {
-  branchIds,
   ConsoleFrame,
   Desktop,
   Icon,
+  INITIAL_WINDOW_STATE,
   ListView,
+  listBranchIds,
   MenuBar,
   MessageBox,
-  noWindows,
   SplitPane,
   StatusBar,
   TaskList,
@@ -19,11 +19,11 @@ import {
   useWindowTitle,
 } from '#ui';
 import { AccountWizard, PropertiesSample } from './dialog-samples.tsx';
-import { analysis, clusterTree, type ResourceRow, resourceRows, sampleMenu } from './sample.ts';
+import { analysisTasks, clusterTree, type ResourceRow, resourceRows, sampleMenu } from './sample.ts';
 
 /** A desktop with a console and a task list. `variant` adds a wizard, a property sheet or a message box. */
 export function ConsolesPage({ variant }: { variant: string }): ReactNode {
-  const manager = useWindowManager(noWindows);
+  const manager = useWindowManager(INITIAL_WINDOW_STATE);
   const { open } = manager.actions;
   useEffect(() => {
     open('tasks', { width: 420, height: 300, x: 620, y: 330 });
@@ -90,7 +90,7 @@ export function ConsolesPage({ variant }: { variant: string }): ReactNode {
             id: 'tasks',
             title: 'Analyzing Configuration',
             icon: <Icon name="wizard" />,
-            content: <TaskList label="Checks" tasks={analysis} />,
+            content: <TaskList label="Checks" tasks={analysisTasks} />,
           },
         ]}
       />
@@ -101,11 +101,11 @@ export function ConsolesPage({ variant }: { variant: string }): ReactNode {
 function Cluadmin({ variant }: { variant: string }): ReactNode {
   const [node, setNode] = useState('grp-evs1');
   const [row, setRow] = useState<string | null>('r0');
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   const [dialog, setDialog] = useState(variant);
   const close = useCloseWindow();
   useWindowTitle('Cluster Administrator - [MAILCLUS (mailclus.corp.example)]');
-  const menu = sampleMenu((id) => (id === 'props' ? setDialog('sheet') : setSaid(id)));
+  const menu = sampleMenu((id) => (id === 'props' ? setDialog('sheet') : setStatus(id)));
   const menus = [
     {
       id: 'file',
@@ -128,7 +128,7 @@ function Cluadmin({ variant }: { variant: string }): ReactNode {
         <ToolBar
           label="Standard"
           items={[
-            { id: 'up', label: 'Up', icon: 'up', onPress: () => setSaid('up') },
+            { id: 'up', label: 'Up', icon: 'up', onPress: () => setStatus('up') },
             { id: 'line', kind: 'separator' },
             { id: 'props', label: 'Properties', icon: 'properties', onPress: () => setDialog('sheet') },
             {
@@ -137,14 +137,14 @@ function Cluadmin({ variant }: { variant: string }): ReactNode {
               icon: 'refresh',
               isDisabled: true,
               reason: 'Nothing to refresh.',
-              onPress: () => setSaid('refresh'),
+              onPress: () => setStatus('refresh'),
             },
             { id: 'wizard', label: 'New', icon: 'wizard', onPress: () => setDialog('wizard') },
           ]}
         />
       }
       statusBar={
-        <StatusBar parts={[`${resourceRows.length} object(s)`, said === '' ? 'EVS1: Pending' : said]} />
+        <StatusBar parts={[`${resourceRows.length} object(s)`, status === '' ? 'EVS1: Pending' : status]} />
       }
     >
       <SplitPane
@@ -156,7 +156,7 @@ function Cluadmin({ variant }: { variant: string }): ReactNode {
             nodes={clusterTree}
             selectedId={node}
             onSelect={setNode}
-            defaultExpandedIds={branchIds(clusterTree)}
+            defaultExpandedIds={listBranchIds(clusterTree)}
             contextMenu={() => menu}
           />
         }
@@ -186,7 +186,7 @@ function Cluadmin({ variant }: { variant: string }): ReactNode {
           title="Cluster Administrator"
           buttons={['yes', 'no']}
           onAnswer={(answer) => {
-            setSaid(answer);
+            setStatus(answer);
             setDialog('');
           }}
         >

@@ -7,10 +7,10 @@ import {
   DualListBox,
   GroupBox,
   Icon,
+  INITIAL_WINDOW_STATE,
   IpAddressField,
   ListBox,
   NumberField,
-  noWindows,
   PasswordField,
   ProgressBar,
   RadioGroup,
@@ -22,7 +22,7 @@ import { AccountWizard, nodeOptions } from './dialog-samples.tsx';
 
 /** A window that shows every field type and icon. */
 export function FieldsPage({ variant }: { variant: string }): ReactNode {
-  const manager = useWindowManager(noWindows);
+  const manager = useWindowManager(INITIAL_WINDOW_STATE);
   const { open } = manager.actions;
   useEffect(() => open('fields', { width: 720, height: 640, x: 30, y: 16 }), [open]);
   return (

@@ -1,5 +1,5 @@
 import { createRoot } from 'react-dom/client';
-import { initI18n, languageOf, loadTexts } from '#i18n';
+import { getLanguageById, initI18n, loadTranslations } from '#i18n';
 import { applyAppearance, defaultAppearance, type ThemeChoice } from '#ui';
 import '#ui/shell.css';
 import '#ui/console.css';
@@ -12,8 +12,8 @@ const query = new URLSearchParams(location.search);
 const pages = { consoles: ConsolesPage, fields: FieldsPage, shell: ShellPage } as const;
 
 async function start(): Promise<void> {
-  await initI18n(languageOf(query.get('lang') ?? 'en').id);
-  await loadTexts('game', 'consoles');
+  await initI18n(getLanguageById(query.get('lang') ?? 'en').id);
+  await loadTranslations('game', 'consoles');
   applyAppearance({
     ...defaultAppearance,
     theme: (query.get('theme') ?? 'dark') as ThemeChoice,

@@ -72,7 +72,7 @@ export const resourceRows: readonly ResourceRow[] = names.map(([name, state, typ
   type,
 }));
 
-export const analysis: readonly Task[] = [
+export const analysisTasks: readonly Task[] = [
   { id: 'a', label: 'Checking for existing cluster', status: 'ok' },
   {
     id: 'b',

@@ -1,4 +1,4 @@
-export type Product = 'moodle' | 'canvas';
+export type LmsProduct = 'moodle' | 'canvas';
 
 const CANVAS_SUBMISSION = 'https://canvas.instructure.com/lti/submission';
 
@@ -32,9 +32,9 @@ export class Gradebook {
   readonly locked = new Set<string>();
   allowedAttempts = Number.POSITIVE_INFINITY;
   private readonly cells = new Map<string, Cell>();
-  private readonly product: Product;
+  private readonly product: LmsProduct;
 
-  constructor(product: Product) {
+  constructor(product: LmsProduct) {
     this.product = product;
   }
 

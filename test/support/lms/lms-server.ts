@@ -7,7 +7,7 @@ const API = {
   '1.2': ['scorm12', 'Scorm12API', 'API'],
   '2004': ['scorm2004', 'Scorm2004API', 'API_1484_11'],
 } as const;
-const KINDS: Readonly<Record<string, string>> = {
+const CONTENT_TYPES: Readonly<Record<string, string>> = {
   js: 'text/javascript',
   css: 'text/css',
   html: 'text/html',
@@ -15,7 +15,7 @@ const KINDS: Readonly<Record<string, string>> = {
 };
 
 /** The SCORM data that the LMS stores for a learner. */
-export interface Kept {
+export interface StoredScormData {
   readonly cmi: Readonly<Record<string, unknown>>;
 }
 
@@ -24,14 +24,14 @@ export interface Kept {
  * frame.
  */
 export class LmsServer {
-  kept: Kept | null = null;
+  stored: StoredScormData | null = null;
   /** While true, commits fail and their data is discarded. */
   isDown = false;
   /** The errors that the SCORM API reported to the package. */
   readonly errors: unknown[] = [];
   private readonly files: Readonly<Record<string, Uint8Array>>;
   private readonly version: keyof typeof API;
-  private readonly server = createServer((request, response) => void this.answer(request, response));
+  private readonly server = createServer((request, response) => void this.handleRequest(request, response));
 
   constructor(zip: Uint8Array, version: keyof typeof API) {
     this.files = unzipSync(zip);
@@ -48,7 +48,7 @@ export class LmsServer {
     this.server.closeAllConnections();
   }
 
-  private async answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
+  private async handleRequest(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const path = (request.url ?? '/').replace(/[?#].*/, '');
     if (request.method === 'POST') {
       const chunks: Buffer[] = [];
@@ -56,7 +56,7 @@ export class LmsServer {
       const sent = JSON.parse(Buffer.concat(chunks).toString()) as unknown;
       if (path === '/error') this.errors.push(sent);
       else if (this.isDown) return void response.writeHead(503).end();
-      else this.kept = sent as Kept;
+      else this.stored = sent as StoredScormData;
       return void response
         .writeHead(200, { 'Content-Type': 'application/json' })
         .end('{"result":true,"errorCode":0}');
@@ -68,19 +68,20 @@ export class LmsServer {
           ? readFileSync(`node_modules/scorm-again/dist/esm/${API[this.version][0]}.js`)
           : this.files[decodeURI(path.slice('/package/'.length))];
     if (body === undefined) return void response.writeHead(404).end();
-    const kind = KINDS[path === '/' ? 'html' : (path.split('.').at(-1) ?? '')] ?? 'application/octet-stream';
-    response.writeHead(200, { 'Content-Type': kind }).end(body);
+    const contentType =
+      CONTENT_TYPES[path === '/' ? 'html' : (path.split('.').at(-1) ?? '')] ?? 'application/octet-stream';
+    response.writeHead(200, { 'Content-Type': contentType }).end(body);
   }
 
   private page(): string {
-    const [, name, place] = API[this.version];
-    const kept = JSON.stringify(this.kept).replaceAll('<', '\\u003c');
+    const [, name, globalName] = API[this.version];
+    const stored = JSON.stringify(this.stored).replaceAll('<', '\\u003c');
     return `<!doctype html><title>Learning platform</title>
 <style>html, body { height: 100%; margin: 0 } iframe { width: 100%; height: 100%; border: 0; display: block }</style>
 <script type="module">
   import { ${name} } from './api.js';
   const api = new ${name}({ lmsCommitUrl: './commit', logLevel: 5 });
-  const kept = ${kept};
+  const kept = ${stored};
   if (kept !== null) api.loadFromJSON(kept);
   (api.cmi.core ?? api.cmi).entry = kept === null ? 'ab-initio' : 'resume';
   const originalThrow = api.throwSCORMError;
@@ -88,7 +89,7 @@ export class LmsServer {
     fetch('./error', { method: 'POST', body: JSON.stringify(error) });
     return originalThrow.apply(api, error);
   };
-  window.${place} = api;
+  window.${globalName} = api;
   document.body.append(Object.assign(document.createElement('iframe'), { src: './package/index.html' }));
 </script>`;
   }

@@ -1,21 +1,21 @@
 import type { Locator } from 'playwright-core';
-import type { Hands } from './hands.ts';
-import { openConsole } from './moves.ts';
-import { goOn, refused } from './wizards.ts';
+import type { UiDriver } from './ui-driver.ts';
+import { openConsole } from './ui-steps.ts';
+import { expectWizardBlocked, goToNextPage } from './wizards.ts';
 
 const TITLE = 'Exchange Server 2003 Setup';
 
 /** Advances Exchange Setup to Component Selection, checking that the license agreement must be accepted. */
-export async function toComponents(hands: Hands, node: string): Promise<Locator> {
-  const window = await openConsole(hands, node, ['Exchange CD', 'Setup'], TITLE);
-  await goOn(hands, window, 'License Agreement');
-  await hands.press(window.getByRole('radio', { name: 'I do not agree' }));
-  await refused(window, 'You must accept the agreement to continue.');
-  await hands.press(window.getByRole('radio', { name: 'I agree', exact: true }));
-  await goOn(hands, window, 'Component Selection');
+export async function openComponentSelection(driver: UiDriver, node: string): Promise<Locator> {
+  const window = await openConsole(driver, node, ['Exchange CD', 'Setup'], TITLE);
+  await goToNextPage(driver, window, 'License Agreement');
+  await driver.press(window.getByRole('radio', { name: 'I do not agree' }));
+  await expectWizardBlocked(window, 'You must accept the agreement to continue.');
+  await driver.press(window.getByRole('radio', { name: 'I agree', exact: true }));
+  await goToNextPage(driver, window, 'Component Selection');
   return window;
 }
 
 /** Sets the action of the first row of Component Selection. */
-export const chooseAction = (hands: Hands, window: Locator, action: string): Promise<void> =>
-  hands.choose(window.getByRole('button', { name: /Action for Microsoft Exchange/ }).first(), action);
+export const chooseAction = (driver: UiDriver, window: Locator, action: string): Promise<void> =>
+  driver.choose(window.getByRole('button', { name: /Action for Microsoft Exchange/ }).first(), action);

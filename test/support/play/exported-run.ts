@@ -1,9 +1,9 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
-import type { Hands } from './hands.ts';
+import type { UiDriver } from './ui-driver.ts';
 
 /** The output of `replay --json`. */
-export interface Replayed {
+export interface ReplayOutput {
   readonly ok: boolean;
   readonly hash: string;
   readonly seed: number;
@@ -12,16 +12,16 @@ export interface Replayed {
 }
 
 /** Exports the run from the debrief and returns the file's path and recorded hash. */
-export async function exportRun(hands: Hands): Promise<{ readonly path: string; readonly hash: string }> {
-  const download = hands.page.waitForEvent('download');
-  await hands.press(hands.page.getByRole('button', { name: 'Export run' }));
+export async function exportRun(driver: UiDriver): Promise<{ readonly path: string; readonly hash: string }> {
+  const download = driver.page.waitForEvent('download');
+  await driver.press(driver.page.getByRole('button', { name: 'Export run' }));
   const path = await (await download).path();
   const { hash } = JSON.parse(readFileSync(path, 'utf8')) as { hash: string };
   return { path, hash };
 }
 
 /** Replays a save from the command line, as an instructor would. */
-export function replay(path: string): Replayed {
-  const words = ['run', '--silent', 'sim', '--', 'replay', path, '--json'];
-  return JSON.parse(execFileSync('npm', words, { encoding: 'utf8' })) as Replayed;
+export function replayWithCli(path: string): ReplayOutput {
+  const args = ['run', '--silent', 'sim', '--', 'replay', path, '--json'];
+  return JSON.parse(execFileSync('npm', args, { encoding: 'utf8' })) as ReplayOutput;
 }

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 
 /** Allows time for the wiring list to open and the coach to update. */
-const LOOK_MS = 500;
+const COACH_UPDATE_MS = 500;
 
 /**
  * Completes a level by pressing F9 to focus each coach target and activating it. Returns the coach's
@@ -9,21 +9,21 @@ const LOOK_MS = 500;
  */
 export async function followCoach(page: Page): Promise<string> {
   const won = page.getByRole('heading', { level: 1, name: 'Level complete' });
-  const said = new Set<string>();
+  const instructions = new Set<string>();
   while (!(await won.isVisible())) {
-    const what = page.locator('.coach-what');
-    if (await what.isVisible()) said.add((await what.textContent()) ?? '');
-    await follow(page);
-    await page.waitForTimeout(LOOK_MS);
+    const instruction = page.locator('.coach-what');
+    if (await instruction.isVisible()) instructions.add((await instruction.textContent()) ?? '');
+    await followStep(page);
+    await page.waitForTimeout(COACH_UPDATE_MS);
   }
-  return [...said].join('\n');
+  return [...instructions].join('\n');
 }
 
-async function follow(page: Page): Promise<void> {
+async function followStep(page: Page): Promise<void> {
   const coach = page.getByRole('region', { name: 'Coach' });
   if (!(await coach.getByRole('button', { name: 'Go there' }).isVisible())) return;
   await page.keyboard.press('F9');
-  await page.waitForTimeout(LOOK_MS);
+  await page.waitForTimeout(COACH_UPDATE_MS);
   const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
   await page.keyboard.press(isList ? 'ArrowDown' : 'Enter');
 }

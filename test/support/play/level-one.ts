@@ -1,7 +1,19 @@
-import { addSecondNode, buildCluster, buildVirtualServer, createMsdtc, installExchange } from './building.ts';
-import type { Hands } from './hands.ts';
-import { button, LONGEST_WAIT_MS, letTimePass, objectiveDone, setPace } from './moves.ts';
-import { createAccount, prepareDisks, prepareWindows } from './preparing.ts';
+import {
+  addSecondNode,
+  buildCluster,
+  buildVirtualServer,
+  createMsdtc,
+  installExchange,
+} from './build-cluster.ts';
+import { createAccount, prepareDisks, prepareWindows } from './prepare-nodes.ts';
+import type { UiDriver } from './ui-driver.ts';
+import {
+  button,
+  completedObjective,
+  FAST_FORWARD_TIMEOUT_MS,
+  fastForwardUntil,
+  selectSpeed,
+} from './ui-steps.ts';
 
 /** Redundant cabling for the two nodes and their storage array. */
 export const CABLES: readonly (readonly [string, string])[] = [
@@ -21,64 +33,64 @@ export const CABLES: readonly (readonly [string, string])[] = [
 ];
 
 /** Plays all of level 01, from the title screen to its debrief. */
-export async function playLevelOne(hands: Hands, seed: number): Promise<void> {
-  await enterFromTitle(hands, seed);
-  await wireAndStart(hands);
-  await prepareWindows(hands);
-  await prepareDisks(hands);
-  await createAccount(hands);
-  await buildCluster(hands);
-  await addSecondNode(hands);
-  await createMsdtc(hands);
-  await installExchange(hands);
-  await buildVirtualServer(hands);
-  await liveThroughFailure(hands);
-  await openDebrief(hands);
+export async function playLevelOne(driver: UiDriver, seed: number): Promise<void> {
+  await enterFromTitle(driver, seed);
+  await wireAndStart(driver);
+  await prepareWindows(driver);
+  await prepareDisks(driver);
+  await createAccount(driver);
+  await buildCluster(driver);
+  await addSecondNode(driver);
+  await createMsdtc(driver);
+  await installExchange(driver);
+  await buildVirtualServer(driver);
+  await recoverFromFailure(driver);
+  await openDebrief(driver);
 }
 
 /** Navigates from the title screen to the rack room as a new player would. */
-async function enterFromTitle(hands: Hands, seed: number): Promise<void> {
-  const { page } = hands;
-  await hands.press(page.getByRole('link', { name: 'New game' }));
+async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
+  const { page } = driver;
+  await driver.press(page.getByRole('link', { name: 'New game' }));
   const card = page.getByRole('article', { name: 'Build your first cluster' });
-  await hands.press(card.getByRole('link', { name: 'Briefing' }));
-  await hands.write(page.getByLabel('Seed'), String(seed));
-  await hands.press(button(page, 'Enter the rack room'));
+  await driver.press(card.getByRole('link', { name: 'Briefing' }));
+  await driver.fill(page.getByLabel('Seed'), String(seed));
+  await driver.press(button(page, 'Enter the rack room'));
   await page.getByRole('heading', { name: 'Level Build your first cluster' }).waitFor({ state: 'attached' });
-  await setPace(hands, 'Pause');
+  await selectSpeed(driver, 'Pause');
 }
 
 /** Connects every cable and starts the servers. */
-async function wireAndStart(hands: Hands): Promise<void> {
-  for (const [from, to] of CABLES) await hands.connect(from, to);
-  const { page } = hands;
+async function wireAndStart(driver: UiDriver): Promise<void> {
+  for (const [from, to] of CABLES) await driver.connect(from, to);
+  const { page } = driver;
   await page.getByText('16 cables are connected.').waitFor();
-  for (const node of ['NODE1', 'NODE2']) await hands.pressPower(node);
+  for (const node of ['NODE1', 'NODE2']) await driver.pressPower(node);
 }
 
 /** Waits for the failure, restores power to the failed node and waits for the level to complete. */
-async function liveThroughFailure(hands: Hands): Promise<void> {
-  const { page } = hands;
-  await setPace(hands, '60×');
+async function recoverFromFailure(driver: UiDriver): Promise<void> {
+  const { page } = driver;
+  await selectSpeed(driver, '60×');
   // A failure automatically resets the speed and displays the reason.
   await page
     .getByText('Speed was reset to 1×. Reception: Email is down.')
     .first()
-    .waitFor({ timeout: LONGEST_WAIT_MS });
+    .waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
   await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
-  await letTimePass(hands, objectiveDone(hands, 'Survive a server failure'));
-  await hands.press(button(page, 'Back to rack room'));
-  const dark = page.getByRole('list', { name: 'Inactive links' }).getByRole('listitem').first();
-  const [hit] = ((await dark.textContent()) ?? '').split(' ');
-  await hands.connect(`${hit}/psu1`, 'PDU-A/out5');
-  await hands.connect(`${hit}/psu2`, 'UPS-A/out5');
-  await hands.pressPower(hit ?? '');
+  await fastForwardUntil(driver, completedObjective(driver, 'Survive a server failure'));
+  await driver.press(button(page, 'Back to rack room'));
+  const inactiveLink = page.getByRole('list', { name: 'Inactive links' }).getByRole('listitem').first();
+  const [failedNode] = ((await inactiveLink.textContent()) ?? '').split(' ');
+  await driver.connect(`${failedNode}/psu1`, 'PDU-A/out5');
+  await driver.connect(`${failedNode}/psu2`, 'UPS-A/out5');
+  await driver.pressPower(failedNode ?? '');
   // The simulation pauses automatically when the level ends.
-  await setPace(hands, '60×');
-  await page.getByRole('heading', { name: 'Level complete' }).waitFor({ timeout: LONGEST_WAIT_MS });
+  await selectSpeed(driver, '60×');
+  await page.getByRole('heading', { name: 'Level complete' }).waitFor({ timeout: FAST_FORWARD_TIMEOUT_MS });
 }
 
-async function openDebrief(hands: Hands): Promise<void> {
-  await hands.press(hands.page.getByRole('link', { name: 'View debrief' }));
-  await hands.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
+async function openDebrief(driver: UiDriver): Promise<void> {
+  await driver.press(driver.page.getByRole('link', { name: 'View debrief' }));
+  await driver.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
 }

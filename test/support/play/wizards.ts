@@ -1,15 +1,15 @@
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import type { Hands } from './hands.ts';
-import { button, next } from './moves.ts';
+import type { UiDriver } from './ui-driver.ts';
+import { button, clickNext } from './ui-steps.ts';
 
 /** Locates a text field by its exact label. */
 export const field = (within: Locator, name: string): Locator =>
   within.getByRole('textbox', { name, exact: true });
 
 /** Asserts that the wizard shows `message` and disables Next and Finish. */
-export async function refused(wizard: Locator, why: string | RegExp): Promise<void> {
-  await wizard.getByText(why).first().waitFor();
+export async function expectWizardBlocked(wizard: Locator, message: string | RegExp): Promise<void> {
+  await wizard.getByText(message).first().waitFor();
   for (const name of ['Next >', 'Finish']) {
     const forward = button(wizard, name);
     if (await forward.isVisible()) expect(await forward.isDisabled()).toBe(true);
@@ -17,31 +17,35 @@ export async function refused(wizard: Locator, why: string | RegExp): Promise<vo
 }
 
 /** Enters each value and asserts that the wizard rejects it. */
-export async function refusedAll(
-  hands: Hands,
+export async function expectValuesRejected(
+  driver: UiDriver,
   wizard: Locator,
   target: Locator,
   cases: readonly (readonly [text: string, why: string | RegExp])[],
 ): Promise<void> {
-  for (const [text, why] of cases) {
-    await hands.write(target, text);
-    await refused(wizard, why);
+  for (const [text, message] of cases) {
+    await driver.fill(target, text);
+    await expectWizardBlocked(wizard, message);
   }
 }
 
 /** Clicks Next and waits for the next page's heading. */
-export async function goOn(hands: Hands, wizard: Locator, heading: string | RegExp): Promise<void> {
-  await next(hands, wizard);
+export async function goToNextPage(
+  driver: UiDriver,
+  wizard: Locator,
+  heading: string | RegExp,
+): Promise<void> {
+  await clickNext(driver, wizard);
   await wizard.getByRole('heading', { name: heading }).waitFor();
 }
 
 /** Clicks Back `pages` times. */
-export async function goBack(hands: Hands, wizard: Locator, pages: number): Promise<void> {
-  for (let page = 0; page < pages; page += 1) await hands.press(button(wizard, '< Back'));
+export async function goBack(driver: UiDriver, wizard: Locator, pages: number): Promise<void> {
+  for (let page = 0; page < pages; page += 1) await driver.press(button(wizard, '< Back'));
 }
 
 /** Clicks Cancel and waits for the wizard to close. */
-export async function cancel(hands: Hands, wizard: Locator): Promise<void> {
-  await hands.press(button(wizard, 'Cancel'));
+export async function cancelWizard(driver: UiDriver, wizard: Locator): Promise<void> {
+  await driver.press(button(wizard, 'Cancel'));
   await wizard.waitFor({ state: 'hidden' });
 }

@@ -1,27 +1,27 @@
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
-import { inChapters } from '../../../src/app/screens/course/chapters.ts';
-import { compileWith, fileText } from '../../levels/support.ts';
+import { groupByChapter } from '../../../src/app/screens/course/chapters.ts';
+import { compileWithFile, readLevelFile } from '../../levels/support.ts';
 
 /** The course map has room for six rows of ten levels. */
 const PLAN = { rows: 6, places: 10 };
 
 describe('course chapters', () => {
   it('include every built-in level and fit on the course map', () => {
-    const chapters = inChapters(levelIndex);
+    const chapters = groupByChapter(levelIndex);
     expect(chapters.flatMap(({ levels }) => levels)).toHaveLength(levelIndex.length);
     expect(chapters.length).toBeLessThanOrEqual(PLAN.rows);
     for (const { id, levels } of chapters) expect(levels.length, id).toBeLessThanOrEqual(PLAN.places);
   });
 
   it.each(levelIndex)('$id declares its chapter', ({ id }) => {
-    expect(fileText('level', id)).toMatch(/^chapter: /m);
+    expect(readLevelFile('level', id)).toMatch(/^chapter: /m);
   });
 
   it('are optional in a level file, but must exist if specified', () => {
-    const text = fileText('level');
-    expect(compileWith('level', text.replace(/chapter: .*\n/, '')).errors).toEqual([]);
-    const wrong = compileWith('level', text.replace('chapter: foundation', 'chapter: fundation'));
+    const text = readLevelFile('level');
+    expect(compileWithFile('level', text.replace(/chapter: .*\n/, '')).errors).toEqual([]);
+    const wrong = compileWithFile('level', text.replace('chapter: foundation', 'chapter: fundation'));
     expect(wrong.errors).toMatchObject([
       {
         file: 'level.yaml',

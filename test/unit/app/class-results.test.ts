@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import { parseYaml } from '#authoring';
 import type { DeskOverview } from '#classroom';
-import { byNeed } from '#classroom';
-import { lessonOf } from '../../../src/app/instructor/lesson-file.ts';
-import { plannedIn } from '../../../src/app/instructor/level-of-lesson.ts';
+import { sortDesksByUrgency } from '#classroom';
+import { formatLessonFile } from '../../../src/app/instructor/lesson-file.ts';
+import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
-import { cellOf } from '../../../src/app/instructor/results.ts';
-import { levelOne } from '../../levels/support.ts';
+import { formatCsvCell } from '../../../src/app/instructor/results.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 
 it.each([
   ['=1+1', `"'=1+1"`],
@@ -15,7 +15,7 @@ it.each([
   ['-', `"'-"`],
   ['Anna "B"; C', '"Anna ""B""; C"'],
 ])('escapes the name %s so that a spreadsheet shows it as text', (name, cell) => {
-  expect(cellOf(name)).toBe(cell);
+  expect(formatCsvCell(name)).toBe(cell);
 });
 
 const row = {
@@ -54,7 +54,7 @@ it('sorts desks by how urgently they need help', () => {
     desk('hand', { isHandRaised: true }),
     desk('new', { row: null }),
   ];
-  expect(byNeed(desks, 2000).map(({ name }) => name)).toEqual([
+  expect(sortDesksByUrgency(desks, 2000).map(({ name }) => name)).toEqual([
     'hand',
     'worse outage',
     'outage',
@@ -70,7 +70,7 @@ it('exports instructor commands as a lesson that another class can import', asyn
     { n: 2, id: 'b', to: 'all', at: null, given: 125_000, say: 'Look: "there", {here}' },
     { n: 3, id: 'c', to: 'all', at: null, given: 126_000, pace: 'paused' },
   ] as const;
-  const read = await readLesson(new File([lessonOf(orders, 5000)], 'lesson.yaml'), levelOne());
+  const read = await readLesson(new File([formatLessonFile(orders, 5000)], 'lesson.yaml'), getFirstLevel());
   expect(read).toEqual({
     errors: [],
     warnings: [],
@@ -86,7 +86,7 @@ it.each([
   ['- { minute: 1, fault: powr, target: { kind: node, node: A } }', 1],
   ['- minute: 1\n say: [', 2],
 ])('reports the line number of the error in an invalid lesson: %j', async (text, line) => {
-  expect(await readLesson(new File([text], 'lesson.yaml'), levelOne())).toMatchObject({
+  expect(await readLesson(new File([text], 'lesson.yaml'), getFirstLevel())).toMatchObject({
     orders: [],
     errors: [{ line }],
   });
@@ -100,7 +100,9 @@ it('converts lesson faults to scheduled faults in a level file', () => {
     { minute: 1, say: 'Look' },
     { minute: 12.5, fault: 'power', target },
   ] as const;
-  const { faults } = parseYaml(plannedIn(level, steps), 'level.yaml').value as { readonly faults: unknown };
+  const { faults } = parseYaml(addLessonFaults(level, steps), 'level.yaml').value as {
+    readonly faults: unknown;
+  };
   expect(faults).toEqual([
     { id: 'first', kind: 'power', target: { kind: 'ownerOfEvs' }, delay: ['1m', '2m'] },
     { id: 'lesson-2', kind: 'power', target, delay: ['750s', '750s'] },

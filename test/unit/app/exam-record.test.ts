@@ -1,51 +1,61 @@
 import { describe, expect, it } from 'vitest';
-import { beginSitting, limitOf } from '#exam';
-import { afterTime, type ExamRecord, parseRecord, startAttempt } from '../../../src/app/exam/exam-record.ts';
-import { readStock } from '../../../src/cli/items/read-stock.ts';
+import { createExamAttempt, getTimeLimitMs } from '#exam';
+import {
+  advanceExamRecord,
+  type ExamRecord,
+  parseExamRecord,
+  startAttempt,
+} from '../../../src/app/exam/exam-record.ts';
+import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 
-const stock = readStock();
-const exam = stock.exams.find(({ id }) => id === 'clusters-in-brief') ?? expect.fail();
+const questionBank = readQuestionBank();
+const exam = questionBank.exams.find(({ id }) => id === 'clusters-in-brief') ?? expect.fail();
 const MINUTE = 60_000;
 
-const begun: ExamRecord = {
+const startedRecord: ExamRecord = {
   version: 1,
   begun: [0],
-  running: { sitting: beginSitting(exam, stock, 1), usedMs: 2 * MINUTE, seenAt: 0 },
+  running: { sitting: createExamAttempt(exam, questionBank, 1), usedMs: 2 * MINUTE, seenAt: 0 },
   past: [],
 };
 const answer = { act: 'answer', answer: ['x'] } as const;
 
 describe('stored exam record', () => {
   it('survives a JSON round trip, and is empty if the data is invalid', () => {
-    expect(parseRecord(JSON.parse(JSON.stringify(begun)))).toEqual(begun);
-    const nothing = { version: 1, begun: [], running: null, past: [] };
-    const broken = { ...begun, begun: 'x', past: [1], running: { ...begun.running, sitting: {} } };
-    for (const value of [undefined, 7, broken]) expect(parseRecord(value)).toEqual(nothing);
+    expect(parseExamRecord(JSON.parse(JSON.stringify(startedRecord)))).toEqual(startedRecord);
+    const emptyRecord = { version: 1, begun: [], running: null, past: [] };
+    const broken = {
+      ...startedRecord,
+      begun: 'x',
+      past: [1],
+      running: { ...startedRecord.running, sitting: {} },
+    };
+    for (const value of [undefined, 7, broken]) expect(parseExamRecord(value)).toEqual(emptyRecord);
   });
 
   it('never reduces the time used, even if another tab reports less', () => {
-    const { running } = afterTime(begun, exam, { usedMs: MINUTE, seenAt: 5 }, answer);
+    const { running } = advanceExamRecord(startedRecord, exam, { usedMs: MINUTE, seenAt: 5 }, answer);
     expect(running).toMatchObject({ usedMs: 2 * MINUTE, seenAt: 5 });
     expect(running?.sitting.tasks[0]).toMatchObject({ answer: ['x'], at: 2 * MINUTE });
   });
 
   it('finishes with the answers submitted before the time limit', () => {
-    const answered = afterTime(begun, exam, { usedMs: 19 * MINUTE, seenAt: 1 }, answer);
-    const late = afterTime(
+    const answered = advanceExamRecord(startedRecord, exam, { usedMs: 19 * MINUTE, seenAt: 1 }, answer);
+    const late = advanceExamRecord(
       answered,
       exam,
       { usedMs: 21 * MINUTE, seenAt: 2 },
       { act: 'answer', answer: ['y'] },
     );
-    expect(late.running?.sitting.finishedAt).toBe(limitOf(exam));
+    expect(late.running?.sitting.finishedAt).toBe(getTimeLimitMs(exam));
     expect(late.running?.sitting.tasks[0]).toMatchObject({ answer: ['x'] });
-    expect(afterTime(late, exam, { usedMs: 22 * MINUTE, seenAt: 3 }, null)).toBe(late);
+    expect(advanceExamRecord(late, exam, { usedMs: 22 * MINUTE, seenAt: 3 }, null)).toBe(late);
   });
 });
 
 describe('starting an attempt', () => {
-  const empty = parseRecord(null);
-  const attempt = { sitting: beginSitting(exam, stock, 2), bank: 'digest' };
+  const empty = parseExamRecord(null);
+  const attempt = { sitting: createExamAttempt(exam, questionBank, 2), bank: 'digest' };
 
   it('records the start time and resets the timer', () => {
     expect(startAttempt(empty, exam, attempt, 7)).toEqual({
@@ -56,7 +66,7 @@ describe('starting an attempt', () => {
   });
 
   it('does not replace an attempt in progress', () => {
-    expect(startAttempt(begun, exam, attempt, 7)).toBe(begun);
+    expect(startAttempt(startedRecord, exam, attempt, 7)).toBe(startedRecord);
   });
 
   it('enforces the attempt limit until the waiting period ends', () => {

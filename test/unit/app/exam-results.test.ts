@@ -1,11 +1,11 @@
 import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
-import type { CandidateRow, HeldNow, HeldOverview } from '#exam';
-import { byState, stateOf } from '#exam';
-import { examResultsOf } from '../../../src/app/instructor/exam/exam-results.ts';
+import type { CandidateRow, ExamSessionOverview, HostedExamStatus } from '#exam';
+import { getCandidateState, sortCandidatesByUrgency } from '#exam';
+import { formatExamResultsCsv } from '../../../src/app/instructor/exam/exam-results.ts';
 
 const CLOCK = 1_000_000;
-const now: HeldNow = {
+const now: HostedExamStatus = {
   clock: CLOCK,
   extraMinutes: 0,
   begunAt: 1,
@@ -18,7 +18,7 @@ const now: HeldNow = {
 const row = (
   name: string,
   change: Partial<CandidateRow> = {},
-  standing: Partial<HeldNow> = {},
+  status: Partial<HostedExamStatus> = {},
 ): CandidateRow => ({
   id: name,
   name,
@@ -29,7 +29,7 @@ const row = (
   points: null,
   isPassed: false,
   unverified: [],
-  now: { ...now, ...standing },
+  now: { ...now, ...status },
   ...change,
 });
 
@@ -44,8 +44,8 @@ it('lists candidates who need attention first, then active and finished candidat
     row('asked', { isAskedFor: true }),
     row('absent', {}, { begunAt: null, endsAt: null, isOver: true }),
   ];
-  const sorted = byState(rows, CLOCK);
-  expect(sorted.map((one) => stateOf(one, CLOCK))).toEqual(sorted.map(({ name }) => name));
+  const sorted = sortCandidatesByUrgency(rows, CLOCK);
+  expect(sorted.map((one) => getCandidateState(one, CLOCK))).toEqual(sorted.map(({ name }) => name));
   expect(sorted.map(({ name }) => name)).toEqual([
     'unverified',
     'asked',
@@ -61,7 +61,7 @@ it('lists candidates who need attention first, then active and finished candidat
 it('exports results as CSV and escapes names that look like formulas', () => {
   const candidates = [row('=Anna', { points: 946, isPassed: true }, { isOver: true }), row('Bert')];
   const t = ((key: string) => key.split('.').at(-1)) as unknown as TFunction<'class'>;
-  const text = examResultsOf({ candidates, clock: CLOCK } as unknown as HeldOverview, t);
+  const text = formatExamResultsCsv({ candidates, clock: CLOCK } as unknown as ExamSessionOverview, t);
   expect(text.trim().split('\r\n')).toEqual([
     '"name";"state";"done";"extra";"points";"isPassed"',
     `"'=Anna";"ended";"1 / 16";0;946;"yes"`,

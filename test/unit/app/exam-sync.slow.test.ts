@@ -1,10 +1,10 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createSession } from '#session';
-import { type HeldExam, openHeld } from '../../../src/app/hosted-exam/held-exam.ts';
-import { roomKey } from '../../../src/app/hosted-exam/held-record.ts';
+import { type HostedExamClient, openHostedExam } from '../../../src/app/hosted-exam/hosted-exam-client.ts';
+import { labRunStorageKey } from '../../../src/app/hosted-exam/hosted-exam-record.ts';
 import type { Services } from '../../../src/app/services/services.ts';
-import { memoryKeeper } from '../../../src/app/store/keeper.ts';
-import { levelCalled } from '../../levels/support.ts';
+import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';
 import { startTestServer } from '../../support/class/test-server.ts';
 
@@ -12,8 +12,8 @@ const POLL = { timeout: 30_000 };
 
 async function startExam() {
   const server = await startTestServer();
-  const { pin } = await server.trainer.makeSitting({ examId: 'exchange-clusters' });
-  const { token } = await server.trainer.ask<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+  const { pin } = await server.trainer.createExamSession({ examId: 'exchange-clusters' });
+  const { token } = await server.trainer.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
   await server.store.database.all('update exam_seats set seed = 7');
   const network = { isOnline: true };
   const realFetch = fetch;
@@ -24,9 +24,9 @@ async function startExam() {
     vi.unstubAllGlobals();
     await server.close();
   });
-  const keeper = memoryKeeper();
+  const store = createInMemoryStore();
   const open = async () => {
-    const opened = await openHeld({ keeper } as Services, pin, token, () => {});
+    const opened = await openHostedExam({ keeper: store } as Services, pin, token, () => {});
     const page = opened.ok ? opened.value : expect.fail();
     onTestFinished(() => page.close());
     return page;
@@ -34,9 +34,9 @@ async function startExam() {
   const exam = await open();
   await exam.begin();
   const solveLabs = async () => {
-    for (const [index, task] of (exam.sitting()?.tasks ?? []).entries()) {
+    for (const [index, task] of (exam.attempt()?.tasks ?? []).entries()) {
       if (task.kind !== 'room') continue;
-      const level = levelCalled(task.id);
+      const level = getBuiltInLevel(task.id);
       const save = play(createSession({ level, seed: task.seed }), solutionOf(level, task.seed)).save();
       const run = {
         version: 1,
@@ -47,18 +47,18 @@ async function startExam() {
         joined: [],
         updatedAt: 1,
       } as const;
-      await keeper.write(roomKey(pin, task.id), run);
-      exam.keepRun(run);
+      await store.write(labRunStorageKey(pin, task.id), run);
+      exam.queueRun(run);
       for (const act of [{ act: 'goTo', task: index }, { act: 'beginRoom' }, { act: 'endRoom' }] as const)
-        exam.act(act);
+        exam.dispatch(act);
     }
-    exam.act({ act: 'finish' });
-    await expect.poll(() => exam.sitting()?.finishedAt, POLL).not.toBeNull();
+    exam.dispatch({ act: 'finish' });
+    await expect.poll(() => exam.attempt()?.finishedAt, POLL).not.toBeNull();
   };
   return { server, network, exam, open, solveLabs };
 }
 
-async function labGrades(exam: HeldExam) {
+async function labGrades(exam: HostedExamClient) {
   const result = await exam.result();
   return result.ok ? Object.values(result.value.evidence.result.rooms) : result.error.code;
 }
@@ -81,7 +81,7 @@ it('finished labs are resent to a server that was restored from an earlier backu
   const { server, exam, solveLabs } = await startExam();
   await solveLabs();
   await expect.poll(() => exam.record.get().now.isOver, POLL).toBe(true);
-  await server.store.database.together(
+  await server.store.database.transaction(
     ['exam_acts', 'exam_runs'].map((table) => ({ text: `delete from ${table}`, values: [] })),
   );
   await expect.poll(() => labGrades(exam), POLL).toEqual([100, 100]);

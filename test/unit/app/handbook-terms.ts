@@ -3,7 +3,7 @@ import type { PageId } from '../../../src/app/handbook/pages.ts';
 type Terms = { readonly [Page in PageId]?: string };
 
 /** Technical terms, grouped by topic and then by the handbook page that explains them. */
-export const englishTerms: Readonly<Record<string, Terms>> = {
+export const englishSearchTerms: Readonly<Record<string, Terms>> = {
   'the glossary (G-20 to G-32)': {
     node: 'Node',
     resource: 'Resource',
@@ -97,7 +97,7 @@ export const englishTerms: Readonly<Record<string, Terms>> = {
 };
 
 /** German glossary terms and common English loanwords, keyed by handbook page. */
-export const germanTerms: Terms = {
+export const germanSearchTerms: Terms = {
   node: 'Knoten',
   resource: 'Ressource',
   group: 'Gruppe',

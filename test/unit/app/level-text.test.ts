@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
-import { levelTextOf } from '../../../src/app/game/level-text.ts';
+import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 
 describe('run-specific level text', () => {
@@ -9,7 +9,7 @@ describe('run-specific level text', () => {
   if (!level.ok) throw new Error('the level cannot be loaded');
   const session = createSession({ level: level.value, seed: 1 });
   const title = (language: string): string | undefined =>
-    levelTextOf(level.value, language, session.frame().world)?.objectives.node?.title;
+    getLocalizedLevelText(level.value, language, session.frame().world)?.objectives.node?.title;
 
   test('names the node that actually failed, not the one that the author expected', () => {
     expect(title('en')).toBe('Survive the failure of the active node');
@@ -18,11 +18,11 @@ describe('run-specific level text', () => {
     session.advanceTo(ms(minutes(160)));
     expect(title('en')).toBe('Survive the failure of NODE2');
     expect(title('de')).toBe('Serverausfall überstehen (NODE2)');
-    const hints = levelTextOf(level.value, 'en', session.frame().world)?.objectives.node?.hints;
+    const hints = getLocalizedLevelText(level.value, 'en', session.frame().world)?.objectives.node?.hints;
     expect(hints?.[1]).toBe('In Cluster Administrator on NODE1, watch EVS1 fail over.');
   });
 
   test('uses a generic description outside a run', () => {
-    expect(levelTextOf(level.value, 'en')?.objectives.node?.title).toMatch(/the active node$/);
+    expect(getLocalizedLevelText(level.value, 'en')?.objectives.node?.title).toMatch(/the active node$/);
   });
 });

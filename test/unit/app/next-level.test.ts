@@ -1,7 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
 import type { Medal } from '#domain';
-import { nextLevel } from '../../../src/app/progress/next-level.ts';
+import { recommendNextLevel } from '../../../src/app/progress/next-level.ts';
 import type { Progress } from '../../../src/app/progress/progress.ts';
 
 function progress(medals: Readonly<Record<string, Medal>>): Progress {
@@ -24,28 +24,28 @@ const levels = [
 
 describe('recommended level', () => {
   it('is the first level for a new trainee', () => {
-    expect(nextLevel(levels, progress({}))).toEqual({ id: 'a', why: { kind: 'first' } });
+    expect(recommendNextLevel(levels, progress({}))).toEqual({ id: 'a', why: { kind: 'first' } });
   });
 
   it('is the next level whose prerequisites are met, with the new skill that it teaches', () => {
     const why = { kind: 'ready', after: 'a', skill: 'backup' };
-    expect(nextLevel(levels, progress({ a: 'silver' }))).toEqual({ id: 'c', why });
-    expect(nextLevel(levels, progress({ a: 'silver', c: 'silver' }))?.id).toBe('d');
+    expect(recommendNextLevel(levels, progress({ a: 'silver' }))).toEqual({ id: 'c', why });
+    expect(recommendNextLevel(levels, progress({ a: 'silver', c: 'silver' }))?.id).toBe('d');
   });
 
   it('is a prerequisite if the trainee earned only bronze in it', () => {
     const why = { kind: 'firmer', before: 'c' };
-    expect(nextLevel(levels, progress({ a: 'bronze' }))).toEqual({ id: 'a', why });
+    expect(recommendNextLevel(levels, progress({ a: 'bronze' }))).toEqual({ id: 'a', why });
   });
 
   it('is never a prerequisite of a completed level', () => {
-    expect(nextLevel(levels, progress({ c: 'gold' }))?.id).toBe('d');
+    expect(recommendNextLevel(levels, progress({ c: 'gold' }))?.id).toBe('d');
   });
 
   it('is a level without gold once all are complete, or null if all have gold', () => {
     const all = { a: 'gold', b: 'gold', c: 'silver', d: 'gold' } as const;
-    expect(nextLevel(levels, progress(all))).toEqual({ id: 'c', why: { kind: 'medal' } });
-    expect(nextLevel(levels, progress({ ...all, c: 'gold' }))).toBeNull();
+    expect(recommendNextLevel(levels, progress(all))).toEqual({ id: 'c', why: { kind: 'medal' } });
+    expect(recommendNextLevel(levels, progress({ ...all, c: 'gold' }))).toBeNull();
   });
 
   it.each(levelIndex)('$id declares its skills and depends only on earlier levels', ({ id, course }) => {

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import type { DomainEvent } from '#domain';
 import { minutes, ms } from '#kernel';
-import { calling } from '../../../src/app/pager/calls.ts';
+import { listOutageCalls } from '../../../src/app/pager/calls.ts';
 
 const event = (type: DomainEvent['type'], minute: number) =>
   ({ type, at: minutes(minute), data: { evs: 'evs:one', users: 120 } }) as DomainEvent;
 const callsAt = (minute: number, events: readonly DomainEvent[], hasManager = false) =>
-  calling(events, ms(minutes(minute)), hasManager).map(({ turn }) => turn);
+  listOutageCalls(events, ms(minutes(minute)), hasManager).map(({ turn }) => turn);
 const outage = event('users.lost', 0);
 
 describe('calls about an outage', () => {

@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
-import { stepsOf } from '../../../src/app/instructor/lesson-file.ts';
-import { plannedIn } from '../../../src/app/instructor/level-of-lesson.ts';
+import { toLessonSteps } from '../../../src/app/instructor/lesson-file.ts';
+import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
-import { levelCalled } from '../../levels/support.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 
 const RUNNING = '06-somebody-elses-cluster';
 const read = (content: string | Uint8Array<ArrayBuffer>, level = RUNNING) =>
-  readLesson(new File([content], 'lesson.yaml'), levelCalled(level));
+  readLesson(new File([content], 'lesson.yaml'), getBuiltInLevel(level));
 const step = (fault: string, target: string) =>
   `- { minute: 1, fault: ${fault}, target: { kind: ${target} } }\n`;
 const power = { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } } as const;
@@ -24,7 +24,9 @@ describe('lesson steps', () => {
   });
 
   it('are exported for both parts of an instructor command', () => {
-    expect(stepsOf([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], 0)).toEqual([
+    expect(
+      toLessonSteps([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], 0),
+    ).toEqual([
       { minute: 0, say: 'Watch' },
       { minute: 0, fault: 'power', target: power.target },
     ]);
@@ -44,7 +46,7 @@ describe('lesson steps', () => {
       ...clean,
       orders: [{ do: { target } }],
     });
-    expect(plannedIn('id: x\n', [{ minute: 1, fault: 'replay', target }])).toContain('takes: 90000ms');
+    expect(addLessonFaults('id: x\n', [{ minute: 1, fault: 'replay', target }])).toContain('takes: 90000ms');
   });
 });
 
@@ -70,7 +72,7 @@ describe('lesson errors', () => {
   it('reject an oversized file without reading it', async () => {
     const file = new File([`- { minute: 1, say: a }\n#${'x'.repeat(600_000)}`], 'lesson.yaml');
     const reading = vi.spyOn(file, 'arrayBuffer');
-    expect((await readLesson(file, levelCalled(RUNNING))).errors).toMatchObject([{ code: 'file.large' }]);
+    expect((await readLesson(file, getBuiltInLevel(RUNNING))).errors).toMatchObject([{ code: 'file.large' }]);
     expect(reading).not.toHaveBeenCalled();
   });
 
@@ -97,7 +99,7 @@ describe('lesson targets', () => {
   });
 
   it('can be hardware that the trainee has yet to install', async () => {
-    const level = levelCalled('09-from-the-catalogue');
+    const level = getBuiltInLevel('09-from-the-catalogue');
     const [name] = level.reference.flatMap(({ command }) =>
       command.type === 'placeDevice' ? command.name : [],
     );
@@ -118,7 +120,7 @@ describe('lesson targets', () => {
         },
       ],
     }));
-    const level = { ...levelCalled(RUNNING), reference: [], twists: [{ draw: 1, from }] };
+    const level = { ...getBuiltInLevel(RUNNING), reference: [], twists: [{ draw: 1, from }] };
     const steps = [...names, 'Pink'].map((name) => step('power', `ownerOfGroup, group: ${name}`));
     expect(await readLesson(new File(steps, 'lesson.yaml'), level)).toMatchObject({
       errors: [],

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { askedIn, routeOfAsked } from '../../../src/app/practice/asked.ts';
-import { hrefOf, MAX_SEED, parseRoute, type Route, sameScreen } from '../../../src/app/routes/route.ts';
+import { parseQuestionPath, questionRoute } from '../../../src/app/practice/question-route.ts';
+import { hrefOf, isSameScreen, MAX_SEED, parseRoute, type Route } from '../../../src/app/routes/route.ts';
 
 const levels = ['01-first-cluster', '02-next'];
 
@@ -54,13 +54,13 @@ describe('routes', () => {
 
   it('restores a question and its answer from the URL', () => {
     const asked = { id: 'pairs', seed: 7, answer: ['a', '', 'c-1'], objective: '70-284.storage' };
-    const route = parseRoute(hrefOf(routeOfAsked(asked)), levels);
-    expect(route.screen === 'practice' && askedIn(route.path ?? [])).toEqual(asked);
-    expect(askedIn([])).toBeNull();
+    const route = parseRoute(hrefOf(questionRoute(asked)), levels);
+    expect(route.screen === 'practice' && parseQuestionPath(route.path ?? [])).toEqual(asked);
+    expect(parseQuestionPath([])).toBeNull();
     const fresh = { ...asked, seed: null, answer: [], objective: null };
-    expect(askedIn(['question', 'pairs'])).toEqual(fresh);
-    const unanswered = parseRoute(hrefOf(routeOfAsked(fresh)), levels);
-    expect(unanswered.screen === 'practice' && askedIn(unanswered.path ?? [])).toEqual(fresh);
+    expect(parseQuestionPath(['question', 'pairs'])).toEqual(fresh);
+    const unanswered = parseRoute(hrefOf(questionRoute(fresh)), levels);
+    expect(unanswered.screen === 'practice' && parseQuestionPath(unanswered.path ?? [])).toEqual(fresh);
   });
 
   it('opens the title screen if the URL has no hash', () => {
@@ -69,13 +69,13 @@ describe('routes', () => {
 
   it('preserves focus when only the seed changes', () => {
     const levelId = '01-first-cluster';
-    expect(sameScreen({ screen: 'play', levelId, seed: null }, { screen: 'play', levelId, seed: 7 })).toBe(
+    expect(isSameScreen({ screen: 'play', levelId, seed: null }, { screen: 'play', levelId, seed: 7 })).toBe(
       true,
     );
-    expect(sameScreen({ screen: 'play', levelId, seed: 7 }, { screen: 'debrief', levelId })).toBe(false);
+    expect(isSameScreen({ screen: 'play', levelId, seed: 7 }, { screen: 'debrief', levelId })).toBe(false);
     const desks = { screen: 'trainer', classId: 'c', view: 'desks' } as const;
-    expect(sameScreen(desks, { ...desks, view: 'projector' })).toBe(false);
-    expect(sameScreen({ screen: 'briefing', levelId }, { screen: 'briefing', levelId: '02-next' })).toBe(
+    expect(isSameScreen(desks, { ...desks, view: 'projector' })).toBe(false);
+    expect(isSameScreen({ screen: 'briefing', levelId }, { screen: 'briefing', levelId: '02-next' })).toBe(
       false,
     );
   });

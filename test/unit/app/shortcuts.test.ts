@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
-  actionOfKey,
   defaultShortcuts,
+  findShortcutAction,
   isShortcutKey,
   parseShortcuts,
   remapShortcut,
@@ -14,9 +14,9 @@ describe('single-key shortcuts', () => {
   });
 
   it('are case-insensitive', () => {
-    expect(actionOfKey(defaultShortcuts, 'W')).toBe('wiring');
-    expect(actionOfKey(defaultShortcuts, ' ')).toBe('pause');
-    expect(actionOfKey(defaultShortcuts, 'x')).toBeUndefined();
+    expect(findShortcutAction(defaultShortcuts, 'W')).toBe('wiring');
+    expect(findShortcutAction(defaultShortcuts, ' ')).toBe('pause');
+    expect(findShortcutAction(defaultShortcuts, 'x')).toBeUndefined();
   });
 
   it('swap keys if the new key is already assigned', () => {

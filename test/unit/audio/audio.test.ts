@@ -21,10 +21,10 @@ function setUp() {
     loads: 0,
   };
   const clock = { ms: 0 };
-  const kept: unknown[] = [];
+  const savedSettings: unknown[] = [];
   const audio = createAudio({
     onCaption: (key) => seen.captions.push(key),
-    onSettings: (settings) => kept.push(settings),
+    onSettings: (settings) => savedSettings.push(settings),
     settings: { volume: 0.3, muted: true },
     now: () => clock.ms,
     loadPlayer: async () => {
@@ -36,7 +36,7 @@ function setUp() {
       };
     },
   });
-  return { audio, seen, clock, kept };
+  return { audio, seen, clock, kept: savedSettings };
 }
 
 describe('audio', () => {
@@ -70,11 +70,11 @@ describe('audio', () => {
   });
 
   it('clamps the volume and saves the volume and mute settings', async () => {
-    const { audio, seen, kept } = setUp();
+    const { audio, seen, kept: savedSettings } = setUp();
     audio.setVolume(1.7);
     await audio.unlock();
     audio.setMuted(false);
-    expect(kept).toEqual([
+    expect(savedSettings).toEqual([
       { volume: 1, muted: true },
       { volume: 1, muted: false },
     ]);

@@ -2,12 +2,12 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { SOUNDS } from '../../../scripts/audio/sounds.ts';
 import { buildSprite } from '../../../scripts/audio/sprite.ts';
-import { SPRITE_PLACES } from '../../../src/audio/sprite-places.ts';
+import { SPRITE_RANGES } from '../../../src/audio/sprite-ranges.ts';
 
 const HEADER_BYTES = 44;
-const MOST_BYTES = 300_000;
+const MAX_BYTES = 300_000;
 const shipped = readFileSync('public/audio/sprite.wav');
-const made = buildSprite(SOUNDS);
+const generated = buildSprite(SOUNDS);
 
 function samplesOf(wav: Uint8Array): Int16Array {
   return new Int16Array(wav.buffer.slice(wav.byteOffset + HEADER_BYTES, wav.byteOffset + wav.byteLength));
@@ -15,28 +15,28 @@ function samplesOf(wav: Uint8Array): Int16Array {
 
 describe('sound sprite', () => {
   it('matches the generated audio and offset table', () => {
-    expect(SPRITE_PLACES).toEqual(made.places);
-    const ours = samplesOf(shipped);
-    const again = samplesOf(made.wav);
-    expect(ours.length).toBe(again.length);
+    expect(SPRITE_RANGES).toEqual(generated.places);
+    const shippedSamples = samplesOf(shipped);
+    const generatedSamples = samplesOf(generated.wav);
+    expect(shippedSamples.length).toBe(generatedSamples.length);
     // Math.sin and Math.exp can differ in the last bit across machines, so a sample can be off by one.
-    const furthest = ours.reduce(
-      (most, sample, index) => Math.max(most, Math.abs(sample - (again[index] ?? 0))),
+    const maxDifference = shippedSamples.reduce(
+      (max, sample, index) => Math.max(max, Math.abs(sample - (generatedSamples[index] ?? 0))),
       0,
     );
-    expect(furthest).toBeLessThanOrEqual(1);
+    expect(maxDifference).toBeLessThanOrEqual(1);
   });
 
   it('is within the size limit', () => {
-    expect(shipped.byteLength).toBeLessThan(MOST_BYTES);
+    expect(shipped.byteLength).toBeLessThan(MAX_BYTES);
   });
 
-  it.each(Object.entries(SPRITE_PLACES))(
+  it.each(Object.entries(SPRITE_RANGES))(
     '%s is audible, unclipped and silent at both ends',
     (_name, [startMs, lengthMs]) => {
       const samples = samplesOf(shipped);
       const part = samples.slice(Math.round(startMs * 22.05), Math.round((startMs + lengthMs) * 22.05));
-      const loudest = part.reduce((most, sample) => Math.max(most, Math.abs(sample)), 0);
+      const loudest = part.reduce((max, sample) => Math.max(max, Math.abs(sample)), 0);
       expect(loudest).toBeGreaterThan(8_000);
       expect(loudest).toBeLessThan(32_000);
       expect(Math.abs(part.at(0) ?? 0)).toBeLessThan(1_200);

@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import { compileLevelFiles } from '../../../src/authoring/compile-level-files.ts';
-import { builtInLevels, loadLevel } from '../../../src/cli/load-level.ts';
-import { filesOf } from './level-files.ts';
+import { listBuiltInLevelIds, loadLevel } from '../../../src/cli/load-level.ts';
+import { readLevelsSubfolder } from './level-files.ts';
 
-const presets = filesOf('presets', 'presets/');
+const presets = readLevelsSubfolder('presets', 'presets/');
 
 describe('compileLevelFiles', () => {
   it('produces the same level as loading the folder from the command line', () => {
-    for (const id of builtInLevels()) {
+    for (const id of listBuiltInLevelIds()) {
       const read = loadLevel(id);
       if (!read.ok) throw new Error(id);
-      expect(compileLevelFiles(new Map([...presets, ...filesOf(id)])), id).toEqual(read);
+      expect(compileLevelFiles(new Map([...presets, ...readLevelsSubfolder(id)])), id).toEqual(read);
     }
   });
 
   it('supports a level in a subfolder next to custom presets', () => {
-    const files = new Map([...presets, ...filesOf('02-two-of-everything', 'course/mine/')]);
+    const files = new Map([...presets, ...readLevelsSubfolder('02-two-of-everything', 'course/mine/')]);
     const own = new TextEncoder().encode('steps: [{ do: { type: nonsense } }]\n');
     expect(compileLevelFiles(files).ok).toBe(true);
     const broken = compileLevelFiles(new Map([...files, ['course/presets/msdtc.yaml', own]]));
@@ -25,9 +25,9 @@ describe('compileLevelFiles', () => {
   });
 
   it('reports the file and line of an error', () => {
-    const text = new TextDecoder().decode(filesOf('01-first-cluster').get('level.yaml'));
+    const text = new TextDecoder().decode(readLevelsSubfolder('01-first-cluster').get('level.yaml'));
     const level = new TextEncoder().encode(text.replace(/^mailUsers: .*/m, 'mailUsers: 1.000'));
-    const files = new Map([...filesOf('01-first-cluster', 'mine/'), ['mine/level.yaml', level]]);
+    const files = new Map([...readLevelsSubfolder('01-first-cluster', 'mine/'), ['mine/level.yaml', level]]);
     const compiled = compileLevelFiles(files);
     const line = text.split('\n').findIndex((one) => one.startsWith('mailUsers:')) + 1;
     expect(compiled.ok ? null : compiled.error[0]).toMatchObject({

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { compileLevelFiles, levelFilesIn, parseLevelFiles } from '#authoring';
+import { compileLevelFiles, createLevelFileReader, parseLevelFiles } from '#authoring';
 import { editYaml } from '../../../src/authoring/edit-yaml.ts';
-import { builtInLevels } from '../../../src/cli/load-level.ts';
-import { filesOfLevel } from './level-files.ts';
+import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { readLevelFilesWithPresets } from './level-files.ts';
 
 const sample = `# My level.
 id: 30-mine   # its folder
@@ -39,9 +39,9 @@ describe('editYaml', () => {
     expect(editYaml('', ['steps'], [])).toBe('steps: []\n');
   });
 
-  it.each(builtInLevels())('produces an identical level when every key in %s is rewritten', (id) => {
-    const files = new Map(filesOfLevel(id));
-    const { sources, texts } = parseLevelFiles(levelFilesIn(files, ''));
+  it.each(listBuiltInLevelIds())('produces an identical level when every key in %s is rewritten', (id) => {
+    const files = new Map(readLevelFilesWithPresets(id));
+    const { sources, texts } = parseLevelFiles(createLevelFileReader(files, ''));
     const values = {
       ...sources.text,
       level: sources.level,
@@ -56,6 +56,6 @@ describe('editYaml', () => {
     }
     const compiled = compileLevelFiles(files);
     expect(compiled.ok ? [] : compiled.error).toEqual([]);
-    expect(compiled).toEqual(compileLevelFiles(new Map(filesOfLevel(id))));
+    expect(compiled).toEqual(compileLevelFiles(new Map(readLevelFilesWithPresets(id))));
   });
 });

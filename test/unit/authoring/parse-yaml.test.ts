@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { describeLevelError } from '#content';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import { parseYaml } from '../../../src/authoring/parse-yaml.ts';
 
 const nbsp = '\u00a0';
 
 /** Pairs of YAML text and its expected value. */
-const read: readonly (readonly [string, unknown])[] = [
+const validInputs: readonly (readonly [string, unknown])[] = [
   ['a: 010', { a: 10 }],
   ['a: 0.125', { a: 0.125 }],
   ['a: 1.2500', { a: 1.25 }],
@@ -24,7 +24,7 @@ const read: readonly (readonly [string, unknown])[] = [
 ];
 
 /** Invalid or misleading YAML: the error's position and code, the input, and part of the message. */
-const refused: readonly (readonly [string, string, string])[] = [
+const invalidInputs: readonly (readonly [string, string, string])[] = [
   ['2:4 yaml.thousands', 'b: 1\na: 1.000', '1000'],
   ['1:4 yaml.thousands', 'a: 1.250', '1.2500'],
   ['1:13 yaml.comma', 'a: { users: 1,000 }', '1,000'],
@@ -50,28 +50,28 @@ const refused: readonly (readonly [string, string, string])[] = [
   ['1:1 file.large', 'a: x\n'.repeat(200_000), '512 kB'],
 ];
 
-function faultOf(text: string, kind: 'names' | 'prose'): readonly [string, string] {
+function firstErrorIn(text: string, kind: 'names' | 'prose'): readonly [string, string] {
   const [problem] = parseYaml(text, 'file.yaml', kind).problems;
   if (problem === undefined) return ['', ''];
-  const { message, remedy } = describeLevelError(problem, english);
+  const { message, remedy } = describeLevelError(problem, translateEnglish);
   return [`${problem.line}:${problem.column} ${problem.code}`, `${message} ${remedy}`];
 }
 
 describe('parseYaml', () => {
-  it.each(read)('parses %j as the author intended', (text, value) => {
+  it.each(validInputs)('parses %j as the author intended', (text, value) => {
     expect(parseYaml(text, 'file.yaml')).toMatchObject({ problems: [] });
     expect(parseYaml(text, 'file.yaml').value).toEqual(value);
   });
 
-  it.each(refused)('reports the position and cause of an error: %s', (place, text, words) => {
-    const [where, message] = faultOf(text, 'names');
+  it.each(invalidInputs)('reports the position and cause of an error: %s', (place, text, fragment) => {
+    const [where, message] = firstErrorIn(text, 'names');
     expect(where).toBe(place);
-    expect(message).toContain(words);
+    expect(message).toContain(fragment);
   });
 
   it('rejects a title that a # character would truncate', () => {
-    expect(faultOf('title: Power # and more', 'prose')[0]).toBe('1:14 yaml.comment');
-    expect(faultOf('title: Power  #2', 'prose')[0]).toBe('1:15 yaml.comment');
+    expect(firstErrorIn('title: Power # and more', 'prose')[0]).toBe('1:14 yaml.comment');
+    expect(firstErrorIn('title: Power  #2', 'prose')[0]).toBe('1:15 yaml.comment');
     expect(parseYaml('title: Power  # checked', '', 'prose').value).toEqual({ title: 'Power' });
   });
 
@@ -88,6 +88,6 @@ describe('parseYaml', () => {
       { length: 30 },
       (_, at) => `a${at + 1}: &a${at + 1} [*a${at}, *a${at}, *a${at}]`,
     );
-    expect(faultOf(['a0: &a0 [x]', ...folds].join('\n'), 'names')[0]).toMatch(/ yaml\.repeated$/);
+    expect(firstErrorIn(['a0: &a0 [x]', ...folds].join('\n'), 'names')[0]).toMatch(/ yaml\.repeated$/);
   });
 });

@@ -1,19 +1,19 @@
 import { expect, it } from 'vitest';
-import { proveLevel, solutionFrom } from '#authoring';
+import { recordSolutionSteps, validateLevel } from '#authoring';
 import type { Command } from '#domain';
-import type { ProvableLevel } from '#levels';
-import { compileSteps, LevelErrors } from '#levels';
+import type { LevelWithFaultyRuns } from '#levels';
+import { compileSteps, LevelErrorCollector } from '#levels';
 import { createSession, runScript, type Session } from '#session';
-import { levelCalled } from '../../levels/support.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 
 /** Plays the reference solution and submits every command as a trainee. */
-function playedByHand(level: ProvableLevel, seed: number): Session {
+function playAsTrainee(level: LevelWithFaultyRuns, seed: number): Session {
   const session = createSession({ level, seed });
-  const byHand: Session = {
+  const traineeSession: Session = {
     ...methodsOf(session),
     submit: (command: Command) => session.submit(command, 'trainee:1'),
   };
-  runScript(byHand, level.reference, level.setup.deadlineMs + 1);
+  runScript(traineeSession, level.reference, level.setup.deadlineMs + 1);
   return session;
 }
 
@@ -28,11 +28,11 @@ const methodsOf = (session: Session): Session => ({
 it.each(['02-two-of-everything', '05-a-log-that-lies', '18-back-from-the-floppy'])(
   "a solution recorded in %s wins on other seeds, regardless of the fault's target",
   (id) => {
-    const level = levelCalled(id);
-    const steps = solutionFrom(playedByHand(level, 7));
-    const errors = new LevelErrors(() => ({ file: '', line: 1, column: 1 }));
+    const level = getBuiltInLevel(id);
+    const steps = recordSolutionSteps(playAsTrainee(level, 7));
+    const errors = new LevelErrorCollector(() => ({ file: '', line: 1, column: 1 }));
     const reference = compileSteps([...steps], [], errors);
-    const { faults } = proveLevel({ ...level, reference, blunders: [] }, { seeds: 8, deepSeeds: 1 });
+    const { faults } = validateLevel({ ...level, reference, blunders: [] }, { seeds: 8, deepSeeds: 1 });
     expect(faults.filter(({ code }) => code !== 'noMedal')).toEqual([]);
   },
 );

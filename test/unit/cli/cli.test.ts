@@ -7,8 +7,8 @@ import { text as readAll } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
-import { runCli } from '../../../src/cli/run.ts';
-import { levelOne } from '../../levels/support.ts';
+import { runSimCli } from '../../../src/cli/run.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 
 let folder: string;
 beforeAll(() => {
@@ -16,10 +16,10 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-async function sim(...words: string[]) {
+async function sim(...args: string[]) {
   const out: string[] = [];
   const errors: string[] = [];
-  const code = await runCli(words, { line: (text) => out.push(text), error: (text) => errors.push(text) });
+  const code = await runSimCli(args, { line: (text) => out.push(text), error: (text) => errors.push(text) });
   return { code, out: out.join('\n'), errors: errors.join('\n') };
 }
 
@@ -120,8 +120,8 @@ describe('play', { timeout: 180_000 }, () => {
     [['play', '01-first-cluster', 'another'], "unexpected argument 'another'"],
     [['dance'], "unknown command 'dance'"],
     [[], 'play [options] [level]'],
-  ])('exits with 2 for %j', async (words, message) => {
-    const { code, out, errors } = await sim(...words);
+  ])('exits with 2 for %j', async (args, message) => {
+    const { code, out, errors } = await sim(...args);
     expect([code, out]).toEqual([2, '']);
     expect(errors).toContain(message);
   });
@@ -197,7 +197,7 @@ describe('levels', { timeout: 180_000 }, () => {
 
 describe('replay', () => {
   it('verifies a valid save and rejects a modified one', async () => {
-    const level = levelOne();
+    const level = getFirstLevel();
     const session = createSession({ level, seed: 8 });
     runScript(session, level.reference.slice(0, 16), 300_000);
     const save = session.save();

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { coverageOf } from '../../../src/cli/coverage/coverage.ts';
+import { computeFactCoverage } from '../../../src/cli/coverage/coverage.ts';
 import { coreFacts } from '../../../src/cli/coverage/fact-catalog.ts';
 import reasons from '../../../src/cli/coverage/reasons.json' with { type: 'json' };
-import { citationsIn } from '../../../src/cli/coverage/test-citations.ts';
-import { runCli } from '../../../src/cli/run.ts';
+import { findFactCitations } from '../../../src/cli/coverage/test-citations.ts';
+import { runSimCli } from '../../../src/cli/run.ts';
 
-async function sim(...words: readonly string[]) {
+async function sim(...args: readonly string[]) {
   const out: string[] = [];
   const errors: string[] = [];
-  const code = await runCli(['coverage', ...words], {
+  const code = await runSimCli(['coverage', ...args], {
     line: (text) => out.push(text),
     error: (text) => errors.push(text),
   });
   return { code, out: out.join('\n'), errors: errors.join('\n') };
 }
 
-describe('citationsIn', () => {
-  const ids = (source: string) => citationsIn(source).map(({ id, title }) => `${id} ${title}`);
+describe('findFactCitations', () => {
+  const ids = (source: string) => findFactCitations(source).map(({ id, title }) => `${id} ${title}`);
 
   it('attributes IDs in titles and comments to their tests', () => {
     const source = `
@@ -48,7 +48,7 @@ describe('coverage', async () => {
     proofs: string[];
     reason: string | null;
   }[];
-  const of = (id: string) => list.find((row) => row.id === id);
+  const findRow = (id: string) => list.find((row) => row.id === id);
 
   it('lists each core fact once, in catalog order', () => {
     expect(list.map(({ id }) => id)).toEqual(Object.keys(coreFacts));
@@ -71,9 +71,9 @@ describe('coverage', async () => {
   });
 
   it('finds citations in scenario names, cites fields and test titles', () => {
-    expect(of('N-7')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
-    expect(of('P-22')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
-    expect(of('R-57')?.proofs).toContain(
+    expect(findRow('N-7')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
+    expect(findRow('P-22')?.proofs).toContain('test/scenarios/nodes.yaml: N-7-paused-node-is-no-target');
+    expect(findRow('R-57')?.proofs).toContain(
       'test/unit/domain/cluster/policy.test.ts: allows only one Distributed Transaction Coordinator per cluster (R-57)',
     );
   });
@@ -81,7 +81,7 @@ describe('coverage', async () => {
   it('reports exemptions only for known facts that have no tests', () => {
     expect(Object.keys(coreFacts)).toEqual(expect.arrayContaining(Object.keys(reasons)));
     for (const { proofs, reason } of list) expect(proofs.length === 0 || reason === null).toBe(true);
-    expect(of('Q-26')).toMatchObject({ proofs: [], reason: expect.stringContaining('Windows 2000') });
+    expect(findRow('Q-26')).toMatchObject({ proofs: [], reason: expect.stringContaining('Windows 2000') });
   });
 
   it('exits with 0 only if every fact is tested or exempt, and lists any that are not', async () => {
@@ -93,7 +93,7 @@ describe('coverage', async () => {
   });
 
   it('distinguishes tested, exempt and missing facts', () => {
-    const rows = coverageOf(['a', 'b', 'c'], { a: 'why', b: 'why' }, new Map([['a', ['x']]]));
+    const rows = computeFactCoverage(['a', 'b', 'c'], { a: 'why', b: 'why' }, new Map([['a', ['x']]]));
     expect(rows).toEqual([
       { id: 'a', proofs: ['x'], reason: null },
       { id: 'b', proofs: [], reason: 'why' },

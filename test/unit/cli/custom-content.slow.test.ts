@@ -2,9 +2,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { compileLevelFiles, isLevelFile } from '#authoring';
-import { examSource } from '../../../src/cli/items/exam-source.ts';
-import { runCli } from '../../../src/cli/run.ts';
-import { dataFolder } from './data-folder.ts';
+import { createExamSource } from '../../../src/cli/questions/exam-source.ts';
+import { runSimCli } from '../../../src/cli/run.ts';
+import { createTempDataFolder } from './data-folder.ts';
 
 const objective = 'ours.accounts';
 const question = { ...parse(readFileSync('items/accounts.yaml', 'utf8')).items[0], id: 'ours', objective };
@@ -37,14 +37,14 @@ const uppercaseLevel = readdirSync(LEVEL).map((name) => {
 });
 
 it('finds exams, objectives, questions and levels in any letter case and as .yml', () => {
-  const { folder, output, errors } = dataFolder({
+  const { folder, output, errors } = createTempDataFolder({
     'Exams/Objectives.yml': objectives,
     'Exams/Ours.YAML': exam('ours'),
     'Exams/._Ours.yaml': '\0\x05',
     'ITEMS/ours.YML': questions,
     ...Object.fromEntries(uppercaseLevel),
   });
-  const { exams, items, rooms } = examSource(folder, () => null, output).stockOf('ours');
+  const { exams, items, rooms } = createExamSource(folder, () => null, output).getQuestionBank('ours');
   expect([exams[0]?.id, items.at(-1)?.id, rooms.at(-1)?.level, errors()]).toEqual([
     'ours',
     'ours',
@@ -59,17 +59,17 @@ it('imports a level with uppercase .yml file names', () => {
 });
 
 it('offers a valid exam next to a broken exam and a broken level', () => {
-  const { folder, output, errors } = dataFolder({
+  const { folder, output, errors } = createTempDataFolder({
     ...valid,
     'exams/mine.yaml': 'id: mine',
     'levels/90-x/level.yaml': 'id: 90-x\ncourse:',
   });
-  expect(examSource(folder, () => null, output).exams()[0]?.id).toBe('ours');
+  expect(createExamSource(folder, () => null, output).exams()[0]?.id).toBe('ours');
   expect(errors()).toContain('mine.yaml:1:1:');
 });
 
 it('exits with 2 and reports every broken or ignored file', async () => {
-  const { folder, output, errors } = dataFolder({
+  const { folder, output, errors } = createTempDataFolder({
     ...valid,
     'exams/mine.yaml': 'id: mine\nminutes: sixty',
     'exams/blank.yaml': exam('blank', 0),
@@ -79,7 +79,7 @@ it('exits with 2 and reports every broken or ignored file', async () => {
     'items/second.yaml': questions,
     'levels/90-x/level.yaml': 'id: 90-x\n\tcourse: 1',
   });
-  expect(await runCli(['items', '--data', folder], output)).toBe(2);
+  expect(await runSimCli(['items', '--data', folder], output)).toBe(2);
   for (const message of [
     /mine\.yaml:2:1: minutes: .*"sixty"/,
     /blank\.yaml:1:\d+: tasks\[0\]\.items/,
@@ -93,7 +93,7 @@ it('exits with 2 and reports every broken or ignored file', async () => {
 });
 
 it('exits with 2 for a missing file or data folder', async () => {
-  const { folder, output } = dataFolder({});
-  expect(await runCli(['items', `${folder}/missing.yaml`], output)).toBe(2);
-  expect(await runCli(['items', '--data', `${folder}/missing`], output)).toBe(2);
+  const { folder, output } = createTempDataFolder({});
+  expect(await runSimCli(['items', `${folder}/missing.yaml`], output)).toBe(2);
+  expect(await runSimCli(['items', '--data', `${folder}/missing`], output)).toBe(2);
 });

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
 /** Creates a data folder that is deleted after the test, and an output stream that records errors. */
-export function dataFolder(files: Readonly<Record<string, string | Uint8Array>>) {
+export function createTempDataFolder(files: Readonly<Record<string, string | Uint8Array>>) {
   const folder = mkdtempSync(join(tmpdir(), 'data-folder-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   for (const [name, content] of Object.entries(files)) {

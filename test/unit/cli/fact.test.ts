@@ -3,14 +3,14 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { allFacts, CONFIDENCE_LABELS, SUBJECTS } from '../../../src/cli/coverage/fact-catalog.ts';
+import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS } from '../../../src/cli/coverage/fact-catalog.ts';
 import { publicSources } from '../../../src/cli/coverage/public-sources.ts';
-import { runCli } from '../../../src/cli/run.ts';
+import { runSimCli } from '../../../src/cli/run.ts';
 
-async function fact(...words: readonly string[]) {
+async function fact(...args: readonly string[]) {
   const out: string[] = [];
   const errors: string[] = [];
-  const code = await runCli(['fact', ...words], {
+  const code = await runSimCli(['fact', ...args], {
     line: (text) => out.push(text),
     error: (text) => errors.push(text),
   });
@@ -51,7 +51,7 @@ describe('fact catalog', () => {
 
   it('names a subject for every prefix', () => {
     const prefixes = new Set(Object.keys(allFacts).map((id) => id.split('-')[0]));
-    expect([...prefixes].toSorted()).toEqual(Object.keys(SUBJECTS).toSorted());
+    expect([...prefixes].toSorted()).toEqual(Object.keys(FACT_SUBJECTS).toSorted());
   });
 
   it.each([

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { readLtiFile } from '../../../src/cli/lti-file.ts';
-import { dataFolder } from './data-folder.ts';
+import { createTempDataFolder } from './data-folder.ts';
 
 const url = 'https://lms.test/';
 const platform = { issuer: url, clientId: 'room', deployments: ['1'], login: url, token: url, keys: url };
@@ -8,7 +8,7 @@ const settings = { address: 'https://room.test/', platforms: [platform] };
 const json = JSON.stringify(settings, null, '\t');
 
 function read(content: string | Uint8Array, name = 'lti.json') {
-  const { folder, output, errors } = dataFolder({ [name]: content });
+  const { folder, output, errors } = createTempDataFolder({ [name]: content });
   return { ...readLtiFile(folder, output), printed: errors() };
 }
 

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { objectiveTable } from '../../../src/cli/items/objective-table.ts';
 import { levelsRoot } from '../../../src/cli/load-level.ts';
-import { runCli } from '../../../src/cli/run.ts';
+import { formatObjectiveTable } from '../../../src/cli/questions/objective-table.ts';
+import { runSimCli } from '../../../src/cli/run.ts';
 
 it('counts content per exam objective and does not count coached levels as labs', () => {
   const objectives = ['70-223.prepare-hardware', 'ours'].map((id) => ({
@@ -12,7 +12,7 @@ it('counts content per exam objective and does not count coached levels as labs'
     text: {},
   }));
   const levels = [join(levelsRoot, '01-first-cluster'), join(levelsRoot, '00-first-five-minutes')];
-  expect(objectiveTable(objectives, [{ objective: 'ours' }], levels)).toEqual([
+  expect(formatObjectiveTable(objectives, [{ objective: 'ours' }], levels)).toEqual([
     'objective                   levels       labs  questions',
     '70-223.prepare-hardware          2          1          0',
     'ours                             0          0          1',
@@ -22,10 +22,10 @@ it('counts content per exam objective and does not count coached levels as labs'
 });
 
 it('filters test scenarios by the exam objective that their file declares', async () => {
-  const run = async (...words: readonly string[]) => {
+  const run = async (...args: readonly string[]) => {
     const lines: string[] = [];
     const line = (text: string) => lines.push(text);
-    return `${await runCli(['scenario', ...words], { line, error: line })} ${lines.join('\n')}`;
+    return `${await runSimCli(['scenario', ...args], { line, error: line })} ${lines.join('\n')}`;
   };
   const [disks, nodes] = ['test/scenarios/maintenance-mode.yaml', 'test/scenarios/nodes.yaml'];
   expect(await run(disks, nodes, '--objective', '70-284.storage')).toBe(await run(disks));

@@ -1,42 +1,44 @@
 import { describe, expect, it } from 'vitest';
 import {
-  analysisKey,
-  commandKey,
+  analysisMessageKey,
+  commandNameKey,
+  createPagerCard,
   describeEvent,
   describeReason,
   describeWindowsEvent,
-  pagerCard,
-  reasonKey,
+  reasonMessageKey,
 } from '#content';
 import { analysisCodes, type CommandType, commandSpecs, reasonCodes } from '#domain';
 import type { Translate } from '#i18n';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import { hours } from '#kernel';
 import { deviceModels } from '#levels';
 import { createSession, runScript } from '#session';
-import { portWords } from '../../../src/content/port-words.ts';
-import { routines } from '../../../src/domain/records/routine-events.ts';
-import { windowsCatalogue } from '../../../src/domain/records/windows-catalogue.ts';
+import { formatPortLabel } from '../../../src/content/port-label.ts';
+import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
+import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import enEvents from '../../../src/i18n/locales/en/events.json' with { type: 'json' };
-import { levelOne } from '../../levels/support.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 
 /** English, but a missing text fails the test. */
 const strict: Translate = (key, params) => {
-  const text = english(key, params);
+  const text = translateEnglish(key, params);
   expect(text, key).not.toBe(key);
   return text;
 };
 
 describe('texts', { timeout: 180_000 }, () => {
   it('exist for every reason, finding and command', () => {
-    for (const code of reasonCodes) strict(reasonKey(code), {});
-    for (const code of analysisCodes) strict(analysisKey(code), {});
-    for (const type of Object.keys(commandSpecs)) strict(commandKey(type as CommandType), {});
+    for (const code of reasonCodes) strict(reasonMessageKey(code), {});
+    for (const code of analysisCodes) strict(analysisMessageKey(code), {});
+    for (const type of Object.keys(commandSpecs)) strict(commandNameKey(type as CommandType), {});
   });
 
   it('exist for every event of the Windows catalogue, and for no other', () => {
     const ids = new Set(
-      [...Object.values(windowsCatalogue).flat(), ...routines].map(({ eventId }) => eventId),
+      [...Object.values(windowsEventCatalog).flat(), ...routineEventDefinitions].map(
+        ({ eventId }) => eventId,
+      ),
     );
     for (const eventId of ids)
       expect(describeWindowsEvent({ eventId, params: {} }, strict), String(eventId)).not.toBeNull();
@@ -45,13 +47,13 @@ describe('texts', { timeout: 180_000 }, () => {
   });
 
   it('fill every placeholder of every event of a whole run', () => {
-    const level = levelOne();
+    const level = getFirstLevel();
     const session = createSession({ level, seed: 1 });
     runScript(session, level.reference, hours(8));
     let cards = 0;
     for (const event of session.frame().world.events) {
       expect(describeEvent(event, strict), event.type).not.toContain('{{');
-      const card = pagerCard(event, strict);
+      const card = createPagerCard(event, strict);
       if (card !== null) {
         cards += 1;
         expect(card.title + card.body, event.type).not.toContain('{{');
@@ -61,7 +63,7 @@ describe('texts', { timeout: 180_000 }, () => {
   });
 
   it('name a socket as people do, and leave alone what is none', () => {
-    const words = (hit: string) => portWords(hit, strict);
+    const words = (hit: string) => formatPortLabel(hit, strict);
     expect(words('NODE1/psu1')).toBe('power supply 1 of NODE1');
     expect(words('PDU-A/out2')).toBe('outlet 2 of PDU-A');
     expect(words('LAN-SW1/16')).toBe('port 16 of LAN-SW1');
@@ -73,13 +75,13 @@ describe('texts', { timeout: 180_000 }, () => {
 
   it('name every socket of every model', () => {
     for (const { ports } of Object.values(deviceModels))
-      for (const { name } of ports) expect(portWords(`X/${name}`, strict)).not.toContain('/');
+      for (const { name } of ports) expect(formatPortLabel(`X/${name}`, strict)).not.toContain('/');
   });
 
   it('say in words what was refused and why', () => {
     const reason = { reason: 'port.occupied', params: { port: 'NODE1/nic1' } } as const;
-    expect(describeReason(reason, english)).toBe('A cable is already connected to NIC1 of NODE1.');
+    expect(describeReason(reason, translateEnglish)).toBe('A cable is already connected to NIC1 of NODE1.');
     const missing = { reason: 'parameter.missing', params: { parameter: 'mask' } } as const;
-    expect(describeReason(missing, english)).toBe('Specify the subnet mask.');
+    expect(describeReason(missing, translateEnglish)).toBe('Specify the subnet mask.');
   });
 });

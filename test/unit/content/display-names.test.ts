@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { describeCommand, describeEvent, describeReason } from '#content';
 import type { Command, DomainEvent } from '#domain';
-import { initI18n, loadTexts, translate } from '#i18n';
+import { initI18n, loadTranslations, translate } from '#i18n';
 import { faultKinds } from '#levels';
 import de from '../../../src/i18n/locales/de/events.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/events.json' with { type: 'json' };
@@ -14,7 +14,7 @@ describe.each([
 ] as const)('display names (%s)', (language, messages) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTexts('game');
+    await loadTranslations('game');
   });
 
   const expectSubject = (command: Command, subject: string) => {

@@ -1,27 +1,29 @@
 import { describe, expect, it } from 'vitest';
-import { eventMeaning, referencedEvents, referenceIdOf } from '#content';
-import { english } from '#i18n/english';
-import { routines } from '../../../src/domain/records/routine-events.ts';
-import { windowsCatalogue } from '../../../src/domain/records/windows-catalogue.ts';
+import { explainWindowsEvent, findEventReferenceId, listReferencedEvents } from '#content';
+import { translateEnglish } from '#i18n/english';
+import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
+import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import en from '../../../src/i18n/locales/en/event-reference.json' with { type: 'json' };
 
-const entries = [...Object.values(windowsCatalogue).flat(), ...routines];
+const entries = [...Object.values(windowsEventCatalog).flat(), ...routineEventDefinitions];
 
 describe('the event reference', () => {
   it('explains every event of the catalogue, and no other', () => {
     for (const { source, eventId } of entries)
-      expect(eventMeaning(source, eventId, english), `${source} ${eventId}`).not.toMatch(
+      expect(explainWindowsEvent(source, eventId, translateEnglish), `${source} ${eventId}`).not.toMatch(
         /^$|event-reference/,
       );
     const keys = new Set(entries.map(({ source, eventId }) => `${source} ${eventId}`));
     expect(Object.keys(en.meaning).sort()).toEqual([...keys].sort());
-    expect(eventMeaning('ClusSvc', 9999, english)).toBe('');
+    expect(explainWindowsEvent('ClusSvc', 9999, translateEnglish)).toBe('');
   });
 
   it('finds the entry of an event and the events of an entry', () => {
-    expect(referenceIdOf('ClusSvc', 1135)).toBe('V-38');
-    expect(referenceIdOf('EventLog', 6005)).toBeNull();
-    expect(referenceIdOf('ClusSvc', 9999)).toBeNull();
-    expect(referencedEvents('V-46').map(({ eventId }) => eventId)).toEqual([1200, 1201, 1203, 1204, 1205]);
+    expect(findEventReferenceId('ClusSvc', 1135)).toBe('V-38');
+    expect(findEventReferenceId('EventLog', 6005)).toBeNull();
+    expect(findEventReferenceId('ClusSvc', 9999)).toBeNull();
+    expect(listReferencedEvents('V-46').map(({ eventId }) => eventId)).toEqual([
+      1200, 1201, 1203, 1204, 1205,
+    ]);
   });
 });

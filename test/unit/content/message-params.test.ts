@@ -1,21 +1,21 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
+  createPagerCard,
   describeCommand,
   describeEvent,
   describeLevelError,
-  eventParams,
   faultEndParams,
-  pagerCard,
+  localizeEventParams,
 } from '#content';
 import { type DomainEvent, reasonCodes } from '#domain';
-import { initI18n, loadTexts, translate } from '#i18n';
+import { initI18n, loadTranslations, translate } from '#i18n';
 import { createSession } from '#session';
-import { reportLines, sparedLines } from '../../../src/cli/report-text.ts';
-import { levelOne } from '../../levels/support.ts';
+import { formatCounterfactualLines, formatReportLines } from '../../../src/cli/report-text.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 
 const event = (type: string, data: object) => ({ type, data }) as DomainEvent;
 const failure = (reason: string) =>
-  eventParams(event('job.failed', { jobKind: 'addNode', node: 'A', reason }), translate).reason;
+  localizeEventParams(event('job.failed', { jobKind: 'addNode', node: 'A', reason }), translate).reason;
 
 describe.each([
   ['en', 'Manual', 'drive S'],
@@ -23,7 +23,7 @@ describe.each([
 ] as const)('message parameters (%s)', (language, manual, drive) => {
   beforeAll(async () => {
     await initI18n(language);
-    await loadTexts('game');
+    await loadTranslations('game');
   });
 
   it('translates the startup type', () => {
@@ -44,8 +44,10 @@ describe.each([
     const events = ['fault.struck', 'technician.called', 'technician.mended', 'technician.foundNothing'].map(
       (type) => event(type, { ...data, faultKind }),
     );
-    for (const each of events) expect(eventParams(each, translate).hit).toBe(hit);
-    expect(eventParams(event('fault.healed', { ...data, fault: faultKind }), translate).hit).toBe(hit);
+    for (const each of events) expect(localizeEventParams(each, translate).hit).toBe(hit);
+    expect(localizeEventParams(event('fault.healed', { ...data, fault: faultKind }), translate).hit).toBe(
+      hit,
+    );
     for (const type of ['fault.healed', 'fault.passed'])
       expect(faultEndParams(event(type, data), events, translate)).toEqual({ hit });
   });
@@ -66,7 +68,7 @@ describe.each([
     'words %s correctly for a count of one',
     (type) => {
       const single = event(type, { evs: 'MAIL', users: 1, mailboxes: 1, minutes: 1 });
-      const card = pagerCard(single, translate);
+      const card = createPagerCard(single, translate);
       const text = [describeEvent(single, translate), card?.title, card?.body].join('\n');
       expect(text).toContain('1');
       expect(text).not.toMatch(/\{\{|1 (users|mailboxes|minutes|Benutzer|Postfächer|Minuten)/);
@@ -95,14 +97,16 @@ describe('the command-line report', () => {
       without: 20,
     } as const;
     const off = { ...paused, weakness: 'nodeOff', subject: 'B' } as const;
-    expect(sparedLines([paused, { ...paused, weakness: 'all', parts: [paused, off] }]).slice(1)).toEqual([
+    expect(
+      formatCounterfactualLines([paused, { ...paused, weakness: 'all', parts: [paused, off] }]).slice(1),
+    ).toEqual([
       '  0:00:00      20  A was paused',
       '  0:00:00      20  Combined: A was paused; B was powered off',
     ]);
   });
 
   it('shows the SLA tier', () => {
-    const report = createSession({ level: levelOne(), seed: 1 }).report();
-    expect(reportLines(report).join('\n')).toContain('(SLA tier: 0)');
+    const report = createSession({ level: getFirstLevel(), seed: 1 }).report();
+    expect(formatReportLines(report).join('\n')).toContain('(SLA tier: 0)');
   });
 });

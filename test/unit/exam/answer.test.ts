@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
-import { asAsked, asMeant, isRightAnswer, isWholeAnswer, type PracticeItem } from '#exam';
+import { type ExamQuestion, isCompleteAnswer, isCorrectAnswer, maskQuestion, unmaskAnswer } from '#exam';
 import { shuffled } from '#kernel';
-import { readStock } from '../../../src/cli/items/read-stock.ts';
+import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 
-const item: PracticeItem = {
+const item: ExamQuestion = {
   id: 'q',
   kind: 'single',
   objective: 'o',
@@ -17,7 +17,7 @@ const item: PracticeItem = {
 
 it('an answer is correct only if it contains exactly the correct options', () => {
   const answers = [['b'], ['a'], [], ['a', 'b']];
-  expect(answers.map((answer) => isRightAnswer(item, answer))).toEqual([true, false, false, false]);
+  expect(answers.map((answer) => isCorrectAnswer(item, answer))).toEqual([true, false, false, false]);
 });
 
 it('sequence and matching questions require every option in the correct position', () => {
@@ -28,7 +28,7 @@ it('sequence and matching questions require every option in the correct position
       ['a', 'b'],
       ['a', '', 'c'],
     ];
-    expect(answers.map((answer) => isRightAnswer({ ...item, kind }, answer))).toEqual([
+    expect(answers.map((answer) => isCorrectAnswer({ ...item, kind }, answer))).toEqual([
       true,
       false,
       false,
@@ -39,11 +39,11 @@ it('sequence and matching questions require every option in the correct position
 
 it('an answer is complete when every required selection is made', () => {
   const answers = [[], ['a'], ['a', '', 'c'], ['c', 'b', 'a']];
-  const wholeOf = (kind: PracticeItem['kind']) =>
-    answers.map((answer) => isWholeAnswer({ ...item, kind }, answer));
-  expect(wholeOf('single').slice(0, 2)).toEqual([false, true]);
+  const completenessOf = (kind: ExamQuestion['kind']) =>
+    answers.map((answer) => isCompleteAnswer({ ...item, kind }, answer));
+  expect(completenessOf('single').slice(0, 2)).toEqual([false, true]);
   for (const kind of ['sequence', 'match'] as const)
-    expect(wholeOf(kind)).toEqual([false, false, false, true]);
+    expect(completenessOf(kind)).toEqual([false, false, false, true]);
 });
 
 it('shuffling is deterministic for a seed and name, and varies between seeds', () => {
@@ -55,15 +55,19 @@ it('shuffling is deterministic for a seed and name, and varies between seeds', (
 });
 
 it('a hosted exam question keeps its screen and case study but omits the answer key', () => {
-  const { items } = readStock();
+  const { items } = readQuestionBank();
   const area = items.find(({ kind }) => kind === 'hotArea') ?? expect.fail();
-  const told = items.find(({ study }) => study !== undefined) ?? expect.fail();
-  const asked = asAsked(area, 't1', 7);
-  expect(asked.screen).toEqual(area.screen);
-  expect(asked.options.map(({ at }) => at).toSorted()).toEqual(area.options.map(({ at }) => at).toSorted());
-  expect(asked.options.some(({ isRight }) => isRight)).toBe(false);
+  const caseStudyQuestion = items.find(({ study }) => study !== undefined) ?? expect.fail();
+  const presented = maskQuestion(area, 't1', 7);
+  expect(presented.screen).toEqual(area.screen);
+  expect(presented.options.map(({ at }) => at).toSorted()).toEqual(
+    area.options.map(({ at }) => at).toSorted(),
+  );
+  expect(presented.options.some(({ isRight }) => isRight)).toBe(false);
   const right = area.options.find(({ isRight }) => isRight) ?? expect.fail();
-  const pressed = asked.options.find(({ at }) => at === right.at) ?? expect.fail();
-  expect(asMeant(area, [pressed.id], 7)).toEqual([right.id]);
-  expect(asAsked(told, 't2', 7).text['de']?.story).toEqual(told.text['de']?.story);
+  const pressed = presented.options.find(({ at }) => at === right.at) ?? expect.fail();
+  expect(unmaskAnswer(area, [pressed.id], 7)).toEqual([right.id]);
+  expect(maskQuestion(caseStudyQuestion, 't2', 7).text['de']?.story).toEqual(
+    caseStudyQuestion.text['de']?.story,
+  );
 });

@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { attemptsLeft, notLater, usedOnReturn } from '#exam';
+import { attemptsLeft, clampStartTimes, getElapsedOnResume } from '#exam';
 
 const HOUR = 3_600_000;
 
 describe('time used when a candidate returns', () => {
-  const kept = { usedMs: 5000, seenAt: 100_000 };
+  const stored = { usedMs: 5000, seenAt: 100_000 };
 
   it('includes the time away unless saveAndReturn is set', () => {
-    expect(usedOnReturn(kept, 130_000, { saveAndReturn: false })).toBe(35_000);
-    expect(usedOnReturn(kept, 130_000, { saveAndReturn: true })).toBe(5000);
+    expect(getElapsedOnResume(stored, 130_000, { saveAndReturn: false })).toBe(35_000);
+    expect(getElapsedOnResume(stored, 130_000, { saveAndReturn: true })).toBe(5000);
   });
 
   it('does not decrease if the clock was set back', () => {
-    expect(usedOnReturn(kept, 0, { saveAndReturn: false })).toBe(5000);
+    expect(getElapsedOnResume(stored, 0, { saveAndReturn: false })).toBe(5000);
   });
 });
 
@@ -28,7 +28,7 @@ describe('attempts', () => {
 
   it('with future timestamps expire one day after the clock is corrected', () => {
     const year = 365 * 24 * HOUR;
-    const begun = notLater([year, year + HOUR], HOUR);
-    expect(attemptsLeft(exam, begun, HOUR).againAt).toBe(25 * HOUR);
+    const startTimes = clampStartTimes([year, year + HOUR], HOUR);
+    expect(attemptsLeft(exam, startTimes, HOUR).againAt).toBe(25 * HOUR);
   });
 });

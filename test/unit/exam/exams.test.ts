@@ -2,18 +2,18 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import type { ExamRoom, PracticeItem } from '#exam';
+import type { ExamLab, ExamQuestion } from '#exam';
 import { examObjectives } from '#levels';
-import { readExam } from '../../../src/cli/items/read-exams.ts';
-import { readStock } from '../../../src/cli/items/read-stock.ts';
+import { readExam } from '../../../src/cli/questions/read-exams.ts';
+import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 
-const stock = readStock();
-const isOfStorage = ({ objective }: PracticeItem) => objective === '70-284.storage';
-const hasStorage = ({ objectives }: ExamRoom) => objectives.includes('70-284.storage');
+const questionBank = readQuestionBank();
+const isStorageQuestion = ({ objective }: ExamQuestion) => objective === '70-284.storage';
+const hasStorage = ({ objectives }: ExamLab) => objectives.includes('70-284.storage');
 const folder = mkdtempSync(join(tmpdir(), 'exams-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const written = `id: trial
+const examYaml = `id: trial
 minutes: 60
 pass: 0.65
 attempts: { count: 2, waitHours: 24 }
@@ -25,10 +25,10 @@ text:
 `;
 
 /** Replaces text in the exam file and returns the line, code and limit of each resulting error. */
-function faultsWith(find: string, replace: string): readonly string[] {
-  expect(written).toContain(find);
-  writeFileSync(join(folder, 'trial.yaml'), written.replace(find, replace));
-  const read = readExam(join(folder, 'trial.yaml'), stock);
+function errorsAfterReplacing(find: string, replace: string): readonly string[] {
+  expect(examYaml).toContain(find);
+  writeFileSync(join(folder, 'trial.yaml'), examYaml.replace(find, replace));
+  const read = readExam(join(folder, 'trial.yaml'), questionBank);
   return read.ok
     ? []
     : read.error.map(({ line, code, params }) => `${line} ${code} ${params['limit'] ?? ''}`);
@@ -36,23 +36,23 @@ function faultsWith(find: string, replace: string): readonly string[] {
 
 describe('exam file', () => {
   it('is accepted if it is valid', () => {
-    expect(faultsWith('A trial', 'Our trial')).toEqual([]);
+    expect(errorsAfterReplacing('A trial', 'Our trial')).toEqual([]);
   });
 
   it.each([
     ['minutes: 60', 'minuts: 60', '2 key.unknownMeant '],
     ['id: trial', 'id: other', '1 name.folder '],
     ['70-284.storage', '70-284.storrage', '7 name.unknown '],
-    ['items: 4', 'items: 50', `7 value.range ${stock.items.filter(isOfStorage).length}`],
-    ['rooms: 1', 'rooms: 5', `7 value.range ${stock.rooms.filter(hasStorage).length}`],
+    ['items: 4', 'items: 50', `7 value.range ${questionBank.items.filter(isStorageQuestion).length}`],
+    ['rooms: 1', 'rooms: 5', `7 value.range ${questionBank.rooms.filter(hasStorage).length}`],
     ['minutes: 60', 'minutes: 10', '2 value.range 22'],
-  ])('reports the error and its line if %s is changed to %s', (find, replace, fault) => {
-    expect(faultsWith(find, replace)).toContain(fault);
+  ])('reports the error and its line if %s is changed to %s', (find, replace, expectedError) => {
+    expect(errorsAfterReplacing(find, replace)).toContain(expectedError);
   });
 });
 
 it('levels and exams use the same list of objectives, and every exam is fully translated', () => {
-  expect(stock.objectives.map(({ id }) => id).toSorted()).toEqual(examObjectives.toSorted());
-  for (const { id, text } of stock.exams)
+  expect(questionBank.objectives.map(({ id }) => id).toSorted()).toEqual(examObjectives.toSorted());
+  for (const { id, text } of questionBank.exams)
     expect([id, Object.keys(text).toSorted()]).toEqual([id, ['de', 'en']]);
 });

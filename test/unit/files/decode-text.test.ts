@@ -2,15 +2,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { decodeText, jsonLimits, nestingFault, sizeFault, yamlLimits } from '#files';
+import { decodeText, findNestingError, findSizeError, jsonLimits, yamlLimits } from '#files';
 import { parseYaml } from '../../../src/authoring/parse-yaml.ts';
 
 const bytes = (...parts: (string | readonly number[])[]): Uint8Array =>
   Buffer.concat(parts.map((part) => Buffer.from(part as string, 'utf8')));
-const wide = (text: string): Buffer => Buffer.from(text, 'utf16le');
+const encodeUtf16 = (text: string): Buffer => Buffer.from(text, 'utf16le');
 
 /** Encodes German letters and typographic punctuation as Windows-1252. */
-function western(text: string): Uint8Array {
+function encodeWindows1252(text: string): Uint8Array {
   const marks: Readonly<Record<string, number>> = {
     '„': 0x84,
     '“': 0x93,
@@ -26,11 +26,11 @@ function western(text: string): Uint8Array {
 const encodings: Readonly<Record<string, (text: string) => Uint8Array>> = {
   'UTF-8': (text) => bytes(text),
   'UTF-8 with a byte-order mark': (text) => bytes('\ufeff', text),
-  'UTF-16, as Notepad saves "Unicode"': (text) => wide(`\ufeff${text}`),
-  'UTF-16 big-endian': (text) => wide(`\ufeff${text}`).swap16(),
-  'UTF-16 without a BOM': (text) => wide(text),
-  'UTF-16 big-endian without a BOM': (text) => wide(text).swap16(),
-  'Windows-1252': western,
+  'UTF-16, as Notepad saves "Unicode"': (text) => encodeUtf16(`\ufeff${text}`),
+  'UTF-16 big-endian': (text) => encodeUtf16(`\ufeff${text}`).swap16(),
+  'UTF-16 without a BOM': (text) => encodeUtf16(text),
+  'UTF-16 big-endian without a BOM': (text) => encodeUtf16(text).swap16(),
+  'Windows-1252': encodeWindows1252,
 };
 
 const lineEnds: Readonly<Record<string, (text: string) => string>> = {
@@ -71,8 +71,8 @@ describe('rejects an ambiguous encoding and reports the position', () => {
     ['German in Mac OS Roman', bytes('Stra', [0xa7], 'e'), [1, 4, 'a§']],
     ['a byte that could be a French or Czech letter', bytes('tr', [0xe8], 's'), [1, 3, '0xE8']],
     ['truncated UTF-16', Uint8Array.of(0xff, 0xfe, 0x61, 0, 0x62), [1, 1, 'UTF-16']],
-  ])('%s', (_name, given, [line, column, found]) => {
-    expect(decodeText(given)).toEqual({
+  ])('%s', (_name, input, [line, column, found]) => {
+    expect(decodeText(input)).toEqual({
       ok: false,
       error: { line, column, code: 'file.encoding', params: { found } },
     });
@@ -81,19 +81,19 @@ describe('rejects an ambiguous encoding and reports the position', () => {
 
 describe('limits', () => {
   it('checks the size without reading the file', () => {
-    expect(sizeFault(yamlLimits.bytes, yamlLimits)).toBeNull();
-    expect(sizeFault(50_000_000, yamlLimits)).toMatchObject({
+    expect(findSizeError(yamlLimits.bytes, yamlLimits)).toBeNull();
+    expect(findSizeError(50_000_000, yamlLimits)).toMatchObject({
       code: 'file.large',
       params: { size: '48829 kB', limit: '512 kB' },
     });
-    expect(sizeFault(63_000_000, jsonLimits.save)?.code).toBe('file.large');
+    expect(findSizeError(63_000_000, jsonLimits.save)?.code).toBe('file.large');
   });
 
   it('checks the nesting depth and ignores brackets in strings', () => {
     const nested = (depth: number) =>
       `{"a":"[[[\\"[[",\n"b":${'['.repeat(depth - 1)}${']'.repeat(depth - 1)}}`;
-    expect(nestingFault(nested(4), 4)).toBeNull();
-    expect(nestingFault(nested(5), 4)).toEqual({
+    expect(findNestingError(nested(4), 4)).toBeNull();
+    expect(findNestingError(nested(5), 4)).toEqual({
       line: 2,
       column: 8,
       code: 'file.deep',

@@ -7,7 +7,7 @@ import {
   formatPercent,
   initI18n,
   languages,
-  loadTexts,
+  loadTranslations,
   negotiateLanguage,
   onLanguageChange,
   setLanguage,
@@ -89,20 +89,20 @@ describe('languages', () => {
   });
 
   it('notifies listeners until they unsubscribe', async () => {
-    let heard = 0;
+    let notifications = 0;
     const stop = onLanguageChange(() => {
-      heard += 1;
+      notifications += 1;
     });
     await setLanguage('de');
-    expect(heard).toBeGreaterThan(0);
+    expect(notifications).toBeGreaterThan(0);
     stop();
-    const before = heard;
+    const before = notifications;
     await setLanguage('en');
-    expect(heard).toBe(before);
+    expect(notifications).toBe(before);
   });
 
   it('loads game translations on demand', async () => {
-    await loadTexts('game', 'consoles');
+    await loadTranslations('game', 'consoles');
     await setLanguage('de');
     await setLanguage('en');
     expect(currentLanguage().tag).toBe('en');

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { nearest } from '#kernel';
+import { findClosestMatch } from '#kernel';
 
 describe('nearest', () => {
   test.each([
@@ -10,11 +10,11 @@ describe('nearest', () => {
     ['banana', ['mailUsers', 'devices'], null],
     ['x', ['connectCable'], null],
     ['anything', [], null],
-  ])('the closest match for %s in %j is %s', (wanted, candidates, meant) => {
-    expect(nearest(wanted, candidates)).toBe(meant);
+  ])('the closest match for %s in %j is %s', (input, candidates, expected) => {
+    expect(findClosestMatch(input, candidates)).toBe(expected);
   });
 
   test('returns the first candidate in a tie', () => {
-    expect(nearest('NODE', ['NODE1', 'NODE2'])).toBe('NODE1');
+    expect(findClosestMatch('NODE', ['NODE1', 'NODE2'])).toBe('NODE1');
   });
 });

@@ -1,22 +1,22 @@
 import { describe, expect, it } from 'vitest';
-import { proofCodes } from '#authoring';
+import { validationCodes } from '#authoring';
 import { levelErrorCodes } from '#levels';
 import en from '../../../src/i18n/locales/en/levels-schema.json' with { type: 'json' };
-import { compileWith, type FileKey, fileText, levelOne } from '../../levels/support.ts';
+import { compileWithFile, getFirstLevel, type LevelFileKey, readLevelFile } from '../../levels/support.ts';
 
 /** Replaces text in level 01 and returns the resulting errors as `line path code`. */
-function errorsAfter(key: FileKey, from: string | RegExp, to: string): readonly string[] {
-  const text = fileText(key);
+function errorsAfter(key: LevelFileKey, from: string | RegExp, to: string): readonly string[] {
+  const text = readLevelFile(key);
   const changed = text.replace(from, to);
   expect(changed, `${from} is not in the file`).not.toBe(text);
-  return compileWith(key, changed).errors.map(({ line, path, code }) => `${line} ${path} ${code}`);
+  return compileWithFile(key, changed).errors.map(({ line, path, code }) => `${line} ${path} ${code}`);
 }
 
-const lineOf = (key: FileKey, part: string) =>
-  fileText(key).slice(0, fileText(key).indexOf(part)).split('\n').length;
+const lineOf = (key: LevelFileKey, part: string) =>
+  readLevelFile(key).slice(0, readLevelFile(key).indexOf(part)).split('\n').length;
 
 describe('compiling a valid level', () => {
-  const level = levelOne();
+  const level = getFirstLevel();
 
   it('keeps names, converts units and orders objectives', () => {
     expect(level.id).toBe('01-first-cluster');
@@ -41,19 +41,19 @@ describe('compiling a valid level', () => {
   });
 
   it('sorts tools into menu order', () => {
-    const text = fileText('level').replace(/(tools:\n)( {2}- [a-z-]+\n)( {2}- [a-z-]+\n)/, '$1$3$2');
-    expect(text).not.toBe(fileText('level'));
-    expect(compileWith('level', text).level?.tools).toEqual(level.tools);
+    const text = readLevelFile('level').replace(/(tools:\n)( {2}- [a-z-]+\n)( {2}- [a-z-]+\n)/, '$1$3$2');
+    expect(text).not.toBe(readLevelFile('level'));
+    expect(compileWithFile('level', text).level?.tools).toEqual(level.tools);
   });
 
   it('supports dynamic disks (L-31)', () => {
-    const text = fileText('level').replace(/(number: 2, size: [^ }]+)/, '$1, dynamic: true');
-    expect(compileWith('level', text).level?.setup.disks[1]).toMatchObject({ number: 2, dynamic: true });
+    const text = readLevelFile('level').replace(/(number: 2, size: [^ }]+)/, '$1, dynamic: true');
+    expect(compileWithFile('level', text).level?.setup.disks[1]).toMatchObject({ number: 2, dynamic: true });
   });
 
   it('supports computers that are not joined to the domain (L-46)', () => {
-    const text = fileText('level').replace(/(name: NODE2, device: NODE2, )/, '$1domain: none, ');
-    const changed = compileWith('level', text).level?.setup.computers;
+    const text = readLevelFile('level').replace(/(name: NODE2, device: NODE2, )/, '$1domain: none, ');
+    const changed = compileWithFile('level', text).level?.setup.computers;
     expect(changed?.map(({ outsideDomain = false }) => outsideDomain)).toEqual([false, true]);
     expect(level.setup.computers[1]).not.toHaveProperty('outsideDomain');
   });
@@ -68,7 +68,8 @@ describe('compiling a valid level', () => {
       '  cards: [{ card: scsi-raid, count: 1 }]',
       'cables:',
     ].join('\n');
-    const changed = compileWith('level', fileText('level').replace('cables:', shelf)).level?.setup.shelf;
+    const changed = compileWithFile('level', readLevelFile('level').replace('cables:', shelf)).level?.setup
+      .shelf;
     expect(changed?.units).toBe(20);
     expect(changed?.devices).toMatchObject([
       { model: 'server-2u-pci', left: 2, edition: 'standard', listing: 'cluster', slots: 3, disksMb: [] },
@@ -81,11 +82,11 @@ describe('compiling a valid level', () => {
   });
 
   it('supports optional SMTP domains for recipient policies (E-36)', () => {
-    const text = fileText('level').replace(
+    const text = readLevelFile('level').replace(
       /( +)exchangePrepared:/,
       '$1smtpDomains: [corp.example]\n$1exchangePrepared:',
     );
-    expect(compileWith('level', text).level?.setup.directory.smtpDomains).toEqual(['corp.example']);
+    expect(compileWithFile('level', text).level?.setup.directory.smtpDomains).toEqual(['corp.example']);
     expect(level.setup.directory).not.toHaveProperty('smtpDomains');
   });
 
@@ -96,8 +97,8 @@ describe('compiling a valid level', () => {
   });
 
   it('excludes text and objective steps from the hash', () => {
-    const hashAfter = (key: FileKey, from: string, to: string) =>
-      compileWith(key, fileText(key).replace(from, to)).level?.hash;
+    const hashAfter = (key: LevelFileKey, from: string, to: string) =>
+      compileWithFile(key, readLevelFile(key).replace(from, to)).level?.hash;
     expect(hashAfter('text en', 'Build your first cluster', 'Another title')).toBe(level.hash);
     expect(hashAfter('level', 'volumesReady, disks: 2', 'volumesReady, disks: 1')).toBe(level.hash);
     expect(hashAfter('level', 'mailUsers: 500', 'mailUsers: 501')).not.toBe(level.hash);
@@ -105,7 +106,7 @@ describe('compiling a valid level', () => {
 });
 
 describe('error reporting for an invalid level', () => {
-  const cases: readonly [string, FileKey, string | RegExp, string, string][] = [
+  const cases: readonly [string, LevelFileKey, string | RegExp, string, string][] = [
     ['an unknown key', 'level', 'mailUsers', 'mailUser', 'mailUser key.unknownMeant'],
     ['a missing key', 'level', 'horizon: 24h\n', '', ' key.missing'],
     ['a wrong type', 'level', 'mailUsers: 500', 'mailUsers: many', 'mailUsers value.number'],
@@ -228,10 +229,10 @@ describe('error reporting for an invalid level', () => {
         ['an unknown card', 'cards: [{ card: hbas }]', 'cards[0].card value.notOneOfMeant'],
         ['racks too short for their devices', 'cards: []', 'units device.place'],
       ] as const
-    ).map(([name, part, wanted]): (typeof cases)[number] => {
+    ).map(([name, part, expected]): (typeof cases)[number] => {
       const units = name.startsWith('racks') ? 13 : 20;
       const text = `shelf: { units: ${units}, ${part} }\ncables:`;
-      return [`parts shelf: ${name}`, 'level', 'cables:', text, `shelf.${wanted}`];
+      return [`parts shelf: ${name}`, 'level', 'cables:', text, `shelf.${expected}`];
     }),
     ['an unknown command', 'solution', 'type: addNode', 'type: addNodes', 'steps[25].do.type value.command'],
     [
@@ -251,20 +252,20 @@ describe('error reporting for an invalid level', () => {
     ],
   ];
 
-  it.each(cases)('%s', (_name, key, from, to, wanted) => {
-    expect(errorsAfter(key, from, to).join('\n')).toContain(wanted);
+  it.each(cases)('%s', (_name, key, from, to, expected) => {
+    expect(errorsAfter(key, from, to).join('\n')).toContain(expected);
   });
 
   it('ignores case in device and port names', () => {
-    const text = fileText('level')
+    const text = readLevelFile('level')
       .replace('device: NODE1', 'device: Node1')
       .replace('from: PDU-A/out1', 'from: pdu-a/OUT1')
       .replace('array: ARRAY1', 'array: array1')
       .replace('controller: DC1', 'controller: dc1');
-    expect(text).not.toBe(fileText('level'));
-    const { level, errors } = compileWith('level', text);
+    expect(text).not.toBe(readLevelFile('level'));
+    const { level, errors } = compileWithFile('level', text);
     expect(errors).toEqual([]);
-    expect(level?.hash).toBe(compileWith('level', fileText('level')).level?.hash);
+    expect(level?.hash).toBe(compileWithFile('level', readLevelFile('level')).level?.hash);
   });
 
   it('includes the line number', () => {
@@ -275,12 +276,14 @@ describe('error reporting for an invalid level', () => {
   });
 
   it('reports all errors together', () => {
-    const text = fileText('level').replace('mailUsers: 500', 'mailUsers: 0').replace('unit: 14', 'unit: 99');
-    expect(compileWith('level', text).errors).toHaveLength(2);
+    const text = readLevelFile('level')
+      .replace('mailUsers: 500', 'mailUsers: 0')
+      .replace('unit: 14', 'unit: 99');
+    expect(compileWithFile('level', text).errors).toHaveLength(2);
   });
 
   it('has an English message for every validation finding', () => {
-    for (const code of proofCodes) expect(en.proof[code], code).toEqual(expect.any(String));
+    for (const code of validationCodes) expect(en.proof[code], code).toEqual(expect.any(String));
   });
 
   it('has an English message and remedy for every error code', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
-import { compileWith, fileText } from '../../levels/support.ts';
+import { compileWithFile, readLevelFile } from '../../levels/support.ts';
 
 /** A valid target of each kind for level 01. */
 const targets: Readonly<Record<FaultTarget['kind'], string>> = {
@@ -17,24 +17,24 @@ const targets: Readonly<Record<FaultTarget['kind'], string>> = {
 };
 
 function compiled(kind: FaultKind, target: string) {
-  const text = fileText('level').replace(
+  const text = readLevelFile('level').replace(
     /kind: power\n {4}target: .*\n/,
     `kind: ${kind}\n    target: ${target}\n`,
   );
   expect(text).toContain(`target: ${target}\n`);
-  const { level, errors } = compileWith('level', text);
+  const { level, errors } = compileWithFile('level', text);
   return {
     fault: level?.setup.faults[0],
     errors: errors.map(({ path, code }) => `${path} ${code}`),
   };
 }
 
-const hits = Object.entries(faultSpecs).flatMap(([kind, spec]) =>
+const faultTargetPairs = Object.entries(faultSpecs).flatMap(([kind, spec]) =>
   spec.hits.map((target) => [kind as FaultKind, target] as const),
 );
 
 describe('a level can schedule', () => {
-  it.each(hits)('%s on %s', (kind, target) => {
+  it.each(faultTargetPairs)('%s on %s', (kind, target) => {
     const { fault, errors } = compiled(kind, targets[target]);
     expect(errors).toEqual([]);
     expect(fault).toMatchObject({ faultKind: kind, target: { kind: target } });

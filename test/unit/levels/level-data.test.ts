@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { consoleIds, levelJsonSchema } from '#levels';
-import { kindsOf } from '../../../src/levels/level-schema.ts';
-import { durationMs, durationPattern, sizeMb, timeOfDayMs } from '../../../src/levels/units.ts';
+import { kindsByUnion } from '../../../src/levels/level-schema.ts';
+import { durationPattern, durationToMs, sizeToMb, timeOfDayToMs } from '../../../src/levels/units.ts';
 
 describe('units', () => {
   it.each([
@@ -12,9 +12,9 @@ describe('units', () => {
     ['500ms', 500],
     ['1m500ms', 60_500],
     ['0s', 0],
-  ])('parses %s', (text, wanted) => {
+  ])('parses %s', (text, expected) => {
     expect(durationPattern.test(text)).toBe(true);
-    expect(durationMs(text)).toBe(wanted);
+    expect(durationToMs(text)).toBe(expected);
   });
 
   it.each(['', '5', 'm', '1.5h', '-3s', '3s2m', '1 h'])('rejects %j', (text) => {
@@ -22,8 +22,8 @@ describe('units', () => {
   });
 
   it('parses sizes and times of day', () => {
-    expect([sizeMb('512MB'), sizeMb('2GB')]).toEqual([512, 2_048]);
-    expect(timeOfDayMs('09:30')).toBe(34_200_000);
+    expect([sizeToMb('512MB'), sizeToMb('2GB')]).toEqual([512, 2_048]);
+    expect(timeOfDayToMs('09:30')).toBe(34_200_000);
   });
 });
 
@@ -31,15 +31,15 @@ describe('level JSON Schema', () => {
   const schema = levelJsonSchema() as { properties: Record<string, unknown> };
 
   it('matches public/level.schema.json', () => {
-    const written = readFileSync(new URL('../../../public/level.schema.json', import.meta.url), 'utf8');
-    expect(JSON.parse(written)).toEqual(JSON.parse(JSON.stringify(schema)));
+    const published = readFileSync(new URL('../../../public/level.schema.json', import.meta.url), 'utf8');
+    expect(JSON.parse(published)).toEqual(JSON.parse(JSON.stringify(schema)));
   });
 
   it('lists the same kinds as the "did you mean" suggestions', () => {
     const text = JSON.stringify(schema);
-    for (const kind of [...kindsOf.step, ...kindsOf.target, ...consoleIds])
+    for (const kind of [...kindsByUnion.step, ...kindsByUnion.target, ...consoleIds])
       expect(text).toContain(`"${kind}"`);
     const consts = new Set([...text.matchAll(/"const":"(\w+)"/g)].map((match) => match[1]));
-    expect([...consts].sort()).toEqual([...new Set([...kindsOf.step, ...kindsOf.target])].sort());
+    expect([...consts].sort()).toEqual([...new Set([...kindsByUnion.step, ...kindsByUnion.target])].sort());
   });
 });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CompiledLevel } from '#levels';
-import { levelCalled } from '../../levels/support.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 
 const root = new URL('../../../', import.meta.url);
 
@@ -9,7 +9,7 @@ const root = new URL('../../../', import.meta.url);
 const quoted = { en: /“([^”]+)”/g, de: /„([^“]+)“/g } as const;
 
 /** Returns all interface strings without mnemonics or trailing ellipses. */
-function textsOnScreen(language: keyof typeof quoted): ReadonlySet<string> {
+function readInterfaceLabels(language: keyof typeof quoted): ReadonlySet<string> {
   const folder = new URL(`src/i18n/locales/${language}/`, root);
   const files = readdirSync(folder).filter((name) => /^(consoles-.*|app|room|ui|common)\.json$/.test(name));
   const found = new Set<string>();
@@ -28,10 +28,10 @@ function hintsOf(level: CompiledLevel, language: string): readonly string[] {
 const levels = readdirSync(new URL('levels/', root)).filter((name) => /^\d/.test(name));
 
 describe.each(['en', 'de'] as const)('interface labels in hints (%s)', (language) => {
-  const known = textsOnScreen(language);
+  const known = readInterfaceLabels(language);
 
   it.each(levels)('%s quotes only labels that exist in the interface', (id) => {
-    const names = hintsOf(levelCalled(id), language).flatMap((hint) =>
+    const names = hintsOf(getBuiltInLevel(id), language).flatMap((hint) =>
       [...hint.matchAll(quoted[language])].map((match) => match[1] ?? ''),
     );
     expect(names.filter((name) => !known.has(name))).toEqual([]);

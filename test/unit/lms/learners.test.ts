@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { gradeOf } from '#exam';
-import { drawBetween, type Envelope, hashOf, ms } from '#kernel';
+import { gradeRun } from '#exam';
+import { type CommandLogEntry, drawRandomBetween, hashOf, ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { createSession, openSave, runScript, type Session } from '#session';
-import { openLink } from '../../../src/app/lms/lms-link.ts';
-import { lmsNews } from '../../../src/app/lms/lms-news.ts';
-import { parseProgress, withRun } from '../../../src/app/progress/progress.ts';
-import type { Keeper } from '../../../src/app/store/keeper.ts';
-import { levelCalled } from '../../levels/support.ts';
-import { Platform } from '../../support/lms/platform.ts';
+import { connectToLms } from '../../../src/app/lms/connect-to-lms.ts';
+import { lmsStatus } from '../../../src/app/lms/lms-status.ts';
+import { addRunToProgress, parseProgress } from '../../../src/app/progress/progress.ts';
+import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { MockScormPlatform } from '../../support/lms/mock-scorm-platform.ts';
 
 /** The number of simulated learners per SCORM version. */
 const LEARNERS = Number(process.env['LMS_LEARNERS'] ?? 3);
@@ -22,46 +22,46 @@ afterEach(() => {
 
 /** A learner who plays a solution in a SCORM package on a computer without persistent storage. */
 class Learner {
-  readonly platform: Platform;
+  readonly platform: MockScormPlatform;
   readonly levelId: string;
   session: Session;
   /** The hash of the run at the last successful commit to the LMS. */
-  arrived = '';
+  committedHash = '';
   longest = 0;
   private readonly seed: number;
   private state: number | undefined;
-  private keeper: Keeper | null = null;
+  private store: KeyValueStore | null = null;
   private listeners = new Map<string, () => void>();
 
   constructor(version: ScormVersion, seed: number) {
-    this.platform = new Platform(version);
+    this.platform = new MockScormPlatform(version);
     this.seed = seed;
     this.levelId = LEVELS[seed % LEVELS.length] ?? '';
-    this.session = createSession({ level: levelCalled(this.levelId), seed });
-    this.platform.onArrival = () => {
-      this.arrived = this.session.hash();
-      this.longest = Math.max(this.longest, String(this.platform.kept?.cmi['suspend_data']).length);
+    this.session = createSession({ level: getBuiltInLevel(this.levelId), seed });
+    this.platform.onCommit = () => {
+      this.committedHash = this.session.hash();
+      this.longest = Math.max(this.longest, String(this.platform.stored?.cmi['suspend_data']).length);
     };
   }
 
   /** Returns true with a probability of 1 in `times`. */
   chance(times: number): boolean {
-    const { state, value } = drawBetween(this.state, this.seed, 'learner', 1, times);
+    const { state, value } = drawRandomBetween(this.state, this.seed, 'learner', 1, times);
     this.state = state;
     return value === 1;
   }
 
   /** Opens the package without closing the previous page, as if its tab had crashed. */
-  async sitDown(): Promise<void> {
+  async launch(): Promise<void> {
     const addEventListener = (name: string, listener: () => void) => this.listeners.set(name, listener);
     const parent = this.platform.page();
     vi.stubGlobal('window', { parent, addEventListener });
     vi.stubGlobal('document', { addEventListener });
-    this.keeper = await openLink({ version: this.platform.version, levels: [this.levelId], exam: null });
+    this.store = await connectToLms({ version: this.platform.version, levels: [this.levelId], exam: null });
   }
 
   /** Saves the run, as the game does after each command. */
-  async keep(): Promise<void> {
+  async autosave(): Promise<void> {
     const { outcome } = this.session.frame().world.goal;
     const run = {
       version: 1,
@@ -71,22 +71,22 @@ class Learner {
       hints: {},
       joined: [],
     };
-    await this.keeper?.write(`run:${this.levelId}`, { ...run, updatedAt: Date.now() });
+    await this.store?.write(`run:${this.levelId}`, { ...run, updatedAt: Date.now() });
   }
 
-  async comeBack(): Promise<void> {
-    await this.sitDown();
-    const kept = (await this.keeper?.read(`run:${this.levelId}`)) as { readonly save: unknown } | undefined;
-    if (kept === undefined) {
-      this.session = createSession({ level: levelCalled(this.levelId), seed: this.seed });
+  async resume(): Promise<void> {
+    await this.launch();
+    const stored = (await this.store?.read(`run:${this.levelId}`)) as { readonly save: unknown } | undefined;
+    if (stored === undefined) {
+      this.session = createSession({ level: getBuiltInLevel(this.levelId), seed: this.seed });
       return;
     }
-    const opened = openSave(kept.save, () => levelCalled(this.levelId));
+    const opened = openSave(stored.save, () => getBuiltInLevel(this.levelId));
     if (!opened.ok) throw new Error(JSON.stringify(opened.error));
     this.session = opened.value;
   }
 
-  lineIsBack(): void {
+  reconnect(): void {
     this.platform.isDown = false;
     this.listeners.get('online')?.();
   }
@@ -94,40 +94,43 @@ class Learner {
   async end(): Promise<void> {
     const { level } = this.session;
     runScript(this.session, [], level.setup.deadlineMs + 1);
-    await this.keep();
+    await this.autosave();
     const report = this.session.report();
-    await this.keeper?.update('progress', (now) => withRun(parseProgress(now), this.levelId, report));
+    await this.store?.update('progress', (now) => addRunToProgress(parseProgress(now), this.levelId, report));
   }
 }
 
 /** Returns the timestamped commands of a level's reference solution. */
-function solutionOf(levelId: string, seed: number): readonly Envelope<Parameters<Session['submit']>[0]>[] {
-  const level = levelCalled(levelId);
+function solutionOf(
+  levelId: string,
+  seed: number,
+): readonly CommandLogEntry<Parameters<Session['submit']>[0]>[] {
+  const level = getBuiltInLevel(levelId);
   const session = createSession({ level, seed });
   runScript(session, level.reference, level.setup.deadlineMs + 1);
   return session.log();
 }
 
-async function learn(version: ScormVersion, seed: number): Promise<Learner> {
+async function simulateLearner(version: ScormVersion, seed: number): Promise<Learner> {
   const learner = new Learner(version, seed);
   const steps = solutionOf(learner.levelId, seed);
-  await learner.sitDown();
+  await learner.launch();
   for (let next = 0; next < steps.length; next = learner.session.log().length) {
     const step = steps[next];
     if (step === undefined) break;
     learner.session.advanceTo(ms(Math.max(step.at, learner.session.frame().world.now)));
     learner.session.submit(step.command);
     if (learner.chance(4)) learner.platform.isDown = true;
-    await learner.keep();
-    if (learner.chance(3)) learner.lineIsBack();
-    if (learner.arrived !== '' && learner.chance(4)) {
+    await learner.autosave();
+    if (learner.chance(3)) learner.reconnect();
+    if (learner.committedHash !== '' && learner.chance(4)) {
       learner.platform.isDown = false;
-      await learner.comeBack();
-      expect(learner.session.hash()).toBe(learner.arrived);
+      await learner.resume();
+      expect(learner.session.hash()).toBe(learner.committedHash);
     }
   }
   await learner.end();
-  learner.lineIsBack();
+  learner.reconnect();
   return learner;
 }
 
@@ -135,8 +138,8 @@ it.each(['1.2', '2004'] as const)(
   'learners resume their runs and receive grades despite crashed tabs and lost connections (SCORM %s)',
   async (version) => {
     for (let seed = 1; seed <= LEARNERS; seed++) {
-      const { platform, session, longest } = await learn(version, seed);
-      const grade = String(gradeOf(session.report()));
+      const { platform, session, longest } = await simulateLearner(version, seed);
+      const grade = String(gradeRun(session.report()));
       expect([seed, platform.errors, platform.grade]).toEqual([seed, [], { status: 'passed', raw: grade }]);
       expect(longest).toBeGreaterThan(50);
     }
@@ -146,13 +149,13 @@ it.each(['1.2', '2004'] as const)(
 
 it('omits a run that exceeds the LMS limit, warns the trainee and still reports the grade', async () => {
   const learner = new Learner('1.2', 1);
-  await learner.sitDown();
-  await learner.keep();
-  expect(lmsNews.get()).toMatchObject({ line: 'arrived', isLong: false });
+  await learner.launch();
+  await learner.autosave();
+  expect(lmsStatus.get()).toMatchObject({ line: 'arrived', isLong: false });
   for (let count = 0; count < 600; count++)
     learner.session.submit({ type: 'pressPowerButton', device: hashOf(count) });
-  await learner.keep();
-  expect(lmsNews.get()).toMatchObject({ line: 'arrived', isLong: true });
-  expect(String(learner.platform.kept?.cmi['suspend_data']).length).toBeLessThan(50);
+  await learner.autosave();
+  expect(lmsStatus.get()).toMatchObject({ line: 'arrived', isLong: true });
+  expect(String(learner.platform.stored?.cmi['suspend_data']).length).toBeLessThan(50);
   expect(learner.platform.grade).toMatchObject({ status: 'incomplete' });
 });

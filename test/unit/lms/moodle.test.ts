@@ -1,10 +1,10 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { packValue } from '#lms';
-import { parseRecord, shareRecord } from '../../../src/app/exam/exam-record.ts';
-import { lmsNews } from '../../../src/app/lms/lms-news.ts';
-import type { Keeper } from '../../../src/app/store/keeper.ts';
-import { Computer } from '../../support/lms/computer.ts';
+import { openExamRecord, parseExamRecord } from '../../../src/app/exam/exam-record.ts';
+import { lmsStatus } from '../../../src/app/lms/lms-status.ts';
+import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
+import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { type LaunchMode, MoodleActivity } from '../../support/lms/moodle-activity.ts';
 
 const EXAM = { levels: [], exam: 'clusters-in-brief' };
@@ -12,26 +12,26 @@ const EXAM_KEY = `exam:${EXAM.exam}`;
 const NO_RESULT = { score: undefined, status: 'incomplete' };
 const PASSED = { score: '94.6', status: 'passed' };
 
-async function finishExam(store: Keeper, points: number): Promise<void> {
+async function finishExam(store: KeyValueStore, points: number): Promise<void> {
   await store.update(EXAM_KEY, (stored) => {
-    const record = parseRecord(stored);
+    const record = parseExamRecord(stored);
     const result = { number: `n${points}`, finishedAt: points, points, isPassed: points >= 700 };
     return { ...record, begun: [...record.begun, points], past: [...record.past, result] };
   });
   await setImmediate();
 }
 
-const pointsIn = async (store: Keeper) =>
-  parseRecord(await store.read(EXAM_KEY)).past.map(({ points }) => points);
+const pointsIn = async (store: KeyValueStore) =>
+  parseExamRecord(await store.read(EXAM_KEY)).past.map(({ points }) => points);
 
 let activity: MoodleActivity;
-let computer: Computer;
+let computer: MockBrowser;
 const open = (launch?: LaunchMode) => computer.open(activity, EXAM, launch);
 
 function setUp(version: MoodleActivity['version']): void {
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   activity = new MoodleActivity(version);
-  computer = new Computer();
+  computer = new MockBrowser();
 }
 
 afterEach(() => {
@@ -52,21 +52,21 @@ describe.each(['1.2', '2004'] as const)('SCORM %s outages', (version) => {
     activity[outage] = true;
     await finishExam(store, points);
     await vi.advanceTimersByTimeAsync(60_000);
-    expect(lmsNews.get().line).toBe('waiting');
+    expect(lmsStatus.get().line).toBe('waiting');
     activity[outage] = false;
     await computer.dispatch('online');
-    expect([activity.result, lmsNews.get().line]).toEqual([result, 'arrived']);
-    expect(await pointsIn(await new Computer().open(activity, EXAM))).toEqual([points]);
+    expect([activity.result, lmsStatus.get().line]).toEqual([result, 'arrived']);
+    expect(await pointsIn(await new MockBrowser().open(activity, EXAM))).toEqual([points]);
   });
 
   it('delivers at the next visit, even if another computer was used in between', async () => {
     const store = await open();
-    await store.write(EXAM_KEY, parseRecord({}));
+    await store.write(EXAM_KEY, parseExamRecord({}));
     activity.isOffline = true;
     await finishExam(store, 946);
     await computer.dispatch('pagehide');
     activity.isOffline = false;
-    await (await new Computer().open(activity, EXAM)).write('settings', { language: 'de' });
+    await (await new MockBrowser().open(activity, EXAM)).write('settings', { language: 'de' });
     await open();
     expect(activity.result).toEqual(PASSED);
   });
@@ -85,7 +85,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s outages', (version) => {
     activity.stored = { 'cmi.exit': 'suspend', 'cmi.suspend_data': `other.${part}` };
     for (const language of ['de', 'en']) {
       await (await computer.open(activity, level)).write('settings', { language });
-      expect(lmsNews.get().isForeign).toBe(true);
+      expect(lmsStatus.get().isForeign).toBe(true);
       expect(activity.stored['cmi.suspend_data']).toContain(part);
     }
   });
@@ -132,7 +132,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s attempts', (version) => {
       },
     );
     for (const one of [activity, activity, new MoodleActivity(version, 2)])
-      await shareRecord(await computer.open(one, EXAM), EXAM.exam);
+      await openExamRecord(await computer.open(one, EXAM), EXAM.exam);
     expect(channels.map((name) => name === channels[0])).toEqual([true, true, false]);
   });
 
@@ -157,7 +157,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s ungraded modes', (version) => 
       expect(await pointsIn(store)).toEqual([300]);
       await finishExam(store, 946);
       await computer.dispatch('pagehide');
-      expect([activity.stored, lmsNews.get().line]).toEqual([before, 'ungraded']);
+      expect([activity.stored, lmsStatus.get().line]).toEqual([before, 'ungraded']);
       await open({ mode: 'normal' });
       expect(activity.result).toEqual({ score: '30', status: 'failed' });
     },

@@ -1,56 +1,57 @@
 import { describe, expect, it } from 'vitest';
-import { groupNamed, groupState, resourceNamed, resourceState, servingEvss } from '#domain';
+import { findGroupByName, findResourceByName, groupState, listScoredEvss, resourceState } from '#domain';
 import { minutes } from '#kernel';
 import {
-  type ApplicationFields,
-  type ApplicationPage,
-  changeGroup,
-  newApplication,
-  withNetwork,
+  type ApplicationWizardFields,
+  type ApplicationWizardPage,
+  initialApplicationWizardState,
+  updateGroupDraft,
+  withMatchingNetwork,
 } from '../../../src/consoles/cluster-administrator/model/application.ts';
-import { applicationSpec } from '../../../src/consoles/cluster-administrator/model/application-spec.ts';
-import { objectMenu } from '../../../src/consoles/cluster-administrator/model/menu.ts';
+import { applicationWizardSpec } from '../../../src/consoles/cluster-administrator/model/application-spec.ts';
+import { buildContextMenu } from '../../../src/consoles/cluster-administrator/model/menu.ts';
 import {
+  initialResourceWizardState,
   type NewResourceFields,
   type NewResourcePage,
-  newResource,
-  newResourceSpec,
-  withFollowUps,
+  newResourceWizardSpec,
+  withDependentFields,
 } from '../../../src/consoles/cluster-administrator/model/new-resource.ts';
 import {
+  createResourceDraft,
   type ResourceDraft,
-  resourceCommands,
-  resourceDraft,
+  resourceDraftToCommands,
 } from '../../../src/consoles/cluster-administrator/model/resource-draft.ts';
-import { pageRefusal } from '../../../src/consoles/shared/wizard-machine.ts';
-import { afterSetup } from '../../support/after-setup.ts';
-import type { Run } from '../../support/run.ts';
-import { WizardHands } from '../../support/wizard-hands.ts';
-import { queryOf } from '../consoles/cluster-administrator/built.ts';
+import { validateWizardPage } from '../../../src/consoles/shared/wizard-machine.ts';
+import { createRunAfterExchangeSetup } from '../../support/after-exchange-setup.ts';
+import type { EngineHarness } from '../../support/engine-harness.ts';
+import { WizardDriver } from '../../support/wizard-driver.ts';
+import { createCommandQuery } from '../consoles/cluster-administrator/cluster-fixtures.ts';
 
-const stateOf = ({ world }: Run, name: string) => {
-  const row = resourceNamed(world, name);
+const stateOf = ({ world }: EngineHarness, name: string) => {
+  const row = findResourceByName(world, name);
   return row === undefined ? undefined : resourceState(world, row.id);
 };
 
 /** Edits a resource's property sheet and clicks OK. */
 function setProperties(
-  run: Run,
+  run: EngineHarness,
   name: string,
   change: (draft: ResourceDraft) => Partial<ResourceDraft>,
 ): void {
-  const row = resourceNamed(run.world, name);
+  const row = findResourceByName(run.world, name);
   if (row === undefined) throw new Error(`There is no ${name}.`);
-  const draft = resourceDraft(run.world, row);
-  for (const command of resourceCommands(run.world, row, { ...draft, ...change(draft) })) run.do(command);
+  const draft = createResourceDraft(run.world, row);
+  for (const command of resourceDraftToCommands(run.world, row, { ...draft, ...change(draft) }))
+    run.do(command);
 }
 
 describe('configuring Exchange 2003 with the Cluster Application Wizard', () => {
   it('produces a working virtual server by following the 22-step procedure', () => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     // Steps 1 to 3: open Cluster Administrator, select the cluster and click File ▸ Configure Application
     // (U-8).
-    const item = objectMenu(run.world, { kind: 'cluster' }, queryOf(run.world)).find(
+    const item = buildContextMenu(run.world, { kind: 'cluster' }, createCommandQuery(run.world)).find(
       (each) => each.kind === 'action' && each.id === 'configureApplication',
     );
     expect(item).toMatchObject({
@@ -58,21 +59,21 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
       action: { kind: 'configureApplication', group: '' },
     });
     // Steps 4 and 5: pass the Welcome page.
-    const wizard = new WizardHands<ApplicationFields, ApplicationPage>(
+    const wizard = new WizardDriver<ApplicationWizardFields, ApplicationWizardPage>(
       run,
-      applicationSpec,
-      newApplication(run.world, '').fields,
+      applicationWizardSpec,
+      initialApplicationWizardState(run.world, '').fields,
     );
     wizard.next('welcome');
     wizard.next('server', () => ({ server: 'new' })); // Step 6
     wizard.next('resourceGroup', () => ({ groupChoice: 'new' })); // Step 7: create a group, not a resource
-    wizard.next('groupName', (fields) => changeGroup(fields, { name: 'EVS1', description: 'Mail' })); // Steps 8 and 9
+    wizard.next('groupName', (fields) => updateGroupDraft(fields, { name: 'EVS1', description: 'Mail' })); // Steps 8 and 9
     // Step 10: the page requires both a network name and an IP address (U-25).
     wizard.next('access', () => ({
       networkName: 'EVS1',
-      ...withNetwork(run.world, { address: '10.1.0.21' }),
+      ...withMatchingNetwork(run.world, { address: '10.1.0.21' }),
     }));
-    wizard.next('advanced', (fields) => changeGroup(fields, { preferredOwners: ['NODE1', 'NODE2'] })); // Step 11
+    wizard.next('advanced', (fields) => updateGroupDraft(fields, { preferredOwners: ['NODE1', 'NODE2'] })); // Step 11
     wizard.next('application', () => ({ wantsApplication: false })); // Step 12
     wizard.next('completing');
     wizard.finish();
@@ -81,7 +82,7 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
     for (const name of ['EVS1 IP Address', 'EVS1 Network Name'])
       setProperties(run, name, () => ({ possibleOwners: ['NODE2', 'NODE1'] }));
     // Steps 14 and 15: the wizard created the Network Name, so only its properties need to be set (E-27).
-    expect(newNetworkName(run)).toBe('name.taken');
+    expect(tryDuplicateNetworkName(run)).toBe('name.taken');
     setProperties(run, 'EVS1 Network Name', ({ parameters, dependsOn }) => {
       expect(dependsOn).toEqual(['EVS1 IP Address']);
       return { parameters: { ...parameters, requireDns: true, requireKerberos: true } };
@@ -93,32 +94,33 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
     expect(stateOf(run, 'Disk S:')).toBe('Online');
     createAttendant(run); // Steps 18 to 22
     run.do({ type: 'onlineGroup', group: 'EVS1' }); // E-31
-    run.waitUntil((world) => servingEvss(world).length === 1, minutes(5));
+    run.waitUntil((world) => listScoredEvss(world).length === 1, minutes(5));
     run.wait(minutes(1));
-    const group = groupNamed(run.world, 'EVS1');
+    const group = findGroupByName(run.world, 'EVS1');
     expect(group && groupState(run.world, group)).toBe('Online');
   });
 });
 
 /** Tries to duplicate the Network Name that the wizard created and returns the rejection reason. */
-function newNetworkName(run: Run): string | undefined {
+function tryDuplicateNetworkName(run: EngineHarness): string | undefined {
   const fields: NewResourceFields = {
-    ...newResource(run.world, 'EVS1').fields,
+    ...initialResourceWizardState(run.world, 'EVS1').fields,
     resource: 'EVS1 Name again',
     resourceType: 'Network Name',
     dependsOn: ['EVS1 IP Address'],
     networkName: 'EVS1',
   };
   const state = { page: 'networkName', fields } as const;
-  return pageRefusal(newResourceSpec, state, 'networkName', queryOf(run.world))?.reason;
+  return validateWizardPage(newResourceWizardSpec, state, 'networkName', createCommandQuery(run.world))
+    ?.reason;
 }
 
 /** Creates the System Attendant with New ▸ Resource (U-26). */
-function createAttendant(run: Run): void {
-  const wizard = new WizardHands<NewResourceFields, NewResourcePage>(
+function createAttendant(run: EngineHarness): void {
+  const wizard = new WizardDriver<NewResourceFields, NewResourcePage>(
     run,
-    newResourceSpec,
-    newResource(run.world, 'EVS1').fields,
+    newResourceWizardSpec,
+    initialResourceWizardState(run.world, 'EVS1').fields,
   );
   wizard.next('resource', () => ({
     resource: 'EVS1 System Attendant',
@@ -126,7 +128,7 @@ function createAttendant(run: Run): void {
   }));
   wizard.next('owners');
   const dependsOn = ['EVS1 Network Name', 'Disk S:'];
-  wizard.next('dependencies', (fields) => withFollowUps(run.world, fields, { dependsOn }));
+  wizard.next('dependencies', (fields) => withDependentFields(run.world, fields, { dependsOn }));
   wizard.next('adminGroup', () => ({ administrativeGroup: 'First Administrative Group' }));
   wizard.next('routingGroup', () => ({ routingGroup: 'First Routing Group' }));
   expect(wizard.fields.dataDirectory).toBe('S:\\Exchsrvr');

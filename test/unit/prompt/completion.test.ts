@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import { completeLine } from '#prompt';
-import { cluster, type } from './support.ts';
+import { clusterRun, typeLine } from './support.ts';
 
 describe('Tab completion', () => {
   it.each([
@@ -20,19 +20,19 @@ describe('Tab completion', () => {
     ['ping NODE2', ['NODE2']],
     ['nothing like it ever', []],
   ])('%s', (line, choices) => {
-    expect(completeLine(cluster().world, line).choices.toSorted()).toEqual(choices.toSorted());
+    expect(completeLine(clusterRun().world, line).choices.toSorted()).toEqual(choices.toSorted());
   });
 
   test('preserves the preceding text and offers every option after a space', () => {
-    const { before, choices } = completeLine(cluster().world, 'cluster node NODE2 ');
+    const { before, choices } = completeLine(clusterRun().world, 'cluster node NODE2 ');
     expect(before).toBe('cluster node NODE2 ');
     expect(choices).toContain('/pause');
   });
 
   test('completes modified registry keys and checkpoint keys (R-59)', () => {
-    const run = cluster();
-    type(run, 'reg add "HKLM\\Software\\My app" /v Port /d 1');
-    type(run, 'cluster res "IP (EVS1)" /addcheck:Software');
+    const run = clusterRun();
+    typeLine(run, 'reg add "HKLM\\Software\\My app" /v Port /d 1');
+    typeLine(run, 'cluster res "IP (EVS1)" /addcheck:Software');
     expect(completeLine(run.world, 'reg q').choices).toEqual(['query']);
     expect(completeLine(run.world, 'reg query HKLM\\So').choices).toEqual(['"HKLM\\Software\\My app"']);
     expect(completeLine(run.world, 'cluster res x /addcheck:so').choices).toEqual([

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '#kernel';
-import { switchOn, wiring } from '../../support/building.ts';
-import { Run } from '../../support/run.ts';
+import { powerOnDevices, wiringCommands } from '../../support/build-cluster.ts';
+import { EngineHarness } from '../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../support/worlds.ts';
-import { cluster, type } from './support.ts';
+import { clusterRun, typeLine } from './support.ts';
 
-function withFat32(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function withFat32(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   const on = { node: 'NODE1', disk: 2 };
   run.do({ type: 'initialiseDisk', ...on });
   run.do({ type: 'formatVolume', ...on, fileSystem: 'FAT32', label: 'DATA', letter: 'S' });
@@ -19,18 +19,18 @@ function withFat32(): Run {
 describe('convert', () => {
   it('converts FAT32 to NTFS by submitting convertFileSystem (L-32)', () => {
     const run = withFat32();
-    const typed = type(run, 'convert s: /FS:NTFS /v');
+    const typed = typeLine(run, 'convert s: /FS:NTFS /v');
     expect(typed.commands).toEqual([{ type: 'convertFileSystem', node: 'NODE1', disk: 2 }]);
     expect(typed.text).toContain('The type of the file system is FAT32.');
     expect(typed.text).toContain('Conversion complete.');
     expect(typed.exitCode).toBe(0);
     expect(run.world.entities.disk['disk:2']?.volume?.fileSystem).toBe('NTFS');
-    expect(type(run, 'convert s: /fs:ntfs').text).toContain('Drive S: is already NTFS.');
+    expect(typeLine(run, 'convert s: /fs:ntfs').text).toContain('Drive S: is already NTFS.');
   });
 
   it('does not convert a clustered volume', () => {
-    const run = cluster();
-    const typed = type(run, 'convert s: /fs:ntfs');
+    const run = clusterRun();
+    const typed = typeLine(run, 'convert s: /fs:ntfs');
     expect(typed).toMatchObject({ commands: [], exitCode: 1 });
     const disk = run.world.entities.disk['disk:2'];
     if (disk?.volume == null) throw new Error('no volume');
@@ -40,7 +40,7 @@ describe('convert', () => {
       disk: { ...run.world.entities.disk, 'disk:2': { ...disk, volume } },
     };
     run.world = { ...run.world, entities };
-    expect(type(run, 'convert s: /fs:ntfs').text).toContain('The drive cannot be locked');
+    expect(typeLine(run, 'convert s: /fs:ntfs').text).toContain('The drive cannot be locked');
   });
 
   it.each([
@@ -52,7 +52,7 @@ describe('convert', () => {
     ['convert x: /fs:ntfs', 'Cannot open volume'],
     ['convert s: ntfs', 'Invalid parameter - ntfs'],
   ])('%s: %s', (line, part) => {
-    const typed = type(withFat32(), line);
+    const typed = typeLine(withFat32(), line);
     expect(typed.text).toContain(part);
     expect(typed.commands).toEqual([]);
   });

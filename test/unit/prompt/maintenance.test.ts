@@ -1,35 +1,35 @@
 import { describe, expect, test } from 'vitest';
-import { resourceNamed, type World } from '#domain';
+import { findResourceByName, type World } from '#domain';
 import { minutes } from '#kernel';
-import { cluster, type } from './support.ts';
+import { clusterRun, typeLine } from './support.ts';
 
 const disk = 'Disk S:';
-const mode = (world: World) => resourceNamed(world, disk)?.maintenance;
+const mode = (world: World) => findResourceByName(world, disk)?.maintenance;
 
 describe('disk maintenance mode in cluster.exe (C-4)', () => {
   test('can be enabled, disabled and queried', () => {
-    const run = cluster();
-    const shown = () => type(run, `cluster res "${disk}" /maint`).text;
+    const run = clusterRun();
+    const shown = () => typeLine(run, `cluster res "${disk}" /maint`).text;
     expect([mode(run.world), shown()]).toEqual([
       undefined,
       `Maintenance mode is off for resource '${disk}'.`,
     ]);
-    const on = type(run, 'cluster res "disk s:" /maintenancemode:ON');
+    const on = typeLine(run, 'cluster res "disk s:" /maintenancemode:ON');
     expect(on.commands).toEqual([{ type: 'setResourceProperties', resource: disk, maintenance: true }]);
     expect([on.exitCode, mode(run.world)]).toEqual([0, true]);
     expect(shown()).toBe(`Maintenance mode is on for resource '${disk}'.`);
-    expect(type(run, `cluster res "${disk}" /maint:off`).exitCode).toBe(0);
+    expect(typeLine(run, `cluster res "${disk}" /maint:off`).exitCode).toBe(0);
     expect(mode(run.world)).toBe(false);
   });
 
   test('ends when the disk goes offline', () => {
-    const run = cluster();
-    type(run, `cluster res "${disk}" /maint:on`);
-    type(run, 'cluster group EVS1 /offline');
+    const run = clusterRun();
+    typeLine(run, `cluster res "${disk}" /maint:on`);
+    typeLine(run, 'cluster group EVS1 /offline');
     run.wait(minutes(5));
     expect(mode(run.world)).toBe(false);
-    expect(type(run, `cluster res "${disk}" /maint:on`).exitCode).toBe(50);
-    type(run, 'cluster group EVS1 /online');
+    expect(typeLine(run, `cluster res "${disk}" /maint:on`).exitCode).toBe(50);
+    typeLine(run, 'cluster group EVS1 /online');
     run.wait(minutes(5));
     expect(mode(run.world)).toBe(false);
   });
@@ -40,6 +40,6 @@ describe('disk maintenance mode in cluster.exe (C-4)', () => {
     ['cluster res "IP (EVS1)" /maint:off', 50],
     ['cluster res Nobody /maint:on', 5007],
   ])('%s → %i', (line, code) => {
-    expect(type(cluster(), line).exitCode).toBe(code);
+    expect(typeLine(clusterRun(), line).exitCode).toBe(code);
   });
 });

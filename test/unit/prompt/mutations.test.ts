@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import type { World } from '#domain';
-import { drawBetween, hashOf } from '#kernel';
-import { homeOf, isFailure, runLine } from '#prompt';
-import { cluster, english } from './support.ts';
+import { drawRandomBetween, hashOf } from '#kernel';
+import { initialShellState, interpretCommandLine, isFailureExitCode } from '#prompt';
+import { clusterRun, renderEnglish } from './support.ts';
 
 const seeds = [
   'cluster node NODE2 /pause',
@@ -24,7 +24,7 @@ const seeds = [
   'cluster /addnodes:NODE2 /pass:Str0ng!pass',
   'cluster MAILCLUS /rename:MAIL2',
 ];
-const scraps = [
+const fragments = [
   '"',
   '/',
   ':',
@@ -52,10 +52,10 @@ function stateOf({ entities, charts, cluster: built, queue, directory, ledger, r
 }
 
 /** Generates a deterministic sequence of command lines with one to three mutations each. */
-function* mutated(count: number): Generator<string> {
+function* generateMutatedLines(count: number): Generator<string> {
   let state: number | undefined;
   const pick = (high: number): number => {
-    const drawn = drawBetween(state, 2003, 'lines', 0, high - 1);
+    const drawn = drawRandomBetween(state, 2003, 'lines', 0, high - 1);
     state = drawn.state;
     return drawn.value;
   };
@@ -63,17 +63,17 @@ function* mutated(count: number): Generator<string> {
     let line = seeds[pick(seeds.length)] ?? '';
     for (let times = 1 + pick(3); times > 0; times -= 1) {
       const at = pick(line.length + 1);
-      const scrap = scraps[pick(scraps.length)] ?? '';
-      const words = line.split(' ');
-      const ways = [
+      const fragment = fragments[pick(fragments.length)] ?? '';
+      const tokens = line.split(' ');
+      const mutations = [
         () => line.slice(0, at) + line.slice(at + 1),
-        () => line.slice(0, at) + scrap + line.slice(at),
+        () => line.slice(0, at) + fragment + line.slice(at),
         () => line.slice(0, at),
-        () => words.filter((_, index) => index !== at % words.length).join(' '),
-        () => [...words, words[at % words.length]].join(' '),
+        () => tokens.filter((_, index) => index !== at % tokens.length).join(' '),
+        () => [...tokens, tokens[at % tokens.length]].join(' '),
         () => line.toUpperCase(),
       ];
-      line = ways[pick(ways.length)]?.() ?? line;
+      line = mutations[pick(mutations.length)]?.() ?? line;
     }
     yield line;
   }
@@ -82,14 +82,14 @@ function* mutated(count: number): Generator<string> {
 describe('500 mutated command lines', () => {
   test('either succeed or report an error without changing the state', () => {
     const counts = { failed: 0, changed: 0, shown: 0 };
-    for (const line of mutated(500)) {
-      const run = cluster();
+    for (const line of generateMutatedLines(500)) {
+      const run = clusterRun();
       const before = stateOf(run.world);
-      const read = runLine(run.world, homeOf('NODE1'), line);
+      const read = interpretCommandLine(run.world, initialShellState('NODE1'), line);
       const verdicts = read.commands.map((command) => run.try(command));
       const { output, exitCode } = read.outcome(verdicts, run.world);
-      const text = english([...read.opening, ...output]);
-      if (isFailure(exitCode)) {
+      const text = renderEnglish([...read.opening, ...output]);
+      if (isFailureExitCode(exitCode)) {
         counts.failed += 1;
         expect(text.trim(), line).not.toBe('');
         expect(stateOf(run.world), line).toBe(before);

@@ -1,45 +1,48 @@
 import { describe, expect, it, test } from 'vitest';
-import { objectWords } from '../../../src/prompt/cluster/cluster-line.ts';
-import { clusterObjects } from '../../../src/prompt/cluster/cluster-program.ts';
+import { helpCommandNames } from '../../../src/prompt/cluster/cluster-command-line.ts';
+import { clusterSubcommands } from '../../../src/prompt/cluster/cluster-program.ts';
 import type { OptionSpec } from '../../../src/prompt/cluster/options.ts';
-import { cluster, commandsOf, type } from './support.ts';
+import { clusterRun, commandsForLine, typeLine } from './support.ts';
 
-type ObjectName = keyof typeof clusterObjects;
+type ObjectName = keyof typeof clusterSubcommands;
 
 const sampleOf = ({ value }: OptionSpec): string =>
   value === 'required' ? ':X' : value === 'seconds' ? ':5' : '';
 
 /** Every option with its object, full name and shortest abbreviation. */
-const spelled = (Object.keys(clusterObjects) as ObjectName[]).flatMap((object) =>
-  Object.values(clusterObjects[object].options).map((spec) => {
+const allOptions = (Object.keys(clusterSubcommands) as ObjectName[]).flatMap((object) =>
+  Object.values(clusterSubcommands[object].options).map((spec) => {
     const full = spec.spelling.replace(/[[\]]/g, '');
-    const [least = ''] = spec.spelling.split('[');
-    return [object, full, least, spec] as const;
+    const [shortest = ''] = spec.spelling.split('[');
+    return [object, full, shortest, spec] as const;
   }),
 );
 
 describe('cluster.exe options', () => {
-  it.each(spelled)('%s /%s is recognized and can be abbreviated to /%s', (object, full, least, spec) => {
-    for (const word of [full, least, full.toUpperCase(), least.toUpperCase()]) {
-      const { text } = type(cluster(), `${objectWords[object]} /${word}${sampleOf(spec)}`);
-      expect(text).not.toContain('is unknown');
-      expect(text).not.toContain('must be followed by a colon and a value');
-    }
-  });
+  it.each(allOptions)(
+    '%s /%s is recognized and can be abbreviated to /%s',
+    (object, full, shortest, spec) => {
+      for (const word of [full, shortest, full.toUpperCase(), shortest.toUpperCase()]) {
+        const { text } = typeLine(clusterRun(), `${helpCommandNames[object]} /${word}${sampleOf(spec)}`);
+        expect(text).not.toContain('is unknown');
+        expect(text).not.toContain('must be followed by a colon and a value');
+      }
+    },
+  );
 
-  it.each(spelled.filter(([, , , { value }]) => value === 'required'))(
+  it.each(allOptions.filter(([, , , { value }]) => value === 'required'))(
     '%s /%s requires a value',
     (object, full) => {
-      const typed = type(cluster(), `${objectWords[object]} /${full}`);
+      const typed = typeLine(clusterRun(), `${helpCommandNames[object]} /${full}`);
       expect(typed).toMatchObject({ exitCode: 87, commands: [] });
       expect(typed.text).toContain('must be followed by a colon and a value');
     },
   );
 
-  it.each(spelled.filter(([, , , { value }]) => value === 'none'))(
+  it.each(allOptions.filter(([, , , { value }]) => value === 'none'))(
     '%s /%s rejects a value',
     (object, full) => {
-      const typed = type(cluster(), `${objectWords[object]} /${full}:X`);
+      const typed = typeLine(clusterRun(), `${helpCommandNames[object]} /${full}:X`);
       expect(typed).toMatchObject({ exitCode: 87, commands: [] });
       expect(typed.text).toContain('does not accept a value');
     },
@@ -71,32 +74,34 @@ describe('options not covered by other tests', () => {
     ['cluster /setnetpri:Public', 87],
     ['cluster /changepass:N3w-pass!,wrong /force', 86],
   ])('%s → %i', (line, code) => {
-    expect(type(cluster(), line).exitCode).toBe(code);
+    expect(typeLine(clusterRun(), line).exitCode).toBe(code);
   });
 
   test('/create accepts /node and /min and ignores verbosity options', () => {
     const line =
       'cluster /cluster:NEW /create /ipaddr:10.1.0.50 /user:a@corp.example /pass:b /node:node2 /verb /min';
-    expect(commandsOf(cluster().world, line)).toMatchObject([
+    expect(commandsForLine(clusterRun().world, line)).toMatchObject([
       { node: 'NODE2', account: 'a', domain: 'corp.example', minimum: true },
     ]);
-    expect(commandsOf(cluster().world, 'cluster /quorum /path:Q:\\MSCS')).toMatchObject([
+    expect(commandsForLine(clusterRun().world, 'cluster /quorum /path:Q:\\MSCS')).toMatchObject([
       { type: 'setQuorum', resource: 'Disk Q:' },
     ]);
   });
 
   test('applies settings that are available only on the command line', () => {
-    const run = cluster();
-    expect(type(run, 'cluster /setnetpri:Public,Private').text).toMatch(/Public\nPrivate/);
-    expect(type(run, 'cluster /quorum /maxlogsize:8192').text).toContain(String(8_192 * 1024));
-    expect(type(run, 'cluster /changepass:N3w-pass!,Str0ng!pass').exitCode).toBe(0);
-    expect(type(run, 'cluster group EVS1 /prop AntiAffinityClassNames="a;b"').exitCode).toBe(0);
-    expect(type(run, 'cluster group EVS1 /prop:AntiAffinityClassNames').text).toContain('a; b');
-    expect(type(run, 'cluster group EVS1 /prop AntiAffinityClassNames=usedefault').exitCode).toBe(0);
-    expect(type(run, 'cluster group EVS1 /prop:AntiAffinityClassNames').text).not.toContain('a; b');
-    expect(type(run, 'cluster res "IP (EVS1)" /prop RetryPeriodOnFailure=3600000:DWORD').exitCode).toBe(0);
-    expect(type(run, 'cluster res "IP (EVS1)" /prop:RetryPeriodOnFailure').text).toContain('3600000');
-    expect(type(run, 'cluster res "SA (EVS1)" /priv IsAliveTimeout=600000:DWORD').exitCode).toBe(0);
-    expect(type(run, 'cluster res "SA (EVS1)" /priv').text).toContain('600000');
+    const run = clusterRun();
+    expect(typeLine(run, 'cluster /setnetpri:Public,Private').text).toMatch(/Public\nPrivate/);
+    expect(typeLine(run, 'cluster /quorum /maxlogsize:8192').text).toContain(String(8_192 * 1024));
+    expect(typeLine(run, 'cluster /changepass:N3w-pass!,Str0ng!pass').exitCode).toBe(0);
+    expect(typeLine(run, 'cluster group EVS1 /prop AntiAffinityClassNames="a;b"').exitCode).toBe(0);
+    expect(typeLine(run, 'cluster group EVS1 /prop:AntiAffinityClassNames').text).toContain('a; b');
+    expect(typeLine(run, 'cluster group EVS1 /prop AntiAffinityClassNames=usedefault').exitCode).toBe(0);
+    expect(typeLine(run, 'cluster group EVS1 /prop:AntiAffinityClassNames').text).not.toContain('a; b');
+    expect(typeLine(run, 'cluster res "IP (EVS1)" /prop RetryPeriodOnFailure=3600000:DWORD').exitCode).toBe(
+      0,
+    );
+    expect(typeLine(run, 'cluster res "IP (EVS1)" /prop:RetryPeriodOnFailure').text).toContain('3600000');
+    expect(typeLine(run, 'cluster res "SA (EVS1)" /priv IsAliveTimeout=600000:DWORD').exitCode).toBe(0);
+    expect(typeLine(run, 'cluster res "SA (EVS1)" /priv').text).toContain('600000');
   });
 });

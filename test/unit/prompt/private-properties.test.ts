@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { parseCommand } from '#domain';
-import { cluster, commandsOf } from './support.ts';
+import { clusterRun, commandsForLine } from './support.ts';
 
 /** Each row has a resource type, its /priv arguments and the equivalent wizard parameters (C-4). */
 const cases = [
@@ -20,7 +20,7 @@ const cases = [
 
 describe('private properties of programs and scripts', () => {
   it.each(cases)('%s /priv %s', (resourceType, priv, parameters) => {
-    const { world } = cluster();
+    const { world } = clusterRun();
     const command = {
       type: 'createResource',
       resource: 'App',
@@ -34,6 +34,6 @@ describe('private properties of programs and scripts', () => {
     } satisfies Command;
     expect(parseCommand(command).ok).toBe(true);
     const line = `cluster res App /create /group:EVS1 /type:"${resourceType}" /priv ${priv}`;
-    expect(commandsOf(world, line)).toEqual([command]);
+    expect(commandsForLine(world, line)).toEqual([command]);
   });
 });

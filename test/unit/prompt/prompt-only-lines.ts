@@ -1,14 +1,14 @@
 /** The name of the virtual server's IP Address resource in the test cluster. */
-export const ip = 'IP (EVS1)';
+export const evsIp = 'IP (EVS1)';
 
 /** Pairs of a command line and the engine command that it must produce. */
-export type Lines = readonly (readonly [
+export type CommandLineCases = readonly (readonly [
   line: string,
   command: { readonly type: string } & Record<string, unknown>,
 ])[];
 
 /** Operations that have no menu equivalent or that are used for quorum recovery. */
-export const promptOnly: Lines = [
+export const promptOnlyCases: CommandLineCases = [
   ['cluster node NODE2 /force', { type: 'cleanUpNode', node: 'NODE2' }],
   ['cluster /rename:MAIL2', { type: 'renameCluster', name: 'MAIL2' }],
   [
@@ -52,16 +52,16 @@ export const promptOnly: Lines = [
     { type: 'setGroupProperties', group: 'EVS1', antiAffinityClasses: ['a', 'b'] },
   ],
   [
-    `cluster res "${ip}" /prop RetryPeriodOnFailure=3600000:DWORD`,
-    { type: 'setResourceProperties', resource: ip, retryPeriodMs: 3_600_000 },
+    `cluster res "${evsIp}" /prop RetryPeriodOnFailure=3600000:DWORD`,
+    { type: 'setResourceProperties', resource: evsIp, retryPeriodMs: 3_600_000 },
   ],
   [
-    `cluster res "${ip}" /prop RetryPeriodOnFailure=usedefault`,
-    { type: 'setResourceProperties', resource: ip, retryPeriodMs: null },
+    `cluster res "${evsIp}" /prop RetryPeriodOnFailure=usedefault`,
+    { type: 'setResourceProperties', resource: evsIp, retryPeriodMs: null },
   ],
   [
-    `cluster res "${ip}" /removecheck:"Software\\My app"`,
-    { type: 'removeRegistryCheckpoint', resource: ip, key: 'Software\\My app' },
+    `cluster res "${evsIp}" /removecheck:"Software\\My app"`,
+    { type: 'removeRegistryCheckpoint', resource: evsIp, key: 'Software\\My app' },
   ],
   [
     'reg add "HKLM\\Software\\My app" /v Port /t reg_dword /d 8080',

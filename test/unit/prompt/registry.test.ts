@@ -1,18 +1,18 @@
 import { describe, expect, it, test } from 'vitest';
-import { homeOf } from '#prompt';
-import { cluster, type } from './support.ts';
+import { initialShellState } from '#prompt';
+import { clusterRun, typeLine } from './support.ts';
 
 const add = 'reg add HKLM\\Software\\Vendor\\App';
 
 describe('reg', () => {
   test('shows a key with its values and immediate subkeys', () => {
-    const run = cluster();
-    expect(type(run, `${add} /v Port /t REG_DWORD /d 8080`).text).toBe(
+    const run = clusterRun();
+    expect(typeLine(run, `${add} /v Port /t REG_DWORD /d 8080`).text).toBe(
       'The operation completed successfully.',
     );
-    type(run, `${add} /ve /d "My application"`);
-    type(run, `${add}\\Paths /v Log /t REG_EXPAND_SZ /d D:\\Log`);
-    expect(type(run, 'reg query hklm\\software\\vendor\\app').text).toBe(
+    typeLine(run, `${add} /ve /d "My application"`);
+    typeLine(run, `${add}\\Paths /v Log /t REG_EXPAND_SZ /d D:\\Log`);
+    expect(typeLine(run, 'reg query hklm\\software\\vendor\\app').text).toBe(
       [
         '',
         'HKEY_LOCAL_MACHINE\\Software\\Vendor\\App',
@@ -22,26 +22,28 @@ describe('reg', () => {
         'HKEY_LOCAL_MACHINE\\Software\\Vendor\\App\\Paths',
       ].join('\n'),
     );
-    expect(type(run, 'reg query HKLM\\Software\\Vendor /s').text).toContain(
+    expect(typeLine(run, 'reg query HKLM\\Software\\Vendor /s').text).toContain(
       'App\\Paths\n    Log                  REG_EXPAND_SZ D:\\Log',
     );
-    expect(type(run, 'reg query HKLM\\Software\\Vendor\\App /v port').text).toContain('0x1f90');
-    expect(type(run, 'reg query HKLM').text).toContain('HKEY_LOCAL_MACHINE\\SYSTEM');
+    expect(typeLine(run, 'reg query HKLM\\Software\\Vendor\\App /v port').text).toContain('0x1f90');
+    expect(typeLine(run, 'reg query HKLM').text).toContain('HKEY_LOCAL_MACHINE\\SYSTEM');
   });
 
   test('each server has its own registry', () => {
-    const run = cluster();
-    type(run, `${add} /v Port /d 8080`, homeOf('NODE2'));
-    expect(type(run, 'reg query HKLM\\Software\\Vendor\\App').exitCode).toBe(1);
-    expect(type(run, 'reg query HKLM\\Software\\Vendor\\App', homeOf('NODE2')).exitCode).toBe(0);
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port /d 8080`, initialShellState('NODE2'));
+    expect(typeLine(run, 'reg query HKLM\\Software\\Vendor\\App').exitCode).toBe(1);
+    expect(typeLine(run, 'reg query HKLM\\Software\\Vendor\\App', initialShellState('NODE2')).exitCode).toBe(
+      0,
+    );
   });
 
   test('overwrites a value only with /f and matches its name case-insensitively', () => {
-    const run = cluster();
-    type(run, `${add} /v Port /d 1`);
-    expect(type(run, `${add} /v PORT /d 2`)).toMatchObject({ exitCode: 1, commands: [] });
-    expect(type(run, `${add} /v PORT /d 2 /f`).exitCode).toBe(0);
-    expect(type(run, 'reg query HKLM\\Software\\Vendor\\App').text).toMatch(/Port +REG_SZ +2$/);
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port /d 1`);
+    expect(typeLine(run, `${add} /v PORT /d 2`)).toMatchObject({ exitCode: 1, commands: [] });
+    expect(typeLine(run, `${add} /v PORT /d 2 /f`).exitCode).toBe(0);
+    expect(typeLine(run, 'reg query HKLM\\Software\\Vendor\\App').text).toMatch(/Port +REG_SZ +2$/);
   });
 
   it.each([
@@ -66,7 +68,7 @@ describe('reg', () => {
     ['reg add HKLM\\Software\\\\App /v Port', 161, 'is not a valid subkey'],
     ['reg add HKLM /v Port', 161, 'is not a valid subkey'],
   ])('%s → %i', (line, code, part) => {
-    const typed = type(cluster(), line);
+    const typed = typeLine(clusterRun(), line);
     expect(typed.exitCode).toBe(code);
     expect(typed.text).toContain(part);
   });
@@ -74,9 +76,9 @@ describe('reg', () => {
 
 describe('cluster resource: checkpoints (C-4, R-59)', () => {
   test('are listed for one resource, or for all', () => {
-    const run = cluster();
-    type(run, `${add} /v Port /d 8080`);
-    const added = type(run, 'cluster res "IP (EVS1)" /addcheckpoints:software\\vendor\\app,System');
+    const run = clusterRun();
+    typeLine(run, `${add} /v Port /d 8080`);
+    const added = typeLine(run, 'cluster res "IP (EVS1)" /addcheckpoints:software\\vendor\\app,System');
     expect(added.exitCode).toBe(0);
     expect(added.commands).toHaveLength(2);
     const rows = [
@@ -87,17 +89,17 @@ describe('cluster resource: checkpoints (C-4, R-59)', () => {
       'IP (EVS1)            SYSTEM',
     ];
     const one = "Listing registry checkpoints for resource 'IP (EVS1)':";
-    expect(type(run, 'cluster res "ip (evs1)" /check').text).toBe([one, ...rows].join('\n'));
+    expect(typeLine(run, 'cluster res "ip (evs1)" /check').text).toBe([one, ...rows].join('\n'));
     const all = 'Listing registry checkpoints for all resources:';
-    expect(type(run, 'cluster res /checkpoints').text).toBe([all, ...rows].join('\n'));
-    type(run, 'cluster res "IP (EVS1)" /removecheck:System');
-    expect(type(run, 'cluster res "IP (EVS1)" /check').text).toBe([one, ...rows.slice(0, -1)].join('\n'));
+    expect(typeLine(run, 'cluster res /checkpoints').text).toBe([all, ...rows].join('\n'));
+    typeLine(run, 'cluster res "IP (EVS1)" /removecheck:System');
+    expect(typeLine(run, 'cluster res "IP (EVS1)" /check').text).toBe([one, ...rows.slice(0, -1)].join('\n'));
   });
 
   test('are not added if any key in the list is rejected', () => {
-    const run = cluster();
-    expect(type(run, 'cluster res "IP (EVS1)" /addcheck:System,Nobody').exitCode).toBe(2);
-    expect(type(run, 'cluster res "IP (EVS1)" /check').text).not.toContain('SYSTEM');
+    const run = clusterRun();
+    expect(typeLine(run, 'cluster res "IP (EVS1)" /addcheck:System,Nobody').exitCode).toBe(2);
+    expect(typeLine(run, 'cluster res "IP (EVS1)" /check').text).not.toContain('SYSTEM');
   });
 
   it.each([
@@ -108,6 +110,6 @@ describe('cluster resource: checkpoints (C-4, R-59)', () => {
     ['/removecheck:System', 2],
     ['/check:x', 87],
   ])('%s → %i', (option, code) => {
-    expect(type(cluster(), `cluster res "IP (EVS1)" ${option}`).exitCode).toBe(code);
+    expect(typeLine(clusterRun(), `cluster res "IP (EVS1)" ${option}`).exitCode).toBe(code);
   });
 });

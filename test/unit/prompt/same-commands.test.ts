@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from 'vitest';
 import type { Command } from '#domain';
 import { commandSpecs, parseCommand } from '#domain';
-import { ip, type Lines, promptOnly } from './prompt-only-lines.ts';
-import { cluster, commandsOf } from './support.ts';
+import { type CommandLineCases, evsIp, promptOnlyCases } from './prompt-only-lines.ts';
+import { clusterRun, commandsForLine } from './support.ts';
 
 /** Command lines paired with the commands that the equivalent menu actions send. */
-const lines: Lines = [
+const lines: CommandLineCases = [
   // nodes (C-2)
   ['cluster node NODE2 /pause', { type: 'pauseNode', node: 'NODE2' }],
   ['CLUSTER.EXE NODE node2 /PAUSE', { type: 'pauseNode', node: 'NODE2' }],
@@ -75,32 +75,35 @@ const lines: Lines = [
       incomplete: true,
     },
   ],
-  [`cluster res "${ip}" /delete`, { type: 'deleteResource', resource: ip }],
-  [`cluster resource "${ip}" /rename:"Address"`, { type: 'renameResource', resource: ip, name: 'Address' }],
+  [`cluster res "${evsIp}" /delete`, { type: 'deleteResource', resource: evsIp }],
+  [
+    `cluster resource "${evsIp}" /rename:"Address"`,
+    { type: 'renameResource', resource: evsIp, name: 'Address' },
+  ],
   [
     'cluster res "Disk S:" /moveto:"Cluster Group"',
     { type: 'changeResourceGroup', resource: 'Disk S:', group: 'Cluster Group' },
   ],
-  [`cluster res "${ip}" /fail`, { type: 'failResource', resource: ip }],
-  [`cluster res "${ip.toLowerCase()}" /on`, { type: 'onlineResource', resource: ip }],
-  [`cluster res "${ip}" /offline /wait`, { type: 'offlineResource', resource: ip }],
+  [`cluster res "${evsIp}" /fail`, { type: 'failResource', resource: evsIp }],
+  [`cluster res "${evsIp.toLowerCase()}" /on`, { type: 'onlineResource', resource: evsIp }],
+  [`cluster res "${evsIp}" /offline /wait`, { type: 'offlineResource', resource: evsIp }],
   [
-    `cluster res "${ip}" /removeowner:NODE2`,
-    { type: 'setResourceProperties', resource: ip, possibleOwners: ['NODE1'] },
+    `cluster res "${evsIp}" /removeowner:NODE2`,
+    { type: 'setResourceProperties', resource: evsIp, possibleOwners: ['NODE1'] },
   ],
   [
-    `cluster res "${ip}" /adddep:"Disk S:"`,
-    { type: 'setResourceProperties', resource: ip, dependsOn: ['Disk S:'] },
+    `cluster res "${evsIp}" /adddep:"Disk S:"`,
+    { type: 'setResourceProperties', resource: evsIp, dependsOn: ['Disk S:'] },
   ],
   [
-    `cluster res "Name (EVS1)" /adddep:"Disk S:" /removedep:"${ip}"`,
+    `cluster res "Name (EVS1)" /adddep:"Disk S:" /removedep:"${evsIp}"`,
     { type: 'setResourceProperties', resource: 'Name (EVS1)', dependsOn: ['Disk S:'] },
   ],
   [
-    `cluster res "${ip}" /prop RestartAction=1 RestartThreshold=0 RestartPeriod=600000:DWORD PendingTimeout=60000 SeparateMonitor=1`,
+    `cluster res "${evsIp}" /prop RestartAction=1 RestartThreshold=0 RestartPeriod=600000:DWORD PendingTimeout=60000 SeparateMonitor=1`,
     {
       type: 'setResourceProperties',
-      resource: ip,
+      resource: evsIp,
       restartAction: 'restart',
       restartThreshold: 0,
       restartPeriodMs: 600_000,
@@ -109,20 +112,24 @@ const lines: Lines = [
     },
   ],
   [
-    `cluster res "${ip}" /prop LooksAlivePollInterval=7000 IsAlivePollInterval=-1 Description="x y":STR`,
-    { type: 'setResourceProperties', resource: ip, looksAliveMs: 7_000, isAliveMs: 0, description: 'x y' },
+    `cluster res "${evsIp}" /prop LooksAlivePollInterval=7000 IsAlivePollInterval=-1 Description="x y":STR`,
+    { type: 'setResourceProperties', resource: evsIp, looksAliveMs: 7_000, isAliveMs: 0, description: 'x y' },
   ],
   [
-    `cluster res "${ip}" /priv Address=10.1.0.99 EnableNetBIOS=0`,
+    `cluster res "${evsIp}" /priv Address=10.1.0.99 EnableNetBIOS=0`,
     {
       type: 'setResourceProperties',
-      resource: ip,
+      resource: evsIp,
       parameters: { address: '10.1.0.99', enableNetbios: false },
     },
   ],
   [
-    `cluster res "${ip}" /priv SubnetMask=255.255.0.0 Network="Public"`,
-    { type: 'setResourceProperties', resource: ip, parameters: { mask: '255.255.0.0', network: 'Public' } },
+    `cluster res "${evsIp}" /priv SubnetMask=255.255.0.0 Network="Public"`,
+    {
+      type: 'setResourceProperties',
+      resource: evsIp,
+      parameters: { mask: '255.255.0.0', network: 'Public' },
+    },
   ],
   [
     'cluster res "Name (EVS1)" /priv Name=EVS9 RequireDNS=1 RequireKerberos=1',
@@ -212,8 +219,8 @@ const lines: Lines = [
       ] as const,
   ),
   [
-    `cluster res "${ip}" /addcheckpoints:"Software\\Microsoft"`,
-    { type: 'addRegistryCheckpoint', resource: ip, key: 'Software\\Microsoft' },
+    `cluster res "${evsIp}" /addcheckpoints:"Software\\Microsoft"`,
+    { type: 'addRegistryCheckpoint', resource: evsIp, key: 'Software\\Microsoft' },
   ],
   // networks (C-6)
   [
@@ -263,15 +270,15 @@ const withoutPrompt: readonly string[] = [
 ];
 
 describe('command lines produce the same commands as menus', () => {
-  it.each([...lines, ...promptOnly])('%s', (line, command) => {
-    const { world } = cluster();
+  it.each([...lines, ...promptOnlyCases])('%s', (line, command) => {
+    const { world } = clusterRun();
     const parsed = parseCommand(command);
     expect(parsed.ok).toBe(true);
-    expect(commandsOf(world, line)).toEqual([command as unknown as Command]);
+    expect(commandsForLine(world, line)).toEqual([command as unknown as Command]);
   });
 
   test('every command with a documented command-line syntax is covered', () => {
-    const reached = new Set([...lines, ...promptOnly].map(([, { type }]) => type));
+    const reached = new Set([...lines, ...promptOnlyCases].map(([, { type }]) => type));
     const spelled = Object.values(commandSpecs).filter(
       ({ type, prompt }) =>
         prompt !== undefined &&

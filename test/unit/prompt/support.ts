@@ -1,19 +1,26 @@
 import type { Command, Verdict, World } from '#domain';
 import { hours } from '#kernel';
-import { homeOf, type PromptLine, type PromptPlace, type PromptReader, renderOutput, runLine } from '#prompt';
+import {
+  initialShellState,
+  interpretCommandLine,
+  type PromptFormatter,
+  type PromptLine,
+  renderOutput,
+  type ShellState,
+} from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
 import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
-import { builtRun } from '../../support/building.ts';
-import type { Run } from '../../support/run.ts';
+import { createClusterRun } from '../../support/build-cluster.ts';
+import type { EngineHarness } from '../../support/engine-harness.ts';
 
 /** The result of executing a command line. */
-export interface Typed {
+export interface CommandLineResult {
   readonly commands: readonly Command[];
   readonly verdicts: readonly Verdict[];
   readonly exitCode: number;
   /** Everything that was printed, in English. */
   readonly text: string;
-  readonly place: PromptPlace;
+  readonly place: ShellState;
 }
 
 function textAt(tree: unknown, key: string, params: Readonly<Record<string, string | number>>): string {
@@ -27,25 +34,29 @@ function textAt(tree: unknown, key: string, params: Readonly<Record<string, stri
   });
 }
 
-const reader: PromptReader = {
+const reader: PromptFormatter = {
   text: (key, params) => textAt(prompt.line, key, params),
   reason: (reason) => textAt(reasons.reason, reason, new Proxy({}, { get: () => '…' })),
-  logLine: ({ id, level, type }) => `${id} ${level} ${type}`,
+  logLine: ({ id, level, type: typeLine }) => `${id} ${level} ${typeLine}`,
 };
 
 /** Renders the output in English. Throws if a message or placeholder value is missing. */
-export function english(output: readonly PromptLine[]): string {
+export function renderEnglish(output: readonly PromptLine[]): string {
   return renderOutput(output, reader).join('\n');
 }
 
 /** Returns the engine commands for a command line without executing them. */
-export function commandsOf(world: World, line: string, node = 'NODE1'): readonly Command[] {
-  return runLine(world, homeOf(node), line).commands;
+export function commandsForLine(world: World, line: string, node = 'NODE1'): readonly Command[] {
+  return interpretCommandLine(world, initialShellState(node), line).commands;
 }
 
 /** Executes a line at a server's command prompt and advances time if the command waits. */
-export function type(run: Run, line: string, place: PromptPlace = homeOf('NODE1')): Typed {
-  const read = runLine(run.world, place, line, reader);
+export function typeLine(
+  run: EngineHarness,
+  line: string,
+  place: ShellState = initialShellState('NODE1'),
+): CommandLineResult {
+  const read = interpretCommandLine(run.world, place, line, reader);
   const verdicts: Verdict[] = [];
   for (const command of read.commands) {
     verdicts.push(run.try(command));
@@ -58,10 +69,10 @@ export function type(run: Run, line: string, place: PromptPlace = homeOf('NODE1'
     while (!waitFor.done(run.world) && run.world.now < until) run.wait(Math.min(500, until - run.world.now));
   }
   const { output, exitCode } = read.outcome(verdicts, run.world);
-  const text = english([...read.opening, ...output]);
+  const text = renderEnglish([...read.opening, ...output]);
   const { commands, place: next } = read;
   return { commands, verdicts, exitCode, text, place: { ...next, errorLevel: exitCode } };
 }
 
 /** Returns a run in which NODE1 and NODE2 are up and NODE1 hosts EVS1. */
-export const cluster = builtRun;
+export const clusterRun = createClusterRun;

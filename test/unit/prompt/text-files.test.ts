@@ -1,14 +1,14 @@
 import { describe, expect, it, test } from 'vitest';
 import { clusterLog } from '#domain';
-import { homeOf } from '#prompt';
-import { cluster, type } from './support.ts';
+import { initialShellState } from '#prompt';
+import { clusterRun, typeLine } from './support.ts';
 
 const file = '%SystemRoot%\\cluster\\cluster.log';
-const run = cluster();
+const run = clusterRun();
 const lines = clusterLog(run.world, 'NODE1').lines.map(
   ({ id, level, type: kind }) => `${id} ${level} ${kind}`,
 );
-const typed = (line: string) => type(run, line);
+const typed = (line: string) => typeLine(run, line);
 const online = lines.filter((line) => line.includes('group.online'));
 
 describe('type', () => {
@@ -22,8 +22,8 @@ describe('type', () => {
       '\\windows\\cluster\\cluster.log',
     ])
       expect(typed(`type ${name}`), name).toMatchObject({ text: lines.join('\n'), exitCode: 0 });
-    const here = { ...homeOf('NODE1'), cwd: 'C:\\WINDOWS\\CLUSTER' };
-    expect(type(run, 'type cluster.log', here).text).toBe(lines.join('\n'));
+    const here = { ...initialShellState('NODE1'), cwd: 'C:\\WINDOWS\\CLUSTER' };
+    expect(typeLine(run, 'type cluster.log', here).text).toBe(lines.join('\n'));
   });
 
   it.each([
@@ -100,8 +100,8 @@ describe('pipes', () => {
   });
 
   test('execute the first command and filter its result', () => {
-    const own = cluster();
-    const moved = type(own, 'cluster group EVS1 /moveto:NODE2 /wait | find "EVS1"');
+    const own = clusterRun();
+    const moved = typeLine(own, 'cluster group EVS1 /moveto:NODE2 /wait | find "EVS1"');
     expect(moved.commands).toEqual([{ type: 'moveGroup', group: 'EVS1', to: 'NODE2' }]);
     expect(moved.text).toMatch(/EVS1 +NODE2 +Online/);
     expect(moved.exitCode).toBe(0);
@@ -121,8 +121,8 @@ describe('pipes', () => {
 });
 
 test('a server on which the Cluster service has never run has no log', () => {
-  const never = { ...homeOf('NODE1'), node: 'EXCDC1' };
-  expect(type(run, `type ${file}`, never).text).toContain('cannot find the file');
+  const never = { ...initialShellState('NODE1'), node: 'EXCDC1' };
+  expect(typeLine(run, `type ${file}`, never).text).toContain('cannot find the file');
 });
 
 test('expands system environment variables', () => {

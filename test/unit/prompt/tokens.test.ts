@@ -1,12 +1,12 @@
 import { describe, expect, it, test } from 'vitest';
 import {
-  bare,
-  cut,
   hasOutsideQuotes,
   isOption,
-  listOf,
-  spells,
-  splitWords,
+  matchesAbbreviation,
+  splitList,
+  splitOnce,
+  stripQuotes,
+  tokenize,
 } from '../../../src/prompt/tokens.ts';
 
 describe('command-line tokens', () => {
@@ -17,28 +17,28 @@ describe('command-line tokens', () => {
     ['a  "b c"\td', ['a', '"b c"', 'd']],
     ['/type:"IP Address" x', ['/type:"IP Address"', 'x']],
     ['never "closed one', ['never', '"closed one']],
-  ])('%j', (line, words) => {
-    expect(splitWords(line)).toEqual(words);
+  ])('%j', (line, tokens) => {
+    expect(tokenize(line)).toEqual(tokens);
   });
 
   test('are split at the first separator outside quotes', () => {
-    expect(cut('Drive="S:"', '=')).toEqual(['Drive', '"S:"']);
-    expect(cut('/moveto:NODE2', ':=')).toEqual(['/moveto', 'NODE2']);
-    expect(cut('/x="a:b"', ':=')).toEqual(['/x', '"a:b"']);
-    expect(cut('"a:b"', ':')).toEqual(['"a:b"', null]);
-    expect(cut('a:', ':')).toEqual(['a', '']);
+    expect(splitOnce('Drive="S:"', '=')).toEqual(['Drive', '"S:"']);
+    expect(splitOnce('/moveto:NODE2', ':=')).toEqual(['/moveto', 'NODE2']);
+    expect(splitOnce('/x="a:b"', ':=')).toEqual(['/x', '"a:b"']);
+    expect(splitOnce('"a:b"', ':')).toEqual(['"a:b"', null]);
+    expect(splitOnce('a:', ':')).toEqual(['a', '']);
   });
 
   test('are split into lists', () => {
-    expect(listOf('NODE1,"NODE 2", x')).toEqual(['NODE1', 'NODE 2', 'x']);
-    expect(listOf('"a,b"')).toEqual(['a,b']);
-    expect(listOf('')).toEqual(['']);
+    expect(splitList('NODE1,"NODE 2", x')).toEqual(['NODE1', 'NODE 2', 'x']);
+    expect(splitList('"a,b"')).toEqual(['a,b']);
+    expect(splitList('')).toEqual(['']);
   });
 
   test('can contain quoted separators', () => {
     expect(hasOutsideQuotes('a "b|c"', '|')).toBe(false);
     expect(hasOutsideQuotes('a | b', '|')).toBe(true);
-    expect(bare('"a" b')).toBe('a b');
+    expect(stripQuotes('"a" b')).toBe('a b');
   });
 
   test('are options when they begin with a slash or hyphen and a letter', () => {
@@ -47,9 +47,11 @@ describe('command-line tokens', () => {
   });
 
   test('match any abbreviation that includes the required prefix', () => {
-    expect(['force', 'forcec', 'FORCECLEANUP'].every((word) => spells('force[cleanup]', word))).toBe(true);
-    expect(['forc', 'forcex', ''].some((word) => spells('force[cleanup]', word))).toBe(false);
-    expect(spells('pause', 'pause')).toBe(true);
-    expect(spells('pause', 'pau')).toBe(false);
+    expect(
+      ['force', 'forcec', 'FORCECLEANUP'].every((word) => matchesAbbreviation('force[cleanup]', word)),
+    ).toBe(true);
+    expect(['forc', 'forcex', ''].some((word) => matchesAbbreviation('force[cleanup]', word))).toBe(false);
+    expect(matchesAbbreviation('pause', 'pause')).toBe(true);
+    expect(matchesAbbreviation('pause', 'pau')).toBe(false);
   });
 });

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { deviceModels } from '../../../src/levels/device-models.ts';
 import {
-  deviceDrawing,
-  drawnModels,
-  drawnSide,
-  drawnUnits,
-  roomDrawing,
-  roomDrawings,
+  getDeviceDrawing,
+  getModelAnchors,
+  getModelHeightUnits,
+  getRoomDrawing,
+  MODELS_WITH_DRAWINGS,
+  ROOM_DRAWING_NAMES,
 } from '../../../src/rack/model/drawings/drawings.ts';
-import { svgOf } from '../../../src/rack/model/drawings/svg.ts';
+import { serializeSvg } from '../../../src/rack/model/drawings/svg.ts';
 
 const bothSides = ['front', 'rear'] as const;
 
 function drawingOf(model: string, side: 'front' | 'rear') {
-  const drawing = deviceDrawing(model, side);
+  const drawing = getDeviceDrawing(model, side);
   if (drawing === undefined) throw new Error(`${model} has no drawing`);
   return drawing;
 }
@@ -22,17 +22,17 @@ describe('drawings', () => {
   it.each(Object.entries(deviceModels))(
     '%s has exactly one socket of the correct type for each port',
     (name, model) => {
-      const ports = drawnSide(name, 'rear')?.ports ?? {};
+      const ports = getModelAnchors(name, 'rear')?.ports ?? {};
       const drawn = Object.entries(ports).map(([key, port]) => `${key} ${port.portKind}`);
       expect(drawn.toSorted()).toEqual(model.ports.map((port) => `${port.name} ${port.portKind}`).toSorted());
-      expect(drawnUnits(name)).toBe(model.heightUnits);
+      expect(getModelHeightUnits(name)).toBe(model.heightUnits);
     },
   );
 
   it.each(Object.keys(deviceModels))('%s has all anchors within its bounds', (name) => {
-    const height = (drawnUnits(name) ?? 0) * 44 - 1;
+    const height = (getModelHeightUnits(name) ?? 0) * 44 - 1;
     for (const side of bothSides) {
-      const anchors = drawnSide(name, side);
+      const anchors = getModelAnchors(name, side);
       expect(Object.keys(anchors?.slots ?? {})).toContain('name');
       for (const box of [
         ...Object.values(anchors?.ports ?? {}),
@@ -48,15 +48,15 @@ describe('drawings', () => {
   });
 
   it('have unique IDs and no unresolved references', () => {
-    for (const model of drawnModels) {
+    for (const model of MODELS_WITH_DRAWINGS) {
       for (const side of bothSides) {
-        const svg = svgOf(drawingOf(model, side));
+        const svg = serializeSvg(drawingOf(model, side));
         const ids = [...svg.matchAll(/\bid="([^"]+)"/g)].map(([, id]) => id);
-        const asked = [...svg.matchAll(/(?:url\(|href=")#([^")]+)/g)].map(([, id]) => id);
+        const referenced = [...svg.matchAll(/(?:url\(|href=")#([^")]+)/g)].map(([, id]) => id);
         expect(new Set(ids).size, `${model}-${side}`).toBe(ids.length);
-        expect(asked.length).toBeGreaterThan(0);
+        expect(referenced.length).toBeGreaterThan(0);
         expect(
-          asked.filter((id) => !ids.includes(id)),
+          referenced.filter((id) => !ids.includes(id)),
           `${model}-${side}`,
         ).toEqual([]);
       }
@@ -64,8 +64,8 @@ describe('drawings', () => {
   });
 
   it('contain no scripts, external links, fonts or invalid numbers', () => {
-    const all = drawnModels.flatMap((model) => bothSides.map((side) => drawingOf(model, side)));
-    for (const svg of [...all, ...roomDrawings.map(roomDrawing)].map(svgOf)) {
+    const all = MODELS_WITH_DRAWINGS.flatMap((model) => bothSides.map((side) => drawingOf(model, side)));
+    for (const svg of [...all, ...ROOM_DRAWING_NAMES.map(getRoomDrawing)].map(serializeSvg)) {
       expect(svg).toMatch(/^<svg /);
       expect(svg).not.toMatch(/<script|<text|href="[^#]|<image|font|NaN|undefined/);
     }

@@ -1,16 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import {
-  artSideOf,
-  hitAt,
+  getDeviceAnchors,
+  hitTest,
   layoutRoom,
   type RackViewModel,
   routeCables,
 } from '../../../src/rack/model/index.ts';
-import { failureRoom, fullRoom, withDeadDisk } from '../../perf/room/fixture-rooms.ts';
+import {
+  createFullRoom,
+  createPowerFailureRoom,
+  withFailedSystemDisk,
+} from '../../perf/room/fixture-rooms.ts';
 
 describe('layout', () => {
   it('positions devices by rack unit, counting from the bottom', () => {
-    const layout = layoutRoom(failureRoom(), 'rear');
+    const layout = layoutRoom(createPowerFailureRoom(), 'rear');
     const ups = layout.devices.get('dev:UPS-A');
     const rack = layout.racks[0];
     expect(ups?.y).toBe((rack?.unitsBottom ?? 0) - 2 * 44);
@@ -18,16 +22,16 @@ describe('layout', () => {
   });
 
   it('finds the nearest port at a point', () => {
-    const layout = layoutRoom(failureRoom(), 'rear');
+    const layout = layoutRoom(createPowerFailureRoom(), 'rear');
     for (const port of layout.ports.values()) {
-      expect(hitAt(layout, port.cx, port.cy)).toEqual({ kind: 'port', port: port.id, device: port.device });
+      expect(hitTest(layout, port.cx, port.cy)).toEqual({ kind: 'port', port: port.id, device: port.device });
     }
-    expect(hitAt(layout, 2, 2)).toEqual({ kind: 'background' });
+    expect(hitTest(layout, 2, 2)).toEqual({ kind: 'background' });
   });
 
   it('shows buttons at the front and sockets at the rear', () => {
-    expect(layoutRoom(failureRoom(), 'front').ports.size).toBe(0);
-    const front = layoutRoom(failureRoom(), 'front').hits.filter((hit) => hit.action === 'power');
+    expect(layoutRoom(createPowerFailureRoom(), 'front').ports.size).toBe(0);
+    const front = layoutRoom(createPowerFailureRoom(), 'front').hits.filter((hit) => hit.action === 'power');
     expect(front.map((hit) => hit.device)).toEqual([
       'dev:NODE1',
       'dev:NODE2',
@@ -35,17 +39,19 @@ describe('layout', () => {
       'dev:FE1',
       'dev:FE2',
     ]);
-    expect(layoutRoom(failureRoom(), 'rear').hits.some((hit) => hit.action === 'power')).toBe(false);
+    expect(layoutRoom(createPowerFailureRoom(), 'rear').hits.some((hit) => hit.action === 'power')).toBe(
+      false,
+    );
   });
 
   it('has a clickable disk bay at the front only if the system disk has failed', () => {
     const disksIn = (room: RackViewModel) =>
       layoutRoom(room, 'front').hits.filter((hit) => hit.action === 'systemDisk');
-    expect(disksIn(failureRoom())).toEqual([]);
-    const [bay] = disksIn(withDeadDisk(failureRoom(), 'NODE2'));
-    const layout = layoutRoom(withDeadDisk(failureRoom(), 'NODE2'), 'front');
+    expect(disksIn(createPowerFailureRoom())).toEqual([]);
+    const [bay] = disksIn(withFailedSystemDisk(createPowerFailureRoom(), 'NODE2'));
+    const layout = layoutRoom(withFailedSystemDisk(createPowerFailureRoom(), 'NODE2'), 'front');
     expect(bay?.device).toBe('dev:NODE2');
-    expect(hitAt(layout, (bay?.x ?? 0) + 9, (bay?.y ?? 0) + 9)).toEqual({
+    expect(hitTest(layout, (bay?.x ?? 0) + 9, (bay?.y ?? 0) + 9)).toEqual({
       kind: 'systemDisk',
       device: 'dev:NODE2',
     });
@@ -54,7 +60,7 @@ describe('layout', () => {
 
 describe('cable routes', () => {
   it('begin and end in their sockets', () => {
-    const room = failureRoom();
+    const room = createPowerFailureRoom();
     const layout = layoutRoom(room, 'rear');
     const routes = routeCables(room, layout);
     expect(routes).toHaveLength(room.cables.length);
@@ -68,14 +74,14 @@ describe('cable routes', () => {
   });
 
   it('do not depend on the order in which cables were connected', () => {
-    const room = failureRoom();
+    const room = createPowerFailureRoom();
     const layout = layoutRoom(room, 'rear');
-    const turned = { ...room, cables: room.cables.toReversed() };
-    expect(routeCables(turned, layout)).toEqual(routeCables(room, layout));
+    const reversed = { ...room, cables: room.cables.toReversed() };
+    expect(routeCables(reversed, layout)).toEqual(routeCables(room, layout));
   });
 
   it('run in parallel below a device, with wider spacing if the unit below is empty', () => {
-    const room = failureRoom();
+    const room = createPowerFailureRoom();
     const layout = layoutRoom(room, 'rear');
     const drops = routeCables(room, layout).flatMap((route) => {
       const cable = room.cables.find((each) => each.id === route.cable);
@@ -90,15 +96,15 @@ describe('cable routes', () => {
     expect(drops).toHaveLength(2);
     expect(Math.abs((drops[0] ?? 0) - (drops[1] ?? 0))).toBeGreaterThan(4);
     const sockets = [...layout.ports.values()];
-    const roomOf = (id: string) => sockets.find((port) => port.id === id)?.laneRoom ?? 0;
+    const clearanceOf = (id: string) => sockets.find((port) => port.id === id)?.laneRoom ?? 0;
     // HUB1 is mounted directly above FC-SW1, and the unit below FC-SW1 is empty.
-    expect(roomOf('HUB1/1')).toBeLessThan(8);
-    expect(roomOf('FC-SW1/1')).toBeGreaterThan(38);
+    expect(clearanceOf('HUB1/1')).toBeLessThan(8);
+    expect(clearanceOf('FC-SW1/1')).toBeGreaterThan(38);
   });
 
   it.each([
-    ['failure', failureRoom()],
-    ['full', fullRoom()],
+    ['failure', createPowerFailureRoom()],
+    ['full', createFullRoom()],
   ] as const)('never cross labels, LEDs or device names in the %s room', (_name, room) => {
     const layout = layoutRoom(room, 'rear');
     const routes = routeCables(room, layout);
@@ -106,7 +112,7 @@ describe('cable routes', () => {
     for (const device of room.devices) {
       const box = layout.devices.get(device.id);
       if (box === undefined) continue;
-      const art = artSideOf(device, 'rear');
+      const art = getDeviceAnchors(device, 'rear');
       const places = [
         ...Object.entries(art.labels).flatMap(([key, at]) => {
           const word = device.ports.find((port) => port.key === key)?.label;
@@ -142,7 +148,7 @@ describe('cable routes', () => {
 
 describe('full room fixture', () => {
   it("meets the benchmark's size requirements", () => {
-    const room = fullRoom();
+    const room = createFullRoom();
     expect(room.racks).toHaveLength(2);
     expect(room.devices).toHaveLength(32);
     expect(room.cables).toHaveLength(60);

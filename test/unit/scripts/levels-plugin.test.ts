@@ -2,9 +2,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { indexModule, levelModule, listLevelIds } from '../../../scripts/vite/levels-plugin.ts';
-import { compiledText } from '../../../src/cli/compiled-text.ts';
-import { levelOne } from '../../levels/support.ts';
+import {
+  generateIndexModule,
+  generateLevelModule,
+  listLevelIds,
+} from '../../../scripts/vite/levels-plugin.ts';
+import { compileLevelToJson } from '../../../src/cli/level-json.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'levels-plugin-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -15,7 +19,7 @@ function write(path: string, text: string): void {
 }
 
 /** Evaluates a generated module and returns its exports. */
-async function evaluated(source: string): Promise<Record<string, unknown>> {
+async function evaluateModule(source: string): Promise<Record<string, unknown>> {
   return (await import(`data:text/javascript,${encodeURIComponent(source)}`)) as Record<string, unknown>;
 }
 
@@ -33,7 +37,7 @@ describe('levels plugin', () => {
   });
 
   it('includes only course map data in the index', async () => {
-    const { levelIndex, loadLevel } = await evaluated(indexModule(root));
+    const { levelIndex, loadLevel } = await evaluateModule(generateIndexModule(root));
     expect(levelIndex).toEqual([
       {
         id: '01-first',
@@ -52,21 +56,23 @@ describe('levels plugin', () => {
   });
 
   it('exports the compiled level without its validation-only data', async () => {
-    const { level } = await evaluated(levelModule(compiledText('levels/01-first-cluster')));
-    const { blunders, ...playable } = levelOne();
+    const { level } = await evaluateModule(
+      generateLevelModule(compileLevelToJson('levels/01-first-cluster')),
+    );
+    const { blunders, ...playable } = getFirstLevel();
     expect(level).toEqual(playable);
     expect(blunders.length).toBeGreaterThan(0);
   });
 
   it('reports the file, line, column and remedy for an invalid level', () => {
     write('09-broken/level.yaml', 'id: 09-broken\nfaults: [\n');
-    expect(() => compiledText(join(root, '09-broken'))).toThrow(/09-broken\/level\.yaml:\d+:\d+: /);
+    expect(() => compileLevelToJson(join(root, '09-broken'))).toThrow(/09-broken\/level\.yaml:\d+:\d+: /);
     write('09-broken/level.yaml', 'id: one\nid: two\n');
-    expect(() => compiledText(join(root, '09-broken'))).toThrow(
+    expect(() => compileLevelToJson(join(root, '09-broken'))).toThrow(
       /09-broken\/level\.yaml:2:1: .*more than once/,
     );
     write('09-broken/level.yaml', 'idd: 09-broken\n');
-    expect(() => compiledText(join(root, '09-broken'))).toThrow(/solution\.yaml:1:1: .*\n {2}\S/);
-    expect(() => compiledText(join(root, 'nowhere'))).toThrow(/The level ".*nowhere" was not found/);
+    expect(() => compileLevelToJson(join(root, '09-broken'))).toThrow(/solution\.yaml:1:1: .*\n {2}\S/);
+    expect(() => compileLevelToJson(join(root, 'nowhere'))).toThrow(/The level ".*nowhere" was not found/);
   });
 });

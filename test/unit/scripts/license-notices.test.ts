@@ -3,11 +3,11 @@ import { join } from 'node:path';
 import { build } from 'vite';
 import { expect, it } from 'vitest';
 import { licenseNotices } from '../../../scripts/vite/license-notices.ts';
-import { dataFolder } from '../cli/data-folder.ts';
+import { createTempDataFolder } from '../cli/data-folder.ts';
 
 /** Builds an app in which only a worker uses a library. */
 async function noticesFor(libraryFiles: Readonly<Record<string, string>>): Promise<string> {
-  const { folder: root } = dataFolder({
+  const { folder: root } = createTempDataFolder({
     'main.js': "new Worker(new URL('./worker.js', import.meta.url), { type: 'module' });",
     'worker.js': "import 'library';",
     'node_modules/library/package.json': '{ "name": "library", "version": "1.0.0", "license": "Apache-2.0" }',

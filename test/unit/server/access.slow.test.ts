@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { HttpOptions } from '#server';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { outcomeOf, startTestServer } from '../../support/class/test-server.ts';
-import { Trainer } from '../../support/class/trainer.ts';
 
 async function start(options: HttpOptions = {}) {
   const server = await startTestServer(options);
@@ -18,7 +18,7 @@ it.each([
   'with trustProxy %j, mistyped PINs give other clients %i and never lock out the instructor',
   async (trustProxy, status) => {
     const { app, trainer, password, log } = await start({ trustProxy });
-    const { pin } = await trainer.makeClass();
+    const { pin } = await trainer.createClass();
     const post = async (forwardedFor: string, path: string, payload: object) =>
       (
         await app.inject({
@@ -40,35 +40,37 @@ it.each([
 
 it('a password change needs the current password and ends all sessions', async () => {
   const { url, trainer, password } = await start();
-  const change = (body: object) => outcomeOf(trainer.ask('POST', 'trainer/password', body));
+  const change = (body: object) => outcomeOf(trainer.request('POST', 'trainer/password', body));
   expect(await change({ password: 'wrong', newPassword: 'Quorum Disk' })).toBe('403 wrongPassword');
   expect(await change({ password, newPassword: 'short' })).toBe('400 malformed');
   expect(await change({ password, newPassword: 'Quorum Disk' })).toBe('ok');
-  expect(await outcomeOf(trainer.ask('GET', 'trainer/classes'))).toBe('403 notTrainer');
+  expect(await outcomeOf(trainer.request('GET', 'trainer/classes'))).toBe('403 notTrainer');
   const signIns = [password, 'quorum disk', 'Quorum Disk'].map((one) =>
-    outcomeOf(new Trainer(url).logOn(one)),
+    outcomeOf(new InstructorClient(url).signIn(one)),
   );
   expect(await Promise.all(signIns)).toEqual(['403 wrongPassword', '403 wrongPassword', 'ok']);
 });
 
 it('a session ends after 12 hours or on sign-out', async () => {
   const { trainer, password } = await start();
-  const access = () => outcomeOf(trainer.ask('GET', 'trainer/classes'));
+  const access = () => outcomeOf(trainer.request('GET', 'trainer/classes'));
   vi.useFakeTimers({ toFake: ['Date'] });
   onTestFinished(() => void vi.useRealTimers());
   vi.advanceTimersByTime(11 * 3_600_000);
   expect(await access()).toBe('ok');
   vi.advanceTimersByTime(3_600_000);
   expect(await access()).toBe('403 notTrainer');
-  await trainer.logOn(password);
-  await trainer.ask('DELETE', 'trainer/session');
+  await trainer.signIn(password);
+  await trainer.request('DELETE', 'trainer/session');
   expect(await access()).toBe('403 notTrainer');
 });
 
 it('neither the request log nor the database contains passwords or tokens', async () => {
   const { url, trainer, store, password, log } = await start({ logLevel: 'info' });
-  const { token } = await trainer.ask<{ token: string }>('POST', 'trainer', { password });
-  await outcomeOf(new Trainer(url).takeToken(token).ask('GET', 'certificates/secretcode?hint=secretquery'));
+  const { token } = await trainer.request<{ token: string }>('POST', 'trainer', { password });
+  await outcomeOf(
+    new InstructorClient(url).setToken(token).request('GET', 'certificates/secretcode?hint=secretquery'),
+  );
   const rows = [
     await store.database.all('select * from facts'),
     await store.database.all('select * from instructor_sessions'),

@@ -5,23 +5,23 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import WebSocket from 'ws';
 import type { ClassRecord } from '#classroom';
 import { simVersion } from '#domain';
+import { pollUntil } from '../../support/class/crash-test.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
+import { InstructorClient, RejectedRequestError } from '../../support/class/instructor-client.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
-import { Refused, Trainer } from '../../support/class/trainer.ts';
-import { until } from '../../support/class/trial.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
 let server: ServerProcess;
-let trainer: Trainer;
-let made: ClassRecord;
+let trainer: InstructorClient;
+let classRecord: ClassRecord;
 
 beforeAll(async () => {
-  server = new ServerProcess(await freePort(), ['--data', folder]);
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
   await server.start();
-  trainer = new Trainer(server.url);
-  await trainer.logOn(server.password);
-  made = await trainer.makeClass();
+  trainer = new InstructorClient(server.url);
+  await trainer.signIn(server.password);
+  classRecord = await trainer.createClass();
 });
 
 afterAll(async () => {
@@ -29,14 +29,15 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const refusal = (work: Promise<unknown>) =>
+const rejectionOf = (work: Promise<unknown>) =>
   work.then(
     () => 'nothing',
-    (error: unknown) => (error instanceof Refused ? `${error.status} ${error.message}` : String(error)),
+    (error: unknown) =>
+      error instanceof RejectedRequestError ? `${error.status} ${error.message}` : String(error),
   );
 
 /** Sends messages on a new WebSocket and resolves with the first reply or the close code. */
-function sayOnLine(...texts: readonly string[]): Promise<string> {
+function sendOnNewSocket(...texts: readonly string[]): Promise<string> {
   const socket = new WebSocket(`${server.url.replace('http', 'ws')}/class/line`);
   return new Promise((done) => {
     socket.on('open', () => {
@@ -53,8 +54,11 @@ function sayOnLine(...texts: readonly string[]): Promise<string> {
 
 describe("other trainees' data", () => {
   it('is inaccessible with no token, an invalid token or a trainee token', async () => {
-    const { token } = await trainer.ask<{ token: string }>('POST', 'join', { pin: made.pin, name: 'Cleo' });
-    const paths = [`classes/${made.id}/desks`, 'classes', `classes/${made.id}/orders`];
+    const { token } = await trainer.request<{ token: string }>('POST', 'join', {
+      pin: classRecord.pin,
+      name: 'Cleo',
+    });
+    const paths = [`classes/${classRecord.id}/desks`, 'classes', `classes/${classRecord.id}/orders`];
     for (const own of ['', 'wrong', token])
       for (const path of paths) {
         const headers = { authorization: `Bearer ${own}` };
@@ -64,7 +68,7 @@ describe("other trainees' data", () => {
     const headers = { authorization: 'Bearer somebody-elses' };
     expect((await fetch(`${server.url}/class/seat`, { headers })).status).toBe(404);
     const hello = { t: 'hello', token: 'somebody-elses', have: 0, simVersion };
-    expect(await sayOnLine(JSON.stringify(hello))).toBe('{"t":"over","why":"unknown"}');
+    expect(await sendOnNewSocket(JSON.stringify(hello))).toBe('{"t":"over","why":"unknown"}');
   });
 });
 
@@ -76,7 +80,7 @@ describe('desk message', () => {
     ['over the message size limit', JSON.stringify({ t: 'hello', token: 'x'.repeat(70_000) })],
     ['over the WebSocket payload limit', 'x'.repeat(500_000)],
   ])('is rejected if it is %s', async (_, text) => {
-    expect(await sayOnLine(text)).toMatch(/^closed 10(08|09)$/);
+    expect(await sendOnNewSocket(text)).toMatch(/^closed 10(08|09)$/);
   });
 });
 
@@ -86,47 +90,53 @@ it.each([
   ['a right-to-left override in the name', { name: 'a\u202eb' }],
   ['a nonnumeric PIN', { pin: '12345a' }],
 ])('rejects a join request with %s', async (_, change) => {
-  const own = new Trainer(server.url);
-  expect(await refusal(own.ask('POST', 'join', { pin: made.pin, name: 'A', ...change }))).toBe(
+  const own = new InstructorClient(server.url);
+  expect(await rejectionOf(own.request('POST', 'join', { pin: classRecord.pin, name: 'A', ...change }))).toBe(
     '400 malformed',
   );
 });
 
 it('rejects a class whose level is missing or invalid', async () => {
   const level = { id: 'x', hash: '0123456789abcdef', setup: {}, objectives: [], texts: {} };
-  expect(await refusal(trainer.makeClass({ levelId: 'x', level }))).toBe('400 noLevel');
-  expect(await refusal(trainer.makeClass({ levelId: '../x', level: undefined }))).toBe('404 noLevel');
+  expect(await rejectionOf(trainer.createClass({ levelId: 'x', level }))).toBe('400 noLevel');
+  expect(await rejectionOf(trainer.createClass({ levelId: '../x', level: undefined }))).toBe('404 noLevel');
   mkdirSync(join(folder, 'levels', 'broken'), { recursive: true });
   writeFileSync(join(folder, 'levels', 'broken', 'level.yaml'), 'id: [');
-  expect(await refusal(trainer.makeClass({ levelId: 'broken', level: undefined }))).toBe('400 brokenLevel');
+  expect(await rejectionOf(trainer.createClass({ levelId: 'broken', level: undefined }))).toBe(
+    '400 brokenLevel',
+  );
 });
 
 it('deduplicates instructor commands and deletes a class with all its data', async () => {
-  const other = await trainer.makeClass();
+  const other = await trainer.createClass();
   const order = { id: 'once', to: 'all', at: null, say: 'Hello' } as const;
-  const [first, second] = [await trainer.order(other.id, order), await trainer.order(other.id, order)];
+  const [first, second] = [
+    await trainer.sendCommand(other.id, order),
+    await trainer.sendCommand(other.id, order),
+  ];
   expect(second).toEqual(first);
-  expect(await trainer.orders(other.id)).toHaveLength(1);
-  const client = await DeskClient.sitDown(trainer, server.url, other.pin, 'Dora');
-  await until(() => client.desk.memory().have === 1, 'the instructor command');
-  await trainer.ask('DELETE', `trainer/classes/${other.id}`);
-  await until(() => client.over === 'removed', 'the end of the class');
-  expect(await refusal(trainer.desks(other.id))).toBe('404 noClass');
-  expect(await refusal(trainer.order(other.id, { ...order, id: 'late' }))).toBe('404 noClass');
+  expect(await trainer.listCommands(other.id)).toHaveLength(1);
+  const client = await DeskClient.join(trainer, server.url, other.pin, 'Dora');
+  await pollUntil(() => client.desk.getSavedState().have === 1, 'the instructor command');
+  await trainer.request('DELETE', `trainer/classes/${other.id}`);
+  await pollUntil(() => client.over === 'removed', 'the end of the class');
+  expect(await rejectionOf(trainer.desks(other.id))).toBe('404 noClass');
+  expect(await rejectionOf(trainer.sendCommand(other.id, { ...order, id: 'late' }))).toBe('404 noClass');
 });
 
 it('allows withdrawing only a scheduled command in the same class', async () => {
-  const { id } = await trainer.makeClass();
-  const give = (name: string, rest: object) => trainer.order(id, { id: name, to: 'all', at: null, ...rest });
-  await give('planned', { at: 60_000, say: 'Later' });
-  await give('at-once', { say: 'Now' });
-  expect(await refusal(give('a', { withdraw: 2 }))).toBe('400 malformed');
-  expect(await refusal(give('b', { withdraw: 3 }))).toBe('400 malformed');
-  expect(await give('c', { withdraw: 1 })).toEqual({ n: 3 });
+  const { id } = await trainer.createClass();
+  const sendCommand = (name: string, rest: object) =>
+    trainer.sendCommand(id, { id: name, to: 'all', at: null, ...rest });
+  await sendCommand('planned', { at: 60_000, say: 'Later' });
+  await sendCommand('at-once', { say: 'Now' });
+  expect(await rejectionOf(sendCommand('a', { withdraw: 2 }))).toBe('400 malformed');
+  expect(await rejectionOf(sendCommand('b', { withdraw: 3 }))).toBe('400 malformed');
+  expect(await sendCommand('c', { withdraw: 1 })).toEqual({ n: 3 });
 });
 
 it('keeps the seat when a trainee rejoins with the same name and token, and creates one for a new name', async () => {
-  const { pin } = await trainer.makeClass();
+  const { pin } = await trainer.createClass();
   const join = async (name: string, token: string) => {
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' };
     const body = JSON.stringify({ pin, name });
@@ -141,10 +151,11 @@ it('keeps the seat when a trainee rejoins with the same name and token, and crea
 
 // This test must run last because it leaves the client address rate-limited.
 it('rate-limits incorrect PINs but not correct ones', async () => {
-  const own = new Trainer(server.url);
-  const join = (pin: string, name: string) => refusal(own.ask('POST', 'join', { pin, name }));
-  for (let right = 0; right < 30; right++) expect(await join(made.pin, `Right ${right}`)).toBe('nothing');
-  const wrong = String((Number(made.pin) + 1) % 1_000_000).padStart(6, '0');
+  const own = new InstructorClient(server.url);
+  const join = (pin: string, name: string) => rejectionOf(own.request('POST', 'join', { pin, name }));
+  for (let right = 0; right < 30; right++)
+    expect(await join(classRecord.pin, `Right ${right}`)).toBe('nothing');
+  const wrong = String((Number(classRecord.pin) + 1) % 1_000_000).padStart(6, '0');
   const answers = new Set<string>();
   for (let tries = 0; tries < 25; tries++) answers.add(await join(wrong, 'Wrong'));
   expect([...answers]).toEqual(['403 wrongPin', '429 tooManyTries']);

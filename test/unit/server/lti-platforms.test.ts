@@ -2,14 +2,14 @@ import { generateKeyPairSync } from 'node:crypto';
 import fastify from 'fastify';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { ClassStore, openSqlite } from '#server';
-import { GradeReturn } from '../../../src/server/lti/grade-return.ts';
+import { GradePassback } from '../../../src/server/lti/grade-passback.ts';
 import { addLtiRoutes } from '../../../src/server/lti/lti-routes.ts';
-import { takesGradesAt } from '../../../src/server/lti/platforms.ts';
-import type { Overview } from '../../../src/server/overview.ts';
-import { levelCalled } from '../../levels/support.ts';
+import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
+import type { ClassOverviewService } from '../../../src/server/overview.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { LtiPlatform } from '../../support/class/lti-platform.ts';
-import type { Product } from '../../support/lms/gradebook.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import type { LmsProduct } from '../../support/lms/gradebook.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 
 const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/';
 const TEACHER = [`${ROLE}membership#Instructor`];
@@ -20,18 +20,20 @@ const DAY_MS = 86_400_000;
  * Starts the LTI routes with a fake clock. Grades are set directly; `lti.slow.test.ts` covers grading from
  * real logs.
  */
-async function setUp(product: Product = 'moodle') {
+async function setUp(product: LmsProduct = 'moodle') {
   vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
-  const polls = vi.spyOn(GradeReturn.prototype as unknown as { look(): Promise<void> }, 'look');
-  const port = await freePort();
+  const polls = vi.spyOn(GradePassback.prototype as unknown as { poll(): Promise<void> }, 'poll');
+  const port = await findFreePort();
   const url = `http://127.0.0.1:${port}/`;
-  const platform = new LtiPlatform(await freePort(), url, product);
+  const platform = new LtiPlatform(await findFreePort(), url, product);
   const store = await ClassStore.open(openSqlite(':memory:'));
-  await store.fact('ltiKey', () => String(privateKey.export({ type: 'pkcs8', format: 'pem' })));
+  await store.getOrCreateSetting('ltiKey', () => String(privateKey.export({ type: 'pkcs8', format: 'pem' })));
   const app = fastify({ forceCloseConnections: true });
   const log: string[] = [];
-  const overview = { grade: async (_seat: unknown, state: unknown) => state } as unknown as Overview;
-  const parts = { settings: platform.settings(), loadLevel: levelCalled, tell: log.push.bind(log) };
+  const overview = {
+    grade: async (_seat: unknown, state: unknown) => state,
+  } as unknown as ClassOverviewService;
+  const parts = { settings: platform.settings(), loadLevel: getBuiltInLevel, onWarning: log.push.bind(log) };
   const stop = await addLtiRoutes(app, store, overview, parts);
   await Promise.all([app.listen({ port, host: '127.0.0.1' }), platform.open()]);
   onTestFinished(async () => {
@@ -149,7 +151,7 @@ describe('a grade in Moodle', () => {
     await launch('ada');
     await earn('ada', 85);
     for (let day = 0; day < 8; day++) await poll(DAY_MS);
-    expect(platform.refused).toBe(4);
+    expect(platform.rejectionCount).toBe(4);
     expect(log.at(-1)).toMatch(/User cannot be graded.*open the link/);
     gradebook.unenrolled.clear();
     await launch('ada');
@@ -210,7 +212,10 @@ describe('a grade in Canvas', () => {
 
   it("can be sent to the institution's domain for cloud-hosted Canvas", () => {
     const allows = (login: string, host: string) =>
-      takesGradesAt({ issuer: 'i', clientId: 'c', deployments: [], login, token: login, keys: login }, host);
+      isAllowedGradeUrl(
+        { issuer: 'i', clientId: 'c', deployments: [], login, token: login, keys: login },
+        host,
+      );
     expect(allows('https://sso.canvaslms.com/api', 'https://school.instructure.com/api')).toBe(true);
     expect(allows('https://sso.canvaslms.com/api', 'https://school.instructure.com.example.test')).toBe(
       false,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { readLtiSettings } from '#server';
-import { takesGradesAt } from '../../../src/server/lti/platforms.ts';
-import { newestResult } from '../../../src/server/lti/result.ts';
+import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
+import { selectCurrentScore } from '../../../src/server/lti/result.ts';
 
 const platform = {
   issuer: 'https://lms.test',
@@ -42,16 +42,16 @@ describe('lti.json', () => {
 });
 
 it('sends grades only to registered hosts', () => {
-  const takes = (address: string, grades?: string[]) =>
-    takesGradesAt(grades === undefined ? platform : { ...platform, grades }, address);
-  expect(takes('https://lms.test/items/1')).toBe(true);
-  expect(takes('https://logon.test/items/1')).toBe(true);
-  expect(takes('http://lms.test/items/1')).toBe(false);
-  expect(takes('https://lms.test:444/items/1')).toBe(false);
-  expect(takes('https://lms.test.elsewhere.test/')).toBe(false);
-  expect(takes('no address')).toBe(false);
-  expect(takes('https://school.test/items/1')).toBe(false);
-  expect(takes('https://school.test/items/1', ['https://school.test'])).toBe(true);
+  const isAllowed = (address: string, grades?: string[]) =>
+    isAllowedGradeUrl(grades === undefined ? platform : { ...platform, grades }, address);
+  expect(isAllowed('https://lms.test/items/1')).toBe(true);
+  expect(isAllowed('https://logon.test/items/1')).toBe(true);
+  expect(isAllowed('http://lms.test/items/1')).toBe(false);
+  expect(isAllowed('https://lms.test:444/items/1')).toBe(false);
+  expect(isAllowed('https://lms.test.elsewhere.test/')).toBe(false);
+  expect(isAllowed('no address')).toBe(false);
+  expect(isAllowed('https://school.test/items/1')).toBe(false);
+  expect(isAllowed('https://school.test/items/1', ['https://school.test'])).toBe(true);
 });
 
 it('grades the latest finished run, or the current progress if no run has finished', () => {
@@ -65,7 +65,7 @@ it('grades the latest finished run, or the current progress if no run has finish
   ];
   let result = '';
   const results = runs.map((run) => {
-    result = newestResult(result, run);
+    result = selectCurrentScore(result, run);
     return result;
   });
   expect(results).toEqual([

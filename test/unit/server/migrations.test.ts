@@ -4,14 +4,14 @@ import { MIGRATION_TABLE, MIGRATIONS, migrate, schemaVersion } from '../../../sr
 import { baseline } from '../../../src/server/store/migrations/001-baseline.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 
 for (const kind of ['SQLite', 'PostgreSQL']) {
   describe.runIf(kind === 'SQLite' || hasPostgres())(`migrations in ${kind}`, () => {
     let postgres: TemporaryPostgres | undefined;
     let database: Database;
     beforeAll(async () => {
-      if (kind === 'PostgreSQL') postgres = new TemporaryPostgres(await freePort());
+      if (kind === 'PostgreSQL') postgres = new TemporaryPostgres(await findFreePort());
       database = postgres === undefined ? openSqlite(':memory:') : await openPostgres(postgres.address);
       for (const statement of baseline) await database.all(statement);
       await database.all(`insert into states values ('s', 'c', '{"attempt":1}')`);

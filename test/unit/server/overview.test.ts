@@ -2,33 +2,33 @@ import { expect, it } from 'vitest';
 import { Desk } from '#classroom';
 import { ms } from '#kernel';
 import { createSession } from '#session';
-import { Attempts } from '../../../src/server/attempts.ts';
-import { Overview } from '../../../src/server/overview.ts';
+import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
+import { ClassOverviewService } from '../../../src/server/overview.ts';
 import type { ClassStore, DeskState } from '../../../src/server/store/class-store.ts';
-import { levelCalled } from '../../levels/support.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
 
-const level = levelCalled('06-somebody-elses-cluster');
+const level = getBuiltInLevel('06-somebody-elses-cluster');
 const SEED = 7;
 
 /** Returns a desk that submitted one command at `commandAt` and then advanced to `now`. */
-function deskAt(now: number, deedAt: number): Desk {
+function deskAt(now: number, commandAt: number): Desk {
   const session = createSession({ level, seed: SEED });
   const desk = new Desk(session, { orders: [], have: 0, restarts: 0 }, () => {}, Date.now);
-  session.advanceTo(ms(deedAt));
+  session.advanceTo(ms(commandAt));
   session.submit({ type: 'pauseNode', node: 'NODE2' });
   session.advanceTo(ms(now));
   return desk;
 }
 
 /** Returns the overview for a class with one desk. Use `overrides` to make the desk report a false hash. */
-function overviewOf(current: () => Desk, lie: () => { readonly hash?: string } = () => ({})) {
-  const news = () => current().news({ attempt: 1, seq: 0 });
+function overviewOf(current: () => Desk, overrides: () => { readonly hash?: string } = () => ({})) {
+  const news = () => current().nextUpdate({ attempt: 1, seq: 0 });
   const settings = { levelHash: level.hash };
   const store = {
     seatsOf: async () => [{ id: 'a', classId: 'c', name: 'Anna', seed: SEED, settings }],
-    states: async () => new Map([['a', { ...news(), ...lie(), seq: news().entries.length }]]),
-    askedFor: async () => new Set(),
+    states: async () => new Map([['a', { ...news(), ...overrides(), seq: news().entries.length }]]),
+    requestedSeats: async () => new Set(),
     level: async () => JSON.stringify(level),
     run: async (_: string, state: DeskState, after: number) => ({
       ...state,
@@ -38,7 +38,7 @@ function overviewOf(current: () => Desk, lie: () => { readonly hash?: string } =
     results: { ofSeat: async () => [] },
   } as unknown as ClassStore;
   const verifier = new InProcessVerifier();
-  return new Overview(store, verifier, new Attempts(store, verifier, console));
+  return new ClassOverviewService(store, verifier, new AttemptVerifier(store, verifier, console));
 }
 
 it('a desk remains verified after a page reload moves its time back slightly', async () => {
@@ -54,13 +54,13 @@ it('a desk remains verified after a page reload moves its time back slightly', a
 
 it('a desk fails verification if its hash does not match its log', async () => {
   let desk = deskAt(300_000, 60_000);
-  let lie = {};
+  let overrides = {};
   const overview = overviewOf(
     () => desk,
-    () => lie,
+    () => overrides,
   );
   expect(await overview.desks('c')).toMatchObject([{ doubt: null }]);
   desk = deskAt(310_000, 60_000);
-  lie = { hash: '0123456789abcdef' };
+  overrides = { hash: '0123456789abcdef' };
   expect(await overview.desks('c')).toMatchObject([{ doubt: { why: 'hash' } }]);
 });

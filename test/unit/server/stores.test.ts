@@ -1,12 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LogEntry } from '#classroom';
-import type { NewHeldExam } from '#exam';
+import type { ExamSessionSettings } from '#exam';
 import { ms } from '#kernel';
 import { ClassStore, openPostgres, openSqlite } from '#server';
-import { ExamStore, insertCandidate } from '../../../src/server/exam/exam-store.ts';
+import { ExamStore, insertCandidateStatement } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
-import { freePort } from '../../support/serve-built-app.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
 
 const settings = {
   title: 'T',
@@ -16,7 +16,7 @@ const settings = {
   seeds: 'own',
   clock: 'own',
 } as const;
-const heldExam: NewHeldExam = {
+const hostedExam: ExamSessionSettings = {
   title: 'June',
   examId: 'e',
   from: 1,
@@ -25,7 +25,7 @@ const heldExam: NewHeldExam = {
   draw: 'same',
   keptDays: 9,
 };
-const made = { id: 'c1', pin: '123456', created: 1_800_000_000_000, settings };
+const classRecord = { id: 'c1', pin: '123456', created: 1_800_000_000_000, settings };
 const entry = (seq: number): LogEntry => ({
   seq,
   at: ms(seq * 1000),
@@ -48,47 +48,50 @@ let postgres: TemporaryPostgres | null = null;
 afterAll(() => postgres?.close());
 
 async function openTemporary() {
-  postgres = new TemporaryPostgres(await freePort());
+  postgres = new TemporaryPostgres(await findFreePort());
   return openPostgres(postgres.address);
 }
 
 describe.each([
   { name: 'SQLite', isThere: true, open: async () => openSqlite(':memory:') },
   { name: 'PostgreSQL', isThere: hasPostgres(), open: openTemporary },
-])('class store in $name', ({ isThere, open }) => {
+])('class store in $name', ({ isThere: isAvailable, open }) => {
   let store: ClassStore;
   beforeAll(async () => {
-    if (isThere) store = await ClassStore.open(await open());
+    if (isAvailable) store = await ClassStore.open(await open());
   });
   afterAll(() => store?.database.close());
 
-  it.runIf(isThere)('stores a class and rejects a duplicate PIN', async () => {
-    expect(await store.addClass(made)).toBe(true);
-    expect(await store.addClass({ ...made, id: 'c2' })).toBe(false);
-    expect(await store.classBy('pin', '123456')).toEqual(made);
+  it.runIf(isAvailable)('stores a class and rejects a duplicate PIN', async () => {
+    expect(await store.addClass(classRecord)).toBe(true);
+    expect(await store.addClass({ ...classRecord, id: 'c2' })).toBe(false);
+    expect(await store.classBy('pin', '123456')).toEqual(classRecord);
   });
 
-  it.runIf(isThere)('allows one seat per name and transfers it to another browser on approval', async () => {
-    const seat = { id: 's1', classId: 'c1', name: 'Anna', seed: 7 };
-    expect(await store.addSeat(seat, 'first', 1)).toBe(true);
-    expect(await store.addSeat({ ...seat, id: 's2', name: 'ANNA' }, 'second', 2)).toBe(false);
-    await store.askForSeat('c1', 'anna', 'second');
-    expect([...(await store.askedFor('c1'))]).toEqual(['s1']);
-    await store.giveSeat('s1');
-    expect(await store.seatBy('token', 'first')).toBeNull();
-    expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, settings });
-  });
+  it.runIf(isAvailable)(
+    'allows one seat per name and transfers it to another browser on approval',
+    async () => {
+      const seat = { id: 's1', classId: 'c1', name: 'Anna', seed: 7 };
+      expect(await store.addSeat(seat, 'first', 1)).toBe(true);
+      expect(await store.addSeat({ ...seat, id: 's2', name: 'ANNA' }, 'second', 2)).toBe(false);
+      await store.requestSeat('c1', 'anna', 'second');
+      expect([...(await store.requestedSeats('c1'))]).toEqual(['s1']);
+      await store.grantSeatRequest('s1');
+      expect(await store.seatBy('token', 'first')).toBeNull();
+      expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, settings });
+    },
+  );
 
-  it.runIf(isThere)('numbers instructor commands consecutively and ignores duplicates', async () => {
+  it.runIf(isAvailable)('numbers instructor commands consecutively and ignores duplicates', async () => {
     const order = (id: string) => ({ id, to: 'all', at: null, say: id }) as const;
-    expect(await store.addOrder('c1', order('a'), 10)).toBe(1);
-    expect(await store.addOrder('c1', order('b'), 1_800_000_000_001)).toBe(2);
-    expect(await store.addOrder('c1', order('a'), 12)).toBe(1);
-    expect(await store.ordersAfter('c1', 1)).toEqual([{ ...order('b'), n: 2, given: 1_800_000_000_001 }]);
+    expect(await store.addCommand('c1', order('a'), 10)).toBe(1);
+    expect(await store.addCommand('c1', order('b'), 1_800_000_000_001)).toBe(2);
+    expect(await store.addCommand('c1', order('a'), 12)).toBe(1);
+    expect(await store.commandsAfter('c1', 1)).toEqual([{ ...order('b'), n: 2, given: 1_800_000_000_001 }]);
   });
 
-  it.runIf(isThere)('stores logs in chunks', async () => {
-    const piece = (entries: readonly LogEntry[]) => ({
+  it.runIf(isAvailable)('stores logs in chunks', async () => {
+    const chunk = (entries: readonly LogEntry[]) => ({
       ...state,
       seat: 's1',
       classId: 'c1',
@@ -97,53 +100,56 @@ describe.each([
       acted: 1,
       seq: entries.at(-1)?.seq ?? 0,
     });
-    await store.addPieces([piece([entry(1), entry(2)]), piece([entry(3)])]);
-    expect(await store.kept('s1')).toMatchObject({ attempt: 1, seq: 3 });
+    await store.addChunks([chunk([entry(1), entry(2)]), chunk([entry(3)])]);
+    expect(await store.logPosition('s1')).toMatchObject({ attempt: 1, seq: 3 });
     expect((await store.entries('s1', { attempt: 1, seq: 1 })).map(({ seq }) => seq)).toEqual([2, 3]);
     // After a lost acknowledgment, a desk resends entries together with new ones.
-    await store.addPieces([piece([entry(3), entry(4)])]);
-    await store.addPieces([piece([entry(4), entry(5)])]);
+    await store.addChunks([chunk([entry(3), entry(4)])]);
+    await store.addChunks([chunk([entry(4), entry(5)])]);
     expect((await store.entries('s1', { attempt: 1, seq: 0 })).map(({ seq }) => seq)).toEqual([
       1, 2, 3, 4, 5,
     ]);
-    await store.addPieces([{ ...piece([]), attempt: 2, isAnew: true }]);
+    await store.addChunks([{ ...chunk([]), attempt: 2, isAnew: true }]);
     expect(await store.pastStates('s1', 1, 2)).toMatchObject([{ attempt: 1, seq: 5 }]);
     expect(await store.pastStates('s1', 2, 2)).toEqual([]);
   });
 
-  it.runIf(isThere)('tracks results that have not been sent to the LMS', async () => {
+  it.runIf(isAvailable)('tracks results that have not been sent to the LMS', async () => {
     const lti = await LtiStore.open(store.database);
     const launched = { seat: 's1', platform: 'p', learner: 'l', lineItem: 'https://a.test/1' };
     await lti.seatLaunched(launched, { classId: 'c1', tokenHash: 'third' });
     expect(await store.seatBy('token', 'third')).toMatchObject({ id: 's1', name: 'Anna' });
-    const news = async () => (await lti.news()).map((one) => [one.seen === one.state, one.result, one.sent]);
-    const [{ state: seen = '' } = {}] = await lti.news();
+    const news = async () =>
+      (await lti.listPendingSeats()).map((one) => [one.seen === one.state, one.result, one.sent]);
+    const [{ state: seen = '' } = {}] = await lti.listPendingSeats();
     expect(await news()).toEqual([[false, '', '']]);
-    await lti.keepResult('s1', seen, '70 Completed');
+    await lti.saveResult('s1', seen, '70 Completed');
     expect(await news()).toEqual([[true, '70 Completed', '']]);
-    await lti.keepSent('s1', '70 Completed');
+    await lti.markSent('s1', '70 Completed');
     expect(await news()).toEqual([]);
-    await lti.keepResult('s1', seen, '85 Completed');
+    await lti.saveResult('s1', seen, '85 Completed');
     await lti.seatLaunched(
       { ...launched, lineItem: 'https://a.test/2' },
       { classId: 'c1', tokenHash: 'third' },
     );
-    expect(await lti.news()).toMatchObject([{ lineItem: 'https://a.test/2', result: '85 Completed' }]);
+    expect(await lti.listPendingSeats()).toMatchObject([
+      { lineItem: 'https://a.test/2', result: '85 Completed' },
+    ]);
     expect([await lti.useNonce('n', 9e12), await lti.useNonce('n', 9e12)]).toEqual([true, false]);
     expect([await lti.useNonce('old', 1), await lti.useNonce('old', 1)]).toEqual([true, true]);
   });
 
-  it.runIf(isThere)(
+  it.runIf(isAvailable)(
     'stores exam data, deduplicates actions and keeps the latest run of each lab',
     async () => {
       const exams = new ExamStore(store.database);
       const of = { classId: 'c1', seat: 's1' };
-      await exams.addExam('c1', heldExam, '{}');
-      expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([heldExam, '{}']);
-      await store.database.together([insertCandidate('s1', 2 ** 32 - 1, 5)]);
+      await exams.addExam('c1', hostedExam, '{}');
+      expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([hostedExam, '{}']);
+      await store.database.transaction([insertCandidateStatement('s1', 2 ** 32 - 1, 5)]);
       await exams.begin('s1', 1_800_000_000_000);
       await exams.begin('s1', 1_800_000_000_001);
-      await exams.giveExtra('s1', 15);
+      await exams.setExtraTime('s1', 15);
       expect(await exams.candidate('s1')).toMatchObject({
         seed: 2 ** 32 - 1,
         begunAt: 1_800_000_000_000,
@@ -153,10 +159,10 @@ describe.each([
       const finish = { at: 3, act: { act: 'finish' } } as const;
       const run = (now: number) => ({ r1: { entries: [], now, hash: '' } });
       const send = (now: number, arrived: number, isLate: boolean) =>
-        exams.add(of, { from: 0, acts: [finish], rooms: run(now) }, { arrived, isLate });
+        exams.addUpdate(of, { from: 0, acts: [finish], rooms: run(now) }, { arrived, isLate });
       for (const [now, arrived] of [[1, 10] as const, [2, 20] as const]) await send(now, arrived, false);
       await send(3, 30, true);
-      expect(await exams.acts('s1')).toEqual([{ ...finish, arrived: 10 }]);
+      expect(await exams.actions('s1')).toEqual([{ ...finish, arrived: 10 }]);
       expect(await exams.runs('s1')).toMatchObject([{ arrived: 20, run: { now: 2 } }, { arrived: 30 }]);
       expect(await exams.appeal(of, { task: 't', said: 'No.' }, 1)).toBe(true);
       expect(await exams.appeal(of, { task: 't', said: 'No!' }, 2)).toBe(false);
@@ -167,31 +173,35 @@ describe.each([
     },
   );
 
-  it.runIf(isThere)('deletes a class with all its data', async () => {
+  it.runIf(isAvailable)('deletes a class with all its data', async () => {
     await store.removeClass('c1');
     expect(await store.classBy('id', 'c1')).toBeNull();
-    expect(await (await LtiStore.open(store.database)).news()).toEqual([]);
+    expect(await (await LtiStore.open(store.database)).listPendingSeats()).toEqual([]);
     expect(await store.seatBy('id', 's1')).toBeNull();
     expect(await store.entries('s1', { attempt: 1, seq: 0 })).toEqual([]);
     expect(await store.pastStates('s1', 1, 2)).toEqual([]);
-    expect(await store.ordersAfter('c1', 0)).toEqual([]);
+    expect(await store.commandsAfter('c1', 0)).toEqual([]);
     const exams = new ExamStore(store.database);
     expect([await exams.settings('c1'), await exams.candidate('s1')]).toEqual([null, null]);
-    expect([await exams.acts('s1'), await exams.runs('s1'), await exams.appeals('c1')]).toEqual([[], [], []]);
+    expect([await exams.actions('s1'), await exams.runs('s1'), await exams.appeals('c1')]).toEqual([
+      [],
+      [],
+      [],
+    ]);
   });
 
-  it.runIf(isThere)(
+  it.runIf(isAvailable)(
     'retains classes for 30 days and exam sessions until their certificates expire',
     async () => {
       const day = 24 * 3_600_000;
-      const exam = { keptUntil: made.created + 100 * day };
-      await store.addClass(made);
-      await store.addClass({ ...made, id: 'c3', pin: '333333', settings: { ...settings, exam } });
-      await store.removeOldClasses(made.created + 29 * day);
+      const exam = { keptUntil: classRecord.created + 100 * day };
+      await store.addClass(classRecord);
+      await store.addClass({ ...classRecord, id: 'c3', pin: '333333', settings: { ...settings, exam } });
+      await store.removeOldClasses(classRecord.created + 29 * day);
       expect(await store.classBy('id', 'c1')).not.toBeNull();
-      await store.removeOldClasses(made.created + 31 * day);
+      await store.removeOldClasses(classRecord.created + 31 * day);
       expect((await store.classes()).map(({ id }) => id)).toEqual(['c3']);
-      await store.removeOldClasses(made.created + 101 * day);
+      await store.removeOldClasses(classRecord.created + 101 * day);
       expect(await store.classes()).toEqual([]);
     },
   );

@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import type { World } from '#domain';
 import { hashOf, ms } from '#kernel';
 import { createSession, openSave, runScript } from '#session';
-import { levelOne } from '../../levels/support.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 import { recordSolution } from '../../support/determinism/record.ts';
-import { relive, wayNames } from '../../support/determinism/ways.ts';
-import { numbersFrom } from '../../support/numbers-from.ts';
+import { replayStrategyNames, replayWithStrategy } from '../../support/determinism/replay-strategies.ts';
+import { createSeededRandomInt } from '../../support/seeded-random.ts';
 
 const SEED = 11;
-const level = levelOne();
+const level = getFirstLevel();
 const run = recordSolution(level, SEED);
 
 /** `test/e2e/determinism.test.ts` runs the same checks in Chromium. */
 describe('replaying a log reproduces its hash', { timeout: 300_000 }, () => {
-  it.each(wayNames)('%s', (way) => {
-    expect(relive(level, run, way)).toBe(run.hash);
+  it.each(replayStrategyNames)('%s', (mode) => {
+    expect(replayWithStrategy(level, run, mode)).toBe(run.hash);
   });
 });
 
@@ -26,28 +26,28 @@ describe('a session', { timeout: 300_000 }, () => {
     runScript(session, level.reference, level.setup.deadlineMs);
     const opened = openSave(JSON.stringify(session.save()), () => level);
     expect(opened.ok && opened.value.hash()).toBe(run.hash);
-    const pick = numbersFrom(9);
-    const instants = [...seen.keys()];
+    const pick = createSeededRandomInt(9);
+    const times = [...seen.keys()];
     for (let count = 0; count < 12; count++) {
-      const at = instants[pick(instants.length)] ?? 0;
+      const at = times[pick(times.length)] ?? 0;
       expect(hashOf(session.worldAt(ms(at))), `at ${at}`).toBe(seen.get(at));
     }
   });
 
   it('never mutates a world that it has returned', () => {
     const session = createSession({ level, seed: SEED });
-    const handedOut: { readonly world: World; readonly hash: string }[] = [];
+    const snapshots: { readonly world: World; readonly hash: string }[] = [];
     for (const { seq, at, command, actor } of run.log) {
       session.advanceTo(at);
       session.submit(command, actor);
       if (seq % 3 !== 0) continue;
       const { world } = session.frame();
-      handedOut.push({ world, hash: hashOf(world) });
+      snapshots.push({ world, hash: hashOf(world) });
     }
     session.advanceTo(ms(run.endMs));
     expect(session.hash()).toBe(run.hash);
-    expect(handedOut.length).toBeGreaterThan(5);
-    expect(handedOut.map(({ world }) => hashOf(world))).toEqual(handedOut.map(({ hash }) => hash));
+    expect(snapshots.length).toBeGreaterThan(5);
+    expect(snapshots.map(({ world }) => hashOf(world))).toEqual(snapshots.map(({ hash }) => hash));
   });
 
   it('can be forked into an independent run', () => {

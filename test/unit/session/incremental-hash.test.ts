@@ -1,11 +1,11 @@
 import { expect, it } from 'vitest';
 import { hashOf } from '#kernel';
 import { createSession } from '#session';
-import { levelCalled } from '../../levels/support.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { solutionOf } from '../../support/class/solution.ts';
 
 it("a session's incremental hash equals the full hash after every command and event, and after an undo", () => {
-  const level = levelCalled('04-first-virtual-server');
+  const level = getBuiltInLevel('04-first-virtual-server');
   // Reading the world changes how its tables are shared, so the expected values come from a second session.
   const sessions = [createSession({ level, seed: 1 }), createSession({ level, seed: 1 })] as const;
   const [hashed, observed] = sessions;

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { minutes } from '#kernel';
 import { createPacer, createSession, type PacerHost, type Session } from '#session';
 import { loadLevel } from '../../../src/cli/load-level.ts';
-import { levelOne } from '../../levels/support.ts';
-import { around } from '../../support/screens/saves.ts';
+import { getFirstLevel } from '../../levels/support.ts';
+import { sessionNearEvent } from '../../support/screens/session-fixtures.ts';
 
 /** Creates a host with a manually advanced clock and at most one pending callback. */
 function fakeHost() {
@@ -27,7 +27,7 @@ function fakeHost() {
   return { host, frame, isWaiting: () => waiting !== null };
 }
 
-function start(level = levelOne()) {
+function start(level = getFirstLevel()) {
   const session = createSession({ level, seed: 1 });
   const fake = fakeHost();
   return { session, ...fake, pacer: createPacer(session, fake.host) };
@@ -113,73 +113,73 @@ describe('the pacer', () => {
 
   describe('when a server loses power', () => {
     /** Starts five seconds before the fault and runs until the speed changes, for at most 60 frames. */
-    function ride(pace: 10 | 60 | 'nextEvent', slowsDown = true) {
-      const session = around('fault.struck', -5_000);
+    function runThroughFault(pace: 10 | 60 | 'nextEvent', slowsDown = true) {
+      const session = sessionNearEvent('fault.struck', -5_000);
       const { host, frame } = fakeHost();
       const pacer = createPacer(session, host);
-      const told: string[] = [];
-      pacer.onSlowedDown(({ type }) => told.push(type));
+      const slowdowns: string[] = [];
+      pacer.onSlowedDown(({ type }) => slowdowns.push(type));
       pacer.setSlowsDown(slowsDown);
       if (pace === 'nextEvent') pacer.setPace(60);
       pacer.setPace(pace);
       for (let count = 0; count < 60 && pacer.pace() === pace; count++) frame(100);
-      return { session, pacer, frame, told };
+      return { session, pacer, frame, told: slowdowns };
     }
-    const hasStruck = (session: Session) =>
+    const hasFailed = (session: Session) =>
       session.frame().events.some(({ type }) => type === 'computer.died');
 
     it('slows to real time immediately and reports user impact as the most important event', () => {
       for (const pace of [10, 60] as const) {
-        const { session, pacer, told } = ride(pace);
+        const { session, pacer, told: slowdowns } = runThroughFault(pace);
         expect(pacer.pace()).toBe(1);
-        expect(told).toEqual(['users.lost']);
-        expect(hasStruck(session)).toBe(true);
+        expect(slowdowns).toEqual(['users.lost']);
+        expect(hasFailed(session)).toBe(true);
       }
     });
 
     it('continues in real time if a skip ends at the failure', () => {
-      const { session, pacer, told } = ride('nextEvent');
-      expect(hasStruck(session)).toBe(true);
+      const { session, pacer, told: slowdowns } = runThroughFault('nextEvent');
+      expect(hasFailed(session)).toBe(true);
       expect(pacer.pace()).toBe(1);
-      expect(told).toEqual(['users.lost']);
+      expect(slowdowns).toEqual(['users.lost']);
     });
 
     it('slows down only once, so the trainee can speed through the failover', () => {
-      const { session, pacer, frame, told } = ride(60);
+      const { session, pacer, frame, told: slowdowns } = runThroughFault(60);
       pacer.setPace(60);
       for (let count = 0; count < 30; count++) frame(100);
       expect(pacer.pace()).toBe(60);
-      expect(told).toHaveLength(1);
+      expect(slowdowns).toHaveLength(1);
       expect(session.frame().world.events.some(({ type }) => type === 'group.failingOver')).toBe(true);
     });
 
     it('maintains its speed if automatic slowdown is disabled', () => {
-      const { session, pacer, told } = ride(60, false);
+      const { session, pacer, told: slowdowns } = runThroughFault(60, false);
       expect(pacer.pace()).toBe(60);
-      expect(told).toEqual([]);
+      expect(slowdowns).toEqual([]);
       expect(session.frame().world.events.some(({ type }) => type === 'users.lost')).toBe(true);
     });
 
     it("does not affect the run's log or hash", () => {
       const at = (session: Session) => session.frame().world.now;
-      const slowed = ride(60).session;
-      const passed = ride(60, false).session;
-      slowed.advanceTo(at(passed));
-      expect(slowed.log()).toEqual(passed.log());
-      expect(slowed.hash()).toBe(passed.hash());
+      const slowed = runThroughFault(60).session;
+      const fullSpeed = runThroughFault(60, false).session;
+      slowed.advanceTo(at(fullSpeed));
+      expect(slowed.log()).toEqual(fullSpeed.log());
+      expect(slowed.hash()).toBe(fullSpeed.hash());
     });
   });
 
   it("does not slow down for the effects of the trainee's own commands", () => {
-    const session = around('fault.struck', -5_000);
+    const session = sessionNearEvent('fault.struck', -5_000);
     const { host, frame } = fakeHost();
     const pacer = createPacer(session, host);
-    const told: string[] = [];
-    pacer.onSlowedDown(({ type }) => told.push(type));
+    const slowdowns: string[] = [];
+    pacer.onSlowedDown(({ type }) => slowdowns.push(type));
     session.submit({ type: 'shutDownComputer', node: 'NODE1' });
     pacer.setPace(60);
     frame(80);
-    expect(told).toEqual([]);
+    expect(slowdowns).toEqual([]);
     expect(pacer.pace()).toBe(60);
   });
 

@@ -3,10 +3,10 @@ import { currentRules, simVersion } from '#domain';
 import { ms } from '#kernel';
 import { findPlayedLevel, replayRun } from '#released';
 import { createSession, openSave, recordRun, type SaveFile, truncateRun } from '#session';
-import { levelCalled } from '../../levels/support.ts';
-import { jsonFixture } from '../../released/fixtures.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { readJsonFixture } from '../../released/fixtures.ts';
 
-const level = levelCalled('06-somebody-elses-cluster');
+const level = getBuiltInLevel('06-somebody-elses-cluster');
 
 function migratedRun() {
   const before = createSession({ level, seed: 1 });
@@ -46,7 +46,7 @@ it('a record cannot hide entries in a segment that would not be replayed', async
 });
 
 it("a run keeps its medal when only the level's solution has changed", async () => {
-  const save = jsonFixture<SaveFile>(`10/${level.id}.end.json`);
+  const save = readJsonFixture<SaveFile>(`10/${level.id}.end.json`);
   const edited = { ...save.level, reference: [] };
   const opened = openSave(save, () => edited);
   expect(opened.ok && opened.value.report().medal).toBe('gold');

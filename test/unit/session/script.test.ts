@@ -1,32 +1,32 @@
 import { describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { hours, ms } from '#kernel';
-import { createDirector, createSession, runScript } from '#session';
-import { namesNobody, withNames } from '../../../src/session/script-names.ts';
-import { levelOne } from '../../levels/support.ts';
+import { createObjectiveTracker, createSession, runScript } from '#session';
+import { hasUnresolvedPlaceholders, resolvePlaceholders } from '../../../src/session/script-placeholders.ts';
+import { getFirstLevel } from '../../levels/support.ts';
 
 const plug: Command = { type: 'connectCable', cableKind: 'power', from: '{hit}/psu1', to: 'PDU-A/out5' };
 
 describe('scripts', { timeout: 180_000 }, () => {
   it('resolve the {hit} placeholder only after the fault occurs', () => {
-    const session = createSession({ level: levelOne(), seed: 2 });
+    const session = createSession({ level: getFirstLevel(), seed: 2 });
     const { world } = session.frame();
-    expect(namesNobody(withNames(world, plug))).toBe(true);
+    expect(hasUnresolvedPlaceholders(resolvePlaceholders(world, plug))).toBe(true);
     const [id, fault] = Object.entries(world.entities.fault)[0] ?? [];
-    const struck = { ...fault, strikesAt: ms(5), hit: 'NODE2' };
-    const after = { ...world, entities: { ...world.entities, fault: { [String(id)]: struck } } } as World;
-    expect(withNames(after, plug)).toMatchObject({ from: 'NODE2/psu1' });
+    const triggered = { ...fault, strikesAt: ms(5), hit: 'NODE2' };
+    const after = { ...world, entities: { ...world.entities, fault: { [String(id)]: triggered } } } as World;
+    expect(resolvePlaceholders(after, plug)).toMatchObject({ from: 'NODE2/psu1' });
   });
 
   it('report rejected commands and continue', () => {
-    const level = levelOne();
+    const level = getFirstLevel();
     const session = createSession({ level, seed: 2 });
     const step = { name: '', waitMs: 0, patienceMs: 0, untilObjective: null };
-    const wrong: Command = { type: 'connectCable', cableKind: 'lan', from: 'NODE1/psu1', to: 'LAN-SW1/2' };
+    const invalid: Command = { type: 'connectCable', cableKind: 'lan', from: 'NODE1/psu1', to: 'LAN-SW1/2' };
     const run = runScript(
       session,
       [
-        { ...step, command: wrong },
+        { ...step, command: invalid },
         { ...step, command: { type: 'pressPowerButton', device: 'ARRAY1' } },
       ],
       1_000,
@@ -37,7 +37,7 @@ describe('scripts', { timeout: 180_000 }, () => {
   });
 
   it('fail the level if they contain no commands', () => {
-    const session = createSession({ level: levelOne(), seed: 2 });
+    const session = createSession({ level: getFirstLevel(), seed: 2 });
     runScript(session, [], hours(9));
     expect(session.report()).toMatchObject({ outcome: 'lost', medal: 'none', lostUserMs: 0 });
     expect(session.submit({ type: 'pressPowerButton', device: 'NODE1' })).toMatchObject({
@@ -47,7 +47,7 @@ describe('scripts', { timeout: 180_000 }, () => {
   });
 
   it('incur exactly par downtime when they follow the reference solution', () => {
-    const level = levelOne();
+    const level = getFirstLevel();
     const session = createSession({ level, seed: 4 });
     runScript(session, level.reference, hours(9));
     const { lostUserMs, floorUserMs } = session.report();
@@ -58,12 +58,12 @@ describe('scripts', { timeout: 180_000 }, () => {
 
 describe('the director', () => {
   it('opens objectives in order and reveals hints one at a time', () => {
-    const session = createSession({ level: levelOne(), seed: 2 });
-    const director = createDirector(session);
+    const session = createSession({ level: getFirstLevel(), seed: 2 });
+    const director = createObjectiveTracker(session);
     expect(director.current()).toMatchObject({ id: 'cluster', state: 'open', hints: 3, hintsShown: 0 });
     expect(director.objectives()[1]).toMatchObject({ id: 'msdtc', state: 'later' });
     expect([1, 2, 3, 4].map(() => director.revealHint('cluster'))).toEqual([true, true, true, false]);
     expect(director.current()?.hintsShown).toBe(3);
-    expect(createDirector(session, director.shown()).current()?.hintsShown).toBe(3);
+    expect(createObjectiveTracker(session, director.shown()).current()?.hintsShown).toBe(3);
   });
 });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { closingLine, withExitCode } from '../../support/closing-line-reporter.ts';
+import { formatClosingLine, withExitCode } from '../../support/closing-line-reporter.ts';
 
 describe('test summary line', () => {
   it('omits the skipped count if it is zero', () => {
-    expect(closingLine({ passed: 3, failed: 1, skipped: 0 })).toBe('3 passed, 1 failed');
-    expect(closingLine({ passed: 3, failed: 1, skipped: 2 })).toBe('3 passed, 1 failed, 2 skipped');
+    expect(formatClosingLine({ passed: 3, failed: 1, skipped: 0 })).toBe('3 passed, 1 failed');
+    expect(formatClosingLine({ passed: 3, failed: 1, skipped: 2 })).toBe('3 passed, 1 failed, 2 skipped');
   });
 
   it('counts a crashed run as a failure even if no test failed', () => {

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import {
+  EMPTY_OCTETS,
   editOctet,
   isCompleteIp,
   joinOctets,
-  NO_OCTETS,
   type Octets,
   parseOctets,
 } from '../../../src/ui/fields/ip-address.ts';
 
 /** Simulates typing into the field one key at a time and returns the resulting value. */
 function type(text: string): string {
-  let octets: Octets = NO_OCTETS;
+  let octets: Octets = EMPTY_OCTETS;
   let at = 0;
   for (const key of text) {
     if (key === '.') {
@@ -31,8 +31,8 @@ describe('IP address field', () => {
   });
 
   it('moves to the next octet after three digits', () => {
-    expect(editOctet(NO_OCTETS, 0, '192').focus).toBe(1);
-    expect(editOctet(NO_OCTETS, 0, '19').focus).toBeNull();
+    expect(editOctet(EMPTY_OCTETS, 0, '192').focus).toBe(1);
+    expect(editOctet(EMPTY_OCTETS, 0, '19').focus).toBeNull();
     expect(editOctet(['1', '2', '3', '19'], 3, '192').focus).toBeNull();
   });
 
@@ -44,14 +44,14 @@ describe('IP address field', () => {
   });
 
   it('clamps an octet to 255, reports the rejected value and keeps focus', () => {
-    const result = editOctet(NO_OCTETS, 0, '300');
+    const result = editOctet(EMPTY_OCTETS, 0, '300');
     expect(result).toEqual({ octets: ['255', '', '', ''], focus: null, rejected: '300' });
   });
 
   it('drops letters and keeps unfinished values', () => {
     expect(parseOctets('10.x1..')).toEqual(['10', '1', '', '']);
     expect(joinOctets(parseOctets('10..'))).toBe('10...');
-    expect(joinOctets(NO_OCTETS)).toBe('');
+    expect(joinOctets(EMPTY_OCTETS)).toBe('');
   });
 
   it('detects whether an address is complete', () => {

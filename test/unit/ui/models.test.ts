@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { sortRows } from '../../../src/ui/collection/list-model.ts';
 import { worstStatus } from '../../../src/ui/collection/task-list.tsx';
-import { branchIds, findNode } from '../../../src/ui/collection/tree-model.ts';
-import { neighbourPage, type WizardPage } from '../../../src/ui/dialog/wizard-model.ts';
+import { findTreeNode, listBranchIds } from '../../../src/ui/collection/tree-model.ts';
+import { findAdjacentPage, type WizardPage } from '../../../src/ui/dialog/wizard-model.ts';
 import { addChosen, moveChosen, removeChosen } from '../../../src/ui/fields/dual-list.ts';
-import { itemForAccessKey, splitLabel } from '../../../src/ui/menu/menu-model.ts';
+import { findItemByAccessKey, splitAtAccessKey } from '../../../src/ui/menu/menu-model.ts';
 
 describe('dual list box', () => {
   const all = ['a', 'b', 'c', 'd'];
@@ -33,11 +33,11 @@ describe('wizard pages', () => {
   const pages = [page('a'), page('b', true), page('c')];
 
   it('bypasses skipped pages in both directions and stops at either end', () => {
-    expect(neighbourPage(pages, 'a', 1)?.id).toBe('c');
-    expect(neighbourPage(pages, 'c', -1)?.id).toBe('a');
-    expect(neighbourPage(pages, 'c', 1)).toBeNull();
-    expect(neighbourPage(pages, 'a', -1)).toBeNull();
-    expect(neighbourPage(pages, 'gone', 1)).toBeNull();
+    expect(findAdjacentPage(pages, 'a', 1)?.id).toBe('c');
+    expect(findAdjacentPage(pages, 'c', -1)?.id).toBe('a');
+    expect(findAdjacentPage(pages, 'c', 1)).toBeNull();
+    expect(findAdjacentPage(pages, 'a', -1)).toBeNull();
+    expect(findAdjacentPage(pages, 'gone', 1)).toBeNull();
   });
 });
 
@@ -48,14 +48,14 @@ describe('menus', () => {
       { id: 'x', label: 'Off', accessKey: 'o', isDisabled: true },
       { id: 'y', label: 'Open', accessKey: 'O' },
     ];
-    expect(itemForAccessKey(entries, 'o')?.id).toBe('y');
-    expect(itemForAccessKey(entries, 'z')).toBeUndefined();
+    expect(findItemByAccessKey(entries, 'o')?.id).toBe('y');
+    expect(findItemByAccessKey(entries, 'z')).toBeUndefined();
   });
 
   it('splits a label at its access key', () => {
-    expect(splitLabel('Properties', 'r')).toEqual(['P', 'r', 'operties']);
-    expect(splitLabel('File', undefined)).toEqual(['File', '', '']);
-    expect(splitLabel('File', 'q')).toEqual(['File', '', '']);
+    expect(splitAtAccessKey('Properties', 'r')).toEqual(['P', 'r', 'operties']);
+    expect(splitAtAccessKey('File', undefined)).toEqual(['File', '', '']);
+    expect(splitAtAccessKey('File', 'q')).toEqual(['File', '', '']);
   });
 });
 
@@ -81,9 +81,9 @@ describe('lists and trees', () => {
     const forest = [
       { id: 'a', label: 'A', children: [{ id: 'b', label: 'B', children: [{ id: 'c', label: 'C' }] }] },
     ];
-    expect(branchIds(forest)).toEqual(['a', 'b']);
-    expect(findNode(forest, 'c')?.label).toBe('C');
-    expect(findNode(forest, 'z')).toBeUndefined();
+    expect(listBranchIds(forest)).toEqual(['a', 'b']);
+    expect(findTreeNode(forest, 'c')?.label).toBe('C');
+    expect(findTreeNode(forest, 'z')).toBeUndefined();
   });
 
   it('shows the worst state of several tasks', () => {

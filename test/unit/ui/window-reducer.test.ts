@@ -1,23 +1,23 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  noWindows,
-  reduceWindows,
-  type WindowsAction,
-  type WindowsState,
+  INITIAL_WINDOW_STATE,
+  type WindowManagerAction,
+  type WindowManagerState,
+  windowReducer,
 } from '../../../src/ui/window/window-reducer.ts';
 
 const options = { width: 400, height: 300 };
 
-function run(...actions: readonly WindowsAction[]): WindowsState {
-  return actions.reduce(reduceWindows, noWindows);
+function run(...actions: readonly WindowManagerAction[]): WindowManagerState {
+  return actions.reduce(windowReducer, INITIAL_WINDOW_STATE);
 }
 
-function open(id: string): WindowsAction {
+function open(id: string): WindowManagerAction {
   return { type: 'open', id, options };
 }
 
-function rectOf(state: WindowsState, id: string) {
+function rectOf(state: WindowManagerState, id: string) {
   const found = state.stack.find((entry) => entry.id === id);
   if (found === undefined) throw new Error(`no window ${id}`);
   return found.rect;
@@ -34,27 +34,27 @@ describe('window manager', () => {
 
   it('activates the next window when one is closed or minimized', () => {
     expect(run(open('a'), open('b'), { type: 'close', id: 'b' }).activeId).toBe('a');
-    const minimised = run(open('a'), open('b'), { type: 'minimise', id: 'b' });
-    expect(minimised.activeId).toBe('a');
+    const minimized = run(open('a'), open('b'), { type: 'minimise', id: 'b' });
+    expect(minimized.activeId).toBe('a');
     expect(run(open('a'), { type: 'minimise', id: 'a' }).activeId).toBeNull();
   });
 
   it('restores a minimized window to its previous mode', () => {
-    const maximised = run(open('a'), { type: 'toggle-maximise', id: 'a' }, { type: 'minimise', id: 'a' });
-    expect(reduceWindows(maximised, { type: 'activate', id: 'a' }).stack[0]?.mode).toBe('maximised');
-    const restored = reduceWindows(maximised, { type: 'toggle-maximise', id: 'a' });
+    const maximized = run(open('a'), { type: 'toggle-maximise', id: 'a' }, { type: 'minimise', id: 'a' });
+    expect(windowReducer(maximized, { type: 'activate', id: 'a' }).stack[0]?.mode).toBe('maximised');
+    const restored = windowReducer(maximized, { type: 'toggle-maximise', id: 'a' });
     expect(restored.stack[0]?.mode).toBe('normal');
   });
 
   it('does not move or resize a maximized window', () => {
     const state = run(open('a'), { type: 'toggle-maximise', id: 'a' });
-    const moved = reduceWindows(state, { type: 'move', id: 'a', dx: 50, dy: 50 });
+    const moved = windowReducer(state, { type: 'move', id: 'a', dx: 50, dy: 50 });
     expect(rectOf(moved, 'a')).toEqual(rectOf(state, 'a'));
   });
 
   it('resizes each edge without moving the opposite one, down to the minimum', () => {
     const state = run({ type: 'open', id: 'a', options: { ...options, x: 100, y: 100, minWidth: 300 } });
-    const left = reduceWindows(state, {
+    const left = windowReducer(state, {
       type: 'resize',
       id: 'a',
       edges: { horizontal: 'left', vertical: 'top' },
@@ -62,7 +62,7 @@ describe('window manager', () => {
       dy: -20,
     });
     expect(rectOf(left, 'a')).toEqual({ x: 200, y: 80, width: 300, height: 320 });
-    const right = reduceWindows(state, {
+    const right = windowReducer(state, {
       type: 'resize',
       id: 'a',
       edges: { horizontal: 'right', vertical: 'bottom' },
@@ -73,41 +73,49 @@ describe('window manager', () => {
   });
 
   it('keeps a part of the title bar on the desktop while an edge is dragged', () => {
-    const at = (x: number, y: number): WindowsAction => ({
+    const at = (x: number, y: number): WindowManagerAction => ({
       type: 'open',
       id: 'a',
       options: { ...options, x, y },
     });
-    const drag = (from: WindowsAction, horizontal: 'left' | 'right', vertical: 'top' | null, way: number) =>
-      rectOf(run(from, { type: 'resize', id: 'a', edges: { horizontal, vertical }, dx: way, dy: 900 }), 'a');
+    const drag = (
+      from: WindowManagerAction,
+      horizontal: 'left' | 'right',
+      vertical: 'top' | null,
+      distance: number,
+    ) =>
+      rectOf(
+        run(from, { type: 'resize', id: 'a', edges: { horizontal, vertical }, dx: distance, dy: 900 }),
+        'a',
+      );
     expect(drag(at(900, 600), 'left', 'top', 300)).toEqual({ x: 960, y: 672, width: 340, height: 228 });
     expect(drag(at(-200, 0), 'right', null, -300)).toEqual({ x: -200, y: 0, width: 264, height: 300 });
   });
 
   it('cycles through visible windows in the order in which they were opened', () => {
     const state = run(open('a'), open('b'), open('c'), { type: 'minimise', id: 'b' });
-    const next = reduceWindows(state, { type: 'cycle', step: 1 });
+    const next = windowReducer(state, { type: 'cycle', step: 1 });
     expect(next.activeId).toBe('a');
-    expect(reduceWindows(next, { type: 'cycle', step: 1 }).activeId).toBe('c');
-    expect(reduceWindows(next, { type: 'cycle', step: -1 }).activeId).toBe('c');
-    expect(reduceWindows(noWindows, { type: 'cycle', step: 1 })).toBe(noWindows);
+    expect(windowReducer(next, { type: 'cycle', step: 1 }).activeId).toBe('c');
+    expect(windowReducer(next, { type: 'cycle', step: -1 }).activeId).toBe('c');
+    expect(windowReducer(INITIAL_WINDOW_STATE, { type: 'cycle', step: 1 })).toBe(INITIAL_WINDOW_STATE);
   });
 
   it('returns the same state when nothing changes', () => {
     const state = run(open('a'));
-    expect(reduceWindows(state, { type: 'activate', id: 'a' })).toBe(state);
-    expect(reduceWindows(state, { type: 'bounds', ...state.bounds })).toBe(state);
-    expect(reduceWindows(state, { type: 'activate', id: 'gone' })).toBe(state);
+    expect(windowReducer(state, { type: 'activate', id: 'a' })).toBe(state);
+    expect(windowReducer(state, { type: 'bounds', ...state.bounds })).toBe(state);
+    expect(windowReducer(state, { type: 'activate', id: 'gone' })).toBe(state);
   });
 
   it('always keeps title bars reachable and the active window visible and on top', () => {
     const id = fc.constantFrom('a', 'b', 'c');
-    const way = fc.integer({ min: -3000, max: 3000 });
+    const distance = fc.integer({ min: -3000, max: 3000 });
     const edges = fc.record({
       horizontal: fc.constantFrom('left' as const, 'right' as const, null),
       vertical: fc.constantFrom('top' as const, 'bottom' as const, null),
     });
-    const action: fc.Arbitrary<WindowsAction> = fc.oneof(
+    const action: fc.Arbitrary<WindowManagerAction> = fc.oneof(
       id.map(open),
       fc.record({
         type: fc.constantFrom(
@@ -118,8 +126,8 @@ describe('window manager', () => {
         ),
         id,
       }),
-      fc.record({ type: fc.constant('move' as const), id, dx: way, dy: way }),
-      fc.record({ type: fc.constant('resize' as const), id, edges, dx: way, dy: way }),
+      fc.record({ type: fc.constant('move' as const), id, dx: distance, dy: distance }),
+      fc.record({ type: fc.constant('resize' as const), id, edges, dx: distance, dy: distance }),
       fc.record({ type: fc.constant('cycle' as const), step: fc.constantFrom(1 as const, -1 as const) }),
       fc.record({
         type: fc.constant('bounds' as const),

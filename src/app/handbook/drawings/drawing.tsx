@@ -1,17 +1,17 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DrawingId } from '../pages.ts';
-import { layouts } from './layouts.ts';
-import { sequences } from './sequences.ts';
-import { DRAWING_WIDTH, LINE_HEIGHT, type Line, type Shapes, type Thing } from './shapes.ts';
+import { topologyDrawings } from './layouts.ts';
+import { sequenceDrawings } from './sequences.ts';
+import { DRAWING_WIDTH, type LabeledShape, LINE_HEIGHT, type Line, type Shapes } from './shapes.ts';
 import './drawing.css';
 
-const drawings: Readonly<Record<DrawingId, () => Shapes>> = { ...layouts, ...sequences };
+const drawings: Readonly<Record<DrawingId, () => Shapes>> = { ...topologyDrawings, ...sequenceDrawings };
 
 /** A diagram with a caption that describes it. */
 export function Drawing({ id }: { readonly id: DrawingId }) {
   const { t } = useTranslation('handbook');
-  const own = useId();
+  const elementId = useId();
   const shapes = drawings[id]();
   const height = 4 + Math.max(...shapes.map((one) => (one.kind === 'line' ? 0 : one.y + one.height / 2)));
   return (
@@ -20,10 +20,10 @@ export function Drawing({ id }: { readonly id: DrawingId }) {
         viewBox={`0 0 ${DRAWING_WIDTH} ${height}`}
         role="img"
         aria-label={t(`drawing.${id}.title`)}
-        aria-describedby={`${own}says`}
+        aria-describedby={`${elementId}says`}
       >
         <marker
-          id={own}
+          id={elementId}
           viewBox="0 0 8 8"
           refX="7"
           refY="4"
@@ -35,14 +35,15 @@ export function Drawing({ id }: { readonly id: DrawingId }) {
         </marker>
         {shapes.map((one) =>
           one.kind === 'line' ? (
-            <Stroke key={`${one.from} ${one.to}`} line={one} head={`url(#${own})`} />
+            <Stroke key={`${one.from} ${one.to}`} line={one} head={`url(#${elementId})`} />
           ) : (
-            <Body key={`${one.x} ${one.y}`} thing={one} />
+            <LabeledShapeView key={`${one.x} ${one.y}`} thing={one} />
           ),
         )}
       </svg>
       <figcaption>
-        <strong>{t(`drawing.${id}.title`)}</strong> <span id={`${own}says`}>{t(`drawing.${id}.says`)}</span>
+        <strong>{t(`drawing.${id}.title`)}</strong>{' '}
+        <span id={`${elementId}says`}>{t(`drawing.${id}.says`)}</span>
       </figcaption>
     </figure>
   );
@@ -61,13 +62,13 @@ function Stroke({ line: { from, to, heads, tone }, head }: { readonly line: Line
 }
 
 /** The vertical radius of the ellipse at the top of a disk symbol. */
-const LID = 6;
+const DISK_CAP_RADIUS = 6;
 
-function Body({ thing }: { readonly thing: Thing }) {
+function LabeledShapeView({ thing }: { readonly thing: LabeledShape }) {
   const { t } = useTranslation('handbook');
   const { kind, x, y, width, height, lines, tone, anchor = 'middle' } = thing;
-  const [rx, lidY] = [width / 2, LID - height / 2];
-  const firstY = (kind === 'disk' ? LID - 1 : 0) - ((lines.length - 1) * LINE_HEIGHT) / 2;
+  const [rx, capY] = [width / 2, DISK_CAP_RADIUS - height / 2];
+  const firstY = (kind === 'disk' ? DISK_CAP_RADIUS - 1 : 0) - ((lines.length - 1) * LINE_HEIGHT) / 2;
   return (
     <g transform={`translate(${x} ${y})`} data-tone={tone}>
       {kind === 'box' && (
@@ -77,16 +78,16 @@ function Body({ thing }: { readonly thing: Thing }) {
         <>
           <path
             className="drawing-body"
-            d={`M${-rx} ${lidY}V${-lidY}a${rx} ${LID} 0 0 0 ${width} 0V${lidY}`}
+            d={`M${-rx} ${capY}V${-capY}a${rx} ${DISK_CAP_RADIUS} 0 0 0 ${width} 0V${capY}`}
           />
-          <ellipse className="drawing-body" cy={lidY} rx={rx} ry={LID} />
+          <ellipse className="drawing-body" cy={capY} rx={rx} ry={DISK_CAP_RADIUS} />
         </>
       )}
       {lines
         .map((label) => (typeof label === 'string' ? t(`label.${label}`) : label.name))
-        .map((words, row) => (
-          <text key={words} y={firstY + row * LINE_HEIGHT} textAnchor={anchor}>
-            {words}
+        .map((text, row) => (
+          <text key={text} y={firstY + row * LINE_HEIGHT} textAnchor={anchor}>
+            {text}
           </text>
         ))}
     </g>

@@ -1,4 +1,4 @@
-import { arrow, box, disk, type Label, note, type Shapes, type Tone } from './shapes.ts';
+import { arrow, box, disk, type Label, note, type Shapes, type ShapeTone } from './shapes.ts';
 
 /**
  * The failover stages in the `seconds` demo, with their end times in seconds (W-6, Q-18; later stages are
@@ -12,14 +12,14 @@ export const failoverStages = [
   ['replay', 128],
 ] as const;
 
-const UNITS_A_SECOND = 2.25;
+const UNITS_PER_SECOND = 2.25;
 const tones = {
   online: 'good',
   offline: 'idle',
   failed: 'bad',
   pending: 'busy',
   partly: 'plain',
-} as const satisfies Record<string, Tone>;
+} as const satisfies Record<string, ShapeTone>;
 const groups = [
   ['failed', 'online', 'failed'],
   ['pending', 'online', 'pending'],
@@ -27,13 +27,13 @@ const groups = [
   ['partly', 'online', 'offline'],
   ['offline', 'offline', 'offline'],
 ] as const;
-const state = (x: number, y: number, label: Label, tone: Tone) => box(x, y, [label], tone, 118);
+const state = (x: number, y: number, label: Label, tone: ShapeTone) => box(x, y, [label], tone, 118);
 
 /**
  * Diagrams of state transitions, timing and dependencies (N-14 to N-21, R-10 to R-17, G-1 to G-5, E-8 to
  * E-17).
  */
-export const sequences = {
+export const sequenceDrawings = {
   nodeStates: () => {
     const [down, joining] = [state(62, 20, 'down', 'bad'), state(238, 20, 'joining', 'busy')];
     const [paused, up] = [state(62, 110, 'paused', 'idle'), state(238, 110, 'up', 'good')];
@@ -53,20 +53,20 @@ export const sequences = {
     const [offline, stopping] = [state(62, 20, 'offline', 'idle'), state(238, 20, 'offlinePending', 'busy')];
     const [starting, online] = [state(62, 88, 'onlinePending', 'busy'), state(238, 88, 'online', 'good')];
     const failed = state(150, 156, 'failed', 'bad');
-    const round = [offline, starting, online, stopping];
+    const cycle = [offline, starting, online, stopping];
     return [
-      ...round.flatMap((one, index) => [one, arrow(one, round[index + 1] ?? offline)]),
+      ...cycle.flatMap((one, index) => [one, arrow(one, cycle[index + 1] ?? offline)]),
       failed,
       arrow(online, failed),
       arrow(failed, starting, 2),
     ];
   },
   groupStates: () =>
-    groups.flatMap(([whole, first, second], row) => {
+    groups.flatMap(([groupState, first, second], row) => {
       const y = 20 + row * 38;
       const [last, group] = [
         box(112, y, [second], tones[second], 98),
-        box(245, y, [whole], tones[whole], 106),
+        box(245, y, [groupState], tones[groupState], 106),
       ];
       return [box(30, y, [first], tones[first], 56), last, arrow(last, group), group];
     }),
@@ -75,11 +75,11 @@ export const sequences = {
       const begin = failoverStages[row - 1]?.[1] ?? 0;
       const y = 12 + row * 42;
       const bar = box(
-        6 + ((begin + end) / 2) * UNITS_A_SECOND,
+        6 + ((begin + end) / 2) * UNITS_PER_SECOND,
         y + 18,
         [],
         'good',
-        (end - begin) * UNITS_A_SECOND,
+        (end - begin) * UNITS_PER_SECOND,
       );
       const axis = { kind: 'line', from: [6, bar.y], to: [294, bar.y], heads: 0, tone: 'idle' } as const;
       return [

@@ -7,10 +7,10 @@ export const DRAWING_WIDTH = 300;
 export type Label = keyof Resources['handbook']['label'] | { readonly name: string };
 
 /** A shape's status, shown by both its color and its outline style. */
-export type Tone = 'plain' | 'good' | 'bad' | 'busy' | 'idle';
+export type ShapeTone = 'plain' | 'good' | 'bad' | 'busy' | 'idle';
 
 /** A shape that contains text and is positioned by its center. A `note` has no outline. */
-export interface Thing {
+export interface LabeledShape {
   readonly kind: 'box' | 'disk' | 'note';
   readonly x: number;
   readonly y: number;
@@ -19,7 +19,7 @@ export interface Thing {
   readonly lines: readonly Label[];
   /** Makes the text start or end at `x` instead of being centered on it. */
   readonly anchor?: 'start' | 'end';
-  readonly tone: Tone;
+  readonly tone: ShapeTone;
 }
 
 type Point = readonly [x: number, y: number];
@@ -30,11 +30,11 @@ export interface Line {
   readonly from: Point;
   readonly to: Point;
   readonly heads: 0 | 1 | 2;
-  readonly tone: Tone;
+  readonly tone: ShapeTone;
 }
 
 /** Shapes in paint order. */
-export type Shapes = readonly (Thing | Line)[];
+export type Shapes = readonly (LabeledShape | Line)[];
 
 export const LINE_HEIGHT = 16;
 
@@ -43,30 +43,35 @@ export const box = (
   x: number,
   y: number,
   lines: readonly Label[],
-  tone: Tone = 'plain',
+  tone: ShapeTone = 'plain',
   width = 88,
-): Thing => ({ kind: 'box', x, y, width, height: 14 + lines.length * LINE_HEIGHT, lines, tone });
+): LabeledShape => ({ kind: 'box', x, y, width, height: 14 + lines.length * LINE_HEIGHT, lines, tone });
 
 /** Creates a box with a server name and an optional status label. */
-export const server = (x: number, y: number, name: string, tone: Tone = 'plain', word?: Label): Thing =>
-  box(x, y, word === undefined ? [{ name }] : [{ name }, word], tone);
+export const server = (
+  x: number,
+  y: number,
+  name: string,
+  tone: ShapeTone = 'plain',
+  status?: Label,
+): LabeledShape => box(x, y, status === undefined ? [{ name }] : [{ name }, status], tone);
 
 /** Creates a cylinder that represents a disk. */
-export const disk = (x: number, y: number, label: Label, tone: Tone = 'plain'): Thing => ({
+export const disk = (x: number, y: number, label: Label, tone: ShapeTone = 'plain'): LabeledShape => ({
   ...box(x, y, [label], tone, 84),
   kind: 'disk',
   height: 42,
 });
 
 /** Creates a text label with no outline. */
-export const note = (x: number, y: number, label: Label): Thing => ({
+export const note = (x: number, y: number, label: Label): LabeledShape => ({
   ...box(x, y, [label]),
   kind: 'note',
   height: LINE_HEIGHT,
 });
 
 /** Creates a line between the edges of two shapes. */
-export const wire = (from: Thing, to: Thing, tone: Tone = 'plain'): Line => ({
+export const wire = (from: LabeledShape, to: LabeledShape, tone: ShapeTone = 'plain'): Line => ({
   kind: 'line',
   from: edge(from, to, 0),
   to: edge(to, from, 0),
@@ -75,7 +80,7 @@ export const wire = (from: Thing, to: Thing, tone: Tone = 'plain'): Line => ({
 });
 
 /** Creates an arrow between two shapes, with a small gap at each end. */
-export const arrow = (from: Thing, to: Thing, heads: 1 | 2 = 1): Line => ({
+export const arrow = (from: LabeledShape, to: LabeledShape, heads: 1 | 2 = 1): Line => ({
   kind: 'line',
   from: edge(from, to, 3),
   to: edge(to, from, 3),
@@ -83,8 +88,8 @@ export const arrow = (from: Thing, to: Thing, heads: 1 | 2 = 1): Line => ({
   tone: 'plain',
 });
 
-function edge(of: Thing, towards: Thing, gap: number): Point {
+function edge(of: LabeledShape, towards: LabeledShape, gap: number): Point {
   const [dx, dy] = [towards.x - of.x, towards.y - of.y];
-  const part = Math.min((of.width / 2 + gap) / Math.abs(dx), (of.height / 2 + gap) / Math.abs(dy));
-  return [of.x + dx * part, of.y + dy * part];
+  const fraction = Math.min((of.width / 2 + gap) / Math.abs(dx), (of.height / 2 + gap) / Math.abs(dy));
+  return [of.x + dx * fraction, of.y + dy * fraction];
 }

@@ -1,19 +1,19 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { HeldOverview, HeldResult, Proof } from '#exam';
+import type { AnswerKeyValidation, ExamSessionOverview, HostedExamResult } from '#exam';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import type { Refused } from '../../api/ask-server.ts';
-import { errorText } from '../../api/error-text.ts';
-import { Question } from '../../questions/question.tsx';
+import type { ApiError } from '../../api/api-request.ts';
+import { formatApiError } from '../../api/error-text.ts';
+import { QuestionView } from '../../questions/question.tsx';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { usePromise } from '../../shell/use-promise.ts';
-import { useTrainerLink } from '../trainer-link.ts';
-import { RoomFacts } from './room-facts.tsx';
+import { useInstructorApi } from '../instructor-api.ts';
+import { LabResultSummary } from './lab-result-summary.tsx';
 
 /** Shows an appeal with the candidate's answer and the simulator's result, and lets the instructor reply. */
 export function AppealDialog(props: {
-  readonly appeal: HeldOverview['appeals'][number];
+  readonly appeal: ExamSessionOverview['appeals'][number];
   readonly name: string;
   readonly isWithdrawn: boolean;
   readonly onClose: () => void;
@@ -21,32 +21,35 @@ export function AppealDialog(props: {
   readonly onWithdraw: (why: string) => void;
 }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
+  const api = useInstructorApi();
   const id = useId();
-  const [words, setWords] = useState(props.appeal.answer ?? '');
+  const [reply, setReply] = useState(props.appeal.answer ?? '');
   const { appeal, name, isWithdrawn, onClose, onAnswer, onWithdraw } = props;
-  const result = usePromise(() => ask<HeldResult>('GET', `candidates/${appeal.seat}/result`), appeal.seat);
+  const result = usePromise(
+    () => api<HostedExamResult>('GET', `candidates/${appeal.seat}/result`),
+    appeal.seat,
+  );
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    onAnswer(words);
+    onAnswer(reply);
   };
   return (
     <ModalDialog title={t('appeal.of', { name })} onClose={onClose} size="wide">
       <div className="appeal-task">
         <blockquote className="appeal-said">{appeal.said}</blockquote>
         {result === null && <p role="status">{t('appeal.loading')}</p>}
-        {result?.ok === false && <p role="alert">{errorText(result.error, t)}</p>}
-        {result?.ok === true && <TaskOf result={result.value} task={appeal.task} />}
+        {result?.ok === false && <p role="alert">{formatApiError(result.error, t)}</p>}
+        {result?.ok === true && <SubmittedTask result={result.value} task={appeal.task} />}
       </div>
       <form className="class-form" onSubmit={submit}>
         <label htmlFor={id}>{t('appeal.answer')}</label>
         <input
           id={id}
-          value={words}
+          value={reply}
           required
           maxLength={500}
           autoComplete="off"
-          onChange={({ target }) => setWords(target.value)}
+          onChange={({ target }) => setReply(target.value)}
         />
         <div className="app-row">
           <button type="submit" className="app-button" data-kind="primary">
@@ -57,8 +60,8 @@ export function AppealDialog(props: {
               type="button"
               className="app-button"
               data-kind="danger"
-              disabled={words.trim() === ''}
-              onClick={() => onWithdraw(words)}
+              disabled={reply.trim() === ''}
+              onClick={() => onWithdraw(reply)}
             >
               {t('appeal.withdraw')}
             </button>
@@ -71,45 +74,45 @@ export function AppealDialog(props: {
 }
 
 /** Shows the task as the candidate submitted it. */
-function TaskOf({ result, task: id }: { readonly result: HeldResult; readonly task: string }) {
+function SubmittedTask({ result, task: id }: { readonly result: HostedExamResult; readonly task: string }) {
   const { evidence, items } = result;
   const task = evidence.sitting.tasks.find((one) => one.id === id);
   const item = items.find((one) => one.id === id);
   if (task?.kind === 'item' && item !== undefined)
     return (
       <>
-        <Question item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
-        <Proved id={id} />
+        <QuestionView item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
+        <AnswerKeyCheck id={id} />
       </>
     );
   const save = evidence.rooms[id] as { readonly level: CompiledLevel } | undefined;
-  return <RoomFacts save={save} grade={evidence.result.rooms[id] ?? 0} />;
+  return <LabResultSummary save={save} grade={evidence.result.rooms[id] ?? 0} />;
 }
 
 /** Validates the answer key on request by running each option in the simulator. */
-function Proved({ id }: { readonly id: string }) {
+function AnswerKeyCheck({ id }: { readonly id: string }) {
   const { t } = useTranslation('class');
-  const ask = useTrainerLink();
-  const [isAsked, setAsked] = useState(false);
-  const [proof, setProof] = useState<Result<Proof, Refused> | null>(null);
-  const prove = async () => {
-    setAsked(true);
-    setProof(await ask<Proof>('GET', `proofs/${id}`));
-    setAsked(false);
+  const api = useInstructorApi();
+  const [isValidating, setValidating] = useState(false);
+  const [validation, setValidation] = useState<Result<AnswerKeyValidation, ApiError> | null>(null);
+  const validate = async () => {
+    setValidating(true);
+    setValidation(await api<AnswerKeyValidation>('GET', `proofs/${id}`));
+    setValidating(false);
   };
   return (
     <div className="class-form">
-      <button type="button" className="app-button" disabled={isAsked} onClick={() => void prove()}>
+      <button type="button" className="app-button" disabled={isValidating} onClick={() => void validate()}>
         {t('appeal.prove')}
       </button>
       <div role="status">
-        {isAsked && t('appeal.proving')}
-        {proof?.ok === false && errorText(proof.error, t)}
-        {proof?.ok === true && (
+        {isValidating && t('appeal.proving')}
+        {validation?.ok === false && formatApiError(validation.error, t)}
+        {validation?.ok === true && (
           <>
-            <p>{t(proof.value.holds ? 'appeal.proved' : 'appeal.refuted')}</p>
-            {proof.value.faults.map((fault) => (
-              <p key={fault}>{fault}</p>
+            <p>{t(validation.value.holds ? 'appeal.proved' : 'appeal.refuted')}</p>
+            {validation.value.faults.map((error) => (
+              <p key={error}>{error}</p>
             ))}
           </>
         )}

@@ -1,28 +1,28 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { HeldOverview } from '#exam';
-import { loadTexts } from '#i18n';
+import type { ExamSessionOverview } from '#exam';
+import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import type { useExam } from './use-exam.ts';
+import type { useExamSession } from './use-exam-session.ts';
 
 /** The dialog shows questions and labs, so it also needs the exam translations. */
 const AppealDialog = lazyView(async () => {
   const [{ AppealDialog: dialog }] = await Promise.all([
     import('./appeal-dialog.tsx'),
-    loadTexts('practice'),
+    loadTranslations('practice'),
   ]);
   return dialog;
 });
 
-type Appeal = HeldOverview['appeals'][number];
+type Appeal = ExamSessionOverview['appeals'][number];
 
 const keyOf = ({ seat, task }: Appeal): string => `${seat} ${task}`;
 
 /** Lists the candidates' appeals, with unanswered ones first. */
 export function Appeals(props: {
   readonly classId: string;
-  readonly now: HeldOverview;
-  readonly act: ReturnType<typeof useExam>['act'];
+  readonly now: ExamSessionOverview;
+  readonly act: ReturnType<typeof useExamSession>['act'];
 }) {
   const { t } = useTranslation('class');
   const { classId, now, act } = props;

@@ -1,14 +1,14 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { HeldOverview } from '#exam';
+import type { ExamSessionOverview } from '#exam';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Releases a withheld review before the exam session closes. */
-export function ReviewRelease({
+export function ReleaseReviewButton({
   now,
   onRelease,
 }: {
-  readonly now: HeldOverview;
+  readonly now: ExamSessionOverview;
   readonly onRelease: () => void;
 }) {
   const { t } = useTranslation('class');

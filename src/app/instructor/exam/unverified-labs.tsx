@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CandidateRow, LabDecision } from '#exam';
-import { textsFor } from '#i18n';
+import { selectTranslation } from '#i18n';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Asks the instructor how to grade each lab that the server could not verify. */
@@ -15,7 +15,7 @@ export function UnverifiedLabs(props: {
       <LabNotice
         key={`${id} ${task}`}
         name={name}
-        lab={textsFor(titles, i18n.language) ?? task}
+        lab={selectTranslation(titles, i18n.language) ?? task}
         onDecide={(decision) => props.onDecide(id, { task, decision })}
       />
     )),

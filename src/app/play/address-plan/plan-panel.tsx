@@ -1,19 +1,19 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
-import { levelTextOf } from '../../game/level-text.ts';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { notify } from '../../rack-room/notices.ts';
 import { useSettings } from '../../services/services.ts';
-import { keyText } from '../../shell/key-text.ts';
-import { planParts } from './copy-parts.ts';
+import { formatKeyName } from '../../shell/key-text.ts';
+import { splitCopyableSegments } from './copyable-segments.ts';
 import './plan.css';
 
 /** Shows the level's names and addresses beside the consoles. Remembers whether it is expanded. */
-export function PlanPanel({ level }: { readonly level: CompiledLevel }) {
+export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
   const { t, i18n } = useTranslation(['app', 'room']);
   const [settings, change] = useSettings();
   const id = useId();
-  const plan = levelTextOf(level, i18n.language)?.plan ?? [];
+  const plan = getLocalizedLevelText(level, i18n.language)?.plan ?? [];
   if (plan.length === 0) return null;
   const isOpen = settings.planOpen;
   return (
@@ -31,7 +31,7 @@ export function PlanPanel({ level }: { readonly level: CompiledLevel }) {
           {t('brief.plan')}
           {settings.shortcutsOn && (
             <span aria-hidden="true" className="plan-key">
-              {keyText(settings.shortcuts.plan, t)}
+              {formatKeyName(settings.shortcuts.plan, t)}
             </span>
           )}
         </button>
@@ -65,7 +65,7 @@ export function PlanPanel({ level }: { readonly level: CompiledLevel }) {
 function PlanValue({ value }: { readonly value: string }) {
   const { t } = useTranslation(['app', 'room']);
   let at = 0;
-  return planParts(value).map(({ text, canCopy }) => {
+  return splitCopyableSegments(value).map(({ text, canCopy }) => {
     const key = at;
     at += text.length;
     if (!canCopy) return <span key={key}>{text}</span>;
@@ -85,11 +85,11 @@ function PlanValue({ value }: { readonly value: string }) {
 }
 
 /** Copies text to the clipboard. If access is denied, selects the text so it can be copied manually. */
-async function copy(text: string, shown: HTMLElement, copied: string): Promise<void> {
+async function copy(text: string, element: HTMLElement, copied: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
     notify('done', copied);
   } catch {
-    getSelection()?.selectAllChildren(shown);
+    getSelection()?.selectAllChildren(element);
   }
 }

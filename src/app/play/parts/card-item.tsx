@@ -1,12 +1,12 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeReason, valueText } from '#content';
+import { describeReason, localizeEnumValue } from '#content';
 import type { Command, Device, ShelfCard, World } from '#domain';
 import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
-import { act } from '../../rack-room/act.ts';
-import { PartHead } from './part-head.tsx';
+import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
+import { ShelfEntry } from './shelf-entry.tsx';
 
 interface ItemProps {
   readonly session: Session;
@@ -15,24 +15,24 @@ interface ItemProps {
   readonly isChosen: boolean;
   readonly onChoose: () => void;
   /** Called with a confirmation message after the card is installed. */
-  readonly onDone: (words: string) => void;
+  readonly onDone: (message: string) => void;
 }
 
 /** A parts shelf entry for an expansion card, with a form for choosing its slot. */
-export function CardItem(props: ItemProps) {
+export function ExpansionCardItem(props: ItemProps) {
   const { t } = useTranslation('room');
   const { part, isChosen, onChoose } = props;
   return (
-    <PartHead
-      name={valueText('card', part.card, translate)}
+    <ShelfEntry
+      name={localizeEnumValue('card', part.card, translate)}
       facts={t(`parts.cardFacts.${part.portKind}`)}
       listing={part.listing}
       left={part.left}
       isChosen={isChosen}
       onChoose={onChoose}
     >
-      <FitForm {...props} />
-    </PartHead>
+      <InstallCardForm {...props} />
+    </ShelfEntry>
   );
 }
 
@@ -45,7 +45,7 @@ function freeSlots(world: World): readonly { readonly device: Device; readonly s
   });
 }
 
-function FitForm({ session, world, part, onDone }: ItemProps) {
+function InstallCardForm({ session, world, part, onDone }: ItemProps) {
   const { t } = useTranslation('room');
   const id = useId();
   const slots = freeSlots(world);
@@ -62,7 +62,8 @@ function FitForm({ session, world, part, onDone }: ItemProps) {
       onSubmit={(event) => {
         event.preventDefault();
         if (!verdict.ok) return;
-        if (act(session, command).ok) onDone(t('parts.fitted', { device: name, slot: place.slot }));
+        if (submitWithFeedback(session, command).ok)
+          onDone(t('parts.fitted', { device: name, slot: place.slot }));
       }}
     >
       <label htmlFor={`${id}-slot`}>{t('parts.slot')}</label>

@@ -23,7 +23,7 @@ const sectionsOf = (world: World, device: Device) => ({
 });
 
 /** Whether the device has hardware settings or can be removed. */
-export function hasSettings(world: World, device: Device): boolean {
+export function hasDeviceSettings(world: World, device: Device): boolean {
   return Object.values(sectionsOf(world, device)).includes(true);
 }
 
@@ -36,11 +36,11 @@ export function DeviceDialog(props: {
 }) {
   const { t } = useTranslation(['app', 'room']);
   const { session, world, device, onClose } = props;
-  const [answer, setAnswer] = useState<Verdict | null>(null);
+  const [lastVerdict, setLastVerdict] = useState<Verdict | null>(null);
   const has = sectionsOf(world, device);
   const onSet = (command: Command) => {
     const verdict = session.submit(command);
-    setAnswer(verdict);
+    setLastVerdict(verdict);
     if (verdict.ok && command.type === 'removeDevice') onClose();
   };
   const section = { session, world, device, onSet };
@@ -53,8 +53,9 @@ export function DeviceDialog(props: {
         {has.zones && <ZoneEditor {...section} />}
         {has.disks && <LunMasks {...section} />}
       </div>
-      <p className="parts-reason" role="status" data-ok={answer?.ok}>
-        {answer !== null && (answer.ok ? t('room:parts.done') : describeReason(answer, translate))}
+      <p className="parts-reason" role="status" data-ok={lastVerdict?.ok}>
+        {lastVerdict !== null &&
+          (lastVerdict.ok ? t('room:parts.done') : describeReason(lastVerdict, translate))}
       </p>
       <div className="app-row app-dialog-actions">
         {has.remove && (

@@ -1,7 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type IscsiPortal, portalsOf } from '#domain/selectors';
-import { portText } from '../../rack-room/port-text.ts';
+import { formatPortName } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
 /** Edits the addresses of an array's iSCSI ports, to which initiators connect (T-18). */
@@ -23,7 +23,7 @@ function IscsiPort({ world, onSet, portal }: SectionProps & { readonly portal: I
   const id = useId();
   const [address, setAddress] = useState(portal.address);
   const [mask, setMask] = useState(portal.mask);
-  const name = portText(world, portal.port);
+  const name = formatPortName(world, portal.port);
   return (
     <fieldset className="parts-set">
       <legend>{name}</legend>

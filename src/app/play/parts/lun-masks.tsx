@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { Disk } from '#domain';
-import { blindReason, rows } from '#domain/selectors';
+import { diskUnreachableReason, rows } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import type { SectionProps } from './section-props.ts';
 
@@ -43,10 +43,10 @@ function LunMask({ world, session, onSet, disk }: SectionProps & { readonly disk
       )}
       <div className="parts-checks">
         {nodes.map(({ id, name }) => {
-          const reason = blindReason(world, id, disk.id);
-          const sight = t(`parts.sight.${reason ?? 'seen'}`);
-          const words = t('parts.sightOf', { node: name, sight });
-          if (!canMask || presentedTo === undefined) return <span key={id}>{words}</span>;
+          const reason = diskUnreachableReason(world, id, disk.id);
+          const visibility = t(`parts.sight.${reason ?? 'seen'}`);
+          const label = t('parts.sightOf', { node: name, sight: visibility });
+          if (!canMask || presentedTo === undefined) return <span key={id}>{label}</span>;
           const isShown = shown.includes(name);
           return (
             <label key={id} className="parts-check">
@@ -55,7 +55,7 @@ function LunMask({ world, session, onSet, disk }: SectionProps & { readonly disk
                 checked={isShown}
                 onChange={() => set(isShown ? shown.filter((each) => each !== name) : [...shown, name])}
               />
-              {words}
+              {label}
             </label>
           );
         })}

@@ -1,11 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { missingParts } from '#domain/selectors';
+import { listMissingHardware } from '#domain/selectors';
 import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { CardItem } from './card-item.tsx';
-import { PartItem } from './part-item.tsx';
+import { ExpansionCardItem } from './card-item.tsx';
+import { ShelfDeviceItem } from './shelf-device-item.tsx';
 import './parts.css';
 
 /** The parts shelf, which lists the devices and cards that can be installed. */
@@ -19,21 +19,21 @@ export function PartsDialog(props: {
   const [chosen, setChosen] = useState('');
   const { devices = [], cards = [] } = world.shelf ?? {};
   const choose = (part: string) => setChosen(part === chosen ? '' : part);
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   // Keep the dialog open, because most levels need several parts.
-  const done = (words: string) => {
+  const done = (message: string) => {
     setChosen('');
-    setSaid(words);
+    setStatus(message);
   };
   return (
     <ModalDialog title={t('room:parts.title')} size="page" onClose={onClose}>
       <div className="parts-scroll">
         <p className="parts-lead">{t('room:parts.lead')}</p>
-        <Missing world={world} />
+        <MissingParts world={world} />
         <h3>{t('room:parts.devices')}</h3>
         <ul className="parts-list" aria-label={t('room:parts.devices')}>
           {devices.map((part) => (
-            <PartItem
+            <ShelfDeviceItem
               key={part.model}
               session={session}
               world={world}
@@ -49,7 +49,7 @@ export function PartsDialog(props: {
             <h3>{t('room:parts.cards')}</h3>
             <ul className="parts-list" aria-label={t('room:parts.cards')}>
               {cards.map((part) => (
-                <CardItem
+                <ExpansionCardItem
                   key={part.card}
                   session={session}
                   world={world}
@@ -65,7 +65,7 @@ export function PartsDialog(props: {
       </div>
       <div className="app-row app-dialog-actions">
         <p className="parts-said" role="status">
-          {said}
+          {status}
         </p>
         <button type="button" className="app-button" onClick={onClose}>
           {t('shell.close')}
@@ -76,9 +76,9 @@ export function PartsDialog(props: {
 }
 
 /** Lists the required hardware that has not been installed yet. */
-function Missing({ world }: { readonly world: World }) {
+function MissingParts({ world }: { readonly world: World }) {
   const { t } = useTranslation(['app', 'room']);
-  const missing = missingParts(world);
+  const missing = listMissingHardware(world);
   if (missing.length === 0) return <p className="parts-complete">● {t('room:parts.complete')}</p>;
   return (
     <section aria-labelledby="parts-missing">

@@ -1,7 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ScsiSetting, scsiSetting } from '#domain/selectors';
-import { portText } from '../../rack-room/port-text.ts';
+import { formatPortName } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
 const ids = Array.from({ length: 16 }, (_, id) => id);
@@ -15,19 +15,19 @@ export function ScsiSettings(props: SectionProps) {
       <h3 id="scsi-title">{t('parts.scsiTitle')}</h3>
       <p>{t('parts.scsiLead')}</p>
       {settings.map((setting) => (
-        <ScsiSet key={setting.port} {...props} setting={setting} />
+        <ScsiFieldset key={setting.port} {...props} setting={setting} />
       ))}
     </section>
   );
 }
 
-function ScsiSet({ world, onSet, setting }: SectionProps & { readonly setting: ScsiSetting }) {
+function ScsiFieldset({ world, onSet, setting }: SectionProps & { readonly setting: ScsiSetting }) {
   const { t } = useTranslation('room');
   const field = useId();
   const { port, id, terminated, problem } = setting;
   return (
     <fieldset className="parts-set">
-      <legend>{portText(world, port)}</legend>
+      <legend>{formatPortName(world, port)}</legend>
       <label htmlFor={field}>{t('parts.scsiId')}</label>
       <select
         id={field}

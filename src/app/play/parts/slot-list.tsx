@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { valueText } from '#content';
+import { localizeEnumValue } from '#content';
 import { translate } from '#i18n';
 import type { SectionProps } from './section-props.ts';
 
@@ -19,7 +19,9 @@ export function SlotList({ device, onSet }: SectionProps) {
                 {t('parts.slotLine', {
                   slot,
                   card:
-                    fitted === undefined ? t('parts.slotFree') : valueText('card', fitted.card, translate),
+                    fitted === undefined
+                      ? t('parts.slotFree')
+                      : localizeEnumValue('card', fitted.card, translate),
                 })}
               </span>
               {fitted !== undefined && (

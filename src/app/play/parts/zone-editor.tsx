@@ -2,11 +2,11 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
 import { portsOf } from '#domain/selectors';
-import { otherEnd } from '../../rack-room/act.ts';
-import { portText } from '../../rack-room/port-text.ts';
+import { findConnectedPort } from '../../rack-room/hardware-commands.ts';
+import { formatPortName } from '../../rack-room/port-text.ts';
 import type { SectionProps } from './section-props.ts';
 
-const ownName = (port: PortId): string => port.slice(port.indexOf('/') + 1);
+const localPortName = (port: PortId): string => port.slice(port.indexOf('/') + 1);
 
 /** Edits a Fibre Channel switch's zones (T-17). Changes take effect only when they are activated. */
 export function ZoneEditor({ world, device, onSet }: SectionProps) {
@@ -23,7 +23,7 @@ export function ZoneEditor({ world, device, onSet }: SectionProps) {
       <h3 id="zones-title">{t('parts.zonesTitle')}</h3>
       <p>{t(zones.length === 0 ? 'parts.zonesOpen' : 'parts.zonesLead')}</p>
       {zones.map((zone, index) => (
-        <ZoneSet
+        <ZoneFieldset
           // biome-ignore lint/suspicious/noArrayIndexKey: zones have no ID, and their names are editable
           key={index}
           world={world}
@@ -53,7 +53,7 @@ export function ZoneEditor({ world, device, onSet }: SectionProps) {
 }
 
 /** Edits one zone's name and member ports. */
-function ZoneSet(props: {
+function ZoneFieldset(props: {
   readonly world: World;
   readonly device: Device;
   readonly number: number;
@@ -88,15 +88,15 @@ function ZoneSet(props: {
       </button>
       <div className="parts-checks">
         {ports.map(({ id, label }) => {
-          const other = otherEnd(world, id);
+          const other = findConnectedPort(world, id);
           return (
             <label key={id} className="parts-check">
               <input
                 type="checkbox"
-                checked={zone.ports.includes(ownName(id))}
-                onChange={() => toggle(ownName(id))}
+                checked={zone.ports.includes(localPortName(id))}
+                onChange={() => toggle(localPortName(id))}
               />
-              {other === null ? label : `${label}: ${portText(world, other)}`}
+              {other === null ? label : `${label}: ${formatPortName(world, other)}`}
             </label>
           );
         })}

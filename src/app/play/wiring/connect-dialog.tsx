@@ -1,11 +1,11 @@
 import { useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
-import { cablesInto, plugTargets } from '#domain/selectors';
-import type { ShelfCable } from '#rack/model';
+import { compatibleCableKinds, listPlugTargets } from '#domain/selectors';
+import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
-import { plugIn } from '../../rack-room/act.ts';
-import { portText } from '../../rack-room/port-text.ts';
+import { plugInCable } from '../../rack-room/hardware-commands.ts';
+import { formatPortName } from '../../rack-room/port-text.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Lets the user connect a cable from `port` to one of the compatible ports. */
@@ -18,21 +18,24 @@ export function ConnectDialog(props: {
   const { t } = useTranslation(['room', 'app']);
   const { session, world, port } = props;
   const id = useId();
-  const [cable, setCable] = useState<ShelfCable>('auto');
+  const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [chosen, setChosen] = useState<PortId | ''>('');
   const targets = useMemo(
-    () => plugTargets(world, port, cable).flatMap((other) => (other.verdict.ok ? [other.port] : [])),
+    () => listPlugTargets(world, port, cable).flatMap((other) => (other.verdict.ok ? [other.port] : [])),
     [world, port, cable],
   );
   const target = targets.find((other) => other === chosen) ?? targets[0];
-  const kinds = cablesInto(world.entities.port[port]?.portKind ?? 'rj45');
+  const kinds = compatibleCableKinds(world.entities.port[port]?.portKind ?? 'rj45');
   const connect = () => {
     if (target === undefined) return;
     props.onClose();
-    plugIn(session, port, target, cable);
+    plugInCable(session, port, target, cable);
   };
   return (
-    <ModalDialog title={t('wiring.connectTitle', { port: portText(world, port) })} onClose={props.onClose}>
+    <ModalDialog
+      title={t('wiring.connectTitle', { port: formatPortName(world, port) })}
+      onClose={props.onClose}
+    >
       <form
         className="wiring-connect"
         onSubmit={(event) => {
@@ -61,7 +64,7 @@ export function ConnectDialog(props: {
               <optgroup key={device} label={device}>
                 {ports.map((other) => (
                   <option key={other} value={other}>
-                    {portText(world, other)}
+                    {formatPortName(world, other)}
                   </option>
                 ))}
               </optgroup>
@@ -73,7 +76,7 @@ export function ConnectDialog(props: {
           id={`${id}-cable`}
           className="app-select"
           value={cable}
-          onChange={(event) => setCable(event.target.value as ShelfCable)}
+          onChange={(event) => setCable(event.target.value as SelectedCableKind)}
         >
           <option value="auto">{t('wiring.cableAuto')}</option>
           {kinds.map((kind) => (

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Device, DeviceId, World } from '#domain';
-import { computerOn, deviceStatus } from '#domain/selectors';
+import { deviceStatus, findComputerByDevice } from '#domain/selectors';
 import type { Session } from '#session';
-import { act, pressPower, replaceDisk } from '../../rack-room/act.ts';
-import { hasSettings } from '../parts/device-dialog.tsx';
-import { HoldButton } from './hold-button.tsx';
+import { pressPower, replaceDisk, submitWithFeedback } from '../../rack-room/hardware-commands.ts';
+import { hasDeviceSettings } from '../parts/device-dialog.tsx';
+import { HoldPowerButton } from './hold-button.tsx';
 
 /** A device's header row in the wiring list, with its type, status and buttons. */
 export function DeviceRow(props: {
@@ -17,7 +17,7 @@ export function DeviceRow(props: {
   const { t } = useTranslation('room');
   const { session, world, device } = props;
   const status = deviceStatus(world, device.id);
-  const computer = computerOn(world, device.id);
+  const computer = findComputerByDevice(world, device.id);
   const { name } = device;
   return (
     <tr className="wiring-device" data-status={status}>
@@ -30,14 +30,14 @@ export function DeviceRow(props: {
       </th>
       <td colSpan={2}>
         <span className="wiring-actions">
-          {hasButton(session, device) && (
+          {hasPowerButton(session, device) && (
             <CellButton
               label={t('wiring.pressNamed', { device: name })}
               onPress={() => pressPower(session, device.id)}
               text={t('wiring.press')}
             />
           )}
-          {hasSettings(world, device) && (
+          {hasDeviceSettings(world, device) && (
             <SettingsButton name={name} onPress={() => props.onSettings(device.id)} />
           )}
           {computer !== undefined && (
@@ -84,7 +84,10 @@ function ComputerButtons(props: {
   const { session, device, computer } = props;
   return (
     <>
-      <HoldButton device={device} onHeld={() => act(session, { type: 'holdPowerButton', device })} />
+      <HoldPowerButton
+        device={device}
+        onHeld={() => submitWithFeedback(session, { type: 'holdPowerButton', device })}
+      />
       {computer.systemDisk === 'dead' && (
         <DiskButton session={session} node={computer.name} device={device} />
       )}
@@ -130,7 +133,7 @@ function DiskButton({
 }
 
 /** Queries the engine to find out whether the device has a power button. */
-function hasButton(session: Session, device: Device): boolean {
+function hasPowerButton(session: Session, device: Device): boolean {
   const verdict = session.query({ type: 'pressPowerButton', device: device.name });
   return verdict.ok || verdict.reason !== 'device.noButton';
 }

@@ -1,16 +1,16 @@
 import { type CSSProperties, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { HOLD_MS } from '#rack/model';
+import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { announce } from '../../shell/announcements.ts';
 
 const SECOND_MS = 1000;
-const ALL_SECONDS = HOLD_MS / SECOND_MS;
+const HOLD_SECONDS = POWER_BUTTON_HOLD_MS / SECOND_MS;
 
 /**
  * Simulates holding a power button without requiring a long key press. One press starts a countdown, and a
  * second press cancels it.
  */
-export function HoldButton(props: { readonly device: string; readonly onHeld: () => void }) {
+export function HoldPowerButton(props: { readonly device: string; readonly onHeld: () => void }) {
   const { t } = useTranslation('room');
   const { device } = props;
   const [secondsLeft, setSecondsLeft] = useState<number | null>(null);
@@ -28,7 +28,7 @@ export function HoldButton(props: { readonly device: string; readonly onHeld: ()
   }, [secondsLeft]);
   const press = () => {
     announce(t(isHeld ? 'wiring.letGoSaid' : 'wiring.holdSaid', { device }));
-    setSecondsLeft(isHeld ? null : ALL_SECONDS);
+    setSecondsLeft(isHeld ? null : HOLD_SECONDS);
   };
   return (
     <button
@@ -38,7 +38,7 @@ export function HoldButton(props: { readonly device: string; readonly onHeld: ()
       tabIndex={-1}
       data-cell=""
       data-held={isHeld}
-      style={{ '--held': isHeld ? (ALL_SECONDS - secondsLeft + 1) / ALL_SECONDS : 0 } as CSSProperties}
+      style={{ '--held': isHeld ? (HOLD_SECONDS - secondsLeft + 1) / HOLD_SECONDS : 0 } as CSSProperties}
       aria-label={t(isHeld ? 'wiring.letGoNamed' : 'wiring.holdNamed', { device })}
       onClick={press}
     >

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { Port, PortId, World } from '#domain';
-import { lineState } from '#domain/selectors';
+import { cableStatusAtPort } from '#domain/selectors';
 import type { Session } from '#session';
-import { otherEnd, unplug } from '../../rack-room/act.ts';
-import { connectionName, lineWords, portText } from '../../rack-room/port-text.ts';
+import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
+import { connectionName, formatPortName, getLinkStateKeys } from '../../rack-room/port-text.ts';
 
 /** A port's row in the wiring list, with its cable destination, link state and actions. */
 export function PortRow(props: {
@@ -15,11 +15,11 @@ export function PortRow(props: {
 }) {
   const { t } = useTranslation('room');
   const { session, world, port, onShow } = props;
-  const other = otherEnd(world, port.id);
-  const name = portText(world, port.id);
+  const other = findConnectedPort(world, port.id);
+  const name = formatPortName(world, port.id);
   const connection = connectionName(world, port.id);
   const isPower = port.portKind === 'inlet' || port.portKind === 'outlet';
-  const link = lineState(world, port.id);
+  const link = cableStatusAtPort(world, port.id);
   return (
     <tr data-port={port.id}>
       <th scope="row" tabIndex={-1} data-cell="">
@@ -30,10 +30,14 @@ export function PortRow(props: {
         )}
       </th>
       <td tabIndex={-1} data-cell="">
-        {other === null ? <span className="wiring-free">{t('wiring.empty')}</span> : portText(world, other)}
+        {other === null ? (
+          <span className="wiring-free">{t('wiring.empty')}</span>
+        ) : (
+          formatPortName(world, other)
+        )}
       </td>
       <td tabIndex={-1} data-cell="" className="wiring-link" data-link={link}>
-        {t(`wiring.${lineWords(isPower)[link]}`)}
+        {t(`wiring.${getLinkStateKeys(isPower)[link]}`)}
       </td>
       <td>
         <button
@@ -47,7 +51,7 @@ export function PortRow(props: {
               ? t('wiring.connectNamed', { port: name })
               : t('wiring.disconnectNamed', { port: name })
           }
-          onClick={() => (other === null ? props.onConnect(port.id) : unplug(session, port.id))}
+          onClick={() => (other === null ? props.onConnect(port.id) : unplugCable(session, port.id))}
         >
           {other === null ? t('wiring.connect') : t('wiring.disconnect')}
         </button>

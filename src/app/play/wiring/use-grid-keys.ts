@@ -5,12 +5,12 @@ const CELL = '[data-cell]';
 type Move = (grid: HTMLElement, from: HTMLElement) => HTMLElement | undefined;
 
 const moves: Readonly<Record<string, Move>> = {
-  ArrowRight: (_, from) => besideIn(from, 1),
-  ArrowLeft: (_, from) => besideIn(from, -1),
-  ArrowDown: (grid, from) => inRow(grid, from, 1),
-  ArrowUp: (grid, from) => inRow(grid, from, -1),
-  PageDown: (grid, from) => inRow(grid, from, 10),
-  PageUp: (grid, from) => inRow(grid, from, -10),
+  ArrowRight: (_, from) => moveHorizontally(from, 1),
+  ArrowLeft: (_, from) => moveHorizontally(from, -1),
+  ArrowDown: (grid, from) => moveVertically(grid, from, 1),
+  ArrowUp: (grid, from) => moveVertically(grid, from, -1),
+  PageDown: (grid, from) => moveVertically(grid, from, 10),
+  PageUp: (grid, from) => moveVertically(grid, from, -10),
   Home: (_, from) => cellsOf(rowOf(from))[0],
   End: (_, from) => cellsOf(rowOf(from)).at(-1),
 };
@@ -19,7 +19,7 @@ const moves: Readonly<Record<string, Move>> = {
  * Adds arrow key navigation with a roving tab index to a grid's `data-cell` elements. The tab index is set
  * directly in the DOM because the last focused cell is not part of React state.
  */
-export function useGridKeys(): RefObject<HTMLTableElement | null> {
+export function useGridKeyboardNavigation(): RefObject<HTMLTableElement | null> {
   const grid = useRef<HTMLTableElement>(null);
   const last = useRef<{ readonly cell: HTMLElement; readonly row: HTMLElement | null } | null>(null);
   useEffect(() => {
@@ -49,10 +49,10 @@ export function useGridKeys(): RefObject<HTMLTableElement | null> {
   useEffect(() => {
     const element = grid.current;
     if (element === null) return;
-    const left = last.current;
+    const previous = last.current;
     // If the focused button was removed, move focus to the first cell in its row.
-    if (left !== null && !left.cell.isConnected && document.activeElement === document.body)
-      cellsOf(left.row)[0]?.focus();
+    if (previous !== null && !previous.cell.isConnected && document.activeElement === document.body)
+      cellsOf(previous.row)[0]?.focus();
     if (element.querySelector(`${CELL}[tabindex="0"]`) !== null) return;
     const first = element.querySelector<HTMLElement>(CELL);
     if (first !== null) first.tabIndex = 0;
@@ -68,13 +68,13 @@ function cellsOf(row: Element | null | undefined): readonly HTMLElement[] {
   return row === null || row === undefined ? [] : [...row.querySelectorAll<HTMLElement>(CELL)];
 }
 
-function besideIn(from: HTMLElement, step: number): HTMLElement | undefined {
+function moveHorizontally(from: HTMLElement, step: number): HTMLElement | undefined {
   const cells = cellsOf(rowOf(from));
   return cells[cells.indexOf(from) + step];
 }
 
 /** Returns the cell `step` rows away in the same column, clamped to the grid. */
-function inRow(grid: HTMLElement, from: HTMLElement, step: number): HTMLElement | undefined {
+function moveVertically(grid: HTMLElement, from: HTMLElement, step: number): HTMLElement | undefined {
   const all = [...grid.querySelectorAll('tbody tr')];
   const row = rowOf(from);
   if (row === null) return undefined;

@@ -7,7 +7,7 @@ import { DeviceDialog } from '../parts/device-dialog.tsx';
 import { ConnectDialog } from './connect-dialog.tsx';
 import { DeviceRow } from './device-row.tsx';
 import { PortRow } from './port-row.tsx';
-import { useGridKeys } from './use-grid-keys.ts';
+import { useGridKeyboardNavigation } from './use-grid-keys.ts';
 import './wiring.css';
 
 /** A grid of devices and ports that makes every rack room action available by keyboard and screen reader. */
@@ -23,7 +23,7 @@ export function WiringList(props: {
 }) {
   const { t } = useTranslation(['app', 'room']);
   const { session, world } = props;
-  const grid = useGridKeys();
+  const grid = useGridKeyboardNavigation();
   const [setting, setSetting] = useState<DeviceId | null>(null);
   const device = setting === null ? undefined : world.entities.device[setting];
   const [connecting, setConnecting] = useState<PortId | null>(null);

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
 import type { Session } from '#session';
 import { ErrorBoundary } from '../../shell/error-boundary.tsx';
-import { useFocusOn } from '../use-focus-on.ts';
+import { usePanelFocus } from '../use-panel-focus.ts';
 import { WiringList } from './wiring-list.tsx';
 
 /** Shows the wiring list as an overlay and focuses it. Escape closes it and restores focus. */
@@ -17,7 +17,7 @@ export function WiringPanel(props: {
 }) {
   const { t } = useTranslation('room');
   const panel = useRef<HTMLDivElement>(null);
-  useFocusOn(panel, true, '[data-cell][tabindex="0"]');
+  usePanelFocus(panel, true, '[data-cell][tabindex="0"]');
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: handles Escape from any focused descendant
     <div

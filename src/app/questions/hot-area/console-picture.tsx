@@ -1,24 +1,30 @@
 import { Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ItemScreen, PracticeItem } from '#exam';
+import type { ExamQuestion, HotAreaScreenSpec } from '#exam';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
 import { loadConsoles } from '../../play/load-consoles.ts';
 import { usePromise } from '../../shell/use-promise.ts';
-import { sessionOfScreen } from './draw-screen.ts';
-import { come, findControl, gone, openScreen, type Place } from './hands.ts';
+import {
+  findControl,
+  navigateConsole,
+  type PixelBounds,
+  waitForControl,
+  waitForRemoval,
+} from './console-driver.ts';
+import { createHotAreaSession } from './hot-area-session.ts';
 
 const ServerDesktop = lazyView(async () => (await loadConsoles()).ServerDesktop);
 
 /** The bounds of the control that represents an answer option. */
-export interface Spot extends Place {
+export interface Hotspot extends PixelBounds {
   readonly id: string;
 }
 
 interface PictureProps {
-  readonly item: PracticeItem;
-  readonly screen: ItemScreen;
-  readonly onDrawn: (spots: readonly Spot[]) => void;
+  readonly item: ExamQuestion;
+  readonly screen: HotAreaScreenSpec;
+  readonly onDrawn: (spots: readonly Hotspot[]) => void;
 }
 
 /**
@@ -27,23 +33,23 @@ interface PictureProps {
 export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
   const { t } = useTranslation('practice');
   const [isDrawn, setDrawn] = useState(false);
-  const session = usePromise(() => sessionOfScreen(screen), item.id);
+  const session = usePromise(() => createHotAreaSession(screen), item.id);
   const root = useRef<HTMLDivElement>(null);
   const menus = useRef<HTMLDivElement>(null);
   const [problem, setProblem] = useState<Error | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: callers change the key to redraw
   useEffect(() => {
     if (session === null) return;
-    let isWanted = true;
-    draw(async () => {
-      if (!isWanted || root.current === null || menus.current === null) return;
-      const spots = await drawn(root.current, menus.current, item, screen);
-      if (!isWanted) return;
+    let isActive = true;
+    enqueue(async () => {
+      if (!isActive || root.current === null || menus.current === null) return;
+      const spots = await prepareHotspots(root.current, menus.current, item, screen);
+      if (!isActive) return;
       onDrawn(spots);
       setDrawn(true);
-    }).catch((error: unknown) => isWanted && setProblem(error as Error));
+    }).catch((error: unknown) => isActive && setProblem(error as Error));
     return () => {
-      isWanted = false;
+      isActive = false;
       onDrawn([]);
     };
   }, [session]);
@@ -65,44 +71,44 @@ export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
 
 const toolsOf = ({ level }: Session) => level.tools;
 
-let turn: Promise<unknown> = Promise.resolve();
+let queue: Promise<unknown> = Promise.resolve();
 
 /**
  * Renders one console at a time, because menus open outside their console's element and could be mixed up.
  */
-function draw(make: () => Promise<void>): Promise<void> {
-  const made = turn.then(make);
-  turn = made.catch(() => {});
-  return made;
+function enqueue(task: () => Promise<void>): Promise<void> {
+  const result = queue.then(task);
+  queue = result.catch(() => {});
+  return result;
 }
 
 /**
  * Opens the required dialogs and menus, and measures each option's control. Menus are replaced with static
  * copies, because real ones would close on the next click.
  */
-async function drawn(
+async function prepareHotspots(
   root: HTMLElement,
   menus: HTMLElement,
-  { options }: PracticeItem,
-  { open }: ItemScreen,
-): Promise<readonly Spot[]> {
+  { options }: ExamQuestion,
+  { open }: HotAreaScreenSpec,
+): Promise<readonly Hotspot[]> {
   const focused = document.activeElement;
-  await openScreen(root, open);
+  await navigateConsole(root, open);
   const corner = root.getBoundingClientRect();
-  const placeOf = (element: HTMLElement): Place => {
+  const boundsOf = (element: HTMLElement): PixelBounds => {
     const box = element.getBoundingClientRect();
     const [left, top] = [Math.max(0, box.left - corner.left), Math.max(0, box.top - corner.top)];
     // Clip the hotspot to the visible area.
     const [right, bottom] = [Math.min(box.right, corner.right), Math.min(box.bottom, corner.bottom)];
     return { left, top, width: right - corner.left - left, height: bottom - corner.top - top };
   };
-  const spots: Spot[] = [];
+  const spots: Hotspot[] = [];
   for (const { id, at = '' } of options)
-    spots.push({ id, ...placeOf(await come(() => findControl(root, at), at)) });
+    spots.push({ id, ...boundsOf(await waitForControl(() => findControl(root, at), at)) });
   const popovers = [...document.querySelectorAll<HTMLElement>('.c-popover')];
   for (const popover of popovers) {
     const picture = popover.cloneNode(true) as HTMLElement;
-    const { left, top, width } = placeOf(popover);
+    const { left, top, width } = boundsOf(popover);
     picture.style.cssText = `position: absolute; left: ${left}px; top: ${top}px; width: ${width}px`;
     // Remove hover and focus highlights from the copy.
     for (const item of picture.querySelectorAll('.c-menu-item'))
@@ -114,7 +120,7 @@ async function drawn(
       .querySelector('[role=menu]')
       ?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
   // Closing a menu moves focus, so wait for it to close before restoring focus.
-  await gone('.c-popover', menus);
+  await waitForRemoval('.c-popover', menus);
   if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
   return spots.toSorted((a, b) => a.top - b.top || a.left - b.left);
 }

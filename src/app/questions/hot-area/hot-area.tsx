@@ -1,12 +1,12 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Answer, PracticeItem } from '#exam';
-import { textsFor } from '#i18n';
-import { ConsolePicture, type Spot } from './console-picture.tsx';
+import type { Answer, ExamQuestion } from '#exam';
+import { selectTranslation } from '#i18n';
+import { ConsolePicture, type Hotspot } from './console-picture.tsx';
 import './hot-area.css';
 
 interface HotAreaProps {
-  readonly item: PracticeItem;
+  readonly item: ExamQuestion;
   readonly answer: Answer;
   /** If undefined, the answer is read-only. */
   readonly onAnswer: ((answer: Answer) => void) | undefined;
@@ -18,8 +18,8 @@ export function HotArea({ item, answer, onAnswer, isExplained }: HotAreaProps) {
   const { t, i18n } = useTranslation('practice');
   const frame = useRef<HTMLDivElement>(null);
   const width = useSettledWidth(frame);
-  const [spots, setSpots] = useState<readonly Spot[]>([]);
-  const text = textsFor(item.text, i18n.language);
+  const [spots, setSpots] = useState<readonly Hotspot[]>([]);
+  const text = selectTranslation(item.text, i18n.language);
   const stateOf = (id: string, isRight: boolean) =>
     isExplained ? (isRight ? 'right' : answer.includes(id) ? 'wrong' : 'other') : undefined;
   const optionOf = (id: string) => item.options.find((option) => option.id === id);
@@ -35,12 +35,12 @@ export function HotArea({ item, answer, onAnswer, isExplained }: HotAreaProps) {
             onDrawn={setSpots}
           />
         )}
-        {spots.map(({ id, ...place }) => (
+        {spots.map(({ id, ...bounds }) => (
           <button
             key={id}
             type="button"
             className="hot-spot"
-            style={place}
+            style={bounds}
             aria-label={text?.options[id]}
             aria-pressed={answer.includes(id)}
             data-state={stateOf(id, optionOf(id)?.isRight === true)}

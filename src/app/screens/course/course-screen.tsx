@@ -1,22 +1,22 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import type { ChapterId } from '#levels';
-import { DayCard } from '../../daily-challenge/day-card.tsx';
-import { type LevelProgress, progressIn } from '../../progress/progress.ts';
+import { DailyChallengeCard } from '../../daily-challenge/daily-challenge-card.tsx';
+import { getLevelProgress, type LevelProgress } from '../../progress/progress.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
 import { useServices } from '../../services/services.ts';
-import { useLevelTexts } from '../../shell/level-title.ts';
-import { NextCard } from '../../shell/next-card.tsx';
-import { useKeptRuns } from '../../shell/use-kept-runs.ts';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { NextLevelCard } from '../../shell/next-level-card.tsx';
+import { useSavedRuns } from '../../shell/use-saved-runs.ts';
 import { useStore } from '../../store/external-store.ts';
-import type { AsideRun, RunRecord } from '../../store/runs.ts';
-import { AsideRuns } from './aside-runs.tsx';
-import { inChapters, levelNumber } from './chapters.ts';
-import { FloorPlan, type PlanState } from './floor-plan.tsx';
+import type { ArchivedRun, RunRecord } from '../../store/runs.ts';
+import { ArchivedRunList } from './archived-run-list.tsx';
+import { groupByChapter, levelNumber } from './chapters.ts';
+import { CustomLevelsSection } from './custom-levels-section.tsx';
+import { FloorPlan, type LevelCompletionState } from './floor-plan.tsx';
 import { LevelCard } from './level-card.tsx';
-import { OwnLevelsSection } from './own-levels-section.tsx';
-import { useAsideRuns } from './use-aside-runs.ts';
+import { useArchivedRuns } from './use-archived-runs.ts';
 import './course.css';
 
 /** A level with its saved runs and progress. `aside` holds the archived runs. */
@@ -24,34 +24,34 @@ interface CourseLevel {
   readonly id: string;
   readonly chapter: ChapterId;
   readonly run: RunRecord | null;
-  readonly aside: readonly AsideRun[];
+  readonly aside: readonly ArchivedRun[];
   readonly progress: LevelProgress;
-  readonly state: PlanState;
+  readonly state: LevelCompletionState;
 }
 
 /** The course map: a level list and a floor plan with one row per chapter and one rack per level. */
 export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
   const { t } = useTranslation('app');
-  const textsOf = useLevelTexts();
+  const textsOf = useLevelTitleLookup();
   const { progress: progressStore } = useServices();
   const progress = useStore(progressStore);
-  const runs = useKeptRuns();
-  const [asideRuns, readAsideAgain] = useAsideRuns();
+  const runs = useSavedRuns();
+  const [archivedRuns, reloadArchive] = useArchivedRuns();
   const levels: readonly CourseLevel[] = levelIndex.map(({ id, chapter }) => {
-    const own = progressIn(progress, id);
+    const levelProgress = getLevelProgress(progress, id);
     const run = runs?.find((one) => one.levelId === id) ?? null;
-    const isMastered = own.wins > 0;
+    const isMastered = levelProgress.wins > 0;
     const isRunning = run?.outcome === 'running';
     return {
       id,
       chapter,
       run,
-      aside: asideRuns.filter((aside) => aside.run.levelId === id),
-      progress: own,
+      aside: archivedRuns.filter((aside) => aside.run.levelId === id),
+      progress: levelProgress,
       state: isMastered ? 'mastered' : isRunning ? 'running' : 'open',
     };
   });
-  const chapters = inChapters(levels);
+  const chapters = groupByChapter(levels);
   return (
     <div className="app-screen">
       <main className="course" id="main" tabIndex={-1}>
@@ -65,9 +65,9 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
               {t('course.unknownAddress', { address: unknown })}
             </p>
           )}
-          <WaysToLearn />
-          <NextCard />
-          <DayCard />
+          <StudyLinks />
+          <NextLevelCard />
+          <DailyChallengeCard />
           <Contents chapters={chapters} />
           {chapters.map(
             (chapter) =>
@@ -76,13 +76,13 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
                   key={chapter.id}
                   id={chapter.id}
                   levels={chapter.levels}
-                  onAsideChange={readAsideAgain}
+                  onAsideChange={reloadArchive}
                 />
               ),
           )}
           <p className="course-more">{t('course.more')}</p>
-          <OwnLevelsSection runs={runs} asideRuns={asideRuns} onAsideChange={readAsideAgain} />
-          <Pages />
+          <CustomLevelsSection runs={runs} asideRuns={archivedRuns} onAsideChange={reloadArchive} />
+          <FooterLinks />
         </div>
         <FloorPlan
           rows={chapters.map((chapter) =>
@@ -112,10 +112,14 @@ function Contents(props: {
           ({ id, levels }) =>
             levels.length > 0 && (
               <li key={id}>
-                <button type="button" className="course-way" onClick={() => goTo(titleOf(id))}>
+                <button
+                  type="button"
+                  className="course-way"
+                  onClick={() => scrollToHeading(chapterHeadingId(id))}
+                >
                   <span>{t(`course.chapter.${id}`)}</span>
                   <span className="course-count">
-                    {t('course.mastered', { done: masteredOf(levels), all: levels.length })}
+                    {t('course.mastered', { done: countMastered(levels), all: levels.length })}
                   </span>
                 </button>
               </li>
@@ -126,13 +130,13 @@ function Contents(props: {
   );
 }
 
-const titleOf = (chapter: ChapterId): string => `chapter-${chapter}`;
+const chapterHeadingId = (chapter: ChapterId): string => `chapter-${chapter}`;
 
-const masteredOf = (levels: readonly CourseLevel[]): number =>
+const countMastered = (levels: readonly CourseLevel[]): number =>
   levels.filter(({ state }) => state === 'mastered').length;
 
 /** Scrolls to a heading. Anchor links cannot be used because the URL fragment holds the route. */
-function goTo(headingId: string): void {
+function scrollToHeading(headingId: string): void {
   const heading = document.getElementById(headingId);
   heading?.scrollIntoView({ block: 'start' });
   heading?.focus({ preventScroll: true });
@@ -149,8 +153,8 @@ function Chapter({
   readonly onAsideChange: () => void;
 }) {
   const { t } = useTranslation('app');
-  const titleId = titleOf(id);
-  const done = masteredOf(levels);
+  const titleId = chapterHeadingId(id);
+  const done = countMastered(levels);
   return (
     <section className="course-chapter" aria-labelledby={titleId}>
       <div className="course-chapter-head">
@@ -163,7 +167,7 @@ function Chapter({
         {levels.map((level) => (
           <li key={level.id}>
             <LevelCard levelId={level.id} progress={level.progress} run={level.run}>
-              <AsideRuns runs={level.aside} onChange={onAsideChange} />
+              <ArchivedRunList runs={level.aside} onChange={onAsideChange} />
             </LevelCard>
           </li>
         ))}
@@ -173,7 +177,7 @@ function Chapter({
 }
 
 /** Links to the practice, skills and handbook pages. They go above the long level list to be easy to find. */
-function WaysToLearn() {
+function StudyLinks() {
   const { t } = useTranslation('app');
   return (
     <div className="app-row">
@@ -191,7 +195,7 @@ function WaysToLearn() {
 }
 
 /** Links to the title and settings screens, plus the import button. */
-function Pages() {
+function FooterLinks() {
   const { t } = useTranslation('app');
   return (
     <nav className="app-row course-pages" aria-label={t('shell.pages')}>

@@ -1,22 +1,22 @@
 import { useTranslation } from 'react-i18next';
 
 /** A level, drawn as a rack in the floor plan. */
-export interface PlanRack {
+export interface FloorPlanRack {
   readonly id: string;
   readonly number: number;
   readonly title: string;
   readonly href: string;
-  readonly state: PlanState;
+  readonly state: LevelCompletionState;
 }
 
 /** Whether a level is completed, in progress, or neither. */
-export type PlanState = 'mastered' | 'running' | 'open';
+export type LevelCompletionState = 'mastered' | 'running' | 'open';
 
-const RACKS_A_ROW = 10;
+const RACKS_PER_ROW = 10;
 const RACK = { width: 52, height: 76, gap: 6 };
 const ROW_TOP = [84, 216, 348, 480, 612, 744] as const;
 const FIRST_X = 118;
-const ROW_WIDTH = RACKS_A_ROW * (RACK.width + RACK.gap) - RACK.gap;
+const ROW_WIDTH = RACKS_PER_ROW * (RACK.width + RACK.gap) - RACK.gap;
 /** The cold aisles between pairs of facing rows. */
 const AISLES = [
   { y: 160, height: 56 },
@@ -25,20 +25,20 @@ const AISLES = [
 ] as const;
 
 /** A top-down data center with one row per chapter. Racks link to levels; unused positions are outlines. */
-export function FloorPlan({ rows }: { readonly rows: readonly (readonly PlanRack[])[] }) {
+export function FloorPlan({ rows }: { readonly rows: readonly (readonly FloorPlanRack[])[] }) {
   const { t } = useTranslation('app');
   const places = Array.from(
-    { length: ROW_TOP.length * RACKS_A_ROW },
-    (_, place) => rows[Math.floor(place / RACKS_A_ROW)]?.[place % RACKS_A_ROW],
+    { length: ROW_TOP.length * RACKS_PER_ROW },
+    (_, place) => rows[Math.floor(place / RACKS_PER_ROW)]?.[place % RACKS_PER_ROW],
   );
   return (
     <figure className="plan">
       <svg viewBox="0 0 800 874" role="group" aria-label={t('course.plan')}>
         <Room />
-        {places.map((rack, place) => rack?.state === 'mastered' && <Light key={rack.id} place={place} />)}
+        {places.map((rack, place) => rack?.state === 'mastered' && <Glow key={rack.id} place={place} />)}
         {places.map((rack, place) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: rack positions are fixed
-          <Place key={place} place={place} rack={rack} />
+          <RackPosition key={place} place={place} rack={rack} />
         ))}
       </svg>
       <figcaption className="plan-legend">
@@ -55,17 +55,17 @@ export function FloorPlan({ rows }: { readonly rows: readonly (readonly PlanRack
 
 /** Returns the top-left corner of a rack position. */
 function cornerOf(place: number): { readonly x: number; readonly y: number } {
-  const x = FIRST_X + (place % RACKS_A_ROW) * (RACK.width + RACK.gap);
-  return { x, y: ROW_TOP[Math.floor(place / RACKS_A_ROW)] ?? 0 };
+  const x = FIRST_X + (place % RACKS_PER_ROW) * (RACK.width + RACK.gap);
+  return { x, y: ROW_TOP[Math.floor(place / RACKS_PER_ROW)] ?? 0 };
 }
 
 /** A completed level's glow. It overlaps neighboring racks, so it is drawn beneath them, outside the link. */
-function Light({ place }: { readonly place: number }) {
+function Glow({ place }: { readonly place: number }) {
   const { x, y } = cornerOf(place);
   return <circle cx={x + RACK.width / 2} cy={y + RACK.height / 2} r="92" fill="url(#plan-light)" />;
 }
 
-function Place({ place, rack }: { readonly place: number; readonly rack: PlanRack | undefined }) {
+function RackPosition({ place, rack }: { readonly place: number; readonly rack: FloorPlanRack | undefined }) {
   const { t } = useTranslation('app');
   const { x, y } = cornerOf(place);
   if (rack === undefined) {

@@ -1,11 +1,11 @@
 import { type DragEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ChosenFile, chosenIn, droppedIn } from '../../custom-levels/chosen-files.ts';
+import { type ChosenFile, getSelectedFiles, readDroppedFiles } from '../../custom-levels/chosen-files.ts';
+import type { LevelImport } from '../../custom-levels/import-levels.ts';
 import { LevelProblems } from '../../custom-levels/level-problems.tsx';
-import type { LevelImport } from '../../custom-levels/take-levels.ts';
 import { useServices } from '../../services/services.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
-import { useLevelTexts } from '../../shell/level-title.ts';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
 
 /** The state of the current import. */
 type State =
@@ -20,18 +20,18 @@ function useLevelImport() {
   const [state, setState] = useState<State>({ kind: 'idle' });
   const isKnown = (levelId: string) => services.ownLevels.get()[levelId] !== undefined;
   const keep = async (found: LevelImport) => {
-    const { keepLevels } = await import('../../custom-levels/take-levels.ts');
+    const { saveImportedLevels: keepLevels } = await import('../../custom-levels/import-levels.ts');
     await keepLevels(services, found.levels);
     setState({ kind: 'done', found });
   };
-  const take = async (choosing: readonly ChosenFile[] | Promise<readonly ChosenFile[]>) => {
+  const take = async (selection: readonly ChosenFile[] | Promise<readonly ChosenFile[]>) => {
     setState({ kind: 'reading' });
-    const chosen = await choosing;
+    const chosen = await selection;
     if (chosen.length === 0) {
       setState({ kind: 'idle' });
       return;
     }
-    const { readLevels } = await import('../../custom-levels/take-levels.ts');
+    const { readLevelImport: readLevels } = await import('../../custom-levels/import-levels.ts');
     const found = await readLevels(chosen);
     const known = found.levels.map(({ levelId }) => levelId).filter(isKnown);
     if (known.length > 0) setState({ kind: 'asking', found, known });
@@ -41,15 +41,15 @@ function useLevelImport() {
 }
 
 /** Imports levels from a selected or dropped folder or ZIP file. */
-export function ImportLevels() {
+export function LevelImportPanel() {
   const { t } = useTranslation('app');
-  const textsOf = useLevelTexts();
+  const textsOf = useLevelTitleLookup();
   const { state, take, keep, cancel } = useLevelImport();
   const [isOver, setIsOver] = useState(false);
   const drop = (event: DragEvent) => {
     event.preventDefault();
     setIsOver(false);
-    void take(droppedIn(event.dataTransfer));
+    void take(readDroppedFiles(event.dataTransfer));
   };
   return (
     // biome-ignore lint/a11y/noStaticElementInteractions: the buttons are the keyboard alternative
@@ -115,7 +115,7 @@ function FilesButton(props: {
         aria-label={props.text}
         {...(props.isFolder === true ? { webkitdirectory: '' } : { accept: '.zip,application/zip' })}
         onChange={({ target }) => {
-          const files = chosenIn(target);
+          const files = getSelectedFiles(target);
           // Reset the input so that selecting the same files again fires a change event.
           target.value = '';
           void props.onChoose(files);

@@ -4,12 +4,12 @@ import { formatNumber } from '#i18n';
 import type { LevelProgress } from '../../progress/progress.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
-import { CourseFactsLine } from '../../shell/course-facts-line.tsx';
-import { useLevelTexts } from '../../shell/level-title.ts';
+import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { useStore } from '../../store/external-store.ts';
-import { type RunRecord, seedOfRun } from '../../store/runs.ts';
+import { getRunSeed, type RunRecord } from '../../store/runs.ts';
 import { levelNumber } from './chapters.ts';
 
 /** A course map card with a level's summary, best result and links. */
@@ -21,20 +21,20 @@ export function LevelCard(props: {
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation('app');
-  const { title, summary } = useLevelTexts()(props.levelId);
+  const { title, summary } = useLevelTitleLookup()(props.levelId);
   const { medal, bestLostUserMs, wins } = props.progress;
   const number = String(levelNumber(props.levelId)).padStart(2, '0');
   const titleId = `level-${props.levelId}`;
-  const own = useStore(useServices().ownLevels)[props.levelId];
+  const custom = useStore(useServices().ownLevels)[props.levelId];
   return (
     <article className="app-card course-card" aria-labelledby={titleId} data-mastered={wins > 0}>
       <div className="course-card-head">
-        <p className="app-eyebrow">{t(own === undefined ? 'course.level' : 'own.number', { number })}</p>
+        <p className="app-eyebrow">{t(custom === undefined ? 'course.level' : 'own.number', { number })}</p>
         {wins === 0 && <p className="course-count">{t('course.notYet')}</p>}
       </div>
       <h3 id={titleId}>{title}</h3>
       <p className="course-summary">{summary}</p>
-      <CourseFactsLine levelId={props.levelId} />
+      <LevelMetadataLine levelId={props.levelId} />
       {bestLostUserMs !== null && (
         <dl className="course-facts">
           <div>
@@ -49,19 +49,23 @@ export function LevelCard(props: {
           </div>
         </dl>
       )}
-      {own?.isReady === false && <p className="course-summary">{t('own.broken')}</p>}
-      {own?.isReady !== false && <Ways levelId={props.levelId} run={props.run} titleId={titleId} />}
+      {custom?.isReady === false && <p className="course-summary">{t('own.broken')}</p>}
+      {custom?.isReady !== false && <LevelLinks levelId={props.levelId} run={props.run} titleId={titleId} />}
       {props.children}
     </article>
   );
 }
 
 /** Links to resume the run, read the briefing, or open the latest debrief. */
-function Ways(props: { readonly levelId: string; readonly run: RunRecord | null; readonly titleId: string }) {
+function LevelLinks(props: {
+  readonly levelId: string;
+  readonly run: RunRecord | null;
+  readonly titleId: string;
+}) {
   const { t } = useTranslation('app');
   const { titleId } = props;
   const isRunning = props.run?.outcome === 'running';
-  const seed = props.run === null ? null : seedOfRun(props.run);
+  const seed = props.run === null ? null : getRunSeed(props.run);
   return (
     <div className="app-row">
       {isRunning && (

@@ -3,14 +3,14 @@ import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
-import { exportEverything, forgetEverything } from '../../saves/keeping.ts';
+import { deleteAllData, exportAllData } from '../../saves/user-data.ts';
 import { useServices, useSettings } from '../../services/services.ts';
 import { announce } from '../../shell/announcements.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
-import { forgetsAfterAWeek } from '../../store/ask-to-stay.ts';
 import { useStore } from '../../store/external-store.ts';
 import { motionChoices, type Settings, textSizes, themeChoices } from '../../store/settings.ts';
+import { evictsStorageAfterAWeek } from '../../store/storage-persistence.ts';
 import { ShortcutSettings } from './shortcut-settings.tsx';
 import './settings.css';
 
@@ -31,30 +31,30 @@ export function SettingsScreen() {
             </a>
           </nav>
         </header>
-        <LookSettings />
+        <AppearanceSettings />
         <TimeSettings />
         <SoundSettings />
         <ShortcutSettings />
-        <KeepingSettings />
+        <StorageSettings />
       </main>
     </div>
   );
 }
 
-function LookSettings() {
+function AppearanceSettings() {
   const { t } = useTranslation('app');
   const [settings, change] = useSettings();
   return (
     <section className="app-card settings-card" aria-labelledby="settings-look">
       <h2 id="settings-look">{t('settings.look')}</h2>
       <LanguageSelect />
-      <Choice
+      <RadioSetting
         label={t('settings.theme')}
         value={settings.theme}
         options={themeChoices.map((id) => ({ id, text: t(`settings.themes.${id}`) }))}
         onChange={(theme) => change({ theme })}
       />
-      <Choice
+      <RadioSetting
         label={t('settings.textSize')}
         value={String(settings.textSize)}
         options={textSizes.map((size) => ({
@@ -63,7 +63,7 @@ function LookSettings() {
         }))}
         onChange={(size) => change({ textSize: Number(size) })}
       />
-      <Choice
+      <RadioSetting
         label={t('settings.motion')}
         value={settings.motion}
         options={motionChoices.map((id) => ({ id, text: t(`settings.motions.${id}`) }))}
@@ -79,7 +79,7 @@ function TimeSettings() {
   return (
     <section className="app-card settings-card" aria-labelledby="settings-time">
       <h2 id="settings-time">{t('settings.time')}</h2>
-      <Flag label={t('settings.slowsDown')} name="slowsDown" settings={settings} onChange={change} />
+      <Toggle label={t('settings.slowsDown')} name="slowsDown" settings={settings} onChange={change} />
     </section>
   );
 }
@@ -105,40 +105,40 @@ function SoundSettings() {
         />
         <output htmlFor={id}>{t('settings.percent', { value: formatNumber(settings.volume) })}</output>
       </div>
-      <Flag label={t('settings.muted')} name="muted" settings={settings} onChange={change} />
-      <Flag label={t('settings.captions')} name="captions" settings={settings} onChange={change} />
+      <Toggle label={t('settings.muted')} name="muted" settings={settings} onChange={change} />
+      <Toggle label={t('settings.captions')} name="captions" settings={settings} onChange={change} />
     </section>
   );
 }
 
-function KeepingSettings() {
+function StorageSettings() {
   const { t } = useTranslation('app');
   const services = useServices();
-  const isLasting = useStore(services.keeper.isLasting);
-  const [isAsking, setIsAsking] = useState(false);
+  const isPersistent = useStore(services.keeper.isLasting);
+  const [isConfirming, setIsConfirming] = useState(false);
   return (
     <section className="app-card settings-card" aria-labelledby="settings-keeping">
       <h2 id="settings-keeping">{t('settings.keeping')}</h2>
-      <p className="app-text">{t(isLasting ? 'settings.kept' : 'settings.notKept')}</p>
-      {isLasting && forgetsAfterAWeek() && <p className="app-text">{t('settings.forgets')}</p>}
+      <p className="app-text">{t(isPersistent ? 'settings.kept' : 'settings.notKept')}</p>
+      {isPersistent && evictsStorageAfterAWeek() && <p className="app-text">{t('settings.forgets')}</p>}
       <div className="app-row">
-        <button type="button" className="app-button" onClick={() => void exportEverything(services)}>
+        <button type="button" className="app-button" onClick={() => void exportAllData(services)}>
           {t('settings.export')}
         </button>
         <ImportButton className="app-button" />
-        <button type="button" className="app-button" data-kind="danger" onClick={() => setIsAsking(true)}>
+        <button type="button" className="app-button" data-kind="danger" onClick={() => setIsConfirming(true)}>
           {t('settings.reset')}
         </button>
       </div>
-      {isAsking && (
+      {isConfirming && (
         <ConfirmDialog
           title={t('settings.resetTitle')}
           body={t('settings.resetBody')}
           confirm={t('settings.resetConfirm')}
-          onCancel={() => setIsAsking(false)}
+          onCancel={() => setIsConfirming(false)}
           onConfirm={() => {
-            setIsAsking(false);
-            void forgetEverything(services).then(() => announce(t('settings.resetDone')));
+            setIsConfirming(false);
+            void deleteAllData(services).then(() => announce(t('settings.resetDone')));
           }}
         />
       )}
@@ -146,7 +146,7 @@ function KeepingSettings() {
   );
 }
 
-function Choice<T extends string>(props: {
+function RadioSetting<T extends string>(props: {
   readonly label: string;
   readonly value: T;
   readonly options: readonly { readonly id: T; readonly text: string }[];
@@ -173,7 +173,7 @@ function Choice<T extends string>(props: {
   );
 }
 
-function Flag(props: {
+function Toggle(props: {
   readonly label: string;
   readonly name: 'muted' | 'captions' | 'slowsDown';
   readonly settings: Settings;

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useSettings } from '../../services/services.ts';
-import { keyText } from '../../shell/key-text.ts';
+import { formatKeyName } from '../../shell/key-text.ts';
 import {
   defaultShortcuts,
   isShortcutKey,
@@ -15,7 +15,7 @@ export function ShortcutSettings() {
   const { t } = useTranslation('app');
   const [settings, change] = useSettings();
   const [waitingFor, setWaitingFor] = useState<ShortcutAction | null>(null);
-  const take = (action: ShortcutAction) => (event: KeyboardEvent) => {
+  const captureKey = (action: ShortcutAction) => (event: KeyboardEvent) => {
     if (waitingFor !== action) return;
     if (event.key === 'Escape' || event.key === 'Tab') {
       setWaitingFor(null);
@@ -49,10 +49,10 @@ export function ShortcutSettings() {
               aria-describedby={`key-${action}`}
               aria-pressed={waitingFor === action}
               onClick={() => setWaitingFor(waitingFor === action ? null : action)}
-              onKeyDown={take(action)}
+              onKeyDown={captureKey(action)}
               onBlur={() => setWaitingFor(null)}
             >
-              {waitingFor === action ? t('settings.pressKey') : keyText(settings.shortcuts[action], t)}
+              {waitingFor === action ? t('settings.pressKey') : formatKeyName(settings.shortcuts[action], t)}
             </button>
           </li>
         ))}

@@ -1,31 +1,31 @@
 import { levelIndex } from 'virtual:levels';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Learnt, parseLearnt } from '../../progress/learnt.ts';
-import { type SkillStanding, standings, todaysLevel } from '../../progress/skills.ts';
+import { parseReviewSchedule, type ReviewSchedule } from '../../progress/review-schedule.ts';
+import { listSkillProgress, recommendLevelForToday, type SkillProgress } from '../../progress/skills.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
-import { useLevelTexts } from '../../shell/level-title.ts';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { Loading } from '../../shell/loading.tsx';
 import { usePromise } from '../../shell/use-promise.ts';
+import { type CrossTabStore, openCrossTabStore } from '../../store/cross-tab-store.ts';
 import { useStore } from '../../store/external-store.ts';
-import { type Shared, share } from '../../store/shared.ts';
 import './skills.css';
 
 /** Shows progress by skill, the reviews that are due, and today's recommended level. */
 export function SkillsScreen() {
   const { keeper } = useServices();
-  const learnt = usePromise(() => share(keeper, 'practice', parseLearnt), 'practice');
-  return learnt === null ? <Loading /> : <Skills store={learnt} />;
+  const practice = usePromise(() => openCrossTabStore(keeper, 'practice', parseReviewSchedule), 'practice');
+  return practice === null ? <Loading /> : <Skills store={practice} />;
 }
 
-function Skills({ store }: { readonly store: Shared<Learnt> }) {
+function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
   const { t } = useTranslation('practice');
   const progress = useStore(useServices().progress);
-  const learnt = useStore(store);
+  const practice = useStore(store);
   const now = useMemo(() => new Date(), []);
-  const textsOf = useLevelTexts();
-  const today = todaysLevel(levelIndex, progress, learnt, now);
+  const textsOf = useLevelTitleLookup();
+  const today = recommendLevelForToday(levelIndex, progress, practice, now);
   return (
     <div className="app-screen">
       <main className="app-page" id="main" tabIndex={-1}>
@@ -51,7 +51,7 @@ function Skills({ store }: { readonly store: Shared<Learnt> }) {
           </a>
         </div>
         <ul className="skills">
-          {standings(levelIndex, progress, learnt, now).map((standing) => (
+          {listSkillProgress(levelIndex, progress, practice, now).map((standing) => (
             <Row key={standing.skill} standing={standing} nameOf={(id) => textsOf(id).title} />
           ))}
         </ul>
@@ -60,7 +60,7 @@ function Skills({ store }: { readonly store: Shared<Learnt> }) {
   );
 }
 
-function Row(props: { readonly standing: SkillStanding; readonly nameOf: (levelId: string) => string }) {
+function Row(props: { readonly standing: SkillProgress; readonly nameOf: (levelId: string) => string }) {
   const { t } = useTranslation(['practice', 'app']);
   const { skill, won, levels, due, next } = props.standing;
   const name = t(`app:course.skill.${skill}`);

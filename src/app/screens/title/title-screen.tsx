@@ -2,29 +2,29 @@ import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
-import { NotKept } from '../../saves/not-kept.tsx';
+import { StorageWarning } from '../../saves/storage-warning.tsx';
 import { useServices } from '../../services/services.ts';
 import { LanguageSelect } from '../../shell/language-select.tsx';
-import { useLevelTexts } from '../../shell/level-title.ts';
-import { useKeptRuns } from '../../shell/use-kept-runs.ts';
-import { forgetsAfterAWeek } from '../../store/ask-to-stay.ts';
+import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { useSavedRuns } from '../../shell/use-saved-runs.ts';
 import { useStore } from '../../store/external-store.ts';
-import { RoomPicture } from './room-picture.tsx';
+import { evictsStorageAfterAWeek } from '../../store/storage-persistence.ts';
+import { TitleBackground } from './title-background.tsx';
 import './title.css';
 
 /** The start screen with the main menu. */
 export function TitleScreen() {
   const { t } = useTranslation('app');
-  const textsOf = useLevelTexts();
-  const runs = useKeptRuns();
+  const textsOf = useLevelTitleLookup();
+  const runs = useSavedRuns();
   const running = runs?.find((run) => run.outcome === 'running');
   const progress = useStore(useServices().progress);
   // Decide this without waiting for the runs to load, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0;
-  const mayBeForgotten = runs !== null && runs.length > 0 && forgetsAfterAWeek();
+  const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek();
   return (
     <div className="app-screen title-screen">
-      <RoomPicture />
+      <TitleBackground />
       <main className="title-panel" id="main" tabIndex={-1}>
         <header>
           <h1 className="title-wordmark">
@@ -33,7 +33,7 @@ export function TitleScreen() {
           </h1>
           <p className="title-tagline">{t('title.tagline')}</p>
         </header>
-        <NotKept />
+        <StorageWarning />
         <nav aria-label={t('title.menu')}>
           <ul className="title-menu">
             {running !== undefined && (
@@ -76,7 +76,7 @@ export function TitleScreen() {
           </ul>
         </nav>
         <LanguageSelect />
-        {mayBeForgotten && <p className="title-legal">{t('settings.forgets')}</p>}
+        {mayBeEvicted && <p className="title-legal">{t('settings.forgets')}</p>}
         <p className="title-legal">{t('title.legal')}</p>
       </main>
     </div>
@@ -89,7 +89,7 @@ const isFromClassServer = (): boolean => document.documentElement.dataset['class
 /** Takes a new player directly to the first level, skipping the briefing. */
 function StartHere() {
   const { t } = useTranslation('app');
-  const textsOf = useLevelTexts();
+  const textsOf = useLevelTitleLookup();
   const [first] = levelIndex;
   if (first === undefined) return null;
   return (

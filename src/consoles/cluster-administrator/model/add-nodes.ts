@@ -21,7 +21,7 @@ export const addNodesPages = [
 
 export type AddNodesPage = (typeof addNodesPages)[number];
 
-const pageOfReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
+const pageByReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
   'node.unknown': 'computers',
   'node.notRunning': 'computers',
   'node.editionCannotCluster': 'computers',
@@ -43,7 +43,7 @@ const pageOfReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
   'account.mustChangePassword': 'account',
 };
 
-export const emptyAddNodes: AddNodesFields = { typed: '', nodes: [], password: '' };
+export const initialAddNodesFields: AddNodesFields = { typed: '', nodes: [], password: '' };
 
 /** Builds the command for one selected computer. The wizard adds the computers one at a time. */
 export function addNodeCommand(fields: AddNodesFields, node: string): CommandOf<'addNode'> {
@@ -51,46 +51,49 @@ export function addNodeCommand(fields: AddNodesFields, node: string): CommandOf<
 }
 
 /** Returns why the typed computer cannot be added to the list, or null. Ignores errors on later pages. */
-export function typedRefusal(fields: AddNodesFields, query: (command: Command) => Verdict): Reason | null {
+export function validateTypedComputer(
+  fields: AddNodesFields,
+  query: (command: Command) => Verdict,
+): Reason | null {
   const typed = fields.typed.trim();
   if (typed === '') return { reason: 'name.empty', params: {} };
   const isListed = fields.nodes.some((node) => node.toLowerCase() === typed.toLowerCase());
   if (isListed) return { reason: 'name.taken', params: { name: typed } };
-  return refusalUpTo('computers', fields, [typed], query);
+  return findRejectionUpToPage('computers', fields, [typed], query);
 }
 
 /** Returns why Next is disabled on a page, or null if it is enabled. */
-export function addNodesRefusal(
+export function validateAddNodesPage(
   page: AddNodesPage,
   fields: AddNodesFields,
   query: (command: Command) => Verdict,
 ): Reason | null {
   if (page === 'welcome') return null;
   if (fields.nodes.length === 0) return { reason: 'name.notInList', params: {} };
-  return refusalUpTo(page, fields, fields.nodes, query);
+  return findRejectionUpToPage(page, fields, fields.nodes, query);
 }
 
 /** Adds the typed computer name to the list and clears the text box. */
-export function addTyped(fields: AddNodesFields): AddNodesFields {
+export function addTypedComputer(fields: AddNodesFields): AddNodesFields {
   return { ...fields, typed: '', nodes: [...fields.nodes, fields.typed.trim().toUpperCase()] };
 }
 
-export function removeNode(fields: AddNodesFields, node: string): AddNodesFields {
+export function removeSelectedComputer(fields: AddNodesFields, node: string): AddNodesFields {
   return { ...fields, nodes: fields.nodes.filter((other) => other !== node) };
 }
 
-function refusalUpTo(
+function findRejectionUpToPage(
   page: AddNodesPage,
   fields: AddNodesFields,
   nodes: readonly string[],
   query: (command: Command) => Verdict,
 ): Reason | null {
-  const here = addNodesPages.indexOf(page);
+  const pageIndex = addNodesPages.indexOf(page);
   for (const node of nodes) {
     const verdict = query(addNodeCommand(fields, node));
     if (verdict.ok) continue;
-    const at = addNodesPages.indexOf(pageOfReason[verdict.reason] ?? 'proposed');
-    if (at <= here) return { reason: verdict.reason, params: verdict.params };
+    const at = addNodesPages.indexOf(pageByReason[verdict.reason] ?? 'proposed');
+    if (at <= pageIndex) return { reason: verdict.reason, params: verdict.params };
   }
   return null;
 }

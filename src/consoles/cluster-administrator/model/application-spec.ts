@@ -4,71 +4,75 @@ import type {
   Reason,
   ReasonCode,
   ReasonParams,
-  VirtualServerPartFields,
+  VirtualServerResourceFields,
 } from '#domain';
-import { required, type WizardSpec } from '../../shared/wizard-machine.ts';
+import { requireNames, type WizardSpec } from '../../shared/wizard-machine.ts';
 import {
-  type ApplicationFields,
-  type ApplicationPage,
-  applicationPages,
-  chosenGroup,
-  groupBefore,
-  type PartDraft,
-  partNames,
-  serverGroup,
-  usedGroup,
+  type ApplicationWizardFields,
+  type ApplicationWizardPage,
+  getExistingGroupName,
+  getOriginalGroupDraft,
+  getSelectedGroupDraft,
+  getVirtualServerGroupName,
+  getVirtualServerResourceNames,
+  listApplicationWizardPages,
+  type VirtualServerResourceDraft,
 } from './application.ts';
 import {
-  isAboutResource,
+  buildCreateResourceCommand,
+  isResourceNameError,
   type NewResourcePage,
-  newResourceCommand,
-  newResourceSpec,
+  newResourceWizardSpec,
 } from './new-resource.ts';
 
 /** Defines the Cluster Application wizard, which submits `configureApplication`. */
-export const applicationSpec: WizardSpec<ApplicationFields, ApplicationPage> = {
-  pagesOf: applicationPages,
-  commandOf: (fields) => applicationCommand(withAnyName(fields)),
-  pageOf: pageOfRefusal,
-  missingOn: missingFields,
+export const applicationWizardSpec: WizardSpec<ApplicationWizardFields, ApplicationWizardPage> = {
+  getPages: listApplicationWizardPages,
+  buildCommand: (fields) => buildConfigureApplicationCommand(withPlaceholderName(fields)),
+  findErrorPage: findPageForRejection,
+  findMissingInput: missingFields,
 };
 
 /**
  * Supplies a placeholder resource name. The type is selected before the name is entered, and an empty name
  * would hide every other validation error.
  */
-function withAnyName(fields: ApplicationFields): ApplicationFields {
+function withPlaceholderName(fields: ApplicationWizardFields): ApplicationWizardFields {
   const { application } = fields;
   if (application.resource.trim() !== '') return fields;
-  const resource = `${serverGroup(fields)} ${application.resourceType}`;
+  const resource = `${getVirtualServerGroupName(fields)} ${application.resourceType}`;
   return { ...fields, application: { ...application, resource } };
 }
 
-export function applicationCommand(fields: ApplicationFields): CommandOf<'configureApplication'> {
+export function buildConfigureApplicationCommand(
+  fields: ApplicationWizardFields,
+): CommandOf<'configureApplication'> {
   return {
     type: 'configureApplication',
-    group: serverGroup(fields),
+    group: getVirtualServerGroupName(fields),
     virtualServer: fields.server === 'existing' ? null : newServer(fields),
     application: fields.wantsApplication ? applicationResource(fields) : null,
   };
 }
 
-function applicationResource(fields: ApplicationFields): CommandOf<'configureApplication'>['application'] {
+function applicationResource(
+  fields: ApplicationWizardFields,
+): CommandOf<'configureApplication'>['application'] {
   const {
     type: _type,
     group: _group,
     incomplete: _incomplete,
     ...rest
-  } = newResourceCommand(fields.application);
+  } = buildCreateResourceCommand(fields.application);
   return rest;
 }
 
-function newServer(fields: ApplicationFields): NewVirtualServerFields {
-  const names = partNames(fields);
+function newServer(fields: ApplicationWizardFields): NewVirtualServerFields {
+  const names = getVirtualServerResourceNames(fields);
   const { address, mask, network, enableNetbios, networkName, requireDns, requireKerberos } = fields;
   return {
-    existingGroup: usedGroup(fields),
-    description: chosenGroup(fields).description.trim(),
+    existingGroup: getExistingGroupName(fields),
+    description: getSelectedGroupDraft(fields).description.trim(),
     policy: changedPolicy(fields),
     ipAddress: newPart(names.ip, fields.ip, { address, mask, network, enableNetbios }),
     networkName: newPart(names.name, fields.name, {
@@ -81,15 +85,15 @@ function newServer(fields: ApplicationFields): NewVirtualServerFields {
 
 function newPart(
   resource: string,
-  { description, possibleOwners }: PartDraft,
-  parameters: VirtualServerPartFields['parameters'],
-): VirtualServerPartFields {
+  { description, possibleOwners }: VirtualServerResourceDraft,
+  parameters: VirtualServerResourceFields['parameters'],
+): VirtualServerResourceFields {
   return { resource, description: description.trim(), possibleOwners: [...possibleOwners], parameters };
 }
 
 /** Returns only the policy settings that differ from the group's original values. */
-function changedPolicy(fields: ApplicationFields): NewVirtualServerFields['policy'] {
-  const [before, after] = [groupBefore(fields), chosenGroup(fields)];
+function changedPolicy(fields: ApplicationWizardFields): NewVirtualServerFields['policy'] {
+  const [before, after] = [getOriginalGroupDraft(fields), getSelectedGroupDraft(fields)];
   const differs = (key: 'preferredOwners' | 'failback'): boolean =>
     JSON.stringify(before[key]) !== JSON.stringify(after[key]);
   const { failoverThreshold, failoverPeriodHours, failback } = after;
@@ -101,26 +105,26 @@ function changedPolicy(fields: ApplicationFields): NewVirtualServerFields['polic
   };
 }
 
-function missingFields(page: ApplicationPage, fields: ApplicationFields): Reason | null {
+function missingFields(page: ApplicationWizardPage, fields: ApplicationWizardFields): Reason | null {
   switch (page) {
     case 'server':
-      return fields.server === 'existing' ? required(fields.existingServer) : null;
+      return fields.server === 'existing' ? requireNames(fields.existingServer) : null;
     case 'resourceGroup':
-      return fields.groupChoice === 'existing' ? required(fields.existingGroup) : null;
+      return fields.groupChoice === 'existing' ? requireNames(fields.existingGroup) : null;
     case 'groupName':
-      return required(chosenGroup(fields).name);
+      return requireNames(getSelectedGroupDraft(fields).name);
     case 'access':
-      return required(fields.networkName) ?? missingAddress(fields.address);
+      return requireNames(fields.networkName) ?? missingAddress(fields.address);
     case 'advanced': {
-      const names = partNames(fields);
-      return required(names.ip, names.name);
+      const names = getVirtualServerResourceNames(fields);
+      return requireNames(names.ip, names.name);
     }
     case 'resourceName':
-      return required(fields.application.resource);
+      return requireNames(fields.application.resource);
     case 'networkName':
     case 'disk':
     case 'dataDirectory':
-      return newResourceSpec.missingOn(page, fields.application);
+      return newResourceWizardSpec.findMissingInput(page, fields.application);
     default:
       return null;
   }
@@ -135,11 +139,11 @@ function missingAddress(address: string): Reason | null {
 const accessParameters: readonly unknown[] = ['address', 'networkName'];
 
 /** Returns the page on which the user can fix a rejection, based on the `part` that the engine reports. */
-function pageOfRefusal(
+function findPageForRejection(
   reason: ReasonCode,
-  fields: ApplicationFields,
+  fields: ApplicationWizardFields,
   params: ReasonParams,
-): ApplicationPage | null {
+): ApplicationWizardPage | null {
   if (reason === 'application.nothingToDo') return 'application';
   switch (params['part']) {
     case 'group':
@@ -151,11 +155,12 @@ function pageOfRefusal(
         return accessParameters.includes(params['parameter']) ? 'access' : 'advanced';
       return reason.startsWith('address.') ? 'access' : 'advanced';
     case 'networkName':
-      return isAboutResource(partNames(fields).name, params) || !reason.startsWith('name.')
+      return isResourceNameError(getVirtualServerResourceNames(fields).name, params) ||
+        !reason.startsWith('name.')
         ? 'advanced'
         : 'access';
     case 'application':
-      return pageOfApplication(reason, fields, params);
+      return findApplicationResourcePage(reason, fields, params);
     default:
       return fields.server === 'new' && fields.groupChoice === 'existing' && reason === 'group.unknown'
         ? 'resourceGroup'
@@ -164,25 +169,25 @@ function pageOfRefusal(
 }
 
 /** A missing group must be selected again. Preferred owners are fixed in the advanced properties. */
-const ownerPage = (reason: ReasonCode): ApplicationPage =>
+const ownerPage = (reason: ReasonCode): ApplicationWizardPage =>
   reason === 'group.unknown' ? 'resourceGroup' : 'advanced';
 
-const pagesOfFirst: Partial<Readonly<Record<NewResourcePage, ApplicationPage>>> = {
+const equivalentPages: Partial<Readonly<Record<NewResourcePage, ApplicationWizardPage>>> = {
   resource: 'type',
   owners: 'dependencies',
 };
 
-function pageOfApplication(
+function findApplicationResourcePage(
   reason: ReasonCode,
-  fields: ApplicationFields,
+  fields: ApplicationWizardFields,
   params: ReasonParams,
-): ApplicationPage | null {
-  const { resource, resourceType } = withAnyName(fields).application;
+): ApplicationWizardPage | null {
+  const { resource, resourceType } = withPlaceholderName(fields).application;
   if (reason.startsWith('name.')) {
-    const isNetworkName = resourceType === 'Network Name' && !isAboutResource(resource.trim(), params);
+    const isNetworkName = resourceType === 'Network Name' && !isResourceNameError(resource.trim(), params);
     return isNetworkName ? 'networkName' : 'resourceName';
   }
-  const page = newResourceSpec.pageOf(reason, fields.application, params);
+  const page = newResourceWizardSpec.findErrorPage(reason, fields.application, params);
   if (page === null || page === 'summary') return null;
-  return pagesOfFirst[page] ?? (page as ApplicationPage);
+  return equivalentPages[page] ?? (page as ApplicationWizardPage);
 }

@@ -1,22 +1,22 @@
 import type { World } from '#domain';
 import {
   clientNetworkOf,
-  groupNamed,
+  defaultFailoverPolicy,
+  findGroupByName,
+  findNetworkByName,
   isVirtualServer,
   members,
-  networkNamed,
-  newGroupPolicy,
   resourcesOf,
   virtualServers,
 } from '#domain/selectors';
 import type { WizardState } from '../../shared/wizard-machine.ts';
-import { type GroupDraft, groupDraft } from './group-draft.ts';
-import { type NewResourceFields, newResource, newResourcePages } from './new-resource.ts';
+import { createGroupDraft, type GroupDraft } from './group-draft.ts';
+import { initialResourceWizardState, type NewResourceFields, newResourcePages } from './new-resource.ts';
 
 type GroupDrafts = Readonly<Record<string, GroupDraft>>;
 
 /** The General tab settings of the new IP Address or Network Name resource. */
-export interface PartDraft {
+export interface VirtualServerResourceDraft {
   /** The resource name, or null to derive it from the group name. */
   readonly resource: string | null;
   readonly description: string;
@@ -24,7 +24,7 @@ export interface PartDraft {
 }
 
 /** The input fields of the Cluster Application wizard (U-25). */
-export interface ApplicationFields {
+export interface ApplicationWizardFields {
   readonly server: 'new' | 'existing';
   /** The name of a group that is already a virtual server. */
   readonly existingServer: string;
@@ -35,8 +35,8 @@ export interface ApplicationFields {
   readonly groups: GroupDrafts;
   /** Edited settings by group name, so that edits survive switching to another group and back. */
   readonly changedGroups: GroupDrafts;
-  readonly ip: PartDraft;
-  readonly name: PartDraft;
+  readonly ip: VirtualServerResourceDraft;
+  readonly name: VirtualServerResourceDraft;
   readonly address: string;
   readonly mask: string;
   readonly network: string;
@@ -50,12 +50,12 @@ export interface ApplicationFields {
 }
 
 /** The type-specific pages that follow Dependencies in the New Resource wizard. */
-export type TypePage = Exclude<
+export type TypeSpecificPage = Exclude<
   ReturnType<typeof newResourcePages>[number],
   'resource' | 'owners' | 'dependencies' | 'summary'
 >;
 
-export type ApplicationPage =
+export type ApplicationWizardPage =
   | 'welcome'
   | 'server'
   | 'resourceGroup'
@@ -66,17 +66,19 @@ export type ApplicationPage =
   | 'type'
   | 'resourceName'
   | 'dependencies'
-  | TypePage
+  | TypeSpecificPage
   | 'completing';
 
-const serverPages: readonly ApplicationPage[] = ['resourceGroup', 'groupName', 'access', 'advanced'];
+const serverPages: readonly ApplicationWizardPage[] = ['resourceGroup', 'groupName', 'access', 'advanced'];
 
-function isTypePage(page: ReturnType<typeof newResourcePages>[number]): page is TypePage {
+function isTypePage(page: ReturnType<typeof newResourcePages>[number]): page is TypeSpecificPage {
   return page !== 'resource' && page !== 'owners' && page !== 'dependencies' && page !== 'summary';
 }
 
 /** Returns the wizard's pages for the current selections. */
-export function applicationPages(fields: ApplicationFields): readonly ApplicationPage[] {
+export function listApplicationWizardPages(
+  fields: ApplicationWizardFields,
+): readonly ApplicationWizardPage[] {
   return [
     'welcome',
     'server',
@@ -95,42 +97,48 @@ export function applicationPages(fields: ApplicationFields): readonly Applicatio
 }
 
 /** Returns the settings of the virtual server's group, including any edits. */
-export function chosenGroup(fields: ApplicationFields): GroupDraft {
-  const key = usedGroup(fields);
-  return fields.changedGroups[key] ?? groupBefore(fields);
+export function getSelectedGroupDraft(fields: ApplicationWizardFields): GroupDraft {
+  const key = getExistingGroupName(fields);
+  return fields.changedGroups[key] ?? getOriginalGroupDraft(fields);
 }
 
 /** Returns the settings of the virtual server's group before any edits. */
-export function groupBefore(fields: ApplicationFields): GroupDraft {
-  return fields.groups[usedGroup(fields)] ?? newGroupDraft;
+export function getOriginalGroupDraft(fields: ApplicationWizardFields): GroupDraft {
+  return fields.groups[getExistingGroupName(fields)] ?? newGroupDraft;
 }
 
 /** Returns a field update that applies `part` to the selected group's settings. */
-export function changeGroup(
-  fields: ApplicationFields,
+export function updateGroupDraft(
+  fields: ApplicationWizardFields,
   part: Partial<GroupDraft>,
-): Partial<ApplicationFields> {
-  const changed = { ...chosenGroup(fields), ...part };
-  return { changedGroups: { ...fields.changedGroups, [usedGroup(fields)]: changed } };
+): Partial<ApplicationWizardFields> {
+  const changed = { ...getSelectedGroupDraft(fields), ...part };
+  return { changedGroups: { ...fields.changedGroups, [getExistingGroupName(fields)]: changed } };
 }
 
 /** Extends a field update with the network and subnet mask that match its address or network. */
-export function withNetwork(world: World, change: Partial<ApplicationFields>): Partial<ApplicationFields> {
+export function withMatchingNetwork(
+  world: World,
+  change: Partial<ApplicationWizardFields>,
+): Partial<ApplicationWizardFields> {
   const network =
     change.network === undefined
       ? clientNetworkOf(world, change.address ?? '')
-      : networkNamed(world, change.network);
+      : findNetworkByName(world, change.network);
   return network === undefined ? change : { network: network.name, mask: network.mask, ...change };
 }
 
 /** Returns the name that the virtual server's group will have. */
-export function serverGroup(fields: ApplicationFields): string {
-  return fields.server === 'existing' ? fields.existingServer : chosenGroup(fields).name.trim();
+export function getVirtualServerGroupName(fields: ApplicationWizardFields): string {
+  return fields.server === 'existing' ? fields.existingServer : getSelectedGroupDraft(fields).name.trim();
 }
 
 /** Returns the IP Address and Network Name resource names. As in Windows, the defaults end with the type. */
-export function partNames(fields: ApplicationFields): { readonly ip: string; readonly name: string } {
-  const group = chosenGroup(fields).name.trim();
+export function getVirtualServerResourceNames(fields: ApplicationWizardFields): {
+  readonly ip: string;
+  readonly name: string;
+} {
+  const group = getSelectedGroupDraft(fields).name.trim();
   return {
     ip: fields.ip.resource?.trim() ?? `${group} IP Address`,
     name: fields.name.resource?.trim() ?? `${group} Network Name`,
@@ -138,32 +146,43 @@ export function partNames(fields: ApplicationFields): { readonly ip: string; rea
 }
 
 /** Lists possible dependencies: the group's existing resources and those that the wizard creates (R-21). */
-export function applicationDependencies(world: World, fields: ApplicationFields): readonly string[] {
-  const used = fields.server === 'existing' ? fields.existingServer : usedGroup(fields);
-  const group = groupNamed(world, used);
-  const there = group === undefined ? [] : resourcesOf(world, group).map((resource) => resource.name);
-  if (fields.server === 'existing') return there;
-  const { ip, name } = partNames(fields);
-  return [...there, ip, name];
+export function listApplicationDependencyOptions(
+  world: World,
+  fields: ApplicationWizardFields,
+): readonly string[] {
+  const used = fields.server === 'existing' ? fields.existingServer : getExistingGroupName(fields);
+  const group = findGroupByName(world, used);
+  const existing = group === undefined ? [] : resourcesOf(world, group).map((resource) => resource.name);
+  if (fields.server === 'existing') return existing;
+  const { ip, name } = getVirtualServerResourceNames(fields);
+  return [...existing, ip, name];
 }
 
 /** Returns the name of the selected existing group, or an empty string for a new group. */
-export function usedGroup(fields: ApplicationFields): string {
+export function getExistingGroupName(fields: ApplicationWizardFields): string {
   return fields.groupChoice === 'new' ? '' : fields.existingGroup;
 }
 
 /** The engine's defaults for a new group. */
-const newGroupDraft: GroupDraft = { name: '', description: '', preferredOwners: [], ...newGroupPolicy };
+const newGroupDraft: GroupDraft = {
+  name: '',
+  description: '',
+  preferredOwners: [],
+  ...defaultFailoverPolicy,
+};
 
 /** Returns the initial wizard state. `group` is the selected group's name, or empty if none is selected. */
-export function newApplication(world: World, group: string): WizardState<ApplicationFields, ApplicationPage> {
-  const found = groupNamed(world, group);
+export function initialApplicationWizardState(
+  world: World,
+  group: string,
+): WizardState<ApplicationWizardFields, ApplicationWizardPage> {
+  const found = findGroupByName(world, group);
   const isServer = found !== undefined && isVirtualServer(world, found);
   const owners = members(world).map((node) => node.name);
-  const part: PartDraft = { resource: null, description: '', possibleOwners: owners };
-  const { fields } = newResource(world, group);
+  const part: VirtualServerResourceDraft = { resource: null, description: '', possibleOwners: owners };
+  const { fields } = initialResourceWizardState(world, group);
   const drafts = Object.values(world.entities.group).map(
-    (row) => [row.name, groupDraft(world, row)] as const,
+    (row) => [row.name, createGroupDraft(world, row)] as const,
   );
   return {
     page: 'welcome',

@@ -12,7 +12,7 @@ export interface ClusterDraft {
 }
 
 /** Returns the sheet's initial values, or null if there is no cluster. */
-export function clusterDraft(world: World): ClusterDraft | null {
+export function createClusterDraft(world: World): ClusterDraft | null {
   const { cluster } = world;
   if (cluster === null) return null;
   const quorum =
@@ -26,8 +26,8 @@ export function clusterDraft(world: World): ClusterDraft | null {
 }
 
 /** Returns the commands that apply the changed values. A rename comes last. */
-export function clusterCommands(world: World, draft: ClusterDraft): readonly Command[] {
-  const before = clusterDraft(world);
+export function clusterDraftToCommands(world: World, draft: ClusterDraft): readonly Command[] {
+  const before = createClusterDraft(world);
   if (before === null) return [];
   const name = draft.name.trim();
   const changesQuorum = draft.quorum !== before.quorum || draft.maxLogSizeKb !== before.maxLogSizeKb;
@@ -58,7 +58,7 @@ export function internalNetworks(world: World, draft: ClusterDraft): readonly st
 }
 
 /** Swaps a network with its previous (-1) or next (1) neighbor in `listed`. Unlisted networks do not move. */
-export function moveNetwork(
+export function shiftNetworkPriority(
   networks: readonly string[],
   listed: readonly string[],
   name: string,

@@ -41,10 +41,10 @@ export function objectKey(object: ClusterObject): string {
 }
 
 /** A status overlay on an icon (U-7). Badges differ in shape as well as color. */
-export type Badge = 'error' | 'offline' | 'warning' | 'paused' | 'pending';
+export type StatusBadge = 'error' | 'offline' | 'warning' | 'paused' | 'pending';
 
 /** Either literal text from the simulation or a translation key. */
-export type Label = { readonly text: string } | { readonly key: `folder.${FolderName}` };
+export type ObjectLabel = { readonly text: string } | { readonly key: `folder.${FolderName}` };
 
 /** The fixed folders in the tree. */
 export type FolderName =

@@ -2,12 +2,12 @@ import type { ComputerNode, NodeId, World } from '#domain';
 import {
   clusterNameResource,
   clusterNetworkName,
-  isActive,
-  isRunning,
+  findNodeByName,
+  isClusterServiceActive,
+  isWindowsRunning,
   members,
   nicsOf,
   nicsReachEachOther,
-  nodeNamed,
   resourceState,
 } from '#domain/selectors';
 
@@ -21,35 +21,36 @@ export type Connection =
 /** The reason that a connection failed (C-12). */
 export type ConnectionProblem = 'noSuchCluster' | 'notAMember' | 'serviceNotRunning' | 'unreachable';
 
-export type ConnectionAttempt =
+export type ConnectionResult =
   | { readonly ok: true; readonly connection: Connection }
   | { readonly ok: false; readonly problem: ConnectionProblem };
 
 /** Connects by node name or cluster name. `.` means the local computer (U-20). */
-export function connect(world: World, from: ComputerNode, typed: string): ConnectionAttempt {
+export function connectToCluster(world: World, from: ComputerNode, typed: string): ConnectionResult {
   const name = typed.trim();
-  const node = name === '.' ? from : nodeNamed(world, name);
-  if (node !== undefined) return answer(world, from, { kind: 'node', node: node.id });
+  const node = name === '.' ? from : findNodeByName(world, name);
+  if (node !== undefined) return attemptConnection(world, from, { kind: 'node', node: node.id });
   const isCluster = clusterNetworkName(world)?.toLowerCase() === name.toLowerCase();
   if (!isCluster) return { ok: false, problem: 'noSuchCluster' };
-  return answer(world, from, { kind: 'cluster' });
+  return attemptConnection(world, from, { kind: 'cluster' });
 }
 
 /** Returns the current problem with a connection, or null if it works. */
-export function connectionProblem(
+export function findConnectionProblem(
   world: World,
   from: ComputerNode,
   connection: Connection,
 ): ConnectionProblem | null {
-  const node = connection.kind === 'node' ? world.entities.node[connection.node] : clusterNameHolder(world);
+  const node =
+    connection.kind === 'node' ? world.entities.node[connection.node] : findClusterNameOwner(world);
   if (node === undefined) return 'unreachable';
   if (world.cluster === null || !node.clusterMember) return 'notAMember';
   if (!canReach(world, from, node)) return 'unreachable';
-  return isActive(world, node.id) ? null : 'serviceNotRunning';
+  return isClusterServiceActive(world, node.id) ? null : 'serviceNotRunning';
 }
 
 /** Lists the names that Open Connection suggests: the local computer, the cluster and its nodes. */
-export function knownTargets(world: World): readonly string[] {
+export function listConnectionTargets(world: World): readonly string[] {
   const cluster = clusterNetworkName(world);
   if (cluster === null) return ['.'];
   return ['.', cluster, ...members(world).map((node) => node.name)];
@@ -58,16 +59,16 @@ export function knownTargets(world: World): readonly string[] {
 /** Lists the clusters for the Browse dialog, which are those reachable by name from this computer. */
 export function clustersInDomain(world: World, from: ComputerNode): readonly string[] {
   const name = clusterNetworkName(world);
-  return name !== null && connect(world, from, name).ok ? [name] : [];
+  return name !== null && connectToCluster(world, from, name).ok ? [name] : [];
 }
 
-function answer(world: World, from: ComputerNode, connection: Connection): ConnectionAttempt {
-  const problem = connectionProblem(world, from, connection);
+function attemptConnection(world: World, from: ComputerNode, connection: Connection): ConnectionResult {
+  const problem = findConnectionProblem(world, from, connection);
   return problem === null ? { ok: true, connection } : { ok: false, problem };
 }
 
 /** Returns the node that hosts the cluster's Network Name resource, or undefined if it is not online. */
-function clusterNameHolder(world: World): ComputerNode | undefined {
+function findClusterNameOwner(world: World): ComputerNode | undefined {
   const name = clusterNameResource(world);
   if (name === undefined || resourceState(world, name.id) !== 'Online') return undefined;
   const group = world.entities.group[name.group];
@@ -75,7 +76,7 @@ function clusterNameHolder(world: World): ComputerNode | undefined {
 }
 
 function canReach(world: World, from: ComputerNode, to: ComputerNode): boolean {
-  if (!isRunning(world, from.id) || !isRunning(world, to.id)) return false;
+  if (!isWindowsRunning(world, from.id) || !isWindowsRunning(world, to.id)) return false;
   if (from.id === to.id) return true;
   return nicsOf(world, from).some((a) => nicsOf(world, to).some((b) => nicsReachEachOther(world, a, b)));
 }

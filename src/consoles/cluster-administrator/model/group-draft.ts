@@ -1,4 +1,4 @@
-import type { Command, Failback, Group, World } from '#domain';
+import type { Command, FailbackPolicy, Group, World } from '#domain';
 
 /** The editable values on a group's property sheet (U-31). */
 export interface GroupDraft {
@@ -8,10 +8,10 @@ export interface GroupDraft {
   readonly preferredOwners: readonly string[];
   readonly failoverThreshold: number;
   readonly failoverPeriodHours: number;
-  readonly failback: Failback;
+  readonly failback: FailbackPolicy;
 }
 
-export function groupDraft(world: World, group: Group): GroupDraft {
+export function createGroupDraft(world: World, group: Group): GroupDraft {
   return {
     name: group.name,
     description: group.description,
@@ -23,8 +23,8 @@ export function groupDraft(world: World, group: Group): GroupDraft {
 }
 
 /** Returns the commands that apply the changed values. A rename comes last. */
-export function groupCommands(world: World, group: Group, draft: GroupDraft): readonly Command[] {
-  const before = groupDraft(world, group);
+export function groupDraftToCommands(world: World, group: Group, draft: GroupDraft): readonly Command[] {
+  const before = createGroupDraft(world, group);
   const same = (a: unknown, b: unknown) => JSON.stringify(a) === JSON.stringify(b);
   const changes = {
     ...(draft.description === before.description ? {} : { description: draft.description }),

@@ -1,5 +1,5 @@
 import type { ClusterNetwork, ComputerNode, Nic, World } from '#domain';
-import { members, nicOn, rows } from '#domain/selectors';
+import { findNicOnNetwork, members, rows } from '#domain/selectors';
 
 /** The adapter that connects a node to a cluster network. */
 export interface ClusterInterface {
@@ -12,7 +12,7 @@ export interface ClusterInterface {
 export function clusterInterfaces(world: World): readonly ClusterInterface[] {
   return rows(world, 'network').flatMap((network) =>
     members(world).flatMap((node) => {
-      const nic = nicOn(world, node.id, network);
+      const nic = findNicOnNetwork(world, node.id, network);
       return nic === undefined ? [] : [{ node, network, nic }];
     }),
   );

@@ -2,20 +2,20 @@ import type { Job, JobId, JobStep, World } from '#domain';
 import { rows } from '#domain/selectors';
 
 /** A job step as displayed on a progress page. */
-export interface ShownStep {
+export interface JobStepProgress {
   readonly code: JobStep;
   readonly status: 'waiting' | 'running' | 'ok' | 'error';
 }
 
 export interface JobProgress {
-  readonly steps: readonly ShownStep[];
+  readonly steps: readonly JobStepProgress[];
   /** The fraction completed, from 0 to 1, based on simulated time. */
   readonly share: number;
   readonly state: Job['state'];
 }
 
 /** Returns the ID of the latest job of this kind on a computer. Call it after a command starts a job. */
-export function newestJob(world: World, kind: Job['jobKind'], nodeName: string): JobId | null {
+export function findLatestJobId(world: World, kind: Job['jobKind'], nodeName: string): JobId | null {
   const found = rows(world, 'job').filter(
     (job) => job.jobKind === kind && world.entities.node[job.node]?.name === nodeName,
   );
@@ -23,15 +23,15 @@ export function newestJob(world: World, kind: Job['jobKind'], nodeName: string):
 }
 
 /** Returns a job's progress, or null if the job does not exist. */
-export function jobProgress(world: World, id: JobId | null): JobProgress | null {
+export function getJobProgress(world: World, id: JobId | null): JobProgress | null {
   const job = id === null ? undefined : world.entities.job[id];
   if (job === undefined) return null;
   const length = Math.max(1, job.endsAt - job.startedAt);
   const share = job.state === 'running' ? Math.min(1, (world.now - job.startedAt) / length) : 1;
-  return { steps: job.steps.map((_, index) => shownStep(world, job, index)), share, state: job.state };
+  return { steps: job.steps.map((_, index) => getStepProgress(world, job, index)), share, state: job.state };
 }
 
-function shownStep(world: World, job: Job, index: number): ShownStep {
+function getStepProgress(world: World, job: Job, index: number): JobStepProgress {
   const step = job.steps[index];
   const next = job.steps[index + 1];
   const code = step?.code ?? 'formatting';

@@ -1,10 +1,16 @@
 import type { Group, NetworkRole, NodeId, Resource, World } from '#domain';
 import { rows } from '#domain/selectors';
-import { type Badge, type ClusterObject, type Label, objectKey } from './cluster-object.ts';
+import { type ClusterObject, type ObjectLabel, objectKey, type StatusBadge } from './cluster-object.ts';
 import { type ClusterInterface, clusterInterfaces } from './interfaces.ts';
-import { listedResourceTypes } from './resource-types.ts';
-import { type ShownState, shownGroup, shownInterface, shownNetwork, shownResource } from './states.ts';
-import { clusterTree, findRow } from './tree.ts';
+import { listAllResourceTypes } from './resource-types.ts';
+import {
+  type DisplayState,
+  groupDisplayState,
+  interfaceDisplayState,
+  networkDisplayState,
+  resourceDisplayState,
+} from './states.ts';
+import { buildClusterTree, findRow } from './tree.ts';
 
 /** Identifies a list column. Each ID is also the translation key of the column heading. */
 export type ColumnId =
@@ -26,8 +32,8 @@ export type ColumnId =
 
 /** The content of a list cell: literal text or a value to translate. */
 export type Cell =
-  | Label
-  | { readonly state: ShownState['key'] }
+  | ObjectLabel
+  | { readonly state: DisplayState['key'] }
   | { readonly type: string }
   | { readonly role: NetworkRole };
 
@@ -35,19 +41,19 @@ export type Cell =
 export interface ListRow {
   readonly key: string;
   readonly object: ClusterObject;
-  readonly badge: Badge | null;
+  readonly badge: StatusBadge | null;
   readonly cells: Partial<Readonly<Record<ColumnId, Cell>>>;
 }
 
 /** The contents of the details pane for the selected tree item. */
-export interface ClusterList {
+export interface DetailsList {
   readonly columns: readonly ColumnId[];
   readonly rows: readonly ListRow[];
 }
 
-type ListMaker = (world: World, object: ClusterObject) => ClusterList;
+type ListBuilder = (world: World, object: ClusterObject) => DetailsList;
 
-const makers: Partial<Readonly<Record<ClusterObject['kind'], ListMaker>>> = {
+const listBuilders: Partial<Readonly<Record<ClusterObject['kind'], ListBuilder>>> = {
   cluster: (world) => childrenList(world, 'cluster'),
   configuration: (world) => childrenList(world, 'configuration'),
   node: (world, object) => childrenList(world, objectKey(object)),
@@ -72,7 +78,7 @@ const makers: Partial<Readonly<Record<ClusterObject['kind'], ListMaker>>> = {
     ),
   resourceTypes: (world) => ({
     columns: ['displayName', 'resourceType', 'dll'],
-    rows: listedResourceTypes(world).map(({ name, dll }) => ({
+    rows: listAllResourceTypes(world).map(({ name, dll }) => ({
       key: objectKey({ kind: 'resourceType', name }),
       object: { kind: 'resourceType', name },
       badge: null,
@@ -82,7 +88,7 @@ const makers: Partial<Readonly<Record<ClusterObject['kind'], ListMaker>>> = {
   networks: (world) => ({
     columns: ['name', 'state', 'role', 'subnet', 'mask'],
     rows: rows(world, 'network').map((network) => {
-      const state = shownNetwork(world, network.id);
+      const state = networkDisplayState(world, network.id);
       return {
         key: network.id,
         object: { kind: 'network', id: network.id },
@@ -111,9 +117,9 @@ const makers: Partial<Readonly<Record<ClusterObject['kind'], ListMaker>>> = {
 };
 
 /** Builds the details pane for a tree item. The list is empty if there is no cluster. */
-export function clusterList(world: World, object: ClusterObject): ClusterList {
+export function buildDetailsList(world: World, object: ClusterObject): DetailsList {
   if (world.cluster === null) return { columns: ['name'], rows: [] };
-  return makers[object.kind]?.(world, object) ?? { columns: ['name'], rows: [] };
+  return listBuilders[object.kind]?.(world, object) ?? { columns: ['name'], rows: [] };
 }
 
 function nodeOf(object: ClusterObject): NodeId | null {
@@ -124,8 +130,8 @@ function nodeName(world: World, id: NodeId): string {
   return world.entities.node[id]?.name ?? '';
 }
 
-function childrenList(world: World, key: string): ClusterList {
-  const root = clusterTree(world);
+function childrenList(world: World, key: string): DetailsList {
+  const root = buildClusterTree(world);
   const children = (root === null ? null : findRow(root, key))?.children ?? [];
   return {
     columns: ['name', 'state'],
@@ -141,11 +147,11 @@ function childrenList(world: World, key: string): ClusterList {
   };
 }
 
-function groupList(world: World, groups: readonly Group[]): ClusterList {
+function groupList(world: World, groups: readonly Group[]): DetailsList {
   return {
     columns: ['name', 'state', 'owner', 'description'],
     rows: groups.map((group) => {
-      const state = shownGroup(world, group);
+      const state = groupDisplayState(world, group);
       return {
         key: group.id,
         object: { kind: 'group', id: group.id },
@@ -161,7 +167,7 @@ function groupList(world: World, groups: readonly Group[]): ClusterList {
   };
 }
 
-function resourceList(world: World, resources: readonly Resource[], withGroup: boolean): ClusterList {
+function resourceList(world: World, resources: readonly Resource[], withGroup: boolean): DetailsList {
   const group = withGroup ? (['group'] as const) : [];
   return {
     columns: ['name', 'state', 'owner', ...group, 'resourceType', 'description'],
@@ -170,7 +176,7 @@ function resourceList(world: World, resources: readonly Resource[], withGroup: b
 }
 
 function resourceRow(world: World, resource: Resource): ListRow {
-  const state = shownResource(world, resource.id);
+  const state = resourceDisplayState(world, resource.id);
   const group = world.entities.group[resource.group];
   return {
     key: resource.id,
@@ -187,11 +193,11 @@ function resourceRow(world: World, resource: Resource): ListRow {
   };
 }
 
-function interfaceList(world: World, interfaces: readonly ClusterInterface[]): ClusterList {
+function interfaceList(world: World, interfaces: readonly ClusterInterface[]): DetailsList {
   return {
     columns: ['name', 'state', 'node', 'network', 'adapter', 'address'],
     rows: interfaces.map(({ node, network, nic }) => {
-      const state = shownInterface(world, node.id, network.id);
+      const state = interfaceDisplayState(world, node.id, network.id);
       const object = { kind: 'interface', node: node.id, network: network.id } as const;
       return {
         key: objectKey(object),

@@ -31,7 +31,7 @@ export type MenuKey =
 export interface CommandAction {
   readonly kind: 'command';
   readonly command: Command;
-  readonly question: Question | null;
+  readonly question: Confirmation | null;
 }
 
 /** The action to perform when the user selects a menu item. */
@@ -46,7 +46,7 @@ export type MenuAction =
   | { readonly kind: 'properties'; readonly object: ClusterObject };
 
 /** A confirmation that the user must accept before a command is submitted. */
-export interface Question {
+export interface Confirmation {
   readonly key:
     | 'delete'
     | 'offlineDependents'
@@ -62,7 +62,7 @@ export interface Question {
 }
 
 /** An untranslated menu item, shared by the menu bar and the context menus. */
-export type ModelItem =
+export type MenuItemModel =
   | { readonly kind: 'line' }
   | {
       readonly kind: 'action';
@@ -76,27 +76,31 @@ export type ModelItem =
       readonly kind: 'submenu';
       readonly id: string;
       readonly label: { readonly key: MenuKey };
-      readonly items: readonly ModelItem[];
+      readonly items: readonly MenuItemModel[];
     };
 
 /** Checks whether the engine would accept a command, without running it. */
-export type Query = (command: Command) => Verdict;
+export type QueryCommand = (command: Command) => Verdict;
 
-const yes: Verdict = { ok: true, warnings: [] };
-const line: ModelItem = { kind: 'line' };
+const accepted: Verdict = { ok: true, warnings: [] };
+const separator: MenuItemModel = { kind: 'line' };
 
 /** Builds an object's context menu. Commands that the engine would reject are disabled (U-16). */
-export function objectMenu(world: World, object: ClusterObject, query: Query): readonly ModelItem[] {
+export function buildContextMenu(
+  world: World,
+  object: ClusterObject,
+  query: QueryCommand,
+): readonly MenuItemModel[] {
   switch (object.kind) {
     case 'cluster':
       return [
-        opens('openConnection', { kind: 'openConnection' }),
-        line,
-        opens('rename', { kind: 'rename', object }),
-        line,
+        dialogItem('openConnection', { kind: 'openConnection' }),
+        separator,
+        dialogItem('rename', { kind: 'rename', object }),
+        separator,
         newMenu(['group', 'resource', 'node']),
         configureApplication(),
-        line,
+        separator,
         properties(object),
       ];
     case 'groups':
@@ -116,7 +120,7 @@ export function objectMenu(world: World, object: ClusterObject, query: Query): r
       return node === undefined ? [] : nodeMenu(world, node.name, object, query);
     }
     case 'network':
-      return [opens('rename', { kind: 'rename', object }), line, properties(object)];
+      return [dialogItem('rename', { kind: 'rename', object }), separator, properties(object)];
     case 'interface':
     case 'resourceType':
       return [properties(object)];
@@ -126,25 +130,32 @@ export function objectMenu(world: World, object: ClusterObject, query: Query): r
 }
 
 /** Builds the File menu: New and Configure Application, followed by the object's own commands. */
-export function fileMenu(world: World, object: ClusterObject, query: Query): readonly ModelItem[] {
-  const own = objectMenu(world, object, query).filter((item) => item.kind === 'line' || !isMaking(item.id));
+export function buildFileMenu(
+  world: World,
+  object: ClusterObject,
+  query: QueryCommand,
+): readonly MenuItemModel[] {
+  const objectItems = buildContextMenu(world, object, query).filter(
+    (item) => item.kind === 'line' || !isFixedFileItem(item.id),
+  );
   const group = object.kind === 'group' ? (world.entities.group[object.id]?.name ?? '') : '';
-  const others = own.filter((item, at) => item.kind !== 'line' || isBetween(own, at));
-  const making = [newMenu(['group', 'resource', 'node'], group), configureApplication(group)];
-  return others.length === 0 ? making : [...making, line, ...others];
+  const others = objectItems.filter((item, at) => item.kind !== 'line' || isUsefulSeparator(objectItems, at));
+  const creationItems = [newMenu(['group', 'resource', 'node'], group), configureApplication(group)];
+  return others.length === 0 ? creationItems : [...creationItems, separator, ...others];
 }
 
-const isMaking = (id: string): boolean => ['new', 'configureApplication', 'openConnection'].includes(id);
+const isFixedFileItem = (id: string): boolean =>
+  ['new', 'configureApplication', 'openConnection'].includes(id);
 
 /** Whether to keep the separator at index `at`. Leading, trailing and repeated separators are dropped. */
-function isBetween(items: readonly ModelItem[], at: number): boolean {
+function isUsefulSeparator(items: readonly MenuItemModel[], at: number): boolean {
   return at > 0 && items[at - 1]?.kind !== 'line' && items.slice(at).some(({ kind }) => kind !== 'line');
 }
 
-function groupMenu(world: World, group: Group, query: Query): readonly ModelItem[] {
+function groupMenu(world: World, group: Group, query: QueryCommand): readonly MenuItemModel[] {
   const object: ClusterObject = { kind: 'group', id: group.id };
   const name = group.name;
-  const move = (to: string, label: { key: MenuKey } | { text: string }): ModelItem =>
+  const move = (to: string, label: { key: MenuKey } | { text: string }): MenuItemModel =>
     command(`move:${to}`, label, { type: 'moveGroup', group: name, to }, query);
   const targets = members(world).filter((node) => node.id !== group.owner);
   return [
@@ -156,30 +167,30 @@ function groupMenu(world: World, group: Group, query: Query): readonly ModelItem
       label: { key: 'moveGroup' },
       items: [
         move('', { key: 'bestPossible' }),
-        line,
+        separator,
         ...targets.map((node) => move(node.name, { text: node.name })),
       ],
     },
-    line,
+    separator,
     newMenu(['resource'], name),
     configureApplication(name),
-    line,
+    separator,
     command('delete', { key: 'delete' }, { type: 'deleteGroup', group: name }, query, {
       key: 'delete',
       name,
       others: [],
     }),
-    opens('rename', { kind: 'rename', object }),
-    line,
+    dialogItem('rename', { kind: 'rename', object }),
+    separator,
     properties(object),
   ];
 }
 
-function resourceMenu(world: World, resource: Resource, query: Query): readonly ModelItem[] {
+function resourceMenu(world: World, resource: Resource, query: QueryCommand): readonly MenuItemModel[] {
   const object: ClusterObject = { kind: 'resource', id: resource.id };
   const name = resource.name;
   const dependents = dependentsOf(world, resource);
-  const awake = dependents.filter((other) => resourceState(world, other.id).startsWith('Online'));
+  const onlineDependents = dependents.filter((other) => resourceState(world, other.id).startsWith('Online'));
   const others = (list: readonly Resource[]) => list.map((other) => other.name);
   const groups = rows(world, 'group').filter((group) => group.id !== resource.group);
   return [
@@ -189,10 +200,12 @@ function resourceMenu(world: World, resource: Resource, query: Query): readonly 
       { key: 'takeOffline' },
       { type: 'offlineResource', resource: name },
       query,
-      awake.length === 0 ? null : { key: 'offlineDependents', name, others: others(awake) },
+      onlineDependents.length === 0
+        ? null
+        : { key: 'offlineDependents', name, others: others(onlineDependents) },
     ),
     command('initiateFailure', { key: 'initiateFailure' }, { type: 'failResource', resource: name }, query),
-    line,
+    separator,
     {
       kind: 'submenu',
       id: 'changeGroup',
@@ -202,7 +215,7 @@ function resourceMenu(world: World, resource: Resource, query: Query): readonly 
         return command(`group:${group.id}`, { text: group.name }, change, query, question);
       }),
     },
-    line,
+    separator,
     command(
       'delete',
       { key: 'delete' },
@@ -212,35 +225,40 @@ function resourceMenu(world: World, resource: Resource, query: Query): readonly 
         ? { key: 'delete', name, others: [] }
         : { key: 'deleteDependents', name, others: others(dependents) },
     ),
-    opens('rename', { kind: 'rename', object }),
-    line,
+    dialogItem('rename', { kind: 'rename', object }),
+    separator,
     ...exchangeItems(resource, others(dependents), query),
     properties(object),
   ];
 }
 
-function nodeMenu(world: World, name: string, object: ClusterObject, query: Query): readonly ModelItem[] {
+function nodeMenu(
+  world: World,
+  name: string,
+  object: ClusterObject,
+  query: QueryCommand,
+): readonly MenuItemModel[] {
   const owned = rows(world, 'group').filter((group) => world.entities.node[group.owner]?.name === name);
   const isActiveOwner = object.kind === 'node' && nodeState(world, object.id) !== 'Down' && owned.length > 0;
-  const hit = owned.map((group) => group.name);
+  const affectedGroups = owned.map((group) => group.name);
   return [
     command('pauseNode', { key: 'pauseNode' }, { type: 'pauseNode', node: name }, query),
     command('resumeNode', { key: 'resumeNode' }, { type: 'resumeNode', node: name }, query),
-    line,
+    separator,
     command('startService', { key: 'startService' }, { type: 'startClusterService', node: name }, query),
     command(
       'stopService',
       { key: 'stopService' },
       { type: 'stopClusterService', node: name },
       query,
-      isActiveOwner ? { key: 'stopService', name, others: hit } : null,
+      isActiveOwner ? { key: 'stopService', name, others: affectedGroups } : null,
     ),
     command('evictNode', { key: 'evictNode' }, { type: 'evictNode', node: name }, query, {
       key: 'evict',
       name,
       others: [],
     }),
-    line,
+    separator,
     properties(object),
   ];
 }
@@ -262,7 +280,7 @@ export function dependentsOf(world: World, resource: Resource): readonly Resourc
  * Returns Move Group for a group dropped on a node, Change Group for a resource dropped on a group, and null
  * for any other drop.
  */
-export function dropAction(
+export function getDropAction(
   world: World,
   dragged: ClusterObject,
   target: ClusterObject,
@@ -301,25 +319,25 @@ function changeGroup(resource: string, group: string): CommandAction {
 
 type NewKind = 'group' | 'resource' | 'node';
 
-function newMenu(kinds: readonly NewKind[], group = ''): ModelItem {
-  const items: Readonly<Record<NewKind, ModelItem>> = {
-    group: opens('newGroup', { kind: 'newGroup' }),
-    resource: opens('newResource', { kind: 'newResource', group }),
-    node: opens('newNode', { kind: 'addNodes' }),
+function newMenu(kinds: readonly NewKind[], group = ''): MenuItemModel {
+  const items: Readonly<Record<NewKind, MenuItemModel>> = {
+    group: dialogItem('newGroup', { kind: 'newGroup' }),
+    resource: dialogItem('newResource', { kind: 'newResource', group }),
+    node: dialogItem('newNode', { kind: 'addNodes' }),
   };
   return { kind: 'submenu', id: 'new', label: { key: 'new' }, items: kinds.map((kind) => items[kind]) };
 }
 
-function configureApplication(group = ''): ModelItem {
-  return opens('configureApplication', { kind: 'configureApplication', group });
+function configureApplication(group = ''): MenuItemModel {
+  return dialogItem('configureApplication', { kind: 'configureApplication', group });
 }
 
 /** Returns the items that Exchange adds to a System Attendant resource's menu (U-11, E-69, E-77). */
 function exchangeItems(
   { name, resourceType }: Resource,
   others: readonly string[],
-  query: Query,
-): readonly ModelItem[] {
+  query: QueryCommand,
+): readonly MenuItemModel[] {
   if (resourceType !== 'Microsoft Exchange System Attendant') return [];
   const remove = { type: 'removeVirtualServer', resource: name } as const;
   const upgrade = { type: 'upgradeVirtualServer', resource: name } as const;
@@ -330,20 +348,20 @@ function exchangeItems(
       others: [name, ...others],
     }),
     command('upgradeEvs', { key: 'upgradeEvs' }, upgrade, query, { key: 'upgradeEvs', name, others: [] }),
-    line,
+    separator,
   ];
 }
 
-function opens(key: MenuKey, action: MenuAction): ModelItem {
-  return { kind: 'action', id: key, label: { key }, verdict: yes, action };
+function dialogItem(key: MenuKey, action: MenuAction): MenuItemModel {
+  return { kind: 'action', id: key, label: { key }, verdict: accepted, action };
 }
 
-function properties(object: ClusterObject): ModelItem {
+function properties(object: ClusterObject): MenuItemModel {
   return {
     kind: 'action',
     id: 'properties',
     label: { key: 'properties' },
-    verdict: yes,
+    verdict: accepted,
     action: { kind: 'properties', object },
     isDefault: object.kind === 'resource',
   };
@@ -352,15 +370,15 @@ function properties(object: ClusterObject): ModelItem {
 function command(
   id: string,
   label: { readonly key: MenuKey } | { readonly text: string },
-  given: Command,
-  query: Query,
-  question: Question | null = null,
-): ModelItem {
+  engineCommand: Command,
+  query: QueryCommand,
+  question: Confirmation | null = null,
+): MenuItemModel {
   return {
     kind: 'action',
     id,
     label,
-    verdict: query(given),
-    action: { kind: 'command', command: given, question },
+    verdict: query(engineCommand),
+    action: { kind: 'command', command: engineCommand, question },
   };
 }

@@ -7,13 +7,13 @@ export interface NetworkDraft {
   readonly role: NetworkRole;
 }
 
-export function networkDraft({ name, description = '', role }: ClusterNetwork): NetworkDraft {
+export function createNetworkDraft({ name, description = '', role }: ClusterNetwork): NetworkDraft {
   return { name, description, role };
 }
 
 /** Returns the command that applies the changed values, or an empty list if nothing changed. */
-export function networkCommands(network: ClusterNetwork, draft: NetworkDraft): readonly Command[] {
-  const before = networkDraft(network);
+export function networkDraftToCommands(network: ClusterNetwork, draft: NetworkDraft): readonly Command[] {
+  const before = createNetworkDraft(network);
   const name = draft.name.trim();
   const changes = {
     ...(name === before.name ? {} : { name }),

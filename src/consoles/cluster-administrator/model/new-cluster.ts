@@ -1,5 +1,5 @@
 import type { CommandOf, ReasonCode, World } from '#domain';
-import { required, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
+import { requireNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
 
 /** The input fields of the New Server Cluster wizard (U-21). */
 export interface NewClusterFields {
@@ -30,7 +30,7 @@ export const newClusterPages = [
 
 export type NewClusterPage = (typeof newClusterPages)[number];
 
-const pageOfReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
+const pageByReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
   'name.empty': 'name',
   'name.tooLong': 'name',
   'name.invalidCharacters': 'name',
@@ -62,20 +62,23 @@ const pageOfReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
 };
 
 /** Defines the New Server Cluster wizard, which submits `createCluster`. */
-export const newClusterSpec: WizardSpec<NewClusterFields, NewClusterPage> = {
-  pagesOf: () => newClusterPages,
-  commandOf: newClusterCommand,
-  pageOf: (reason) => pageOfReason[reason] ?? null,
-  missingOn: (page, fields) => {
-    if (page === 'name') return required(fields.cluster, fields.domain);
-    if (page === 'computer') return required(fields.node);
-    if (page === 'account') return required(fields.account);
+export const newClusterWizardSpec: WizardSpec<NewClusterFields, NewClusterPage> = {
+  getPages: () => newClusterPages,
+  buildCommand: buildCreateClusterCommand,
+  findErrorPage: (reason) => pageByReason[reason] ?? null,
+  findMissingInput: (page, fields) => {
+    if (page === 'name') return requireNames(fields.cluster, fields.domain);
+    if (page === 'computer') return requireNames(fields.node);
+    if (page === 'account') return requireNames(fields.account);
     return null;
   },
 };
 
 /** Returns the initial wizard state, with `node` proposed as the first node. */
-export function newCluster(world: World, node: string): WizardState<NewClusterFields, NewClusterPage> {
+export function initialClusterWizardState(
+  world: World,
+  node: string,
+): WizardState<NewClusterFields, NewClusterPage> {
   return {
     page: 'welcome',
     fields: {
@@ -91,7 +94,7 @@ export function newCluster(world: World, node: string): WizardState<NewClusterFi
   };
 }
 
-export function newClusterCommand(fields: NewClusterFields): CommandOf<'createCluster'> {
+export function buildCreateClusterCommand(fields: NewClusterFields): CommandOf<'createCluster'> {
   return {
     type: 'createCluster',
     node: fields.node.trim(),

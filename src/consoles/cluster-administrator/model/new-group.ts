@@ -1,5 +1,5 @@
 import type { CommandOf } from '#domain';
-import { required, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
+import { requireNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
 
 /** The input fields of the New Group wizard (U-23). */
 export interface NewGroupFields {
@@ -12,19 +12,19 @@ export interface NewGroupFields {
 export type NewGroupPage = 'group' | 'owners';
 
 /** Defines the New Group wizard, which submits `createGroup`. */
-export const newGroupSpec: WizardSpec<NewGroupFields, NewGroupPage> = {
-  pagesOf: () => ['group', 'owners'],
-  commandOf: newGroupCommand,
-  pageOf: (reason) => (reason.startsWith('name.') ? 'group' : 'owners'),
-  missingOn: (page, fields) => (page === 'group' ? required(fields.group) : null),
+export const newGroupWizardSpec: WizardSpec<NewGroupFields, NewGroupPage> = {
+  getPages: () => ['group', 'owners'],
+  buildCommand: buildCreateGroupCommand,
+  findErrorPage: (reason) => (reason.startsWith('name.') ? 'group' : 'owners'),
+  findMissingInput: (page, fields) => (page === 'group' ? requireNames(fields.group) : null),
 };
 
-export const emptyNewGroup: WizardState<NewGroupFields, NewGroupPage> = {
+export const initialGroupWizardState: WizardState<NewGroupFields, NewGroupPage> = {
   page: 'group',
   fields: { group: '', description: '', preferredOwners: [] },
 };
 
-export function newGroupCommand(fields: NewGroupFields): CommandOf<'createGroup'> {
+export function buildCreateGroupCommand(fields: NewGroupFields): CommandOf<'createGroup'> {
   return {
     type: 'createGroup',
     group: fields.group.trim(),

@@ -7,18 +7,23 @@ import type {
   World,
 } from '#domain';
 import {
-  groupNamed,
-  mayBeMade,
+  canCreateResourceOfType,
+  findGroupByName,
+  findResourceByName,
   members,
-  resourceNamed,
   resourcesOf,
   rows,
   volumeName,
 } from '#domain/selectors';
-import { required, requiredValue, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
-import { type ProgramPage, programPage, programParameters } from './program-parameters.ts';
-import { replicatedTypes } from './resource-draft.ts';
-import { knownResourceTypes } from './resource-types.ts';
+import {
+  requireNames,
+  requireParameter,
+  type WizardSpec,
+  type WizardState,
+} from '../../shared/wizard-machine.ts';
+import { findParameterPage, getPageParameters, type ParameterPageId } from './parameter-pages.ts';
+import { registryReplicationTypes } from './resource-draft.ts';
+import { listBuiltInResourceTypes } from './resource-types.ts';
 
 /** The input fields of the New Resource wizard (U-24, U-26). */
 export interface NewResourceFields {
@@ -57,7 +62,7 @@ export type NewResourcePage =
   | 'routingGroup'
   | 'dataDirectory'
   | 'summary'
-  | ProgramPage
+  | ParameterPageId
   | 'registryReplication';
 
 const typePages: Partial<Readonly<Record<ResourceTypeName, readonly NewResourcePage[]>>> = {
@@ -67,7 +72,7 @@ const typePages: Partial<Readonly<Record<ResourceTypeName, readonly NewResourceP
   'Microsoft Exchange System Attendant': ['adminGroup', 'routingGroup', 'dataDirectory', 'summary'],
 };
 
-const pageOfReason: Partial<Readonly<Record<ReasonCode, NewResourcePage>>> = {
+const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePage>>> = {
   'resource.typeUnknown': 'resource',
   'resource.tooManyOfType': 'resource',
   'group.unknown': 'resource',
@@ -111,31 +116,31 @@ const pageOfReason: Partial<Readonly<Record<ReasonCode, NewResourcePage>>> = {
 
 /** Returns the wizard's pages for the selected resource type. */
 export function newResourcePages({ resourceType }: NewResourceFields): readonly NewResourcePage[] {
-  const program = programPage(resourceType);
+  const program = findParameterPage(resourceType);
   return [
     'resource',
     'owners',
     'dependencies',
     ...(typePages[resourceType] ?? []),
     ...(program === undefined ? [] : [program]),
-    ...(replicatedTypes.includes(resourceType) ? (['registryReplication'] as const) : []),
+    ...(registryReplicationTypes.includes(resourceType) ? (['registryReplication'] as const) : []),
   ];
 }
 
 /** Defines the New Resource wizard, which submits `createResource`. */
-export const newResourceSpec: WizardSpec<NewResourceFields, NewResourcePage> = {
-  pagesOf: newResourcePages,
-  commandOf: newResourceCommand,
-  pageOf: (reason, fields, params) => {
-    if (params['parameter'] !== undefined) return programPage(fields.resourceType) ?? null;
-    if (reason.startsWith('name.')) return isNetworkNames(fields, params) ? 'networkName' : 'resource';
-    return pageOfReason[reason] ?? null;
+export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePage> = {
+  getPages: newResourcePages,
+  buildCommand: buildCreateResourceCommand,
+  findErrorPage: (reason, fields, params) => {
+    if (params['parameter'] !== undefined) return findParameterPage(fields.resourceType) ?? null;
+    if (reason.startsWith('name.')) return isNetworkNameError(fields, params) ? 'networkName' : 'resource';
+    return pageByReason[reason] ?? null;
   },
-  missingOn: (page, fields) => {
-    if (page === 'resource') return required(fields.resource, fields.group);
-    if (page === 'networkName') return required(fields.networkName);
-    if (page === 'disk') return requiredValue('disk', fields.disk);
-    if (page === 'dataDirectory') return requiredValue('dataDirectory', fields.dataDirectory);
+  findMissingInput: (page, fields) => {
+    if (page === 'resource') return requireNames(fields.resource, fields.group);
+    if (page === 'networkName') return requireNames(fields.networkName);
+    if (page === 'disk') return requireParameter('disk', fields.disk);
+    if (page === 'dataDirectory') return requireParameter('dataDirectory', fields.dataDirectory);
     return null;
   },
 };
@@ -144,7 +149,10 @@ export const newResourceSpec: WizardSpec<NewResourceFields, NewResourcePage> = {
  * Returns the initial wizard state. An empty `group` selects the first group. All nodes start as possible
  * owners (R-52).
  */
-export function newResource(world: World, group: string): WizardState<NewResourceFields, NewResourcePage> {
+export function initialResourceWizardState(
+  world: World,
+  group: string,
+): WizardState<NewResourceFields, NewResourcePage> {
   return {
     page: 'resource',
     fields: {
@@ -174,12 +182,15 @@ export function newResource(world: World, group: string): WizardState<NewResourc
 
 /** Returns the first listed type that allows another resource to be created. */
 function firstType(world: World): ResourceTypeName {
-  return knownResourceTypes(world).find((type) => mayBeMade(world, type)) ?? 'Generic Application';
+  return (
+    listBuiltInResourceTypes(world).find((type) => canCreateResourceOfType(world, type)) ??
+    'Generic Application'
+  );
 }
 
 /** Lists the names of the group's resources, because dependencies cannot cross groups (R-21). */
 export function availableDependencies(world: World, group: string): readonly string[] {
-  const found = groupNamed(world, group);
+  const found = findGroupByName(world, group);
   return found === undefined ? [] : resourcesOf(world, found).map((resource) => resource.name);
 }
 
@@ -187,7 +198,7 @@ export function availableDependencies(world: World, group: string): readonly str
  * Extends a field update with its side effects. Changing the group clears the dependencies, changing the
  * network sets the subnet mask, and changing the disk updates the default data directory.
  */
-export function withFollowUps(
+export function withDependentFields(
   world: World,
   before: NewResourceFields,
   change: Partial<NewResourceFields>,
@@ -209,7 +220,7 @@ export function withFollowUps(
  * Returns a folder on the System Attendant's first disk dependency, or an empty string if it has none (E-32).
  */
 function proposedDirectory(world: World, dependsOn: readonly string[]): string {
-  const disks = dependsOn.flatMap((name) => resourceNamed(world, name)?.parameters.disk ?? []);
+  const disks = dependsOn.flatMap((name) => findResourceByName(world, name)?.parameters.disk ?? []);
   const disk = disks[0] === undefined ? undefined : world.entities.disk[disks[0]];
   const volume = disk === undefined ? '' : volumeName(world, disk);
   return volume === '' ? '' : `${volume}\\Exchsrvr`;
@@ -227,8 +238,8 @@ export function clientNetworks(world: World): readonly string[] {
 }
 
 /** Builds the `createResource` command, including only the parameters for the selected type. */
-export function newResourceCommand(fields: NewResourceFields): CommandOf<'createResource'> {
-  const hasKeys = replicatedTypes.includes(fields.resourceType) && fields.checkpoints.length > 0;
+export function buildCreateResourceCommand(fields: NewResourceFields): CommandOf<'createResource'> {
+  const hasKeys = registryReplicationTypes.includes(fields.resourceType) && fields.checkpoints.length > 0;
   return {
     type: 'createResource',
     resource: fields.resource.trim(),
@@ -273,15 +284,15 @@ function parametersOf(fields: NewResourceFields): ResourceParameterFields {
 }
 
 function programOf({ resourceType, program }: NewResourceFields): ResourceParameterFields {
-  const page = programPage(resourceType);
-  return page === undefined ? {} : programParameters(page, program);
+  const page = findParameterPage(resourceType);
+  return page === undefined ? {} : getPageParameters(page, program);
 }
 
 /** Whether a name error refers to the resource name. Network name errors use the same reason codes. */
-export function isAboutResource(resource: string, params: ReasonParams): boolean {
+export function isResourceNameError(resource: string, params: ReasonParams): boolean {
   return params['longest'] === undefined ? params['name'] === resource : params['longest'] !== 15;
 }
 
-function isNetworkNames({ resource, resourceType }: NewResourceFields, params: ReasonParams): boolean {
-  return resourceType === 'Network Name' && !isAboutResource(resource.trim(), params);
+function isNetworkNameError({ resource, resourceType }: NewResourceFields, params: ReasonParams): boolean {
+  return resourceType === 'Network Name' && !isResourceNameError(resource.trim(), params);
 }

@@ -6,7 +6,7 @@ import type {
   RestartAction,
   World,
 } from '#domain';
-import { placeOfDisk } from '#domain/selectors';
+import { diskLetterOrMountPath } from '#domain/selectors';
 
 /** The editable values on a resource's property sheet (U-32). */
 export interface ResourceDraft {
@@ -27,7 +27,7 @@ export interface ResourceDraft {
   readonly checkpoints: readonly string[];
 }
 
-export function resourceDraft(world: World, resource: Resource): ResourceDraft {
+export function createResourceDraft(world: World, resource: Resource): ResourceDraft {
   return {
     name: resource.name,
     description: resource.description,
@@ -48,7 +48,7 @@ export function resourceDraft(world: World, resource: Resource): ResourceDraft {
 /** Returns the resource's parameters with IDs replaced by names, as commands expect. */
 function namedParameters(world: World, resource: Resource): ResourceParameterFields {
   const { network, disk, ...rest } = resource.parameters;
-  const place = disk === undefined ? undefined : placeOfDisk(world, disk);
+  const place = disk === undefined ? undefined : diskLetterOrMountPath(world, disk);
   const networkName = network === undefined ? undefined : world.entities.network[network]?.name;
   return {
     ...rest,
@@ -58,8 +58,12 @@ function namedParameters(world: World, resource: Resource): ResourceParameterFie
 }
 
 /** Returns the commands that apply the changed values. A rename comes last. */
-export function resourceCommands(world: World, resource: Resource, draft: ResourceDraft): readonly Command[] {
-  const before = resourceDraft(world, resource);
+export function resourceDraftToCommands(
+  world: World,
+  resource: Resource,
+  draft: ResourceDraft,
+): readonly Command[] {
+  const before = createResourceDraft(world, resource);
   const changes = changedFields(before, draft);
   const name = draft.name.trim();
   return [
@@ -74,7 +78,10 @@ export function resourceCommands(world: World, resource: Resource, draft: Resour
 }
 
 /** The types that have a Registry Replication tab. For other types, checkpoints require the command line. */
-export const replicatedTypes: readonly ResourceTypeName[] = ['Generic Application', 'Generic Service'];
+export const registryReplicationTypes: readonly ResourceTypeName[] = [
+  'Generic Application',
+  'Generic Service',
+];
 
 /** Registry keys are case-insensitive. */
 function hasKey(keys: readonly string[], key: string): boolean {
@@ -82,7 +89,7 @@ function hasKey(keys: readonly string[], key: string): boolean {
 }
 
 /** Adds `key` to the list without duplicating it, and removes the edited key `before` if it is present. */
-export function withRootKey(keys: readonly string[], before: string, key: string): readonly string[] {
+export function upsertRegistryKey(keys: readonly string[], before: string, key: string): readonly string[] {
   if (key === '') return keys;
   return [...keys.filter((one) => one !== before && !hasKey([key], one)), key];
 }
@@ -92,10 +99,10 @@ function checkpointCommands(
   before: readonly string[],
   after: readonly string[],
 ): readonly Command[] {
-  const gone = before.filter((key) => !hasKey(after, key));
+  const removed = before.filter((key) => !hasKey(after, key));
   const added = after.filter((key) => !hasKey(before, key));
   return [
-    ...gone.map((key) => ({ type: 'removeRegistryCheckpoint' as const, resource, key })),
+    ...removed.map((key) => ({ type: 'removeRegistryCheckpoint' as const, resource, key })),
     ...added.map((key) => ({ type: 'addRegistryCheckpoint' as const, resource, key })),
   ];
 }

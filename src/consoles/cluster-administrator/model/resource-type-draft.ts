@@ -1,5 +1,5 @@
 import type { Command } from '#domain';
-import type { KnownResourceType } from '#domain/selectors';
+import type { RegisteredResourceType } from '#domain/selectors';
 
 /** The editable values on a resource type's property sheet. */
 export interface ResourceTypeDraft {
@@ -10,13 +10,16 @@ export interface ResourceTypeDraft {
   readonly isAliveMs: number;
 }
 
-export function resourceTypeDraft(type: KnownResourceType): ResourceTypeDraft {
+export function createResourceTypeDraft(type: RegisteredResourceType): ResourceTypeDraft {
   const { description, looksAliveMs, isAliveMs } = type;
   return { description, looksAliveMs, isAliveMs };
 }
 
 /** Returns the command that applies the changed values, or an empty list if nothing changed. */
-export function resourceTypeCommands(type: KnownResourceType, draft: ResourceTypeDraft): readonly Command[] {
+export function resourceTypeDraftToCommands(
+  type: RegisteredResourceType,
+  draft: ResourceTypeDraft,
+): readonly Command[] {
   const changes = {
     ...(draft.description === type.description ? {} : { description: draft.description }),
     ...(draft.looksAliveMs === type.looksAliveMs ? {} : { looksAliveMs: draft.looksAliveMs }),

@@ -1,8 +1,8 @@
 import type { ResourceTypeName, World } from '#domain';
-import { type KnownResourceType, members, resourceTypesOf } from '#domain/selectors';
+import { members, type RegisteredResourceType, resourceTypesOf } from '#domain/selectors';
 
 /** Maps each resource type to its translation key in `consoles-cluadmin`. */
-export const resourceTypeKeys = {
+export const resourceTypeLabelKeys = {
   'IP Address': 'ipAddress',
   'Network Name': 'networkName',
   'Physical Disk': 'physicalDisk',
@@ -46,21 +46,23 @@ const windowsTypes: readonly ResourceTypeName[] = [
 ];
 
 /** Lists the Windows resource types, plus the Exchange types if Exchange is installed on any node. */
-export function knownResourceTypes(world: World): readonly ResourceTypeName[] {
+export function listBuiltInResourceTypes(world: World): readonly ResourceTypeName[] {
   const hasExchange = members(world).some((node) => node.exchange !== null);
-  const all = Object.keys(resourceTypeKeys) as ResourceTypeName[];
+  const all = Object.keys(resourceTypeLabelKeys) as ResourceTypeName[];
   const exchange = hasExchange ? all.filter((name) => name.startsWith('Microsoft ')) : [];
   return [...windowsTypes, ...exchange.toSorted((a, b) => (a < b ? -1 : 1))];
 }
 
 /** Lists the contents of the Resource Types folder: built-in types in wizard order, then custom types. */
-export function listedResourceTypes(world: World): readonly KnownResourceType[] {
+export function listAllResourceTypes(world: World): readonly RegisteredResourceType[] {
   const all = resourceTypesOf(world);
-  const ofProduct = knownResourceTypes(world).flatMap((name) => all.find((type) => type.name === name) ?? []);
-  return [...ofProduct, ...all.filter(({ isBuiltIn }) => !isBuiltIn)];
+  const builtIn = listBuiltInResourceTypes(world).flatMap(
+    (name) => all.find((type) => type.name === name) ?? [],
+  );
+  return [...builtIn, ...all.filter(({ isBuiltIn }) => !isBuiltIn)];
 }
 
 /** Whether the type ships with Windows or Exchange and therefore has a translated name. */
 export function isBuiltInType(name: string): name is ResourceTypeName {
-  return Object.hasOwn(resourceTypeKeys, name);
+  return Object.hasOwn(resourceTypeLabelKeys, name);
 }

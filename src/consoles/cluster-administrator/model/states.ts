@@ -1,6 +1,6 @@
 import type { Group, NetworkId, NodeId, ResourceId, World } from '#domain';
 import { groupState, interfaceState, networkState, nodeState, resourceState, rows } from '#domain/selectors';
-import type { Badge } from './cluster-object.ts';
+import type { StatusBadge } from './cluster-object.ts';
 
 /** Maps each state to its translation key in `consoles-cluadmin`. */
 const stateKeys = {
@@ -23,9 +23,9 @@ const stateKeys = {
 
 /** A state name as Windows spells it. */
 export type StateName = keyof typeof stateKeys;
-export type StateKey = (typeof stateKeys)[StateName];
+export type StateLabelKey = (typeof stateKeys)[StateName];
 
-const badges: Partial<Readonly<Record<StateKey, Badge>>> = {
+const badges: Partial<Readonly<Record<StateLabelKey, StatusBadge>>> = {
   offline: 'offline',
   failed: 'error',
   onlinePending: 'pending',
@@ -42,29 +42,33 @@ const badges: Partial<Readonly<Record<StateKey, Badge>>> = {
 };
 
 /** A state's label key and icon badge (U-7). Healthy states have a null badge. */
-export interface ShownState {
-  readonly key: StateKey;
-  readonly badge: Badge | null;
+export interface DisplayState {
+  readonly key: StateLabelKey;
+  readonly badge: StatusBadge | null;
 }
 
-function shown(state: StateName): ShownState {
+function toDisplayState(state: StateName): DisplayState {
   const key = stateKeys[state];
   return { key, badge: badges[key] ?? null };
 }
 
 /** Node states are defined by facts N-1 to N-5. */
-export const shownNode = (world: World, id: NodeId): ShownState => shown(nodeState(world, id));
+export const nodeDisplayState = (world: World, id: NodeId): DisplayState =>
+  toDisplayState(nodeState(world, id));
 /** Group states are defined by facts G-1 to G-6. */
-export const shownGroup = (world: World, group: Group): ShownState => shown(groupState(world, group));
+export const groupDisplayState = (world: World, group: Group): DisplayState =>
+  toDisplayState(groupState(world, group));
 /** Resource states are defined by facts R-3 to R-9. */
-export const shownResource = (world: World, id: ResourceId): ShownState => shown(resourceState(world, id));
+export const resourceDisplayState = (world: World, id: ResourceId): DisplayState =>
+  toDisplayState(resourceState(world, id));
 /** Network states are defined by facts W-7 to W-11. */
-export const shownNetwork = (world: World, id: NetworkId): ShownState => shown(networkState(world, id));
+export const networkDisplayState = (world: World, id: NetworkId): DisplayState =>
+  toDisplayState(networkState(world, id));
 /** Network interface states are defined by facts W-12 to W-15. */
-export const shownInterface = (world: World, node: NodeId, network: NetworkId): ShownState =>
-  shown(interfaceState(world, node, network));
+export const interfaceDisplayState = (world: World, node: NodeId, network: NetworkId): DisplayState =>
+  toDisplayState(interfaceState(world, node, network));
 
 /** Counts the groups that are coming online, going offline or moving. */
-export function busyGroups(world: World): number {
-  return rows(world, 'group').filter((group) => shownGroup(world, group).badge === 'pending').length;
+export function countPendingGroups(world: World): number {
+  return rows(world, 'group').filter((group) => groupDisplayState(world, group).badge === 'pending').length;
 }

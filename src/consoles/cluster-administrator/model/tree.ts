@@ -1,21 +1,21 @@
 import type { ComputerNode, World } from '#domain';
 import { members, rows } from '#domain/selectors';
-import { type ClusterObject, type Label, objectKey } from './cluster-object.ts';
-import { type ShownState, shownGroup, shownNetwork, shownNode } from './states.ts';
+import { type ClusterObject, type ObjectLabel, objectKey } from './cluster-object.ts';
+import { type DisplayState, groupDisplayState, networkDisplayState, nodeDisplayState } from './states.ts';
 
 /** An item in the console tree. */
 export interface TreeRow {
   /** Unique within the tree. A group has different keys under Groups and under its owner node. */
   readonly key: string;
   readonly object: ClusterObject;
-  readonly label: Label;
+  readonly label: ObjectLabel;
   /** Null for items that have no state, such as folders. */
-  readonly state: ShownState | null;
+  readonly state: DisplayState | null;
   readonly children: readonly TreeRow[];
 }
 
 /** Builds the console tree (U-1 to U-6), or returns null if there is no cluster. */
-export function clusterTree(world: World): TreeRow | null {
+export function buildClusterTree(world: World): TreeRow | null {
   if (world.cluster === null) return null;
   return {
     key: 'cluster',
@@ -63,13 +63,13 @@ export function findRow(root: TreeRow, key: string): TreeRow | null {
 }
 
 /** Finds the child row for an object, so that opening it in the list can select it in the tree. */
-export function childShowing(row: TreeRow, object: ClusterObject): TreeRow | null {
+export function findChildRow(row: TreeRow, object: ClusterObject): TreeRow | null {
   const wanted = objectKey(object);
   return row.children.find((child) => objectKey(child.object) === wanted) ?? null;
 }
 
 /** Returns the keys of the rows that start expanded: the root, Groups and each node. */
-export function initiallyExpanded(root: TreeRow): readonly string[] {
+export function defaultExpandedKeys(root: TreeRow): readonly string[] {
   const nodes = root.children.filter((child) => child.object.kind === 'node');
   return [root.key, 'groups', ...nodes.map((node) => node.key)];
 }
@@ -85,7 +85,7 @@ function groupRows(world: World, owner: ComputerNode | null): readonly TreeRow[]
       key: owner === null ? group.id : `${owner.id}/${group.id}`,
       object: { kind: 'group', id: group.id },
       label: { text: group.name },
-      state: shownGroup(world, group),
+      state: groupDisplayState(world, group),
       children: [],
     }));
 }
@@ -95,7 +95,7 @@ function networkRows(world: World): readonly TreeRow[] {
     key: network.id,
     object: { kind: 'network', id: network.id },
     label: { text: network.name },
-    state: shownNetwork(world, network.id),
+    state: networkDisplayState(world, network.id),
     children: [],
   }));
 }
@@ -105,7 +105,7 @@ function nodeRow(world: World, node: ComputerNode): TreeRow {
     key: node.id,
     object: { kind: 'node', id: node.id },
     label: { text: node.name },
-    state: shownNode(world, node.id),
+    state: nodeDisplayState(world, node.id),
     children: [
       {
         key: `${node.id}/groups`,

@@ -1,21 +1,21 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { quorumOwner, resourceNamed } from '#domain/selectors';
+import { findResourceByName, quorumOwner } from '#domain/selectors';
 import { Button, ListBox, NumberField, Select } from '#ui';
-import { reasonText } from '../../shared/reason-text.ts';
-import type { Commands } from '../../shared/use-commands.tsx';
+import { getRejectionMessage } from '../../shared/reason-text.ts';
+import type { CommandRunner } from '../../shared/use-commands.tsx';
 import {
   type ClusterDraft,
   internalNetworks,
-  moveNetwork,
   quorumCandidates,
+  shiftNetworkPriority,
 } from '../model/cluster-draft.ts';
-import { Facts } from './facts.tsx';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
 
 export interface ClusterSheetPageProps {
   readonly world: World;
-  readonly commands: Commands;
+  readonly commands: CommandRunner;
   readonly draft: ClusterDraft;
   readonly change: (part: Partial<ClusterDraft>) => void;
 }
@@ -23,14 +23,14 @@ export interface ClusterSheetPageProps {
 /** The Quorum tab: the quorum resource, the log location and the size at which the log resets (Q-5, Q-8). */
 export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const chosen = resourceNamed(world, draft.quorum);
+  const chosen = findResourceByName(world, draft.quorum);
   const disk =
     chosen?.parameters.disk === undefined ? undefined : world.entities.disk[chosen.parameters.disk];
   const owner = quorumOwner(world);
   const problem =
     draft.quorum === ''
       ? ''
-      : reasonText(
+      : getRejectionMessage(
           commands.query({ type: 'setQuorum', resource: draft.quorum, maxLogSizeKb: draft.maxLogSizeKb }),
         );
   return (
@@ -42,7 +42,7 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
         onChange={(quorum) => change({ quorum })}
         error={problem === '' ? undefined : problem}
       />
-      <Facts
+      <ReadOnlyProperties
         lines={[
           [t('field.partition'), disk?.volume ? `${disk.volume.letter}:` : ''],
           [t('field.rootPath'), '\\MSCS\\'],
@@ -75,7 +75,8 @@ export function NetworkPriorityPage({ world, draft, change }: ClusterSheetPagePr
         isDisabled={isDisabled}
         reason={at < 0 ? t('properties.selectNetwork') : undefined}
         onPress={() =>
-          selected !== null && change({ networks: moveNetwork(draft.networks, listed, selected, step) })
+          selected !== null &&
+          change({ networks: shiftNetworkPriority(draft.networks, listed, selected, step) })
         }
       >
         {t(step < 0 ? 'ui:dual.moveUp' : 'ui:dual.moveDown')}

@@ -3,15 +3,15 @@ import { useTranslation } from 'react-i18next';
 import type { Cluster } from '#domain';
 import { Icon, PropertySheet, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { type ClusterDraft, clusterCommands, clusterDraft } from '../model/cluster-draft.ts';
+import { type ClusterDraft, clusterDraftToCommands, createClusterDraft } from '../model/cluster-draft.ts';
 import { NetworkPriorityPage, QuorumPage } from './cluster-pages.tsx';
-import { Facts } from './facts.tsx';
-import { useSheet } from './use-sheet.ts';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { usePropertySheet } from './use-property-sheet.ts';
 
 /** The cluster's property sheet, with General, Quorum, Network Priority and Security tabs (U-30). */
 export function ClusterSheet(props: ClusterDialogProps): ReactNode {
   const { cluster } = props.world;
-  const draft = clusterDraft(props.world);
+  const draft = createClusterDraft(props.world);
   return cluster === null || draft === null ? null : (
     <OpenSheet {...props} cluster={cluster} initial={draft} />
   );
@@ -25,9 +25,9 @@ function OpenSheet({
   initial,
 }: ClusterDialogProps & { cluster: Cluster; initial: ClusterDraft }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = useSheet(
+  const { draft, change, frame } = usePropertySheet(
     () => initial,
-    (current) => clusterCommands(world, current),
+    (current) => clusterDraftToCommands(world, current),
     commands,
     onClose,
   );
@@ -49,7 +49,7 @@ function OpenSheet({
                 onChange={(name) => change({ name })}
                 description={t('properties.renameHint')}
               />
-              <Facts lines={[[t('field.domain'), cluster.domain]]} />
+              <ReadOnlyProperties lines={[[t('field.domain'), cluster.domain]]} />
             </>
           ),
         },
@@ -60,7 +60,7 @@ function OpenSheet({
           label: t('tab.security'),
           content: (
             <>
-              <Facts lines={[[t('field.serviceAccount'), cluster.serviceAccount]]} />
+              <ReadOnlyProperties lines={[[t('field.serviceAccount'), cluster.serviceAccount]]} />
               <p>{t('properties.securityHint')}</p>
             </>
           ),

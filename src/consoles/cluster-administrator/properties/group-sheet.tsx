@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Failback, Group, World } from '#domain';
+import type { FailbackPolicy, Group, World } from '#domain';
 import { CheckBox, Icon, NumberField, PropertySheet, RadioGroup, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { type GroupDraft, groupCommands, groupDraft } from '../model/group-draft.ts';
-import { shownGroup } from '../model/states.ts';
-import { Facts } from './facts.tsx';
+import { createGroupDraft, type GroupDraft, groupDraftToCommands } from '../model/group-draft.ts';
+import { groupDisplayState } from '../model/states.ts';
 import { OwnersField } from './owners-field.tsx';
-import { useSheet } from './use-sheet.ts';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A group's property sheet, with General, Failover and Failback tabs (U-31). */
 export function GroupSheet({
@@ -17,9 +17,9 @@ export function GroupSheet({
   onClose,
 }: ClusterDialogProps & { group: Group }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = useSheet(
-    () => groupDraft(world, group),
-    (current) => groupCommands(world, group, current),
+  const { draft, change, frame } = usePropertySheet(
+    () => createGroupDraft(world, group),
+    (current) => groupDraftToCommands(world, group, current),
     commands,
     onClose,
   );
@@ -61,9 +61,9 @@ function GeneralPage({ world, group, draft, change }: PageProps): ReactNode {
         owners={draft.preferredOwners}
         onChange={(preferredOwners) => change({ preferredOwners })}
       />
-      <Facts
+      <ReadOnlyProperties
         lines={[
-          [t('field.state'), t(`state.${shownGroup(world, group).key}`)],
+          [t('field.state'), t(`state.${groupDisplayState(world, group).key}`)],
           [t('field.node'), world.entities.node[group.owner]?.name ?? ''],
         ]}
       />
@@ -110,7 +110,7 @@ export function FailbackPage({ draft, change }: PolicyPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { failback } = draft;
   const hours = failback.kind === 'window' ? failback : { from: 22, to: 4 };
-  const set = (next: Failback) => change({ failback: next });
+  const set = (next: FailbackPolicy) => change({ failback: next });
   return (
     <>
       <RadioGroup

@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { ClusterNetwork, NetworkRole } from '#domain';
 import { CheckBox, Icon, PropertySheet, RadioGroup, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { networkCommands, networkDraft } from '../model/network-draft.ts';
-import { shownNetwork } from '../model/states.ts';
-import { Facts } from './facts.tsx';
-import { useSheet } from './use-sheet.ts';
+import { createNetworkDraft, networkDraftToCommands } from '../model/network-draft.ts';
+import { networkDisplayState } from '../model/states.ts';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { usePropertySheet } from './use-property-sheet.ts';
 
-const usedRoles: readonly NetworkRole[] = ['client', 'internal', 'all'];
+const enabledRoles: readonly NetworkRole[] = ['client', 'internal', 'all'];
 
 /** A network's property sheet, which sets its role in the cluster (U-34, W-1 to W-4). */
 export function NetworkSheet({
@@ -18,9 +18,9 @@ export function NetworkSheet({
   onClose,
 }: ClusterDialogProps & { network: ClusterNetwork }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = useSheet(
-    () => networkDraft(network),
-    (current) => networkCommands(network, current),
+  const { draft, change, frame } = usePropertySheet(
+    () => createNetworkDraft(network),
+    (current) => networkDraftToCommands(network, current),
     commands,
     onClose,
   );
@@ -41,13 +41,13 @@ export function NetworkSheet({
           label={t('properties.networkRole')}
           isDisabled={!isUsed}
           value={isUsed ? draft.role : null}
-          onChange={(id) => change({ role: usedRoles.find((role) => role === id) ?? draft.role })}
-          options={usedRoles.map((id) => ({ id, label: t(`role.${id}`) }))}
+          onChange={(id) => change({ role: enabledRoles.find((role) => role === id) ?? draft.role })}
+          options={enabledRoles.map((id) => ({ id, label: t(`role.${id}`) }))}
         />
       </div>
-      <Facts
+      <ReadOnlyProperties
         lines={[
-          [t('field.state'), t(`state.${shownNetwork(world, network.id).key}`)],
+          [t('field.state'), t(`state.${networkDisplayState(world, network.id).key}`)],
           [t('field.subnet'), network.subnet],
           [t('field.mask'), network.mask],
         ]}

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { resourceTypeNamed } from '#domain/selectors';
+import { findResourceTypeByName } from '#domain/selectors';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import type { ClusterObject } from '../model/cluster-object.ts';
 import { ClusterSheet } from './cluster-sheet.tsx';
@@ -37,7 +37,7 @@ export function PropertiesDialog({
     case 'interface':
       return <InterfaceSheet {...props} nodeId={object.node} networkId={object.network} />;
     case 'resourceType': {
-      const type = resourceTypeNamed(props.world, object.name);
+      const type = findResourceTypeByName(props.world, object.name);
       return type === undefined ? null : <ResourceTypeSheet {...props} resourceType={type} />;
     }
     default:

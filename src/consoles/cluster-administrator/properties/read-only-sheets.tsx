@@ -4,8 +4,8 @@ import type { ComputerNode, NetworkId, NodeId } from '#domain';
 import { Icon, type IconName, PropertySheet } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { clusterInterfaces } from '../model/interfaces.ts';
-import { shownInterface, shownNode } from '../model/states.ts';
-import { Facts } from './facts.tsx';
+import { interfaceDisplayState, nodeDisplayState } from '../model/states.ts';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
 
 /** A node's property sheet, which shows its state and Windows version (U-33). */
 export function NodeSheet({
@@ -15,13 +15,13 @@ export function NodeSheet({
 }: ClusterDialogProps & { computer: ComputerNode }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
-    <FactSheet
+    <ReadOnlySheet
       name={computer.name}
       icon="node"
       onClose={onClose}
       lines={[
         [t('field.name'), computer.name],
-        [t('field.state'), t(`state.${shownNode(world, computer.id).key}`)],
+        [t('field.state'), t(`state.${nodeDisplayState(world, computer.id).key}`)],
         [t('field.nodeNumber'), String(computer.nodeNumber ?? '')],
         [t('field.version'), t(`properties.edition.${computer.edition}`)],
       ]}
@@ -42,7 +42,7 @@ export function InterfaceSheet({
   );
   if (found === undefined) return null;
   return (
-    <FactSheet
+    <ReadOnlySheet
       name={`${found.network.name} - ${found.node.name}`}
       icon="interface"
       onClose={onClose}
@@ -51,13 +51,13 @@ export function InterfaceSheet({
         [t('field.network'), found.network.name],
         [t('field.adapter'), found.nic.name],
         [t('field.address'), found.nic.address],
-        [t('field.state'), t(`state.${shownInterface(world, nodeId, networkId).key}`)],
+        [t('field.state'), t(`state.${interfaceDisplayState(world, nodeId, networkId).key}`)],
       ]}
     />
   );
 }
 
-function FactSheet({
+function ReadOnlySheet({
   name,
   icon,
   lines,
@@ -75,7 +75,7 @@ function FactSheet({
       icon={<Icon name={icon} />}
       onOk={onClose}
       onCancel={onClose}
-      tabs={[{ id: 'general', label: t('tab.general'), content: <Facts lines={lines} /> }]}
+      tabs={[{ id: 'general', label: t('tab.general'), content: <ReadOnlyProperties lines={lines} /> }]}
     />
   );
 }

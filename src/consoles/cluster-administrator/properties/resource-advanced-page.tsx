@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { pollsOfType } from '#domain/selectors';
+import { getTypePollIntervals } from '#domain/selectors';
 import { CheckBox, GroupBox, NumberField, RadioGroup } from '#ui';
 import type { ResourceSheetPageProps } from './resource-pages.tsx';
 
@@ -9,7 +9,7 @@ import type { ResourceSheetPageProps } from './resource-pages.tsx';
  */
 export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const ofType = pollsOfType(world, resource.resourceType);
+  const typeIntervals = getTypePollIntervals(world, resource.resourceType);
   const restarts = draft.restartAction !== 'doNotRestart';
   return (
     <>
@@ -50,16 +50,16 @@ export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPa
           />
         </div>
       </div>
-      <PollBox
+      <PollIntervalField
         label={t('properties.looksAlive')}
         value={draft.looksAliveMs}
-        typeValue={ofType.looksAliveMs}
+        typeValue={typeIntervals.looksAliveMs}
         onChange={(looksAliveMs) => change({ looksAliveMs })}
       />
-      <PollBox
+      <PollIntervalField
         label={t('properties.isAlive')}
         value={draft.isAliveMs}
-        typeValue={ofType.isAliveMs}
+        typeValue={typeIntervals.isAliveMs}
         onChange={(isAliveMs) => change({ isAliveMs })}
       />
       <NumberField
@@ -74,7 +74,7 @@ export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPa
   );
 }
 
-function PollBox({
+function PollIntervalField({
   label,
   value,
   typeValue,

@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { Resource, ResourceParameterFields, World } from '#domain';
 import { CheckBox, DualListBox, IpAddressField, Select, TextField } from '#ui';
 import { availableDependencies, clientNetworks } from '../model/new-resource.ts';
-import { programPage } from '../model/program-parameters.ts';
+import { findParameterPage } from '../model/parameter-pages.ts';
 import type { ResourceDraft } from '../model/resource-draft.ts';
-import { resourceTypeKeys } from '../model/resource-types.ts';
-import { shownResource } from '../model/states.ts';
-import { Facts } from './facts.tsx';
+import { resourceTypeLabelKeys } from '../model/resource-types.ts';
+import { resourceDisplayState } from '../model/states.ts';
 import { OwnersField } from './owners-field.tsx';
-import { ProgramFields } from './program-fields.tsx';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ResourceParameterForm } from './resource-parameter-form.tsx';
 
 export interface ResourceSheetPageProps {
   readonly world: World;
@@ -40,11 +40,11 @@ export function GeneralPage({ world, resource, draft, change }: ResourceSheetPag
       <CheckBox isChecked={draft.separateMonitor} onChange={(separateMonitor) => change({ separateMonitor })}>
         {t('field.separateMonitor')}
       </CheckBox>
-      <Facts
+      <ReadOnlyProperties
         lines={[
-          [t('field.resourceType'), t(`resourceType.${resourceTypeKeys[resource.resourceType]}`)],
+          [t('field.resourceType'), t(`resourceType.${resourceTypeLabelKeys[resource.resourceType]}`)],
           [t('field.group'), group?.name ?? ''],
-          [t('field.state'), t(`state.${shownResource(world, resource.id).key}`)],
+          [t('field.state'), t(`state.${resourceDisplayState(world, resource.id).key}`)],
           [t('field.node'), owner?.name ?? ''],
         ]}
       />
@@ -69,7 +69,7 @@ export function DependenciesPage({ world, resource, draft, change }: ResourceShe
 }
 
 /** The private properties that appear on the Parameters tab. The rest require the command line. */
-export const shownParameters = [
+export const visibleParameterKeys = [
   'address',
   'mask',
   'network',
@@ -88,8 +88,9 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
   const { t } = useTranslation('consoles-cluadmin');
   const { parameters } = draft;
   const set = (part: ResourceParameterFields) => change({ parameters: { ...parameters, ...part } });
-  const program = programPage(resource.resourceType);
-  if (program !== undefined) return <ProgramFields page={program} parameters={parameters} onChange={set} />;
+  const program = findParameterPage(resource.resourceType);
+  if (program !== undefined)
+    return <ResourceParameterForm page={program} parameters={parameters} onChange={set} />;
   const flag = (key: 'enableNetbios' | 'requireDns' | 'requireKerberos') =>
     parameters[key] === undefined ? null : (
       <CheckBox
@@ -141,7 +142,7 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
       {flag('enableNetbios')}
       {flag('requireDns')}
       {flag('requireKerberos')}
-      {facts.length === 0 ? null : <Facts lines={facts} />}
+      {facts.length === 0 ? null : <ReadOnlyProperties lines={facts} />}
     </>
   );
 }

@@ -3,12 +3,16 @@ import { useTranslation } from 'react-i18next';
 import type { Resource } from '#domain';
 import { Icon, PropertySheet } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { programPage } from '../model/program-parameters.ts';
-import { replicatedTypes, resourceCommands, resourceDraft } from '../model/resource-draft.ts';
+import { findParameterPage } from '../model/parameter-pages.ts';
+import {
+  createResourceDraft,
+  registryReplicationTypes,
+  resourceDraftToCommands,
+} from '../model/resource-draft.ts';
+import { RegistryReplicationPage } from './registry-replication-page.tsx';
 import { AdvancedPage } from './resource-advanced-page.tsx';
-import { DependenciesPage, GeneralPage, ParametersPage, shownParameters } from './resource-pages.tsx';
-import { RootKeys } from './root-keys.tsx';
-import { useSheet } from './use-sheet.ts';
+import { DependenciesPage, GeneralPage, ParametersPage, visibleParameterKeys } from './resource-pages.tsx';
+import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A resource's property sheet (U-32). Some types also have a Registry Replication tab. */
 export function ResourceSheet({
@@ -18,16 +22,16 @@ export function ResourceSheet({
   onClose,
 }: ClusterDialogProps & { resource: Resource }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = useSheet(
-    () => resourceDraft(world, resource),
-    (current) => resourceCommands(world, resource, current),
+  const { draft, change, frame } = usePropertySheet(
+    () => createResourceDraft(world, resource),
+    (current) => resourceDraftToCommands(world, resource, current),
     commands,
     onClose,
   );
   const page = { world, resource, draft, change };
   const hasParameters =
-    programPage(resource.resourceType) !== undefined ||
-    shownParameters.some((key) => resource.parameters[key] !== undefined);
+    findParameterPage(resource.resourceType) !== undefined ||
+    visibleParameterKeys.some((key) => resource.parameters[key] !== undefined);
   return (
     <PropertySheet
       title={t('properties.title', { name: resource.name })}
@@ -40,13 +44,16 @@ export function ResourceSheet({
         ...(hasParameters
           ? [{ id: 'parameters', label: t('tab.parameters'), content: <ParametersPage {...page} /> }]
           : []),
-        ...(replicatedTypes.includes(resource.resourceType)
+        ...(registryReplicationTypes.includes(resource.resourceType)
           ? [
               {
                 id: 'registryReplication',
                 label: t('tab.registryReplication'),
                 content: (
-                  <RootKeys keys={draft.checkpoints} onChange={(checkpoints) => change({ checkpoints })} />
+                  <RegistryReplicationPage
+                    keys={draft.checkpoints}
+                    onChange={(checkpoints) => change({ checkpoints })}
+                  />
                 ),
               },
             ]

@@ -1,30 +1,30 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { KnownResourceType } from '#domain/selectors';
+import type { RegisteredResourceType } from '#domain/selectors';
 import { Icon, NumberField, PropertySheet, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { resourceTypeCommands, resourceTypeDraft } from '../model/resource-type-draft.ts';
+import { createResourceTypeDraft, resourceTypeDraftToCommands } from '../model/resource-type-draft.ts';
 import { resourceTypeLabel } from '../views/texts.ts';
-import { Facts } from './facts.tsx';
-import { useSheet } from './use-sheet.ts';
+import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A resource type's property sheet, which sets the default poll intervals for its resources. */
 export function ResourceTypeSheet({
   commands,
   resourceType,
   onClose,
-}: ClusterDialogProps & { resourceType: KnownResourceType }): ReactNode {
+}: ClusterDialogProps & { resourceType: RegisteredResourceType }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { name, dll, nodes } = resourceType;
-  const { draft, change, frame } = useSheet(
-    () => resourceTypeDraft(resourceType),
-    (current) => resourceTypeCommands(resourceType, current),
+  const { draft, change, frame } = usePropertySheet(
+    () => createResourceTypeDraft(resourceType),
+    (current) => resourceTypeDraftToCommands(resourceType, current),
     commands,
     onClose,
   );
   const general = (
     <>
-      <Facts
+      <ReadOnlyProperties
         lines={[
           [t('field.displayName'), resourceTypeLabel(t, name)],
           [t('field.resourceType'), name],

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { Button, Dialog, Icon, ListBox } from '#ui';
 import { clustersInDomain } from '../model/connection.ts';
 
-export interface BrowseClustersProps {
+export interface BrowseClustersDialogProps {
   readonly world: World;
   /** The name of the server that the console runs on. */
   readonly node: string;
@@ -14,9 +14,9 @@ export interface BrowseClustersProps {
 }
 
 /** The Browse dialog of Open Connection, which lists the reachable clusters in the domain. */
-export function BrowseClusters({ world, node, onOk, onClose }: BrowseClustersProps): ReactNode {
+export function BrowseClustersDialog({ world, node, onOk, onClose }: BrowseClustersDialogProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const from = nodeNamed(world, node);
+  const from = findNodeByName(world, node);
   const clusters = from === undefined ? [] : clustersInDomain(world, from);
   const [chosen, setChosen] = useState(clusters[0]);
   return (

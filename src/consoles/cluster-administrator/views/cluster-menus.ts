@@ -1,34 +1,34 @@
 import type { MenuItem, ToolBarItem } from '#ui';
-import { reasonText } from '../../shared/reason-text.ts';
+import { getRejectionMessage } from '../../shared/reason-text.ts';
 import type { DialogRequest } from '../dialog-request.ts';
-import type { MenuAction, ModelItem } from '../model/menu.ts';
-import { menuEntries } from './menu-entries.tsx';
-import type { CluText } from './texts.ts';
+import type { MenuAction, MenuItemModel } from '../model/menu.ts';
+import { toMenuEntries } from './menu-entries.tsx';
+import type { ClusterAdminTranslator } from './texts.ts';
 
 /** The toggles on the View menu. */
-export interface ViewSwitches {
+export interface ViewOptions {
   readonly toolBar: boolean;
   readonly statusBar: boolean;
 }
 
 /** The state and callbacks that the menu bar and toolbar need. */
-export interface MenuFrame {
-  readonly t: CluText;
+export interface MenuContext {
+  readonly t: ClusterAdminTranslator;
   /** Items for the selected object. */
-  readonly items: readonly ModelItem[];
+  readonly items: readonly MenuItemModel[];
   readonly run: (action: MenuAction) => void;
   readonly isConnected: boolean;
   readonly setDialog: (dialog: DialogRequest | null) => void;
-  readonly shown: ViewSwitches;
-  readonly setShown: (shown: ViewSwitches) => void;
+  readonly shown: ViewOptions;
+  readonly setShown: (shown: ViewOptions) => void;
   readonly disconnect: () => void;
   readonly refresh: () => void;
 }
 
 /** Builds the File and View menus. */
-export function clusterMenus(frame: MenuFrame): readonly MenuItem[] {
-  const { t, items, run, isConnected, setDialog, shown, setShown } = frame;
-  const objectItems = menuEntries(items, t, run);
+export function buildClusterMenuBar(context: MenuContext): readonly MenuItem[] {
+  const { t, items, run, isConnected, setDialog, shown, setShown } = context;
+  const objectItems = toMenuEntries(items, t, run);
   return [
     {
       id: 'file',
@@ -46,7 +46,7 @@ export function clusterMenus(frame: MenuFrame): readonly MenuItem[] {
           id: 'closeConnection',
           label: t('menu.closeConnection'),
           ...(isConnected ? {} : { isDisabled: true, reason: t('status.notConnected') }),
-          onAction: frame.disconnect,
+          onAction: context.disconnect,
         },
       ],
     },
@@ -68,18 +68,18 @@ export function clusterMenus(frame: MenuFrame): readonly MenuItem[] {
           onAction: () => setShown({ ...shown, statusBar: !shown.statusBar }),
         },
         { id: 'viewLine', kind: 'separator' },
-        { id: 'refresh', label: t('menu.refresh'), shortcut: 'F5', onAction: frame.refresh },
+        { id: 'refresh', label: t('menu.refresh'), shortcut: 'F5', onAction: context.refresh },
       ],
     },
   ];
 }
 
-export function clusterTools(frame: MenuFrame): readonly ToolBarItem[] {
-  const { t, items, run, setDialog } = frame;
+export function buildClusterToolbar(context: MenuContext): readonly ToolBarItem[] {
+  const { t, items, run, setDialog } = context;
   const tool = (id: string, icon: 'up' | 'offline' | 'properties') => {
     const item = items.find((each) => each.kind === 'action' && each.id === id);
     const isAction = item?.kind === 'action';
-    const reason = isAction ? reasonText(item.verdict) : t('menu.notForSelection');
+    const reason = isAction ? getRejectionMessage(item.verdict) : t('menu.notForSelection');
     return {
       id,
       label: t(`menu.${id as 'bringOnline' | 'takeOffline' | 'properties'}`),

@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { type ListColumn, ListView, type MenuEntry, SplitPane, type TreeNode, TreeView } from '#ui';
 import type { ClusterObject } from '../model/cluster-object.ts';
-import { type ClusterList, type ColumnId, clusterList, type ListRow } from '../model/list.ts';
-import { clusterTree, findRow, initiallyExpanded, type TreeRow } from '../model/tree.ts';
-import { type CluText, cellText, iconOf, labelText } from './texts.ts';
+import { buildDetailsList, type ColumnId, type DetailsList, type ListRow } from '../model/list.ts';
+import { buildClusterTree, defaultExpandedKeys, findRow, type TreeRow } from '../model/tree.ts';
+import { type ClusterAdminTranslator, formatListCell, formatObjectLabel, getObjectIcon } from './texts.ts';
 
 /** The selection in the tree and list panes. */
 export interface ClusterSelection {
@@ -45,10 +45,10 @@ export function ClusterPanes({
   onOpen,
 }: ClusterPanesProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const root = clusterTree(world);
+  const root = buildClusterTree(world);
   if (root === null) return <div className="c-sunken cluadmin-empty" />;
   const row = findRow(root, selection.treeKey) ?? root;
-  const list = clusterList(world, row.object);
+  const list = buildDetailsList(world, row.object);
   const objectIn = (key: string | null) => list.rows.find((each) => each.key === key)?.object ?? row.object;
   return (
     <SplitPane
@@ -60,7 +60,7 @@ export function ClusterPanes({
           label={t('pane.tree')}
           nodes={[treeNode(t, root)]}
           selectedId={row.key}
-          expandedIds={selection.expanded ?? initiallyExpanded(root)}
+          expandedIds={selection.expanded ?? defaultExpandedKeys(root)}
           onExpandedChange={(expanded) => onSelection({ ...selection, expanded })}
           onSelect={(key) => {
             if (key !== selection.treeKey || selection.listKey !== null) {
@@ -73,7 +73,7 @@ export function ClusterPanes({
       second={
         <ObjectList
           key={row.key}
-          label={labelText(t, row.label)}
+          label={formatObjectLabel(t, row.label)}
           list={list}
           selectedKey={selection.listKey}
           onSelect={(listKey) => onSelection({ ...selection, listKey, pane: 'list' })}
@@ -86,14 +86,14 @@ export function ClusterPanes({
 }
 
 /** Counts the list rows for the selected tree item. */
-export function objectCount(world: World, selection: ClusterSelection): number {
-  const root = clusterTree(world);
+export function countListedObjects(world: World, selection: ClusterSelection): number {
+  const root = buildClusterTree(world);
   if (root === null) return 0;
-  return clusterList(world, (findRow(root, selection.treeKey) ?? root).object).rows.length;
+  return buildDetailsList(world, (findRow(root, selection.treeKey) ?? root).object).rows.length;
 }
 
 /** Returns the pane that contains an element, or null. */
-export function paneOf(target: EventTarget): ClusterPane | null {
+export function findContainingPane(target: EventTarget): ClusterPane | null {
   if (!(target instanceof Element)) return null;
   if (target.closest('.c-tree-box') !== null) return 'tree';
   return target.closest('.c-list-box') === null ? null : 'list';
@@ -105,17 +105,17 @@ export function selectedObject(
   selection: ClusterSelection,
   pane: ClusterPane,
 ): ClusterObject | null {
-  const root = clusterTree(world);
+  const root = buildClusterTree(world);
   if (root === null) return null;
   const row = findRow(root, selection.treeKey) ?? root;
   if (pane === 'tree') return row.object;
-  const inList = clusterList(world, row.object).rows.find((each) => each.key === selection.listKey);
+  const inList = buildDetailsList(world, row.object).rows.find((each) => each.key === selection.listKey);
   return inList?.object ?? row.object;
 }
 
 interface ObjectListProps {
   readonly label: string;
-  readonly list: ClusterList;
+  readonly list: DetailsList;
   readonly selectedKey: string | null;
   readonly onSelect: (key: string | null) => void;
   readonly menuOf?: (key: string | null) => readonly MenuEntry[];
@@ -139,7 +139,7 @@ function ObjectList({ label, list, selectedKey, onSelect, menuOf, onOpen }: Obje
       columns={columns}
       rows={rows}
       fitsColumns
-      icon={(row) => ({ name: iconOf(row.object), state: row.badge ?? undefined })}
+      icon={(row) => ({ name: getObjectIcon(row.object), state: row.badge ?? undefined })}
       selectedId={selectedKey}
       onSelect={onSelect}
       {...(menuOf ? { contextMenu: menuOf } : {})}
@@ -166,22 +166,22 @@ const widths: Partial<Readonly<Record<ColumnId, number>>> = {
   description: 160,
 };
 
-function column(t: CluText, id: ColumnId, isLast: boolean): ListColumn<IdentifiedRow> {
+function column(t: ClusterAdminTranslator, id: ColumnId, isLast: boolean): ListColumn<IdentifiedRow> {
   const width = widths[id];
   return {
     id,
     label: t(`column.${id}`),
-    text: (row) => cellText(t, row.cells[id]),
+    text: (row) => formatListCell(t, row.cells[id]),
     ...(isLast || width === undefined ? {} : { width }),
   };
 }
 
-function treeNode(t: CluText, row: TreeRow): TreeNode {
+function treeNode(t: ClusterAdminTranslator, row: TreeRow): TreeNode {
   const { state } = row;
   return {
     id: row.key,
-    label: labelText(t, row.label),
-    icon: iconOf(row.object),
+    label: formatObjectLabel(t, row.label),
+    icon: getObjectIcon(row.object),
     ...(state === null || state.badge === null
       ? {}
       : { state: state.badge, stateText: t(`state.${state.key}`) }),

@@ -1,12 +1,12 @@
 import type { MenuEntry } from '#ui';
-import { reasonText } from '../../shared/reason-text.ts';
-import type { MenuAction, ModelItem } from '../model/menu.ts';
-import type { CluText } from './texts.ts';
+import { getRejectionMessage } from '../../shared/reason-text.ts';
+import type { MenuAction, MenuItemModel } from '../model/menu.ts';
+import type { ClusterAdminTranslator } from './texts.ts';
 
 /** Translates menu item models into UI menu entries. Rejected commands are disabled and show the reason. */
-export function menuEntries(
-  items: readonly ModelItem[],
-  t: CluText,
+export function toMenuEntries(
+  items: readonly MenuItemModel[],
+  t: ClusterAdminTranslator,
   run: (action: MenuAction) => void,
 ): readonly MenuEntry[] {
   return items.map((item, index): MenuEntry => {
@@ -14,14 +14,14 @@ export function menuEntries(
     const label = 'key' in item.label ? t(`menu.${item.label.key}`) : item.label.text;
     if (item.kind === 'submenu') {
       if (item.items.length === 0) return { id: item.id, label, isDisabled: true, reason: t('menu.nothing') };
-      return { id: item.id, label, children: menuEntries(item.items, t, run) };
+      return { id: item.id, label, children: toMenuEntries(item.items, t, run) };
     }
     const { verdict } = item;
     return {
       id: item.id,
       label,
       ...(item.isDefault === true ? { isDefault: true } : {}),
-      ...(verdict.ok ? {} : { isDisabled: true, reason: reasonText(verdict) }),
+      ...(verdict.ok ? {} : { isDisabled: true, reason: getRejectionMessage(verdict) }),
       onAction: () => run(item.action),
     };
   });

@@ -1,11 +1,16 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { nodeNamed } from '#domain/selectors';
+import { findNodeByName } from '#domain/selectors';
 import { Button, ComboBox, Dialog, MessageBox, Select } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { type Connection, type ConnectionProblem, connect, knownTargets } from '../model/connection.ts';
-import { BrowseClusters } from './browse-clusters.tsx';
+import {
+  type Connection,
+  type ConnectionProblem,
+  connectToCluster,
+  listConnectionTargets,
+} from '../model/connection.ts';
+import { BrowseClustersDialog } from './browse-clusters.tsx';
 
 type Action = 'open' | 'create' | 'add';
 
@@ -29,8 +34,8 @@ export function OpenConnectionDialog({
   const title = t('openConnection.title');
   const onOk = () => {
     if (action === 'create') return onWizard('newCluster');
-    const from = nodeNamed(world, node);
-    const attempt = from === undefined ? null : connect(world, from, name);
+    const from = findNodeByName(world, node);
+    const attempt = from === undefined ? null : connectToCluster(world, from, name);
     if (attempt === null || !attempt.ok) return setProblem(attempt?.problem ?? 'unreachable');
     if (action === 'add') onWizard('addNodes');
     else onConnected(attempt.connection);
@@ -91,7 +96,7 @@ function ClusterName(props: {
         value={name}
         onChange={onChange}
         isDisabled={isDisabled}
-        options={knownTargets(world).map((id) => ({ id, label: id }))}
+        options={listConnectionTargets(world).map((id) => ({ id, label: id }))}
         description={t('openConnection.hint')}
       />
       <div className="k-end">
@@ -100,7 +105,7 @@ function ClusterName(props: {
         </Button>
       </div>
       {isBrowsing ? (
-        <BrowseClusters
+        <BrowseClustersDialog
           world={world}
           node={node}
           onOk={(cluster) => {

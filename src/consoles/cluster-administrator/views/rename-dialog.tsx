@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, Dialog, TextField } from '#ui';
-import { reasonText } from '../../shared/reason-text.ts';
+import { getRejectionMessage } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import type { ClusterObject } from '../model/cluster-object.ts';
 import { renamableName, renameCommand } from '../model/rename.ts';
@@ -19,10 +19,10 @@ export function RenameDialog({
   const command = renameCommand(world, object, name.trim());
   const isSame = name.trim() === before;
   const verdict = command === null || isSame ? null : commands.query(command);
-  const refusal = verdict === null ? '' : reasonText(verdict);
+  const rejection = verdict === null ? '' : getRejectionMessage(verdict);
   const onOk = () => {
     if (command === null || isSame) onClose();
-    else if (refusal === '' && commands.submitAndTell(command).ok) onClose();
+    else if (rejection === '' && commands.submitAndWarn(command).ok) onClose();
   };
   return (
     <Dialog
@@ -32,7 +32,7 @@ export function RenameDialog({
       onSubmit={onOk}
       buttons={
         <>
-          <Button type="submit" isDefault isDisabled={refusal !== ''} reason={refusal}>
+          <Button type="submit" isDefault isDisabled={rejection !== ''} reason={rejection}>
             {t('button.ok')}
           </Button>
           <Button onPress={onClose}>{t('button.cancel')}</Button>
@@ -44,7 +44,7 @@ export function RenameDialog({
         value={name}
         onChange={setName}
         description={object.kind === 'cluster' ? t('properties.renameHint') : undefined}
-        error={refusal === '' ? undefined : refusal}
+        error={rejection === '' ? undefined : rejection}
         shouldFocus
       />
     </Dialog>

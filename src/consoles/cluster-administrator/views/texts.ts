@@ -1,28 +1,28 @@
 import type { TFunction } from 'i18next';
 import type { IconName } from '#ui';
-import type { ClusterObject, Label } from '../model/cluster-object.ts';
+import type { ClusterObject, ObjectLabel } from '../model/cluster-object.ts';
 import type { Cell } from '../model/list.ts';
-import { isBuiltInType, resourceTypeKeys } from '../model/resource-types.ts';
+import { isBuiltInType, resourceTypeLabelKeys } from '../model/resource-types.ts';
 
 /** The translation function for Cluster Administrator's namespace. */
-export type CluText = TFunction<'consoles-cluadmin'>;
+export type ClusterAdminTranslator = TFunction<'consoles-cluadmin'>;
 
 /** Formats a label. Folder names are translated, and object names are returned unchanged. */
-export function labelText(t: CluText, label: Label): string {
+export function formatObjectLabel(t: ClusterAdminTranslator, label: ObjectLabel): string {
   return 'text' in label ? label.text : t(label.key);
 }
 
-export function cellText(t: CluText, cell: Cell | undefined): string {
+export function formatListCell(t: ClusterAdminTranslator, cell: Cell | undefined): string {
   if (cell === undefined) return '';
   if ('state' in cell) return t(`state.${cell.state}`);
   if ('type' in cell) return resourceTypeLabel(t, cell.type);
   if ('role' in cell) return t(`role.${cell.role}`);
-  return labelText(t, cell);
+  return formatObjectLabel(t, cell);
 }
 
 /** Returns a resource type's display name. Custom types are not translated. */
-export function resourceTypeLabel(t: CluText, name: string): string {
-  return isBuiltInType(name) ? t(`resourceType.${resourceTypeKeys[name]}`) : name;
+export function resourceTypeLabel(t: ClusterAdminTranslator, name: string): string {
+  return isBuiltInType(name) ? t(`resourceType.${resourceTypeLabelKeys[name]}`) : name;
 }
 
 const icons: Readonly<Record<ClusterObject['kind'], IconName>> = {
@@ -44,6 +44,6 @@ const icons: Readonly<Record<ClusterObject['kind'], IconName>> = {
   nodeInterfaces: 'folder',
 };
 
-export function iconOf(object: ClusterObject): IconName {
+export function getObjectIcon(object: ClusterObject): IconName {
   return icons[object.kind];
 }

@@ -1,5 +1,5 @@
 import { type PointerEvent, useEffect, useRef, useState } from 'react';
-import { keyOf } from '#ui';
+import { findRowKey } from '#ui';
 
 /** The dragged row, the current drop target and the pointer position. */
 interface Drag {
@@ -15,7 +15,7 @@ export interface GroupDrag {
   readonly drag: Drag | null;
 }
 
-const SLOP_PX = 6;
+const DRAG_THRESHOLD_PX = 6;
 
 /**
  * Lets the user drag a tree or list row onto another row. The menus provide the keyboard equivalent. All
@@ -35,12 +35,12 @@ export function useGroupDrag(options: {
     const fromKey = keyAt(event.target);
     if (event.button !== 0 || event.pointerType === 'touch') return;
     if (fromKey === null || !latest.current.canDrag(fromKey)) return;
-    follow(event.clientX, event.clientY, fromKey, latest, setDrag);
+    trackDrag(event.clientX, event.clientY, fromKey, latest, setDrag);
   };
   return { onPointerDown, drag };
 }
 
-function follow(
+function trackDrag(
   startX: number,
   startY: number,
   fromKey: string,
@@ -54,7 +54,7 @@ function follow(
   };
   const onMove = (event: globalThis.PointerEvent) => {
     const distance = Math.abs(event.clientX - startX) + Math.abs(event.clientY - startY);
-    isDragging ||= distance > SLOP_PX;
+    isDragging ||= distance > DRAG_THRESHOLD_PX;
     if (isDragging) setDrag({ fromKey, overKey: targetAt(event), x: event.clientX, y: event.clientY });
   };
   const end = () => {
@@ -83,5 +83,5 @@ function follow(
 }
 
 function keyAt(target: EventTarget | Element | null): string | null {
-  return target instanceof Element ? keyOf(target) : null;
+  return target instanceof Element ? findRowKey(target) : null;
 }

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { analyseConfiguration, rows } from '#domain/selectors';
+import { analyzeConfiguration, rows } from '#domain/selectors';
 import {
   Button,
   ComboBox,
@@ -9,27 +9,27 @@ import {
   PasswordField,
   TextField,
   Wizard,
-  WizardNote,
+  WizardError,
   type WizardPage,
 } from '#ui';
-import { textOfReason } from '../../shared/reason-text.ts';
+import { translateReason } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   type AddNodesFields,
   type AddNodesPage,
   addNodeCommand,
   addNodesPages,
-  addNodesRefusal,
-  addTyped,
-  emptyAddNodes,
-  removeNode,
-  typedRefusal,
+  addTypedComputer,
+  initialAddNodesFields,
+  removeSelectedComputer,
+  validateAddNodesPage,
+  validateTypedComputer,
 } from '../model/add-nodes.ts';
-import type { CluText } from '../views/texts.ts';
+import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { analysisLog } from './analysis-text.ts';
 import { ProgressPage } from './progress-page.tsx';
-import { ProposedPage } from './proposed-page.tsx';
+import { ProposedConfigurationPage } from './proposed-page.tsx';
 import { type NodeJobs, useNodeJobs } from './use-node-jobs.ts';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
@@ -38,11 +38,11 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
   const { session, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
   const [page, setPage] = useState<AddNodesPage>('welcome');
-  const [fields, setFields] = useState(emptyAddNodes);
+  const [fields, setFields] = useState(initialAddNodesFields);
   const change = (part: Partial<AddNodesFields>) => setFields((before) => ({ ...before, ...part }));
   const cluster = world.cluster;
   const analysis = useAnalysis(page === 'analyzing', () =>
-    analyseConfiguration(session.frame().world, {
+    analyzeConfiguration(session.frame().world, {
       kind: 'add',
       nodes: fields.nodes,
       cluster: cluster?.name ?? '',
@@ -53,16 +53,16 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
   const jobs = useNodeJobs(session, world, page === 'adding', fields.nodes, (node) =>
     addNodeCommand(fields, node),
   );
-  const refusal =
-    page === 'adding' || page === 'completing' ? null : addNodesRefusal(page, fields, commands.query);
-  const reason = refusal === null ? undefined : textOfReason(refusal);
+  const rejection =
+    page === 'adding' || page === 'completing' ? null : validateAddNodesPage(page, fields, commands.query);
+  const reason = rejection === null ? undefined : translateReason(rejection);
   const log = analysisLog(analysis.tasks);
   const text = (id: Exclude<AddNodesPage, 'welcome' | 'completing'>) => ({
     id,
     title: t(`addNodes.page.${id}.title`),
     subtitle: t(`addNodes.page.${id}.subtitle`),
   });
-  const gate = { canNext: refusal === null, nextDisabledReason: reason };
+  const gate = { canNext: rejection === null, nextDisabledReason: reason };
   const pages: readonly WizardPage[] = [
     {
       id: 'welcome',
@@ -77,7 +77,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
     },
     {
       ...text('analyzing'),
-      canNext: analysis.isDone && refusal === null,
+      canNext: analysis.isDone && rejection === null,
       nextDisabledReason: analysis.isDone ? reason : t('analysis.running'),
       content: <AnalysisPage run={analysis} />,
     },
@@ -91,7 +91,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
       ...gate,
       content: <Proposed world={world} fields={fields} log={log} reason={reason} />,
     },
-    ...workPages(t, text('adding'), jobs, log),
+    ...progressPages(t, text('adding'), jobs, log),
   ];
   return (
     <Wizard
@@ -118,10 +118,10 @@ function ComputersPage({
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selected, setSelected] = useState<string | null>(null);
-  const refusal = typedRefusal(fields, commands.query);
-  const proposals = rows(world, 'node').filter((node) => !node.clusterMember);
-  const why = refusal === null ? undefined : textOfReason(refusal);
-  const note = fields.typed.trim() === '' ? reason : why;
+  const rejection = validateTypedComputer(fields, commands.query);
+  const candidates = rows(world, 'node').filter((node) => !node.clusterMember);
+  const rejectionText = rejection === null ? undefined : translateReason(rejection);
+  const note = fields.typed.trim() === '' ? reason : rejectionText;
   return (
     <>
       <div className="wizard-row">
@@ -129,10 +129,14 @@ function ComputersPage({
           label={t('field.computerName')}
           value={fields.typed}
           onChange={(typed) => setFields({ ...fields, typed })}
-          options={proposals.map((node) => ({ id: node.name, label: node.name }))}
+          options={candidates.map((node) => ({ id: node.name, label: node.name }))}
           shouldFocus
         />
-        <Button isDisabled={refusal !== null} reason={why} onPress={() => setFields(addTyped(fields))}>
+        <Button
+          isDisabled={rejection !== null}
+          reason={rejectionText}
+          onPress={() => setFields(addTypedComputer(fields))}
+        >
           {t('button.add')}
         </Button>
       </div>
@@ -146,17 +150,17 @@ function ComputersPage({
         />
         <Button
           isDisabled={selected === null || !fields.nodes.includes(selected)}
-          onPress={() => selected !== null && setFields(removeNode(fields, selected))}
+          onPress={() => selected !== null && setFields(removeSelectedComputer(fields, selected))}
         >
           {t('button.remove')}
         </Button>
       </div>
-      <WizardNote reason={note} />
+      <WizardError reason={note} />
     </>
   );
 }
 
-interface NotedPageProps {
+interface ValidatedPageProps {
   readonly world: World;
   readonly fields: AddNodesFields;
   readonly reason: string | undefined;
@@ -167,7 +171,7 @@ function AccountPage({
   fields,
   change,
   reason,
-}: NotedPageProps & { change: (fields: Partial<AddNodesFields>) => void }): ReactNode {
+}: ValidatedPageProps & { change: (fields: Partial<AddNodesFields>) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
@@ -179,15 +183,20 @@ function AccountPage({
         shouldFocus
       />
       <TextField label={t('field.domain')} value={world.cluster?.domain ?? ''} isReadOnly />
-      <WizardNote reason={reason} />
+      <WizardError reason={reason} />
     </>
   );
 }
 
-function Proposed({ world, fields, log, reason }: NotedPageProps & { log: readonly string[] }): ReactNode {
+function Proposed({
+  world,
+  fields,
+  log,
+  reason,
+}: ValidatedPageProps & { log: readonly string[] }): ReactNode {
   return (
     <>
-      <ProposedPage
+      <ProposedConfigurationPage
         world={world}
         nodes={fields.nodes}
         cluster={world.cluster?.name ?? ''}
@@ -197,14 +206,14 @@ function Proposed({ world, fields, log, reason }: NotedPageProps & { log: readon
         quorumDisk=""
         log={log}
       />
-      <WizardNote reason={reason} />
+      <WizardError reason={reason} />
     </>
   );
 }
 
 /** Returns the progress and completion pages. Back and Cancel are disabled because the work has started. */
-function workPages(
-  t: CluText,
+function progressPages(
+  t: ClusterAdminTranslator,
   text: { readonly id: string; readonly title: string; readonly subtitle: string },
   jobs: NodeJobs,
   log: readonly string[],

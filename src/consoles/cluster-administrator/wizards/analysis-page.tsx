@@ -2,8 +2,8 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnalysisTask } from '#domain/selectors';
 import { Button, Dialog, Icon, isMotionReduced, ProgressBar, TaskList, TextField } from '#ui';
-import { findingCount, runningTasks, worstOf } from '../model/analysis-tasks.ts';
-import { analysisDetail, analysisLabel, analysisLog, analysisTaskList, findTask } from './analysis-text.ts';
+import { countFindings, getWorstStatus, revealAnalysisTasks } from '../model/analysis-tasks.ts';
+import { analysisLabel, analysisLog, analysisTaskList, findTask, getFindingAdvice } from './analysis-text.ts';
 
 const STEP_MS = 140;
 const resultIcons = { ok: 'ok', warning: 'event-warning', error: 'event-error' } as const;
@@ -20,16 +20,16 @@ export interface AnalysisRun {
  * Runs the analysis when `isShown` becomes true. The findings are computed immediately and then revealed one
  * at a time.
  */
-export function useAnalysis(isShown: boolean, analyse: () => readonly AnalysisTask[]): AnalysisRun {
+export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTask[]): AnalysisRun {
   const [run, setRun] = useState<{ tasks: readonly AnalysisTask[]; done: number } | null>(null);
   const [wasShown, setWasShown] = useState(false);
   if (isShown !== wasShown) {
     setWasShown(isShown);
-    if (isShown) setRun(start(analyse()));
+    if (isShown) setRun(start(analyze()));
   }
   const tasks = run?.tasks ?? [];
   const done = run?.done ?? 0;
-  const isDone = run !== null && done >= findingCount(tasks);
+  const isDone = run !== null && done >= countFindings(tasks);
   const isRunning = isShown && run !== null && !isDone;
   useEffect(() => {
     if (!isRunning) return;
@@ -39,11 +39,11 @@ export function useAnalysis(isShown: boolean, analyse: () => readonly AnalysisTa
     );
     return () => window.clearInterval(timer);
   }, [isRunning]);
-  return { tasks, done, isDone, restart: () => setRun(start(analyse())) };
+  return { tasks, done, isDone, restart: () => setRun(start(analyze())) };
 }
 
 function start(tasks: readonly AnalysisTask[]) {
-  return { tasks, done: isMotionReduced() ? findingCount(tasks) : 0 };
+  return { tasks, done: isMotionReduced() ? countFindings(tasks) : 0 };
 }
 
 /** The content of the Analyzing Configuration page (U-21). */
@@ -52,13 +52,13 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
   const [selected, setSelected] = useState<string | null>(null);
   const [shown, setShown] = useState<'log' | 'details' | null>(null);
   const { tasks, done, isDone } = run;
-  const total = findingCount(tasks);
+  const total = countFindings(tasks);
   const task = selected === null ? null : findTask(tasks, selected);
   return (
     <div className="wizard-analysis">
       <TaskList
         label={t('analysis.tasks')}
-        tasks={analysisTaskList(t, runningTasks(tasks, done))}
+        tasks={analysisTaskList(t, revealAnalysisTasks(tasks, done))}
         selectedId={selected}
         onSelect={setSelected}
         onOpen={(id) => {
@@ -72,8 +72,8 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
         value={total === 0 ? 1 : Math.min(1, done / total)}
       />
       <p className="wizard-note" aria-live="polite">
-        {isDone ? <Icon name={resultIcons[worstOf(tasks)]} /> : null}
-        <span>{isDone ? t(`analysis.result.${worstOf(tasks)}`) : t('analysis.running')}</span>
+        {isDone ? <Icon name={resultIcons[getWorstStatus(tasks)]} /> : null}
+        <span>{isDone ? t(`analysis.result.${getWorstStatus(tasks)}`) : t('analysis.running')}</span>
       </p>
       <div className="wizard-buttons">
         <Button isDisabled={!isDone} onPress={() => setShown('log')}>
@@ -104,7 +104,7 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
           }
         >
           <p className="wizard-strong">{analysisLabel(task)}</p>
-          <p>{analysisDetail(t, task) ?? t(`analysis.result.${task.status}`)}</p>
+          <p>{getFindingAdvice(t, task) ?? t(`analysis.result.${task.status}`)}</p>
         </Dialog>
       ) : null}
     </div>

@@ -1,11 +1,11 @@
-import { analysisKey } from '#content';
+import { analysisMessageKey } from '#content';
 import type { AnalysisCode, AnalysisTask } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Task } from '#ui';
-import type { RunningTask } from '../model/analysis-tasks.ts';
-import type { CluText } from '../views/texts.ts';
+import type { DisplayedAnalysisTask } from '../model/analysis-tasks.ts';
+import type { ClusterAdminTranslator } from '../views/texts.ts';
 
-type Named = Pick<AnalysisTask, 'code' | 'params'>;
+type TaskMessage = Pick<AnalysisTask, 'code' | 'params'>;
 
 /** The findings that have advice on how to fix them. */
 const findingsWithHelp = [
@@ -63,23 +63,26 @@ const findingsWithHelp = [
   'quorum.notVisible',
 ] as const satisfies readonly AnalysisCode[];
 
-type HelpedCode = (typeof findingsWithHelp)[number];
+type CodeWithHelp = (typeof findingsWithHelp)[number];
 
 /** Returns the translated label of an analysis task. */
-export function analysisLabel({ code, params }: Named): string {
-  return translate(analysisKey(code), { ...params });
+export function analysisLabel({ code, params }: TaskMessage): string {
+  return translate(analysisMessageKey(code), { ...params });
 }
 
 /** Returns advice on how to fix a finding, or null if no action is needed. */
-export function analysisDetail(t: CluText, { code, params }: Named): string | null {
+export function getFindingAdvice(t: ClusterAdminTranslator, { code, params }: TaskMessage): string | null {
   return hasHelp(code) ? t(`analysis.detail.${code}`, { ...params }) : null;
 }
 
 /** Converts analysis tasks to items for `TaskList`. */
-export function analysisTaskList(t: CluText, tasks: readonly RunningTask[]): readonly Task[] {
+export function analysisTaskList(
+  t: ClusterAdminTranslator,
+  tasks: readonly DisplayedAnalysisTask[],
+): readonly Task[] {
   return tasks.map((task): Task => {
     const needsHelp = task.status === 'warning' || task.status === 'error';
-    const detail = needsHelp ? analysisDetail(t, task) : null;
+    const detail = needsHelp ? getFindingAdvice(t, task) : null;
     return {
       id: task.id,
       label: analysisLabel(task),
@@ -110,6 +113,6 @@ export function findTask(tasks: readonly AnalysisTask[], id: string): AnalysisTa
   return null;
 }
 
-function hasHelp(code: AnalysisCode): code is HelpedCode {
+function hasHelp(code: AnalysisCode): code is CodeWithHelp {
   return (findingsWithHelp as readonly AnalysisCode[]).includes(code);
 }

@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import {
-  type ApplicationFields,
-  changeGroup,
-  chosenGroup,
-  type PartDraft,
-  partNames,
-  withNetwork,
+  type ApplicationWizardFields,
+  getSelectedGroupDraft,
+  getVirtualServerResourceNames,
+  updateGroupDraft,
+  type VirtualServerResourceDraft,
+  withMatchingNetwork,
 } from '../model/application.ts';
 import { FailbackPage, FailoverPage } from '../properties/group-sheet.tsx';
 import { OwnersField } from '../properties/owners-field.tsx';
@@ -16,8 +16,8 @@ import { NetworkNamePage, TcpipPage } from './resource-pages.tsx';
 
 export interface ApplicationPageProps {
   readonly world: World;
-  readonly fields: ApplicationFields;
-  readonly change: (part: Partial<ApplicationFields>) => void;
+  readonly fields: ApplicationWizardFields;
+  readonly change: (part: Partial<ApplicationWizardFields>) => void;
 }
 
 const categories = ['group', 'ipAddress', 'networkName'] as const;
@@ -59,7 +59,7 @@ function AdvancedSheet({
   const page = {
     world,
     fields: draft,
-    change: (part: Partial<ApplicationFields>) => setDraft((before) => ({ ...before, ...part })),
+    change: (part: Partial<ApplicationWizardFields>) => setDraft((before) => ({ ...before, ...part })),
   };
   return (
     <PropertySheet
@@ -69,7 +69,7 @@ function AdvancedSheet({
         onClose();
       }}
       onCancel={onClose}
-      tabs={category === 'group' ? groupTabs(t, page) : partTabs(t, page, category)}
+      tabs={category === 'group' ? groupTabs(t, page) : resourceTabs(t, page, category)}
     />
   );
 }
@@ -78,8 +78,8 @@ type Text = ReturnType<typeof useTranslation<'consoles-cluadmin'>>['t'];
 
 function groupTabs(t: Text, { world, fields, change }: ApplicationPageProps) {
   const policy = {
-    draft: chosenGroup(fields),
-    change: (part: Parameters<typeof changeGroup>[1]) => change(changeGroup(fields, part)),
+    draft: getSelectedGroupDraft(fields),
+    change: (part: Parameters<typeof updateGroupDraft>[1]) => change(updateGroupDraft(fields, part)),
   };
   const owners = (
     <OwnersField
@@ -96,22 +96,22 @@ function groupTabs(t: Text, { world, fields, change }: ApplicationPageProps) {
   ];
 }
 
-function partTabs(t: Text, page: ApplicationPageProps, category: 'ipAddress' | 'networkName') {
+function resourceTabs(t: Text, page: ApplicationPageProps, category: 'ipAddress' | 'networkName') {
   const { world, fields, change } = page;
   const parameters =
     category === 'ipAddress' ? (
-      <TcpipPage world={world} fields={fields} change={(part) => change(withNetwork(world, part))} />
+      <TcpipPage world={world} fields={fields} change={(part) => change(withMatchingNetwork(world, part))} />
     ) : (
       <NetworkNamePage fields={fields} change={change} />
     );
   return [
-    { id: 'general', label: t('tab.general'), content: <PartPage {...page} category={category} /> },
+    { id: 'general', label: t('tab.general'), content: <ResourceGeneralTab {...page} category={category} /> },
     { id: 'parameters', label: t('tab.parameters'), content: parameters },
   ];
 }
 
 /** The General tab for a resource that has not been created yet. */
-function PartPage({
+function ResourceGeneralTab({
   world,
   fields,
   change,
@@ -120,12 +120,12 @@ function PartPage({
   const { t } = useTranslation('consoles-cluadmin');
   const key = category === 'ipAddress' ? 'ip' : 'name';
   const draft = fields[key];
-  const set = (part: Partial<PartDraft>) => change({ [key]: { ...draft, ...part } });
+  const set = (part: Partial<VirtualServerResourceDraft>) => change({ [key]: { ...draft, ...part } });
   return (
     <>
       <TextField
         label={t('field.name')}
-        value={draft.resource ?? partNames(fields)[key]}
+        value={draft.resource ?? getVirtualServerResourceNames(fields)[key]}
         onChange={(resource) => set({ resource })}
       />
       <TextField

@@ -3,21 +3,21 @@ import { useTranslation } from 'react-i18next';
 import { rows, virtualServers } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, RadioGroup, Select, TextField } from '#ui';
 import {
-  type ApplicationFields,
-  applicationDependencies,
-  changeGroup,
-  chosenGroup,
-  partNames,
-  serverGroup,
-  usedGroup,
-  withNetwork,
+  type ApplicationWizardFields,
+  getExistingGroupName,
+  getSelectedGroupDraft,
+  getVirtualServerGroupName,
+  getVirtualServerResourceNames,
+  listApplicationDependencyOptions,
+  updateGroupDraft,
+  withMatchingNetwork,
 } from '../model/application.ts';
-import { withFollowUps } from '../model/new-resource.ts';
-import { knownResourceTypes, resourceTypeKeys } from '../model/resource-types.ts';
+import { withDependentFields } from '../model/new-resource.ts';
+import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
 import type { ApplicationPageProps } from './application-advanced.tsx';
 
 /** The Select or Create a Virtual Server page. */
-export function ServerPage({ world, fields, change }: ApplicationPageProps): ReactNode {
+export function VirtualServerPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
@@ -71,26 +71,26 @@ export function ResourceGroupPage({ world, fields, change }: ApplicationPageProp
 /** The Resource Group Name page, which names a new group or renames an existing one (E-28). */
 export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const group = chosenGroup(fields);
+  const group = getSelectedGroupDraft(fields);
   return (
     <>
       <TextField
         label={t('field.name')}
         value={group.name}
-        onChange={(name) => change(changeGroup(fields, { name }))}
+        onChange={(name) => change(updateGroupDraft(fields, { name }))}
         shouldFocus
       />
       <TextField
         label={t('field.description')}
         value={group.description}
-        onChange={(description) => change(changeGroup(fields, { description }))}
+        onChange={(description) => change(updateGroupDraft(fields, { description }))}
       />
     </>
   );
 }
 
 /** The Virtual Server Access Information page. */
-export function AccessPage({ world, fields, change }: ApplicationPageProps): ReactNode {
+export function NetworkNameAndAddressPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
@@ -103,14 +103,14 @@ export function AccessPage({ world, fields, change }: ApplicationPageProps): Rea
       <IpAddressField
         label={t('field.ipAddress')}
         value={fields.address}
-        onChange={(address) => change(withNetwork(world, { address }))}
+        onChange={(address) => change(withMatchingNetwork(world, { address }))}
       />
     </>
   );
 }
 
 /** The Create Application Cluster Resource page. */
-export function WantsApplicationPage({ fields, change }: ApplicationPageProps): ReactNode {
+export function CreateApplicationResourcePage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <RadioGroup
@@ -126,27 +126,27 @@ export function WantsApplicationPage({ fields, change }: ApplicationPageProps): 
 }
 
 /** Updates the application resource's fields and any fields that depend on them. */
-export function changeApplication(
+export function updateApplicationFields(
   { world, fields, change }: ApplicationPageProps,
-  part: Partial<ApplicationFields['application']>,
+  part: Partial<ApplicationWizardFields['application']>,
 ): void {
   const { application } = fields;
-  change({ application: { ...application, ...withFollowUps(world, application, part) } });
+  change({ application: { ...application, ...withDependentFields(world, application, part) } });
 }
 
 /** The Application Resource Type page. */
-export function TypePage(props: ApplicationPageProps): ReactNode {
+export function ResourceTypePage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const types = knownResourceTypes(props.world);
+  const types = listBuiltInResourceTypes(props.world);
   return (
     <Select
       label={t('field.resourceType')}
       value={props.fields.application.resourceType}
       onChange={(id) => {
         const resourceType = types.find((type) => type === id);
-        if (resourceType !== undefined) changeApplication(props, { resourceType });
+        if (resourceType !== undefined) updateApplicationFields(props, { resourceType });
       }}
-      options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeKeys[id]}`) }))}
+      options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
     />
   );
 }
@@ -160,17 +160,17 @@ export function ResourceNamePage(props: ApplicationPageProps): ReactNode {
       <TextField
         label={t('field.name')}
         value={application.resource}
-        onChange={(resource) => changeApplication(props, { resource })}
+        onChange={(resource) => updateApplicationFields(props, { resource })}
         shouldFocus
       />
       <TextField
         label={t('field.description')}
         value={application.description}
-        onChange={(description) => changeApplication(props, { description })}
+        onChange={(description) => updateApplicationFields(props, { description })}
       />
       <CheckBox
         isChecked={application.separateMonitor}
-        onChange={(separateMonitor) => changeApplication(props, { separateMonitor })}
+        onChange={(separateMonitor) => updateApplicationFields(props, { separateMonitor })}
       >
         {t('field.separateMonitor')}
       </CheckBox>
@@ -185,9 +185,12 @@ export function DependenciesPage(props: ApplicationPageProps): ReactNode {
     <DualListBox
       availableLabel={t('field.availableResources')}
       chosenLabel={t('field.dependencies')}
-      options={applicationDependencies(props.world, props.fields).map((name) => ({ id: name, label: name }))}
+      options={listApplicationDependencyOptions(props.world, props.fields).map((name) => ({
+        id: name,
+        label: name,
+      }))}
       chosenIds={props.fields.application.dependsOn}
-      onChange={(dependsOn) => changeApplication(props, { dependsOn })}
+      onChange={(dependsOn) => updateApplicationFields(props, { dependsOn })}
     />
   );
 }
@@ -196,10 +199,10 @@ export function DependenciesPage(props: ApplicationPageProps): ReactNode {
 export function SummaryPage({ fields }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { application } = fields;
-  const used = usedGroup(fields);
-  const names = partNames(fields);
+  const used = getExistingGroupName(fields);
+  const names = getVirtualServerResourceNames(fields);
   const lines: readonly (readonly [string, string])[] = [
-    [t('application.server'), serverGroup(fields)],
+    [t('application.server'), getVirtualServerGroupName(fields)],
     ...(fields.server === 'new'
       ? [
           [t('field.group'), used === '' ? t('application.madeNew') : used] as const,
@@ -211,7 +214,10 @@ export function SummaryPage({ fields }: ApplicationPageProps): ReactNode {
     ...(fields.wantsApplication
       ? [
           [t('application.resource'), application.resource] as const,
-          [t('field.resourceType'), t(`resourceType.${resourceTypeKeys[application.resourceType]}`)] as const,
+          [
+            t('field.resourceType'),
+            t(`resourceType.${resourceTypeLabelKeys[application.resourceType]}`),
+          ] as const,
           [t('application.dependsOn'), application.dependsOn.join(', ') || '-'] as const,
         ]
       : [[t('application.resource'), t('application.none')] as const]),

@@ -1,50 +1,50 @@
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { Wizard, WizardNote, type WizardPage } from '#ui';
+import { Wizard, WizardError, type WizardPage } from '#ui';
 import { useWizardMachine, type WizardMachine } from '../../shared/use-wizard-machine.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
-  type ApplicationFields,
-  type ApplicationPage,
-  applicationPages,
-  newApplication,
-  serverGroup,
-  type TypePage as TypePageId,
+  type ApplicationWizardFields,
+  type ApplicationWizardPage,
+  getVirtualServerGroupName,
+  initialApplicationWizardState,
+  listApplicationWizardPages,
+  type TypeSpecificPage as TypePageId,
 } from '../model/application.ts';
-import { applicationCommand, applicationSpec } from '../model/application-spec.ts';
-import type { CluText } from '../views/texts.ts';
+import { applicationWizardSpec, buildConfigureApplicationCommand } from '../model/application-spec.ts';
+import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AdvancedPage, type ApplicationPageProps } from './application-advanced.tsx';
 import {
-  AccessPage,
-  changeApplication,
+  CreateApplicationResourcePage,
   DependenciesPage,
   GroupNamePage,
+  NetworkNameAndAddressPage,
   ResourceGroupPage,
   ResourceNamePage,
-  ServerPage,
+  ResourceTypePage,
   SummaryPage,
-  TypePage,
-  WantsApplicationPage,
+  updateApplicationFields,
+  VirtualServerPage,
 } from './application-pages.tsx';
 import { resourcePages } from './resource-pages.tsx';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
-type OwnPage = Exclude<ApplicationPage, TypePageId | 'welcome' | 'completing'>;
+type OwnPage = Exclude<ApplicationWizardPage, TypePageId | 'welcome' | 'completing'>;
 
 const ownPages: Readonly<Record<OwnPage, ComponentType<ApplicationPageProps>>> = {
-  server: ServerPage,
+  server: VirtualServerPage,
   resourceGroup: ResourceGroupPage,
   groupName: GroupNamePage,
-  access: AccessPage,
+  access: NetworkNameAndAddressPage,
   advanced: AdvancedPage,
-  application: WantsApplicationPage,
-  type: TypePage,
+  application: CreateApplicationResourcePage,
+  type: ResourceTypePage,
   resourceName: ResourceNamePage,
   dependencies: DependenciesPage,
 };
 
-const isOwnPage = (page: ApplicationPage): page is OwnPage => page in ownPages;
+const isOwnPage = (page: ApplicationWizardPage): page is OwnPage => page in ownPages;
 
 /** The Cluster Application wizard (U-25). It submits a single `configureApplication` command. */
 export function ApplicationWizard({
@@ -55,14 +55,14 @@ export function ApplicationWizard({
   onCreated,
 }: ClusterDialogProps & { group: string; onCreated: (name: string) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const wizard = useWizardMachine<ApplicationFields, ApplicationPage>(
-    applicationSpec,
-    () => newApplication(world, group),
+  const wizard = useWizardMachine<ApplicationWizardFields, ApplicationWizardPage>(
+    applicationWizardSpec,
+    () => initialApplicationWizardState(world, group),
     () => 'completing',
     commands.query,
   );
   const { fields } = wizard;
-  const order = applicationPages(fields);
+  const order = listApplicationWizardPages(fields);
   return (
     <Wizard
       title={t('application.title')}
@@ -70,7 +70,7 @@ export function ApplicationWizard({
       onPageChange={(id) => wizard.goTo(order.find((page) => page === id) ?? 'welcome')}
       onCancel={onClose}
       onFinish={() => {
-        const command = applicationCommand(fields);
+        const command = buildConfigureApplicationCommand(fields);
         if (commands.submit(command).ok) onCreated(command.group);
       }}
       pages={order.map((id) => pageFor(id, world, wizard, t))}
@@ -79,15 +79,15 @@ export function ApplicationWizard({
 }
 
 function pageFor(
-  id: ApplicationPage,
+  id: ApplicationWizardPage,
   world: World,
-  wizard: WizardMachine<ApplicationFields, ApplicationPage>,
-  t: CluText,
+  wizard: WizardMachine<ApplicationWizardFields, ApplicationWizardPage>,
+  t: ClusterAdminTranslator,
 ): WizardPage {
   const { fields, change } = wizard;
   const props = { world, fields, change };
   const gate = wizard.gate(id);
-  const note = <WizardNote reason={gate.nextDisabledReason} />;
+  const note = <WizardError reason={gate.nextDisabledReason} />;
   if (id === 'welcome') {
     const title = t('application.page.welcome.title');
     return { id, kind: 'welcome', title, content: <WelcomePage lines={t('application.welcome')} /> };
@@ -128,8 +128,8 @@ function TypeContent({ id, ...props }: ApplicationPageProps & { id: TypePageId }
   return (
     <Page
       world={props.world}
-      fields={{ ...props.fields.application, group: serverGroup(props.fields) }}
-      change={(part) => changeApplication(props, part)}
+      fields={{ ...props.fields.application, group: getVirtualServerGroupName(props.fields) }}
+      change={(part) => updateApplicationFields(props, part)}
     />
   );
 }

@@ -1,25 +1,25 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { JobId, World } from '#domain';
-import { analyseConfiguration } from '#domain/selectors';
-import { Wizard, WizardNote, type WizardPage } from '#ui';
+import { analyzeConfiguration } from '#domain/selectors';
+import { Wizard, WizardError, type WizardPage } from '#ui';
 import { useWizardMachine, type WizardMachine } from '../../shared/use-wizard-machine.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { type JobProgress, jobProgress, newestJob } from '../model/job-progress.ts';
+import { findLatestJobId, getJobProgress, type JobProgress } from '../model/job-progress.ts';
 import {
+  buildCreateClusterCommand,
+  initialClusterWizardState,
   type NewClusterFields,
   type NewClusterPage,
-  newCluster,
-  newClusterCommand,
   newClusterPages,
-  newClusterSpec,
+  newClusterWizardSpec,
 } from '../model/new-cluster.ts';
-import type { CluText } from '../views/texts.ts';
+import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { analysisLog } from './analysis-text.ts';
 import { AccountPage, AddressPage, ComputerPage, NamePage } from './new-cluster-pages.tsx';
 import { ProgressPage } from './progress-page.tsx';
-import { ProposedPage } from './proposed-page.tsx';
+import { ProposedConfigurationPage } from './proposed-page.tsx';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 /** The New Server Cluster wizard (U-21). It submits a single `createCluster` command. */
@@ -27,21 +27,21 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
   const { session, node, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
   const wizard = useWizardMachine(
-    newClusterSpec,
-    () => newCluster(world, node),
+    newClusterWizardSpec,
+    () => initialClusterWizardState(world, node),
     () => 'proposed',
     commands.query,
   );
   const { fields, page } = wizard;
   const [jobId, setJobId] = useState<JobId | null>(null);
   const analysis = useAnalysis(page === 'analyzing', () =>
-    analyseConfiguration(session.frame().world, { ...fields, kind: 'create', nodes: [fields.node.trim()] }),
+    analyzeConfiguration(session.frame().world, { ...fields, kind: 'create', nodes: [fields.node.trim()] }),
   );
-  const progress = jobProgress(world, jobId);
+  const progress = getJobProgress(world, jobId);
   const create = () => {
-    const command = newClusterCommand(fields);
+    const command = buildCreateClusterCommand(fields);
     if (!commands.submit(command).ok) return false;
-    setJobId(newestJob(session.frame().world, 'createCluster', command.node));
+    setJobId(findLatestJobId(session.frame().world, 'createCluster', command.node));
     return true;
   };
   const log = analysisLog(analysis.tasks);
@@ -76,7 +76,7 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
       ...inputPage(wizard, text('proposed'), <Proposed world={world} wizard={wizard} log={log} />),
       onNext: create,
     },
-    ...workPages(t, text('creating'), fields, progress, log),
+    ...progressPages(t, text('creating'), fields, progress, log),
   ];
   return (
     <Wizard
@@ -105,7 +105,7 @@ function inputPage(wizard: Machine, text: PageText, content: ReactNode): WizardP
     content: (
       <>
         {content}
-        <WizardNote reason={gate.nextDisabledReason} />
+        <WizardError reason={gate.nextDisabledReason} />
       </>
     ),
   };
@@ -138,7 +138,7 @@ function Proposed({
 }): ReactNode {
   const { fields } = wizard;
   return (
-    <ProposedPage
+    <ProposedConfigurationPage
       world={world}
       nodes={[fields.node.trim()]}
       cluster={fields.cluster}
@@ -154,8 +154,8 @@ function Proposed({
 }
 
 /** Returns the progress and completion pages. Back and Cancel are disabled because the work has started. */
-function workPages(
-  t: CluText,
+function progressPages(
+  t: ClusterAdminTranslator,
   text: PageText,
   fields: NewClusterFields,
   progress: JobProgress | null,

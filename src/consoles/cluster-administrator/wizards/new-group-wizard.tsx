@@ -1,10 +1,15 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { members } from '#domain/selectors';
-import { DualListBox, TextField, Wizard, WizardNote } from '#ui';
+import { DualListBox, TextField, Wizard, WizardError } from '#ui';
 import { useWizardMachine } from '../../shared/use-wizard-machine.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { emptyNewGroup, type NewGroupFields, newGroupCommand, newGroupSpec } from '../model/new-group.ts';
+import {
+  buildCreateGroupCommand,
+  initialGroupWizardState,
+  type NewGroupFields,
+  newGroupWizardSpec,
+} from '../model/new-group.ts';
 
 /** The New Group wizard (U-23, E-25). */
 export function NewGroupWizard({
@@ -15,15 +20,15 @@ export function NewGroupWizard({
 }: ClusterDialogProps & { onCreated: (name: string) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const wizard = useWizardMachine(
-    newGroupSpec,
-    () => emptyNewGroup,
+    newGroupWizardSpec,
+    () => initialGroupWizardState,
     () => 'owners',
     commands.query,
   );
   const { fields, change } = wizard;
   const gates = { group: wizard.gate('group'), owners: wizard.gate('owners') };
   const onFinish = () => {
-    const command = newGroupCommand(fields);
+    const command = buildCreateGroupCommand(fields);
     if (commands.submit(command).ok) onCreated(command.group);
   };
   return (
@@ -48,7 +53,7 @@ export function NewGroupWizard({
                 shouldFocus
               />
               <DescriptionField fields={fields} change={change} />
-              <WizardNote reason={gates.group.nextDisabledReason} />
+              <WizardError reason={gates.group.nextDisabledReason} />
             </>
           ),
         },
@@ -67,7 +72,7 @@ export function NewGroupWizard({
                 onChange={(preferredOwners) => change({ preferredOwners })}
                 isOrdered
               />
-              <WizardNote reason={gates.owners.nextDisabledReason} />
+              <WizardError reason={gates.owners.nextDisabledReason} />
             </>
           ),
         },

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Wizard, WizardNote } from '#ui';
+import { Wizard, WizardError } from '#ui';
 import { useWizardMachine } from '../../shared/use-wizard-machine.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
+  buildCreateResourceCommand,
+  initialResourceWizardState,
   type NewResourceFields,
   type NewResourcePage,
-  newResource,
-  newResourceCommand,
   newResourcePages,
-  newResourceSpec,
-  withFollowUps,
+  newResourceWizardSpec,
+  withDependentFields,
 } from '../model/new-resource.ts';
 import { resourcePages } from './resource-pages.tsx';
 
@@ -24,13 +24,14 @@ export function NewResourceWizard({
 }: ClusterDialogProps & { group: string; onCreated: (name: string) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const wizard = useWizardMachine<NewResourceFields, NewResourcePage>(
-    newResourceSpec,
-    () => newResource(world, group),
+    newResourceWizardSpec,
+    () => initialResourceWizardState(world, group),
     lastPage,
     commands.query,
   );
   const { fields } = wizard;
-  const change = (part: Partial<NewResourceFields>) => wizard.change(withFollowUps(world, fields, part));
+  const change = (part: Partial<NewResourceFields>) =>
+    wizard.change(withDependentFields(world, fields, part));
   const pages = newResourcePages(fields);
   const gate = wizard.gate(wizard.page);
   return (
@@ -40,7 +41,7 @@ export function NewResourceWizard({
       onPageChange={(id) => wizard.goTo(pages.find((page) => page === id) ?? 'resource')}
       onCancel={onClose}
       onFinish={() => {
-        const command = newResourceCommand(fields);
+        const command = buildCreateResourceCommand(fields);
         if (commands.submit(command).ok) onCreated(command.resource);
       }}
       pages={pages.map((id) => {
@@ -54,7 +55,7 @@ export function NewResourceWizard({
           content: (
             <>
               <Page world={world} fields={fields} change={change} />
-              <WizardNote reason={isShown ? gate.nextDisabledReason : undefined} />
+              <WizardError reason={isShown ? gate.nextDisabledReason : undefined} />
             </>
           ),
         };

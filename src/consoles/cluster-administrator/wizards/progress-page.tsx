@@ -2,11 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button, ProgressBar, type Task, TaskList, worstStatus } from '#ui';
 import type { JobProgress } from '../model/job-progress.ts';
-import type { CluText } from '../views/texts.ts';
+import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
 
 /** The progress of the job on one computer. */
-export interface ProgressPart {
+export interface NodeProgress {
   readonly node: string;
   /** Null until the job starts. */
   readonly progress: JobProgress | null;
@@ -20,13 +20,13 @@ export function ProgressPage({
   isOver,
   log,
 }: {
-  parts: readonly ProgressPart[];
+  parts: readonly NodeProgress[];
   isOver: boolean;
   log: readonly string[];
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [isLogShown, setLogShown] = useState(false);
-  const share = parts.reduce((sum, part) => sum + shareOf(part), 0) / Math.max(1, parts.length);
+  const share = parts.reduce((sum, part) => sum + getFractionComplete(part), 0) / Math.max(1, parts.length);
   return (
     <div className="wizard-analysis">
       <TaskList label={t('progress.steps')} tasks={parts.map((part) => partTask(t, part))} />
@@ -42,11 +42,11 @@ export function ProgressPage({
   );
 }
 
-function shareOf(part: ProgressPart): number {
+function getFractionComplete(part: NodeProgress): number {
   return part.problem === null ? (part.progress?.share ?? 0) : 1;
 }
 
-function partTask(t: CluText, part: ProgressPart): Task {
+function partTask(t: ClusterAdminTranslator, part: NodeProgress): Task {
   const label = t('progress.node', { node: part.node });
   if (part.problem !== null) return { id: part.node, label, status: 'error', detail: part.problem };
   const children = (part.progress?.steps ?? []).map((step, index) => ({

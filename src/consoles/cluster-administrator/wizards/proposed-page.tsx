@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { detectedNetworks, proposedQuorum, suitableQuorumDisks } from '#domain/selectors';
+import { detectNetworks, proposedQuorum, suitableQuorumDisks } from '#domain/selectors';
 import { Button, Dialog, Select } from '#ui';
 import { diskLabel } from '../views/disk-label.ts';
-import type { CluText } from '../views/texts.ts';
+import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
 
-export interface ProposedPageProps {
+export interface ProposedConfigurationPageProps {
   readonly world: World;
   readonly nodes: readonly string[];
   readonly cluster: string;
@@ -23,7 +23,7 @@ export interface ProposedPageProps {
 }
 
 /** The Proposed Cluster Configuration page, which summarizes the settings before they are applied. */
-export function ProposedPage(props: ProposedPageProps): ReactNode {
+export function ProposedConfigurationPage(props: ProposedConfigurationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [shown, setShown] = useState<'log' | 'quorum' | null>(null);
   const { world, nodes, onQuorum } = props;
@@ -48,7 +48,7 @@ export function ProposedPage(props: ProposedPageProps): ReactNode {
           <dt>{t('field.networks')}</dt>
           <dd>
             <ul className="wizard-plain-list">
-              {detectedNetworks(world, nodes).map((network) => (
+              {detectNetworks(world, nodes).map((network) => (
                 <li key={network.name}>
                   {t('proposed.network', {
                     name: network.name,
@@ -84,15 +84,15 @@ export function ProposedPage(props: ProposedPageProps): ReactNode {
 }
 
 /** Maps the quorum types that need no shared disk (Q-1, Q-3) to their translation keys. */
-const withoutDisk = { 'Local Quorum': 'localQuorum', 'Majority Node Set': 'majorityNodeSet' } as const;
+const disklessQuorumKeys = { 'Local Quorum': 'localQuorum', 'Majority Node Set': 'majorityNodeSet' } as const;
 
-function isWithoutDisk(choice: string): choice is keyof typeof withoutDisk {
-  return Object.hasOwn(withoutDisk, choice);
+function isDisklessQuorum(choice: string): choice is keyof typeof disklessQuorumKeys {
+  return Object.hasOwn(disklessQuorumKeys, choice);
 }
 
-function quorumText(t: CluText, choice: string): string {
-  return isWithoutDisk(choice)
-    ? t(`resourceType.${withoutDisk[choice]}`)
+function quorumText(t: ClusterAdminTranslator, choice: string): string {
+  return isDisklessQuorum(choice)
+    ? t(`resourceType.${disklessQuorumKeys[choice]}`)
     : t('quorum.disk', { letter: choice });
 }
 
@@ -138,7 +138,7 @@ function QuorumDialog({
             id: volume.letter,
             label: diskLabel(t, world, disk, volume),
           })),
-          ...Object.keys(withoutDisk).map((id) => ({ id, label: quorumText(t, id) })),
+          ...Object.keys(disklessQuorumKeys).map((id) => ({ id, label: quorumText(t, id) })),
         ]}
       />
     </Dialog>

@@ -1,7 +1,7 @@
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { members, placeOfDisk, rows } from '#domain/selectors';
+import { diskLetterOrMountPath, members, rows } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, ListBox, Select, TextField } from '#ui';
 import {
   availableDependencies,
@@ -9,11 +9,11 @@ import {
   type NewResourceFields,
   type NewResourcePage,
 } from '../model/new-resource.ts';
-import { programPage, programParameters } from '../model/program-parameters.ts';
-import { knownResourceTypes, resourceTypeKeys } from '../model/resource-types.ts';
-import { Facts } from '../properties/facts.tsx';
-import { ProgramFields } from '../properties/program-fields.tsx';
-import { RootKeys } from '../properties/root-keys.tsx';
+import { findParameterPage, getPageParameters } from '../model/parameter-pages.ts';
+import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
+import { ReadOnlyProperties } from '../properties/read-only-properties.tsx';
+import { RegistryReplicationPage } from '../properties/registry-replication-page.tsx';
+import { ResourceParameterForm } from '../properties/resource-parameter-form.tsx';
 import { diskLabel } from '../views/disk-label.ts';
 
 export interface ResourcePageProps {
@@ -23,7 +23,7 @@ export interface ResourcePageProps {
 }
 
 /** Page props limited to a subset of the fields, so that other wizards can reuse the page. */
-interface PartProps<K extends keyof NewResourceFields> {
+interface FieldSubsetProps<K extends keyof NewResourceFields> {
   readonly world: World;
   readonly fields: Pick<NewResourceFields, K>;
   readonly change: (fields: Partial<Pick<NewResourceFields, K>>) => void;
@@ -42,16 +42,16 @@ export const resourcePages: Readonly<Record<NewResourcePage, ComponentType<Resou
   dataDirectory: DataDirectoryPage,
   summary: SummaryPage,
   registryReplication: ReplicationPage,
-  fileShare: ProgramPage,
-  printSpooler: ProgramPage,
-  genericApplication: ProgramPage,
-  genericService: ProgramPage,
-  genericScript: ProgramPage,
+  fileShare: TypeParametersPage,
+  printSpooler: TypeParametersPage,
+  genericApplication: TypeParametersPage,
+  genericService: TypeParametersPage,
+  genericScript: TypeParametersPage,
 };
 
 function ResourcePage({ world, fields, change }: ResourcePageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const types = knownResourceTypes(world);
+  const types = listBuiltInResourceTypes(world);
   return (
     <>
       <TextField
@@ -69,7 +69,7 @@ function ResourcePage({ world, fields, change }: ResourcePageProps): ReactNode {
         label={t('field.resourceType')}
         value={fields.resourceType}
         onChange={(id) => change({ resourceType: types.find((type) => type === id) ?? fields.resourceType })}
-        options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeKeys[id]}`) }))}
+        options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
       />
       <Select
         label={t('field.group')}
@@ -118,7 +118,7 @@ export function TcpipPage({
   world,
   fields,
   change,
-}: PartProps<'address' | 'mask' | 'network' | 'enableNetbios'>): ReactNode {
+}: FieldSubsetProps<'address' | 'mask' | 'network' | 'enableNetbios'>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
@@ -145,7 +145,7 @@ export function TcpipPage({
 export function NetworkNamePage({
   fields,
   change,
-}: Omit<PartProps<'networkName' | 'requireDns' | 'requireKerberos'>, 'world'>): ReactNode {
+}: Omit<FieldSubsetProps<'networkName' | 'requireDns' | 'requireKerberos'>, 'world'>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
@@ -176,7 +176,7 @@ function DiskPage({ world, fields, change }: ResourcePageProps): ReactNode {
     <ListBox
       label={t('field.disk')}
       options={disks.map(({ disk, volume }) => ({
-        id: placeOfDisk(world, disk.id),
+        id: diskLetterOrMountPath(world, disk.id),
         label: diskLabel(t, world, disk, volume),
       }))}
       selectedIds={fields.disk === '' ? [] : [fields.disk]}
@@ -224,19 +224,21 @@ function DataDirectoryPage({ fields, change }: ResourcePageProps): ReactNode {
   );
 }
 
-function ProgramPage({ fields, change }: ResourcePageProps): ReactNode {
-  const page = programPage(fields.resourceType);
+function TypeParametersPage({ fields, change }: ResourcePageProps): ReactNode {
+  const page = findParameterPage(fields.resourceType);
   return page === undefined ? null : (
-    <ProgramFields
+    <ResourceParameterForm
       page={page}
-      parameters={programParameters(page, fields.program)}
+      parameters={getPageParameters(page, fields.program)}
       onChange={(part) => change({ program: { ...fields.program, ...part } })}
     />
   );
 }
 
 function ReplicationPage({ fields, change }: ResourcePageProps): ReactNode {
-  return <RootKeys keys={fields.checkpoints} onChange={(checkpoints) => change({ checkpoints })} />;
+  return (
+    <RegistryReplicationPage keys={fields.checkpoints} onChange={(checkpoints) => change({ checkpoints })} />
+  );
 }
 
 function SummaryPage({ fields }: ResourcePageProps): ReactNode {
@@ -248,5 +250,5 @@ function SummaryPage({ fields }: ResourcePageProps): ReactNode {
     [t('field.routingGroup'), fields.routingGroup],
     [t('field.dataDirectory'), fields.dataDirectory],
   ] as const;
-  return <Facts lines={lines} />;
+  return <ReadOnlyProperties lines={lines} />;
 }

@@ -1,11 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
 import type { Command, JobId, World } from '#domain';
 import type { Session } from '#session';
-import { reasonText } from '../../shared/reason-text.ts';
-import { jobProgress, newestJob } from '../model/job-progress.ts';
-import type { ProgressPart } from './progress-page.tsx';
+import { getRejectionMessage } from '../../shared/reason-text.ts';
+import { findLatestJobId, getJobProgress } from '../model/job-progress.ts';
+import type { NodeProgress } from './progress-page.tsx';
 
-interface Begun {
+interface StartedJob {
   readonly node: string;
   readonly jobId: JobId | null;
   readonly problem: string | null;
@@ -13,7 +13,7 @@ interface Begun {
 
 /** The progress of jobs that run on several computers in sequence. */
 export interface NodeJobs {
-  readonly parts: readonly ProgressPart[];
+  readonly parts: readonly NodeProgress[];
   readonly isOver: boolean;
   readonly hasFailed: boolean;
 }
@@ -26,33 +26,33 @@ export function useNodeJobs(
   nodes: readonly string[],
   commandFor: (node: string) => Command,
 ): NodeJobs {
-  const [begun, setBegun] = useState<readonly Begun[]>([]);
+  const [started, setStarted] = useState<readonly StartedJob[]>([]);
   // React can run an effect twice, so count the submitted commands to avoid duplicates.
   const sent = useRef(0);
-  const parts = nodes.map((node): ProgressPart => {
-    const entry = begun.find((each) => each.node === node);
-    return { node, progress: jobProgress(world, entry?.jobId ?? null), problem: entry?.problem ?? null };
+  const parts = nodes.map((node): NodeProgress => {
+    const entry = started.find((each) => each.node === node);
+    return { node, progress: getJobProgress(world, entry?.jobId ?? null), problem: entry?.problem ?? null };
   });
-  const current = parts[begun.length - 1];
-  const isIdle = begun.length === 0 || current === undefined || isOverAt(current);
-  const next = nodes[begun.length];
+  const current = parts[started.length - 1];
+  const isIdle = started.length === 0 || current === undefined || isNodeFinished(current);
+  const next = nodes[started.length];
   const latest = useRef(commandFor);
   useEffect(() => {
     latest.current = commandFor;
   });
   useEffect(() => {
-    if (!isActive || !isIdle || next === undefined || sent.current > begun.length) return;
-    sent.current = begun.length + 1;
+    if (!isActive || !isIdle || next === undefined || sent.current > started.length) return;
+    sent.current = started.length + 1;
     const verdict = session.submit(latest.current(next));
-    const jobId = verdict.ok ? newestJob(session.frame().world, 'addNode', next) : null;
-    const problem = verdict.ok ? null : reasonText(verdict);
-    setBegun((before) => [...before, { node: next, jobId, problem }]);
-  }, [isActive, isIdle, next, begun.length, session]);
-  const isOver = begun.length === nodes.length && parts.every(isOverAt);
+    const jobId = verdict.ok ? findLatestJobId(session.frame().world, 'addNode', next) : null;
+    const problem = verdict.ok ? null : getRejectionMessage(verdict);
+    setStarted((before) => [...before, { node: next, jobId, problem }]);
+  }, [isActive, isIdle, next, started.length, session]);
+  const isOver = started.length === nodes.length && parts.every(isNodeFinished);
   const hasFailed = parts.some((part) => part.problem !== null || part.progress?.state === 'failed');
   return { parts, isOver, hasFailed };
 }
 
-function isOverAt(part: ProgressPart): boolean {
+function isNodeFinished(part: NodeProgress): boolean {
   return part.problem !== null || (part.progress !== null && part.progress.state !== 'running');
 }

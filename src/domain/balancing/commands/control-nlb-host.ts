@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { runningNode } from '../../windows/commands/computer-checks.ts';
+import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
 import { setHostState } from '../convergence.ts';
-import { nlbActions, nlbHostNamed } from '../hosts.ts';
+import { findNlbHostByName, nlbActions } from '../hosts.ts';
 import type { NlbAction, NlbHostState } from '../world.ts';
-import { knownHost } from './nlb-support.ts';
+import { checkNlbHostExists } from './nlb-support.ts';
 
 export interface ControlNlbHost {
   readonly type: 'controlNlbHost';
@@ -13,7 +13,7 @@ export interface ControlNlbHost {
   readonly action: NlbAction;
 }
 
-const stateAfter: Readonly<Record<NlbAction, NlbHostState>> = {
+const stateAfterAction: Readonly<Record<NlbAction, NlbHostState>> = {
   start: 'started',
   stop: 'stopped',
   drainstop: 'draining',
@@ -29,20 +29,20 @@ export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   place: 'Network Load Balancing Manager ▸ host ▸ Control Host',
   prompt: 'nlb start|stop|drainstop|suspend|resume',
   query(world, { node, action }) {
-    const state = nlbHostNamed(world, node)?.state;
-    return judge([
-      () => refuseIf(world.nlb === undefined, 'nlb.none'),
-      () => knownHost(world, node),
-      () => runningNode(world, node),
-      () => refuseIf(state === 'suspended' && action !== 'resume', 'nlb.suspended', { node }),
-      () => refuseIf(state !== 'suspended' && action === 'resume', 'nlb.notSuspended', { node }),
-      () => refuseIf(state === stateAfter[action], 'nlb.alreadySo', { node }),
-      () => refuseIf(state === 'stopped' && action === 'drainstop', 'nlb.alreadySo', { node }),
+    const state = findNlbHostByName(world, node)?.state;
+    return runChecks([
+      () => rejectIf(world.nlb === undefined, 'nlb.none'),
+      () => checkNlbHostExists(world, node),
+      () => checkNodeRunning(world, node),
+      () => rejectIf(state === 'suspended' && action !== 'resume', 'nlb.suspended', { node }),
+      () => rejectIf(state !== 'suspended' && action === 'resume', 'nlb.notSuspended', { node }),
+      () => rejectIf(state === stateAfterAction[action], 'nlb.alreadySo', { node }),
+      () => rejectIf(state === 'stopped' && action === 'drainstop', 'nlb.alreadySo', { node }),
     ]);
   },
   execute(tx, { node, action }) {
-    const host = must(nlbHostNamed(tx.world, node));
-    setHostState(tx, host.node, stateAfter[action]);
+    const host = assertDefined(findNlbHostByName(tx.world, node));
+    setHostState(tx, host.node, stateAfterAction[action]);
     tx.emit('nlb.hostControlled', host.node, { node, action });
   },
 };

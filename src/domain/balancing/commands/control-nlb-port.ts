@@ -1,12 +1,12 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { runningNode } from '../../windows/commands/computer-checks.ts';
-import { changeHostPort } from '../convergence.ts';
-import { hostPort, nlbHostNamed, nlbPortActions, ruleForPort } from '../hosts.ts';
+import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
+import { updateHostPortSettings } from '../convergence.ts';
+import { findNlbHostByName, getHostPortSettings, nlbPortActions, ruleForPort } from '../hosts.ts';
 import type { NlbHostPort, NlbPortAction, NlbPortRule } from '../world.ts';
-import { coveredPort, knownHost, theNlb } from './nlb-support.ts';
+import { checkNlbHostExists, checkPortHasRule, getNlbCluster } from './nlb-support.ts';
 
 /** Applies to the rule that covers `port`, or to every rule if `port` is `all`. */
 export interface ControlNlbPort {
@@ -16,14 +16,14 @@ export interface ControlNlbPort {
   readonly port: number | 'all';
 }
 
-const closedBy: Readonly<Record<NlbPortAction, NlbHostPort['closed']>> = {
+const closedStateByAction: Readonly<Record<NlbPortAction, NlbHostPort['closed']>> = {
   enable: undefined,
   disable: 'disabled',
   drain: 'draining',
 };
 
-function rulesOf(world: World, port: number | 'all'): readonly NlbPortRule[] {
-  const nlb = theNlb(world);
+function selectRules(world: World, port: number | 'all'): readonly NlbPortRule[] {
+  const nlb = getNlbCluster(world);
   if (port === 'all') return nlb.rules;
   const rule = ruleForPort(nlb, port);
   return rule === undefined ? [] : [rule];
@@ -41,26 +41,28 @@ export const controlNlbPort: CommandSpec<ControlNlbPort> = {
   place: 'Network Load Balancing Manager ▸ host ▸ Control Ports',
   prompt: 'nlb enable|disable|drain',
   query: (world, { node, action, port }) =>
-    judge([
-      () => refuseIf(world.nlb === undefined, 'nlb.none'),
-      () => knownHost(world, node),
-      () => runningNode(world, node),
-      () => refuseIf(nlbHostNamed(world, node)?.state === 'suspended', 'nlb.suspended', { node }),
-      () => (port === 'all' ? null : coveredPort(world, port)),
+    runChecks([
+      () => rejectIf(world.nlb === undefined, 'nlb.none'),
+      () => checkNlbHostExists(world, node),
+      () => checkNodeRunning(world, node),
+      () => rejectIf(findNlbHostByName(world, node)?.state === 'suspended', 'nlb.suspended', { node }),
+      () => (port === 'all' ? null : checkPortHasRule(world, port)),
       () => {
-        const host = must(nlbHostNamed(world, node));
-        const isSo = rulesOf(world, port).every((rule) => hostPort(host, rule).closed === closedBy[action]);
-        return refuseIf(isSo, 'nlb.alreadySo', { node });
+        const host = assertDefined(findNlbHostByName(world, node));
+        const isUnchanged = selectRules(world, port).every(
+          (rule) => getHostPortSettings(host, rule).closed === closedStateByAction[action],
+        );
+        return rejectIf(isUnchanged, 'nlb.alreadySo', { node });
       },
     ]),
   execute(tx, { node, action, port }) {
-    const host = must(nlbHostNamed(tx.world, node));
-    const closed = closedBy[action];
-    const entries = rulesOf(tx.world, port).map((rule): NlbHostPort => {
-      const { closed: _before, ...rest } = hostPort(host, rule);
+    const host = assertDefined(findNlbHostByName(tx.world, node));
+    const closed = closedStateByAction[action];
+    const entries = selectRules(tx.world, port).map((rule): NlbHostPort => {
+      const { closed: _before, ...rest } = getHostPortSettings(host, rule);
       return closed === undefined ? rest : { ...rest, closed };
     });
     tx.emit('nlb.portControlled', host.node, { node, action, port });
-    changeHostPort(tx, host, entries);
+    updateHostPortSettings(tx, host, entries);
   },
 };

@@ -1,18 +1,18 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { boundAddresses } from '../../windows/commands/address-support.ts';
+import { additionalAddressesSchema } from '../../windows/commands/address-support.ts';
 import type { BoundAddress } from '../../windows/world.ts';
 import type { NlbMode, NlbPortRule } from '../world.ts';
 import type { NlbHostFields } from './nlb-support.ts';
 import {
-  goodClusterAddress,
-  goodHost,
-  goodMoreAddresses,
-  goodPortRules,
-  hostFields,
-  newHost,
-  portRules,
+  checkAdditionalNlbAddresses,
+  checkNewNlbHost,
+  checkNlbClusterAddress,
+  checkPortRules,
+  createNlbHost,
+  nlbHostSchemaFields,
+  portRulesSchema,
 } from './nlb-support.ts';
 
 export interface CreateNlbCluster extends NlbHostFields {
@@ -35,30 +35,30 @@ export const createNlbCluster: CommandSpec<CreateNlbCluster> = {
       name: z.string(),
       address: z.string(),
       mask: z.string(),
-      moreAddresses: z.optional(boundAddresses()),
+      moreAddresses: z.optional(additionalAddressesSchema()),
       mode: z.enum(['unicast', 'multicast', 'igmp']),
-      rules: portRules,
-      ...hostFields,
+      rules: portRulesSchema,
+      ...nlbHostSchemaFields,
     }),
   place: 'Network Load Balancing Manager ▸ Cluster ▸ New',
   query: (world, command) =>
-    judge([
-      () => refuseIf(world.nlb !== undefined, 'nlb.exists', { nlb: world.nlb?.name ?? '' }),
-      () => goodClusterAddress(world, command.address, command.mask),
-      () => goodMoreAddresses(world, command.address, command.moreAddresses ?? []),
+    runChecks([
+      () => rejectIf(world.nlb !== undefined, 'nlb.exists', { nlb: world.nlb?.name ?? '' }),
+      () => checkNlbClusterAddress(world, command.address, command.mask),
+      () => checkAdditionalNlbAddresses(world, command.address, command.moreAddresses ?? []),
       () =>
-        refuseIf(!/^[a-z0-9-]+(\.[a-z0-9-]+)+$/i.test(command.name), 'nlb.nameNotFull', {
+        rejectIf(!/^[a-z0-9-]+(\.[a-z0-9-]+)+$/i.test(command.name), 'nlb.nameNotFull', {
           name: command.name,
         }),
-      () => goodPortRules(command.rules),
-      () => goodHost(world, command, command.address, command.mask),
+      () => checkPortRules(command.rules),
+      () => checkNewNlbHost(world, command, command.address, command.mask),
     ]),
   execute(tx, command) {
     const { name, address, mask, mode, rules, moreAddresses = [] } = command;
-    const host = newHost(tx.world, command);
+    const host = createNlbHost(tx.world, command);
     const more = moreAddresses.length === 0 ? {} : { moreAddresses };
-    const agreed = { map: [], aim: [], phase: 'converged' as const };
-    tx.setNlb({ name, address, mask, ...more, mode, rules, hosts: [host], ...agreed });
+    const convergence = { map: [], aim: [], phase: 'converged' as const };
+    tx.setNlb({ name, address, mask, ...more, mode, rules, hosts: [host], ...convergence });
     tx.emit('nlb.created', name, { nlb: name, address });
     tx.emit('nlb.hostAdded', host.node, { nlb: name, node: command.node });
   },

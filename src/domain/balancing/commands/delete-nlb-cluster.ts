@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { deleteNlbHost } from './delete-nlb-host.ts';
-import { theNlb } from './nlb-support.ts';
+import { getNlbCluster } from './nlb-support.ts';
 
 export interface DeleteNlbCluster {
   readonly type: 'deleteNlbCluster';
@@ -13,9 +13,9 @@ export const deleteNlbCluster: CommandSpec<DeleteNlbCluster> = {
   type: 'deleteNlbCluster',
   schema: () => z.strictObject({}),
   place: 'Network Load Balancing Manager ▸ Cluster ▸ Delete',
-  query: (world) => judge([() => refuseIf(world.nlb === undefined, 'nlb.none')]),
+  query: (world) => runChecks([() => rejectIf(world.nlb === undefined, 'nlb.none')]),
   execute(tx) {
-    for (const { node } of theNlb(tx.world).hosts)
+    for (const { node } of getNlbCluster(tx.world).hosts)
       deleteNlbHost.execute(tx, { type: 'deleteNlbHost', node: tx.get('node', node).name });
   },
 };

@@ -1,7 +1,7 @@
-import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { nlbHostNamed } from '../hosts.ts';
-import { knownHost, theNlb } from './nlb-support.ts';
+import { findNlbHostByName } from '../hosts.ts';
+import { checkNlbHostExists, getNlbCluster } from './nlb-support.ts';
 
 export interface DeleteNlbHost {
   readonly type: 'deleteNlbHost';
@@ -11,13 +11,13 @@ export interface DeleteNlbHost {
 /** Unbinds NLB from a host. Removing the last host deletes the cluster. */
 export const deleteNlbHost: CommandSpec<DeleteNlbHost> = {
   type: 'deleteNlbHost',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Network Load Balancing Manager ▸ host ▸ Delete Host',
   query: (world, { node }) =>
-    judge([() => refuseIf(world.nlb === undefined, 'nlb.none'), () => knownHost(world, node)]),
+    runChecks([() => rejectIf(world.nlb === undefined, 'nlb.none'), () => checkNlbHostExists(world, node)]),
   execute(tx, { node }) {
-    const nlb = theNlb(tx.world);
-    const host = must(nlbHostNamed(tx.world, node));
+    const nlb = getNlbCluster(tx.world);
+    const host = assertDefined(findNlbHostByName(tx.world, node));
     const hosts = nlb.hosts.filter((other) => other !== host);
     tx.cancel('nlb', `drain:${host.node}`);
     tx.emit('nlb.hostRemoved', host.node, { nlb: nlb.name, node });

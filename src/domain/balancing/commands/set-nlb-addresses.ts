@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { boundAddresses } from '../../windows/commands/address-support.ts';
+import { additionalAddressesSchema } from '../../windows/commands/address-support.ts';
 import type { BoundAddress } from '../../windows/world.ts';
-import { goodMoreAddresses, theNlb } from './nlb-support.ts';
+import { checkAdditionalNlbAddresses, getNlbCluster } from './nlb-support.ts';
 
 export interface SetNlbAddresses {
   readonly type: 'setNlbAddresses';
@@ -14,15 +14,15 @@ export interface SetNlbAddresses {
 /** Replaces the NLB cluster's additional IP addresses. */
 export const setNlbAddresses: CommandSpec<SetNlbAddresses> = {
   type: 'setNlbAddresses',
-  schema: () => z.strictObject({ moreAddresses: boundAddresses() }),
+  schema: () => z.strictObject({ moreAddresses: additionalAddressesSchema() }),
   place: 'Network Load Balancing Manager ▸ Cluster Properties ▸ Cluster IP Addresses',
   query: (world, { moreAddresses }) =>
-    judge([
-      () => refuseIf(world.nlb === undefined, 'nlb.none'),
-      () => goodMoreAddresses(world, theNlb(world).address, moreAddresses),
+    runChecks([
+      () => rejectIf(world.nlb === undefined, 'nlb.none'),
+      () => checkAdditionalNlbAddresses(world, getNlbCluster(world).address, moreAddresses),
     ]),
   execute(tx, { moreAddresses }) {
-    const { moreAddresses: _before, ...nlb } = theNlb(tx.world);
+    const { moreAddresses: _before, ...nlb } = getNlbCluster(tx.world);
     tx.setNlb(moreAddresses.length === 0 ? nlb : { ...nlb, moreAddresses });
     tx.emit('nlb.addressesChanged', nlb.name, { nlb: nlb.name, addresses: moreAddresses.length + 1 });
   },

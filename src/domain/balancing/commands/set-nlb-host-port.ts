@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { changeHostPort } from '../convergence.ts';
-import { hostPort, nlbHostNamed, ruleForPort } from '../hosts.ts';
+import { updateHostPortSettings } from '../convergence.ts';
+import { findNlbHostByName, getHostPortSettings, ruleForPort } from '../hosts.ts';
 import type { NlbHostPort } from '../world.ts';
-import { coveredPort, knownHost, mostNlbHosts, theNlb } from './nlb-support.ts';
+import { checkNlbHostExists, checkPortHasRule, getNlbCluster, MAX_NLB_HOSTS } from './nlb-support.ts';
 
 /** Applies to the rule that covers `port`. A null `load` means equal load. Omitted fields are unchanged. */
 export interface SetNlbHostPort {
@@ -16,15 +16,17 @@ export interface SetNlbHostPort {
   readonly handlingPriority?: number;
 }
 
-const mostLoad = 100;
+const MAX_LOAD_WEIGHT = 100;
 
 /** Checks that no other host has this handling priority, as single-host filtering requires (B-14). */
-function freePriority(world: World, node: string, port: number, wanted: number): Refusal {
-  const nlb = theNlb(world);
-  const rule = must(ruleForPort(nlb, port));
-  const own = nlbHostNamed(world, node);
-  const taken = nlb.hosts.some((host) => host !== own && hostPort(host, rule).handlingPriority === wanted);
-  return refuseIf(taken, 'nlb.priorityTaken', { priority: wanted });
+function checkPriorityAvailable(world: World, node: string, port: number, priority: number): Rejection {
+  const nlb = getNlbCluster(world);
+  const rule = assertDefined(ruleForPort(nlb, port));
+  const targetHost = findNlbHostByName(world, node);
+  const taken = nlb.hosts.some(
+    (host) => host !== targetHost && getHostPortSettings(host, rule).handlingPriority === priority,
+  );
+  return rejectIf(taken, 'nlb.priorityTaken', { priority });
 }
 
 /** Sets one host's load weight and handling priority for a port rule (B-13, B-14). */
@@ -39,31 +41,32 @@ export const setNlbHostPort: CommandSpec<SetNlbHostPort> = {
     }),
   place: 'Network Load Balancing Manager ▸ host ▸ Host Properties ▸ Port Rules',
   query: (world, { node, port, load, handlingPriority }) =>
-    judge([
-      () => refuseIf(world.nlb === undefined, 'nlb.none'),
-      () => knownHost(world, node),
-      () => coveredPort(world, port),
+    runChecks([
+      () => rejectIf(world.nlb === undefined, 'nlb.none'),
+      () => checkNlbHostExists(world, node),
+      () => checkPortHasRule(world, port),
       () =>
-        refuseIf(typeof load === 'number' && (load < 0 || load > mostLoad), 'nlb.loadRange', {
-          most: mostLoad,
+        rejectIf(typeof load === 'number' && (load < 0 || load > MAX_LOAD_WEIGHT), 'nlb.loadRange', {
+          most: MAX_LOAD_WEIGHT,
         }),
       () =>
-        refuseIf(
-          handlingPriority !== undefined && (handlingPriority < 1 || handlingPriority > mostNlbHosts),
+        rejectIf(
+          handlingPriority !== undefined && (handlingPriority < 1 || handlingPriority > MAX_NLB_HOSTS),
           'nlb.priorityRange',
         ),
-      () => (handlingPriority === undefined ? null : freePriority(world, node, port, handlingPriority)),
+      () =>
+        handlingPriority === undefined ? null : checkPriorityAvailable(world, node, port, handlingPriority),
     ]),
   execute(tx, { node, port, load, handlingPriority }) {
-    const rule = must(ruleForPort(theNlb(tx.world), port));
-    const host = must(nlbHostNamed(tx.world, node));
-    const { load: before, ...rest } = hostPort(host, rule);
+    const rule = assertDefined(ruleForPort(getNlbCluster(tx.world), port));
+    const host = assertDefined(findNlbHostByName(tx.world, node));
+    const { load: before, ...rest } = getHostPortSettings(host, rule);
     const next = load === undefined ? before : (load ?? undefined);
     const entry: NlbHostPort = {
       ...rest,
       ...(next === undefined ? {} : { load: next }),
       ...(handlingPriority === undefined ? {} : { handlingPriority }),
     };
-    changeHostPort(tx, host, [entry]);
+    updateHostPortSettings(tx, host, [entry]);
   },
 };

@@ -1,13 +1,13 @@
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { isRunning } from '../../windows/computers.ts';
-import { establishTask, existingClusterTask, feasibilityTask } from './computers.ts';
-import { hardwareTask } from './hardware.ts';
-import { networksTask } from './networks.ts';
-import { storageTask } from './storage.ts';
-import { type AnalysisRequest, type AnalysisTask, withPaths } from './task.ts';
+import { isWindowsRunning } from '../../windows/computers.ts';
+import { analyzeConnectivity, analyzeExistingCluster, analyzeNodeFeasibility } from './computers.ts';
+import { analyzeHardware } from './hardware.ts';
+import { analyzeNetworks } from './networks.ts';
+import { analyzeStorage } from './storage.ts';
+import { type AnalysisRequest, type AnalysisTask, assignTaskPaths } from './task.ts';
 
-export { type DetectedNetwork, detectedNetworks } from './networks.ts';
+export { type DetectedNetwork, detectNetworks } from './networks.ts';
 export { defaultQuorumDisk, proposedQuorum, suitableQuorumDisks } from './storage.ts';
 export {
   type AnalysisCode,
@@ -22,25 +22,25 @@ export {
  * Runs the checks on the Analyzing Configuration page of the New Server Cluster and Add Nodes wizards (U-21,
  * U-22). Computers that are not running get only the membership and connection checks.
  */
-export function analyseConfiguration(world: World, request: AnalysisRequest): readonly AnalysisTask[] {
-  const tasks = [existingClusterTask(world, request), establishTask(world, request)];
-  const answering = request.nodes
-    .map((name) => nodeNamed(world, name))
+export function analyzeConfiguration(world: World, request: AnalysisRequest): readonly AnalysisTask[] {
+  const tasks = [analyzeExistingCluster(world, request), analyzeConnectivity(world, request)];
+  const runningNodes = request.nodes
+    .map((name) => findNodeByName(world, name))
     .filter((node) => node !== undefined)
-    .filter((node) => isRunning(world, node.id));
-  if (answering.length > 0) {
-    const hardware = hardwareTask(world, request, answering);
+    .filter((node) => isWindowsRunning(world, node.id));
+  if (runningNodes.length > 0) {
+    const hardware = analyzeHardware(world, request, runningNodes);
     tasks.push(
-      feasibilityTask(world, request, answering),
+      analyzeNodeFeasibility(world, request, runningNodes),
       ...(hardware === null ? [] : [hardware]),
-      networksTask(world, request.kind, answering),
-      storageTask(world, request, answering),
+      analyzeNetworks(world, request.kind, runningNodes),
+      analyzeStorage(world, request, runningNodes),
     );
   }
-  return withPaths(tasks);
+  return assignTaskPaths(tasks);
 }
 
 /** Whether any check reported an error, which disables the wizard's Next button. */
-export function analysisBlocks(tasks: readonly AnalysisTask[]): boolean {
+export function hasAnalysisErrors(tasks: readonly AnalysisTask[]): boolean {
   return tasks.some((task) => task.status === 'error');
 }

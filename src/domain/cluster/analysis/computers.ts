@@ -1,24 +1,24 @@
-import { nodeNamed, sameName } from '../../core/tables.ts';
+import { findNodeByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { isSkewed, skewParams } from '../../windows/clock.ts';
-import { isRunning, nicsOf } from '../../windows/computers.ts';
-import { canCluster } from '../../windows/editions.ts';
-import { asksDirectoryDns, nicsReachEachOther, reachesDirectory } from '../../windows/network.ts';
+import { clockSkewErrorParams, exceedsKerberosSkew } from '../../windows/clock.ts';
+import { isWindowsRunning, nicsOf } from '../../windows/computers.ts';
+import { supportsClustering } from '../../windows/editions.ts';
+import { canReachDomainController, nicsReachEachOther, usesDomainDns } from '../../windows/network.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { members } from '../members.ts';
-import { isActive } from '../states.ts';
-import { type AnalysisRequest, type AnalysisTask, finding, heading } from './task.ts';
+import { isClusterServiceActive } from '../states.ts';
+import { type AnalysisRequest, type AnalysisTask, createFinding, createHeading } from './task.ts';
 
 /** L-3, L-4. */
 const maxNodes = 8;
 
 /** Returns the nodes whose Cluster service is running and that can therefore sponsor a joining node. */
-export function sponsors(world: World): readonly ComputerNode[] {
-  return members(world).filter((node) => isActive(world, node.id));
+export function listSponsorNodes(world: World): readonly ComputerNode[] {
+  return members(world).filter((node) => isClusterServiceActive(world, node.id));
 }
 
 /** Whether the two computers can communicate over any network. */
-function hear(world: World, a: ComputerNode, b: ComputerNode): boolean {
+function canCommunicate(world: World, a: ComputerNode, b: ComputerNode): boolean {
   return nicsOf(world, a).some((one) =>
     nicsOf(world, b).some((other) => nicsReachEachOther(world, one, other)),
   );
@@ -27,76 +27,81 @@ function hear(world: World, a: ComputerNode, b: ComputerNode): boolean {
 function clusterNameTask(world: World, request: AnalysisRequest): AnalysisTask {
   const { cluster } = world;
   if (request.kind === 'create') {
-    if (nodeNamed(world, request.cluster) !== undefined) {
-      return finding('cluster.nameIsComputer', 'error', { cluster: request.cluster });
+    if (findNodeByName(world, request.cluster) !== undefined) {
+      return createFinding('cluster.nameIsComputer', 'error', { cluster: request.cluster });
     }
     const taken = cluster !== null && sameName(cluster.name, request.cluster);
     return taken
-      ? finding('cluster.nameInUse', 'error', { cluster: request.cluster })
-      : finding('cluster.nameFree', 'ok', { cluster: request.cluster });
+      ? createFinding('cluster.nameInUse', 'error', { cluster: request.cluster })
+      : createFinding('cluster.nameFree', 'ok', { cluster: request.cluster });
   }
   if (cluster === null || !sameName(cluster.name, request.cluster)) {
-    return finding('cluster.notFound', 'error', { cluster: request.cluster });
+    return createFinding('cluster.notFound', 'error', { cluster: request.cluster });
   }
-  return sponsors(world).length === 0
-    ? finding('cluster.notRunning', 'error', { cluster: cluster.name })
-    : finding('cluster.answers', 'ok', { cluster: cluster.name });
+  return listSponsorNodes(world).length === 0
+    ? createFinding('cluster.notRunning', 'error', { cluster: cluster.name })
+    : createFinding('cluster.answers', 'ok', { cluster: cluster.name });
 }
 
 function membershipTask(world: World, name: string): AnalysisTask {
-  const member = nodeNamed(world, name)?.clusterMember ?? false;
-  if (!member) return finding('membership.none', 'ok', { node: name });
-  return finding('membership.already', 'error', { node: name, cluster: world.cluster?.name ?? '' });
+  const member = findNodeByName(world, name)?.clusterMember ?? false;
+  if (!member) return createFinding('membership.none', 'ok', { node: name });
+  return createFinding('membership.already', 'error', { node: name, cluster: world.cluster?.name ?? '' });
 }
 
 /** Checks that a new cluster's name is available, or that the existing cluster can accept the nodes. */
-export function existingClusterTask(world: World, request: AnalysisRequest): AnalysisTask {
+export function analyzeExistingCluster(world: World, request: AnalysisRequest): AnalysisTask {
   const children = [
     clusterNameTask(world, request),
     ...request.nodes.map((name) => membershipTask(world, name)),
   ];
   if (request.kind === 'add' && members(world).length + request.nodes.length > maxNodes) {
-    children.push(finding('membership.full', 'error', { max: maxNodes }));
+    children.push(createFinding('membership.full', 'error', { max: maxNodes }));
   }
-  return heading('existingCluster', {}, children);
+  return createHeading('existingCluster', {}, children);
 }
 
 function directoryTask(world: World, node: ComputerNode): AnalysisTask {
   const params = { node: node.name, domain: world.directory.domain };
-  if (reachesDirectory(world, node.id))
-    return isSkewed(node)
-      ? finding('directory.clockSkewed', 'error', { ...skewParams(node) })
-      : finding('directory.answers', 'ok', params);
-  const code = asksDirectoryDns(world, node.id) ? 'directory.unreachable' : 'directory.noDns';
-  return finding(code, 'error', params);
+  if (canReachDomainController(world, node.id))
+    return exceedsKerberosSkew(node)
+      ? createFinding('directory.clockSkewed', 'error', { ...clockSkewErrorParams(node) })
+      : createFinding('directory.answers', 'ok', params);
+  const code = usesDomainDns(world, node.id) ? 'directory.unreachable' : 'directory.noDns';
+  return createFinding(code, 'error', params);
 }
 
 function connectionTasks(world: World, request: AnalysisRequest, name: string): readonly AnalysisTask[] {
-  const node = nodeNamed(world, name);
-  if (node === undefined) return [finding('computer.notFound', 'error', { node: name })];
-  if (!isRunning(world, node.id)) return [finding('computer.notRunning', 'error', { node: node.name })];
-  const others = sponsors(world).filter((other) => other.id !== node.id);
+  const node = findNodeByName(world, name);
+  if (node === undefined) return [createFinding('computer.notFound', 'error', { node: name })];
+  if (!isWindowsRunning(world, node.id))
+    return [createFinding('computer.notRunning', 'error', { node: node.name })];
+  const others = listSponsorNodes(world).filter((other) => other.id !== node.id);
   const cutOff =
-    request.kind === 'add' && others.length > 0 && !others.some((other) => hear(world, other, node));
+    request.kind === 'add' &&
+    others.length > 0 &&
+    !others.some((other) => canCommunicate(world, other, node));
   const reached = cutOff
-    ? finding('computer.unreachable', 'error', { node: node.name })
-    : finding('computer.answers', 'ok', { node: node.name });
+    ? createFinding('computer.unreachable', 'error', { node: node.name })
+    : createFinding('computer.answers', 'ok', { node: node.name });
   return [reached, directoryTask(world, node)];
 }
 
 /** Checks that each computer exists and is reachable. */
-export function establishTask(world: World, request: AnalysisRequest): AnalysisTask {
+export function analyzeConnectivity(world: World, request: AnalysisRequest): AnalysisTask {
   const children = request.nodes.map((name) =>
-    heading('node', { node: name }, connectionTasks(world, request, name)),
+    createHeading('node', { node: name }, connectionTasks(world, request, name)),
   );
-  return heading('establish', {}, children);
+  return createHeading('establish', {}, children);
 }
 
 function editionTask(world: World, node: ComputerNode): AnalysisTask {
   const params = { node: node.name, edition: node.edition };
-  if (!canCluster(node.edition)) return finding('edition.cannotCluster', 'error', params);
+  if (!supportsClustering(node.edition)) return createFinding('edition.cannotCluster', 'error', params);
   const differs = members(world).some((other) => other.id !== node.id && other.edition !== node.edition);
-  return differs ? finding('edition.differs', 'error', params) : finding('edition.fits', 'ok', params);
+  return differs
+    ? createFinding('edition.differs', 'error', params)
+    : createFinding('edition.fits', 'ok', params);
 }
 
 /** All nodes should have the same service pack (F-30). The check is skipped if none has one. */
@@ -112,7 +117,7 @@ function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTas
     otherPack: differs?.servicePack ?? 0,
   };
   return [
-    finding(
+    createFinding(
       differs === undefined ? 'servicePack.same' : 'servicePack.differs',
       differs === undefined ? 'ok' : 'warning',
       params,
@@ -123,24 +128,27 @@ function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTas
 function domainTask(node: ComputerNode, domain: string, netbiosName: string): AnalysisTask {
   const own = node.domain ?? '';
   if (node.domainAfterRestart !== undefined)
-    return finding('domain.afterRestart', 'error', { node: node.name, domain: node.domainAfterRestart });
+    return createFinding('domain.afterRestart', 'error', {
+      node: node.name,
+      domain: node.domainAfterRestart,
+    });
   const params = { node: node.name, domain: own };
   const fits = own !== '' && (sameName(own, domain) || sameName(netbiosName, domain));
-  return fits ? finding('domain.same', 'ok', params) : finding('domain.differs', 'error', params);
+  return fits ? createFinding('domain.same', 'ok', params) : createFinding('domain.differs', 'error', params);
 }
 
 /** Checks the edition, service pack and domain of each running computer. */
-export function feasibilityTask(
+export function analyzeNodeFeasibility(
   world: World,
   request: AnalysisRequest,
   nodes: readonly ComputerNode[],
 ): AnalysisTask {
   const children = nodes.map((node) =>
-    heading('node', { node: node.name }, [
+    createHeading('node', { node: node.name }, [
       editionTask(world, node),
       ...servicePackTask(world, node),
       domainTask(node, request.domain, world.directory.netbiosName),
     ]),
   );
-  return heading('feasibility', {}, children);
+  return createHeading('feasibility', {}, children);
 }

@@ -1,10 +1,10 @@
-import { nodeNamed, rows } from '../../core/tables.ts';
+import { findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { Device } from '../../hardware/world.ts';
 import { storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { sponsors } from './computers.ts';
-import { type AnalysisRequest, type AnalysisTask, finding, heading } from './task.ts';
+import { listSponsorNodes } from './computers.ts';
+import { type AnalysisRequest, type AnalysisTask, createFinding, createHeading } from './task.ts';
 
 const deviceOf = (world: World, node: ComputerNode): Device | undefined => world.entities.device[node.device];
 
@@ -17,40 +17,40 @@ function arraysOf(world: World, node: ComputerNode): readonly Device[] {
 function listingTask(node: string, { name: device, listing }: Device): readonly AnalysisTask[] {
   if (listing === undefined) return [];
   const code = listing === 'alone' ? 'hardware.listedAlone' : 'hardware.notListed';
-  return [finding(code, 'warning', { node, device })];
+  return [createFinding(code, 'warning', { node, device })];
 }
 
 /** Returns a string that is equal for devices with the same model and the same card type in each slot. */
-function outfit({ model, cards = [] }: Device): string {
+function hardwareSignature({ model, cards = [] }: Device): string {
   return [model, ...cards.map(({ slot, card }) => `${slot} ${card}`)].join(', ');
 }
 
 /** Warns about the first node in `others` whose hardware differs from this node's (L-53). */
-function twinTasks(
+function mismatchTasks(
   world: World,
   node: ComputerNode,
   others: readonly ComputerNode[],
 ): readonly AnalysisTask[] {
   const own = deviceOf(world, node);
-  const odd = others.find((other) => {
+  const mismatched = others.find((other) => {
     const device = deviceOf(world, other);
-    return own !== undefined && device !== undefined && outfit(device) !== outfit(own);
+    return own !== undefined && device !== undefined && hardwareSignature(device) !== hardwareSignature(own);
   });
-  return odd === undefined
+  return mismatched === undefined
     ? []
-    : [finding('hardware.differs', 'warning', { node: node.name, other: odd.name })];
+    : [createFinding('hardware.differs', 'warning', { node: node.name, other: mismatched.name })];
 }
 
 /** Returns the hardware compatibility warnings (L-49, L-53), or null if there are none. */
-export function hardwareTask(
+export function analyzeHardware(
   world: World,
   request: AnalysisRequest,
   nodes: readonly ComputerNode[],
 ): AnalysisTask | null {
-  const asked = request.nodes.flatMap((name) => nodeNamed(world, name) ?? []);
+  const requestedNodes = request.nodes.flatMap((name) => findNodeByName(world, name) ?? []);
   const children = nodes.flatMap((node) => {
     const own = deviceOf(world, node);
-    const before = [...sponsors(world), ...asked.slice(0, asked.indexOf(node))];
+    const before = [...listSponsorNodes(world), ...requestedNodes.slice(0, requestedNodes.indexOf(node))];
     return [
       ...[own, ...arraysOf(world, node)].flatMap((device) =>
         device === undefined ? [] : listingTask(node.name, device),
@@ -58,14 +58,14 @@ export function hardwareTask(
       ...(own?.cards ?? []).flatMap(({ slot, listing }) =>
         listing === 'cluster'
           ? []
-          : [finding('hardware.cardNotListed', 'warning', { node: node.name, slot })],
+          : [createFinding('hardware.cardNotListed', 'warning', { node: node.name, slot })],
       ),
-      ...twinTasks(
+      ...mismatchTasks(
         world,
         node,
         before.filter((other) => other.id !== node.id),
       ),
     ];
   });
-  return children.length === 0 ? null : heading('hardware', {}, children);
+  return children.length === 0 ? null : createHeading('hardware', {}, children);
 }

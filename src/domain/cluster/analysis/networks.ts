@@ -1,20 +1,20 @@
 import { sameSubnet } from '../../core/addresses.ts';
-import { nodeNamed, rows } from '../../core/tables.ts';
+import { findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { nicsInBindingOrder, nicsOf } from '../../windows/computers.ts';
 import {
-  addressConflict,
+  findConflictingNic,
   isValidAddress,
   isValidMask,
   networkAddress,
-  nicLinked,
+  nicHasLink,
   nicsReachEachOther,
 } from '../../windows/network.ts';
-import { wireOf } from '../../windows/teams.ts';
+import { nicSegment } from '../../windows/nic-teams.ts';
 import type { ComputerNode, Nic } from '../../windows/world.ts';
 import type { ClusterNetwork } from '../world.ts';
-import { sponsors } from './computers.ts';
-import { type AnalysisTask, finding, heading } from './task.ts';
+import { listSponsorNodes } from './computers.ts';
+import { type AnalysisTask, createFinding, createHeading } from './task.ts';
 
 /**
  * A network that the wizards propose. It is named after its first connection and enabled for all
@@ -31,7 +31,7 @@ function isStatic(nic: Nic): boolean {
   return isValidAddress(nic.address) && isValidMask(nic.mask);
 }
 
-function isOn(nic: Nic, network: { readonly subnet: string; readonly mask: string }): boolean {
+function isOnNetwork(nic: Nic, network: { readonly subnet: string; readonly mask: string }): boolean {
   return (
     isStatic(nic) && nic.mask === network.mask && networkAddress(nic.address, nic.mask) === network.subnet
   );
@@ -46,14 +46,14 @@ function isPublic(world: World, nic: Nic): boolean {
  * Returns the distinct subnets of the computers' static addresses (W-44). Disconnected adapters count,
  * because an adapter keeps its address while its link partner is off.
  */
-export function detectedNetworks(world: World, nodeNames: readonly string[]): readonly DetectedNetwork[] {
+export function detectNetworks(world: World, nodeNames: readonly string[]): readonly DetectedNetwork[] {
   const found: DetectedNetwork[] = [];
   const nics = nodeNames.flatMap((name) => {
-    const node = nodeNamed(world, name);
+    const node = findNodeByName(world, name);
     return node === undefined ? [] : nicsOf(world, node);
   });
   for (const nic of nics.filter(isStatic)) {
-    if (found.some((network) => isOn(nic, network))) continue;
+    if (found.some((network) => isOnNetwork(nic, network))) continue;
     const taken = found.filter((network) => network.name.replace(/ \(\d+\)$/, '') === nic.name).length;
     const name = taken === 0 ? nic.name : `${nic.name} (${taken})`;
     found.push({ name, subnet: networkAddress(nic.address, nic.mask), mask: nic.mask, role: 'all' });
@@ -61,41 +61,45 @@ export function detectedNetworks(world: World, nodeNames: readonly string[]): re
   return found;
 }
 
-function privateComplaints(nic: Nic): readonly AnalysisTask[] {
+function privateWarnings(nic: Nic): readonly AnalysisTask[] {
   const params = { connection: nic.name };
   const found: AnalysisTask[] = [];
   if (nic.gateway !== '')
-    found.push(finding('private.gateway', 'warning', { ...params, gateway: nic.gateway }));
-  if (nic.dns.some((server) => server !== '127.0.0.1')) found.push(finding('private.dns', 'warning', params));
-  if (nic.registerInDns) found.push(finding('private.registersInDns', 'warning', params));
-  if (nic.team !== undefined) found.push(finding('private.teamed', 'warning', params));
-  if (nic.netbios) found.push(finding('private.netbios', 'warning', params));
+    found.push(createFinding('private.gateway', 'warning', { ...params, gateway: nic.gateway }));
+  if (nic.dns.some((server) => server !== '127.0.0.1'))
+    found.push(createFinding('private.dns', 'warning', params));
+  if (nic.registerInDns) found.push(createFinding('private.registersInDns', 'warning', params));
+  if (nic.team !== undefined) found.push(createFinding('private.teamed', 'warning', params));
+  if (nic.netbios) found.push(createFinding('private.netbios', 'warning', params));
   return found;
 }
 
-function publicComplaints(nic: Nic): readonly AnalysisTask[] {
+function publicWarnings(nic: Nic): readonly AnalysisTask[] {
   const params = { connection: nic.name };
   const found: AnalysisTask[] = [];
-  if (nic.gateway === '') found.push(finding('public.noGateway', 'warning', params));
-  if (nic.dns.length === 0) found.push(finding('public.noDns', 'warning', params));
+  if (nic.gateway === '') found.push(createFinding('public.noGateway', 'warning', params));
+  if (nic.dns.length === 0) found.push(createFinding('public.noDns', 'warning', params));
   return found;
 }
 
 function connectionTask(world: World, node: ComputerNode, nic: Nic): AnalysisTask {
   const params = { node: node.name, connection: nic.name };
   const found: AnalysisTask[] = [];
-  if (!nicLinked(world, nic)) found.push(finding('connection.noLink', 'warning', params));
-  if (!isStatic(nic)) found.push(finding('address.notStatic', 'warning', params));
+  if (!nicHasLink(world, nic)) found.push(createFinding('connection.noLink', 'warning', params));
+  if (!isStatic(nic)) found.push(createFinding('address.notStatic', 'warning', params));
   else {
-    const other = addressConflict(world, nic);
+    const other = findConflictingNic(world, nic);
     const owner = other === null ? undefined : world.entities.node[other.node]?.name;
     if (owner !== undefined) {
-      found.push(finding('address.conflict', 'error', { ...params, address: nic.address, other: owner }));
+      found.push(
+        createFinding('address.conflict', 'error', { ...params, address: nic.address, other: owner }),
+      );
     }
-    found.push(...(isPublic(world, nic) ? publicComplaints(nic) : privateComplaints(nic)));
+    found.push(...(isPublic(world, nic) ? publicWarnings(nic) : privateWarnings(nic)));
   }
-  if (found.length === 0) found.push(finding('connection.fits', 'ok', { ...params, address: nic.address }));
-  return heading('connection', params, found);
+  if (found.length === 0)
+    found.push(createFinding('connection.fits', 'ok', { ...params, address: nic.address }));
+  return createHeading('connection', params, found);
 }
 
 /**
@@ -104,24 +108,24 @@ function connectionTask(world: World, node: ComputerNode, nic: Nic): AnalysisTas
  */
 function bindingTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const [first, ...others] = nicsInBindingOrder(world, node).filter(isStatic);
-  const open = others.find((nic) => isPublic(world, nic));
-  if (first === undefined || open === undefined || isPublic(world, first)) return [];
-  const params = { node: node.name, connection: first.name, public: open.name };
-  return [finding('adapters.bindingOrder', 'warning', params)];
+  const publicNic = others.find((nic) => isPublic(world, nic));
+  if (first === undefined || publicNic === undefined || isPublic(world, first)) return [];
+  const params = { node: node.name, connection: first.name, public: publicNic.name };
+  return [createFinding('adapters.bindingOrder', 'warning', params)];
 }
 
 /** Checks a computer's connections, adapter count (L-51), subnets (W-44) and binding order (W-37). */
 function adapterTask(world: World, node: ComputerNode): AnalysisTask {
   const nics = nicsOf(world, node);
   const children: AnalysisTask[] = nics.map((nic) => connectionTask(world, node, nic));
-  if (nics.length < 2) children.push(finding('adapters.single', 'warning', { node: node.name }));
+  if (nics.length < 2) children.push(createFinding('adapters.single', 'warning', { node: node.name }));
   const subnets = nics.filter(isStatic).map((nic) => networkAddress(nic.address, nic.mask));
-  const twice = subnets.find((subnet, index) => subnets.indexOf(subnet) !== index);
-  if (twice !== undefined) {
-    children.push(finding('adapters.sameSubnet', 'warning', { node: node.name, subnet: twice }));
+  const duplicate = subnets.find((subnet, index) => subnets.indexOf(subnet) !== index);
+  if (duplicate !== undefined) {
+    children.push(createFinding('adapters.sameSubnet', 'warning', { node: node.name, subnet: duplicate }));
   }
   children.push(...bindingTasks(world, node));
-  return heading('node', { node: node.name }, children);
+  return createHeading('node', { node: node.name }, children);
 }
 
 /**
@@ -129,24 +133,24 @@ function adapterTask(world: World, node: ComputerNode): AnalysisTask {
  * node joins.
  */
 function countTask(world: World, { name: node }: ComputerNode): AnalysisTask {
-  const networks = detectedNetworks(world, [node]);
-  if (networks.length === 0) return finding('networks.none', 'error', { node });
+  const networks = detectNetworks(world, [node]);
+  if (networks.length === 0) return createFinding('networks.none', 'error', { node });
   if (networks.length === 1)
-    return finding('networks.single', 'warning', { node, network: networks[0]?.name ?? '' });
-  return finding('networks.enough', 'ok', { node, count: networks.length });
+    return createFinding('networks.single', 'warning', { node, network: networks[0]?.name ?? '' });
+  return createFinding('networks.enough', 'ok', { node, count: networks.length });
 }
 
 /** Warns about connections that belong to different networks but share a physical segment (W-42). */
 function independenceTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
-  const linked = nicsOf(world, node).filter((nic) => isStatic(nic) && nicLinked(world, nic));
+  const linked = nicsOf(world, node).filter((nic) => isStatic(nic) && nicHasLink(world, nic));
   const found: AnalysisTask[] = [];
   linked.forEach((one, index) => {
     for (const other of linked.slice(index + 1)) {
       const sameNetwork = sameSubnet(one.address, other.address, one.mask);
-      const sameWire = wireOf(world, one) === wireOf(world, other);
+      const sameWire = nicSegment(world, one) === nicSegment(world, other);
       if (sameNetwork || !sameWire) continue;
       found.push(
-        finding('networks.notIndependent', 'warning', {
+        createFinding('networks.notIndependent', 'warning', {
           node: node.name,
           first: one.name,
           second: other.name,
@@ -160,15 +164,19 @@ function independenceTasks(world: World, node: ComputerNode): readonly AnalysisT
 /** Checks whether a joining computer can reach the existing nodes over a cluster network. */
 function joinTask(world: World, node: ComputerNode, network: ClusterNetwork): AnalysisTask {
   const params = { node: node.name, network: network.name };
-  const own = nicsOf(world, node).filter((nic) => isOn(nic, network));
-  if (own.length === 0) return finding('network.noConnection', 'warning', params);
-  const theirs = sponsors(world).flatMap((other) => nicsOf(world, other).filter((nic) => isOn(nic, network)));
-  const heard = own.some((nic) => theirs.some((other) => nicsReachEachOther(world, nic, other)));
-  return heard ? finding('network.heard', 'ok', params) : finding('network.notHeard', 'warning', params);
+  const own = nicsOf(world, node).filter((nic) => isOnNetwork(nic, network));
+  if (own.length === 0) return createFinding('network.noConnection', 'warning', params);
+  const theirs = listSponsorNodes(world).flatMap((other) =>
+    nicsOf(world, other).filter((nic) => isOnNetwork(nic, network)),
+  );
+  const isReachable = own.some((nic) => theirs.some((other) => nicsReachEachOther(world, nic, other)));
+  return isReachable
+    ? createFinding('network.heard', 'ok', params)
+    : createFinding('network.notHeard', 'warning', params);
 }
 
 /** Checks the adapters and networks (L-51, W-28 to W-44). */
-export function networksTask(
+export function analyzeNetworks(
   world: World,
   kind: 'create' | 'add',
   nodes: readonly ComputerNode[],
@@ -180,5 +188,5 @@ export function networksTask(
       for (const network of rows(world, 'network')) children.push(joinTask(world, node, network));
     }
   }
-  return heading('networks', {}, children);
+  return createHeading('networks', {}, children);
 }

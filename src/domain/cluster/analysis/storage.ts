@@ -1,13 +1,18 @@
-import { nodeNamed, rows } from '../../core/tables.ts';
+import { findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { serversOnLoop } from '../../hardware/loops.ts';
+import { serversOnLoop } from '../../hardware/fibre-channel-loops.ts';
 import type { Disk } from '../../hardware/world.ts';
-import { isRunning } from '../../windows/computers.ts';
-import { blindReason, diskResource, seesDisk, visibleDisks } from '../../windows/storage.ts';
+import { isWindowsRunning } from '../../windows/computers.ts';
+import {
+  diskUnreachableReason,
+  findDiskResource,
+  isDiskVisible,
+  visibleDisks,
+} from '../../windows/storage.ts';
 import { volumeName } from '../../windows/volumes.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { quorumWithoutDisk } from '../membership/quorum-kind.ts';
-import { type AnalysisRequest, type AnalysisTask, finding, heading } from './task.ts';
+import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
+import { type AnalysisRequest, type AnalysisTask, createFinding, createHeading } from './task.ts';
 
 /** */
 const minimumQuorumMb = 50;
@@ -17,7 +22,7 @@ const minimumQuorumMb = 50;
  * MB (Q-7) that uses NTFS and is visible to all the computers.
  */
 export function suitableQuorumDisks(world: World, nodeNames: readonly string[]): readonly Disk[] {
-  const nodes = nodeNames.map((name) => nodeNamed(world, name));
+  const nodes = nodeNames.map((name) => findNodeByName(world, name));
   const [first] = nodes;
   if (first === undefined || nodes.includes(undefined)) return [];
   return visibleDisks(world, first.id).filter(
@@ -27,7 +32,7 @@ export function suitableQuorumDisks(world: World, nodeNames: readonly string[]):
       disk.gpt !== true &&
       disk.volume?.fileSystem === 'NTFS' &&
       disk.sizeMb >= minimumQuorumMb &&
-      nodes.every((node) => node !== undefined && seesDisk(world, node.id, disk.id)),
+      nodes.every((node) => node !== undefined && isDiskVisible(world, node.id, disk.id)),
   );
 }
 
@@ -54,38 +59,39 @@ export function proposedQuorum(
 
 function diskTask(world: World, node: ComputerNode, disk: Disk): AnalysisTask {
   const params = { node: node.name, disk: disk.number };
-  if (!disk.initialised) return finding('disk.notInitialised', 'warning', params);
-  if (disk.dynamic === true) return finding('disk.dynamic', 'warning', params);
-  if (disk.gpt === true) return finding('disk.gpt', 'warning', params); // L-33
-  if (disk.volume === null) return finding('disk.notFormatted', 'warning', params);
+  if (!disk.initialised) return createFinding('disk.notInitialised', 'warning', params);
+  if (disk.dynamic === true) return createFinding('disk.dynamic', 'warning', params);
+  if (disk.gpt === true) return createFinding('disk.gpt', 'warning', params); // L-33
+  if (disk.volume === null) return createFinding('disk.notFormatted', 'warning', params);
   const { fileSystem } = disk.volume;
   const volume = volumeName(world, disk);
-  if (fileSystem !== 'NTFS') return finding('disk.notNtfs', 'warning', { ...params, volume, fileSystem });
+  if (fileSystem !== 'NTFS')
+    return createFinding('disk.notNtfs', 'warning', { ...params, volume, fileSystem });
   const other = rows(world, 'node').find(
-    (row) => row.id !== node.id && isRunning(world, row.id) && seesDisk(world, row.id, disk.id),
+    (row) => row.id !== node.id && isWindowsRunning(world, row.id) && isDiskVisible(world, row.id, disk.id),
   );
-  const unguarded = diskResource(world, disk.id) === undefined;
+  const unguarded = findDiskResource(world, disk.id) === undefined;
   return other !== undefined && unguarded
-    ? finding('disk.exposed', 'warning', { ...params, volume, other: other.name })
-    : finding('disk.fits', 'ok', { ...params, volume });
+    ? createFinding('disk.exposed', 'warning', { ...params, volume, other: other.name })
+    : createFinding('disk.fits', 'ok', { ...params, volume });
 }
 
 /**
  * Explains why the computer cannot see disks that it is cabled to (T-15, T-17, T-18). Duplicate findings are
  * merged.
  */
-function blindTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
+function hiddenDiskTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const found = new Map<string, AnalysisTask>();
   for (const { id, number, array } of rows(world, 'disk')) {
-    const reason = blindReason(world, node.id, id);
+    const reason = diskUnreachableReason(world, node.id, id);
     const device = world.entities.device[array]?.name ?? '';
     if (reason === null || reason === 'noPath') continue;
     const task = {
-      scsiId: () => finding('scsi.idConflict', 'warning', { node: node.name }),
-      termination: () => finding('scsi.termination', 'warning', { node: node.name }),
-      zoned: () => finding('array.zonedOff', 'warning', { node: node.name, device }),
-      notLoggedOn: () => finding('iscsi.notLoggedOn', 'warning', { node: node.name, device }),
-      masked: () => finding('disk.masked', 'warning', { node: node.name, disk: number }),
+      scsiId: () => createFinding('scsi.idConflict', 'warning', { node: node.name }),
+      termination: () => createFinding('scsi.termination', 'warning', { node: node.name }),
+      zoned: () => createFinding('array.zonedOff', 'warning', { node: node.name, device }),
+      notLoggedOn: () => createFinding('iscsi.notLoggedOn', 'warning', { node: node.name, device }),
+      masked: () => createFinding('disk.masked', 'warning', { node: node.name, disk: number }),
     }[reason]();
     found.set(JSON.stringify([task.code, task.params]), task);
   }
@@ -93,73 +99,77 @@ function blindTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
 }
 
 /** A Fibre Channel loop supports at most two servers (T-16). */
-const mostOnLoop = 2;
+const MAX_SERVERS_ON_LOOP = 2;
 
 /** Warns about arrays that have too many servers attached in a loop, without a switch (T-16). */
 function loopTasks(world: World, nodes: readonly ComputerNode[]): readonly AnalysisTask[] {
   const arrays = rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'storageArray');
   return arrays.flatMap(({ id, name }) => {
     const servers = serversOnLoop(world, id);
-    const isMeant = nodes.some(({ device }) => servers.includes(device));
-    return isMeant && servers.length > mostOnLoop
-      ? [finding('loop.tooManyNodes', 'warning', { device: name, count: servers.length })]
+    const isAffected = nodes.some(({ device }) => servers.includes(device));
+    return isAffected && servers.length > MAX_SERVERS_ON_LOOP
+      ? [createFinding('loop.tooManyNodes', 'warning', { device: name, count: servers.length })]
       : [];
   });
 }
 
-function foundDisks(world: World, node: ComputerNode): AnalysisTask {
+function nodeDisksTask(world: World, node: ComputerNode): AnalysisTask {
   const disks = visibleDisks(world, node.id);
   const children = disks.map((disk) => diskTask(world, node, disk));
-  if (children.length === 0) children.push(finding('storage.noneFound', 'warning', { node: node.name }));
-  children.push(...blindTasks(world, node));
-  return heading('node', { node: node.name }, children);
+  if (children.length === 0)
+    children.push(createFinding('storage.noneFound', 'warning', { node: node.name }));
+  children.push(...hiddenDiskTasks(world, node));
+  return createHeading('node', { node: node.name }, children);
 }
 
-function chosenQuorum(world: World, request: AnalysisRequest): AnalysisTask {
-  if (quorumWithoutDisk(request.quorumDisk) !== null) return finding('quorum.withoutDisk', 'ok', {});
+function quorumTask(world: World, request: AnalysisRequest): AnalysisTask {
+  if (parseDisklessQuorumType(request.quorumDisk) !== null)
+    return createFinding('quorum.withoutDisk', 'ok', {});
   const letter = request.quorumDisk.replace(/:$/, '').toUpperCase();
   const suitable = suitableQuorumDisks(world, request.nodes);
   if (letter !== '') {
     const fits = suitable.some((disk) => disk.volume?.letter.toUpperCase() === letter);
     return fits
-      ? finding('quorum.found', 'ok', { letter })
-      : finding('quorum.unsuitable', 'error', { letter });
+      ? createFinding('quorum.found', 'ok', { letter })
+      : createFinding('quorum.unsuitable', 'error', { letter });
   }
   const disk = defaultQuorumDisk(world, request.nodes);
   return disk === null
-    ? finding('quorum.noSharedDisk', 'warning')
-    : finding('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
+    ? createFinding('quorum.noSharedDisk', 'warning')
+    : createFinding('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
 }
 
 /** Checks that a joining computer can see the quorum disk and the other cluster disks (L-55). */
 function clusterDiskTasks(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const found: AnalysisTask[] = [];
   for (const disk of rows(world, 'disk')) {
-    const resource = diskResource(world, disk.id);
+    const resource = findDiskResource(world, disk.id);
     if (resource === undefined) continue;
     const isQuorum = world.cluster?.quorumResource === resource.id;
     const params = { node: node.name, disk: disk.number, letter: disk.volume?.letter ?? '' };
-    const sees = seesDisk(world, node.id, disk.id);
+    const sees = isDiskVisible(world, node.id, disk.id);
     if (isQuorum) {
       found.push(
-        sees ? finding('quorum.found', 'ok', params) : finding('quorum.notVisible', 'error', params),
+        sees
+          ? createFinding('quorum.found', 'ok', params)
+          : createFinding('quorum.notVisible', 'error', params),
       );
-    } else if (!sees) found.push(finding('disk.notVisible', 'warning', params));
+    } else if (!sees) found.push(createFinding('disk.notVisible', 'warning', params));
   }
   return found;
 }
 
 /** Checks the shared disks (L-31, L-32, L-41, L-55, Q-7). */
-export function storageTask(
+export function analyzeStorage(
   world: World,
   request: AnalysisRequest,
   nodes: readonly ComputerNode[],
 ): AnalysisTask {
   if (request.minimum === true && request.quorumDisk === '')
-    return heading('storage', {}, [finding('storage.notChecked', 'ok')]);
-  const children: AnalysisTask[] = nodes.map((node) => foundDisks(world, node));
-  if (request.kind === 'create') children.push(chosenQuorum(world, request));
+    return createHeading('storage', {}, [createFinding('storage.notChecked', 'ok')]);
+  const children: AnalysisTask[] = nodes.map((node) => nodeDisksTask(world, node));
+  if (request.kind === 'create') children.push(quorumTask(world, request));
   else for (const node of nodes) children.push(...clusterDiskTasks(world, node));
   children.push(...loopTasks(world, nodes));
-  return heading('storage', {}, children);
+  return createHeading('storage', {}, children);
 }

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { judge, must } from '../../core/checks.ts';
+import { assertDefined, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { addCheckpoint, checkpointRefusal } from '../resources/registry-checkpoints.ts';
-import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
+import { addCheckpoint, validateRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
+import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 /** `key` is relative to HKEY_LOCAL_MACHINE, for example `Software\Vendor\App` (R-59). */
 export interface AddRegistryCheckpoint {
@@ -22,16 +22,18 @@ export const addRegistryCheckpoint: CommandSpec<AddRegistryCheckpoint> = {
   place: 'Cluster Administrator ▸ resource ▸ Properties ▸ Registry Replication',
   prompt: 'cluster res <resource> /addcheckpoints:<key>',
   query: (world, { resource, key }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResource(world, resource),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceExists(world, resource),
       () => {
-        const row = theResource(world, resource);
-        const owner = must(world.entities.node[must(world.entities.group[row.group]).owner]);
-        return checkpointRefusal(world, { resource, owner, key, others: row.checkpoints ?? [] });
+        const row = getResourceByName(world, resource);
+        const owner = assertDefined(
+          world.entities.node[assertDefined(world.entities.group[row.group]).owner],
+        );
+        return validateRegistryCheckpoint(world, { resource, owner, key, others: row.checkpoints ?? [] });
       },
     ]),
   execute(tx, { resource, key }) {
-    addCheckpoint(tx, theResource(tx.world, resource).id, key);
+    addCheckpoint(tx, getResourceByName(tx.world, resource).id, key);
   },
 };

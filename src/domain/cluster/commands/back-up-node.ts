@@ -1,15 +1,19 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { backupsOf, canWriteMedia, driveOfMedia, tape } from '../../windows/backups.ts';
-import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { backupDriveLetter, backupsOf, canWriteMedia, TAPE_MEDIA } from '../../windows/backups.ts';
+import {
+  checkNodeRunning,
+  checkNoRunningJob,
+  getNodeByName,
+} from '../../windows/commands/computer-checks.ts';
 import { startJob } from '../../windows/jobs.ts';
 import type { BackupKind, JobOf } from '../../windows/world.ts';
-import { savedComputer, setContents } from '../saved-computer.ts';
-import { isActive } from '../states.ts';
+import { listBackupContents, snapshotComputer } from '../computer-snapshot.ts';
+import { isClusterServiceActive } from '../states.ts';
 
 /** `media` is `Tape` or a file path such as `C:\Backup.bkf` (A-1, A-10). */
 export interface BackUpNode {
@@ -24,9 +28,9 @@ export interface BackUpNode {
  * Cluster service is stopped (A-10).
  */
 function warningsOf(world: World, { node, kind, media }: BackUpNode): readonly Reason[] {
-  const { id, clusterMember } = theNode(world, node);
-  const onSystemDisk = driveOfMedia(media) === 'C' && kind === 'asr';
-  const withoutCluster = clusterMember && !isActive(world, id);
+  const { id, clusterMember } = getNodeByName(world, node);
+  const onSystemDisk = backupDriveLetter(media) === 'C' && kind === 'asr';
+  const withoutCluster = clusterMember && !isClusterServiceActive(world, id);
   return [
     ...(onSystemDisk ? [{ reason: 'backup.onSystemDisk', params: { node } } as const] : []),
     ...(withoutCluster ? [{ reason: 'backup.serviceStopped', params: { node } } as const] : []),
@@ -35,14 +39,14 @@ function warningsOf(world: World, { node, kind, media }: BackUpNode): readonly R
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    backUpNode: FieldsOf<BackUpNode>;
+    backUpNode: CommandPayload<BackUpNode>;
   }
 }
 
 /** Records the finished backup. It overwrites a file with the same name, but never a tape. */
 export function finishBackUpNode(tx: Tx, job: JobOf<'backUpNode'>): string | null {
   const { node: name, kind, media } = job.payload;
-  const node = theNode(tx.world, name);
+  const node = getNodeByName(tx.world, name);
   if (!canWriteMedia(tx.world, node, media)) return 'backup.mediaMissing';
   const before = backupsOf(node);
   const set = {
@@ -51,10 +55,12 @@ export function finishBackUpNode(tx: Tx, job: JobOf<'backUpNode'>): string | nul
     media,
     madeAt: tx.world.now,
     floppy: false,
-    contents: setContents(tx.world, node, kind),
-    saved: savedComputer(tx.world, node),
+    contents: listBackupContents(tx.world, node, kind),
+    saved: snapshotComputer(tx.world, node),
   };
-  const kept = before.filter((other) => media === tape || other.media.toLowerCase() !== media.toLowerCase());
+  const kept = before.filter(
+    (other) => media === TAPE_MEDIA || other.media.toLowerCase() !== media.toLowerCase(),
+  );
   tx.patch('node', node.id, { backups: [...kept, set] });
   tx.emit('backup.made', node.id, { node: name, backupKind: kind, media });
   return null;
@@ -76,11 +82,12 @@ export const backUpNode: CommandSpec<BackUpNode> = {
   prompt: 'ntbackup backup systemstate /f "<path>"',
   query(world, command) {
     const { node, kind, media } = command;
-    const verdict = judge([
-      () => runningNode(world, node),
-      () => refuseIf(driveOfMedia(media) === undefined, 'backup.mediaInvalid', { media }),
-      () => refuseIf(!canWriteMedia(world, theNode(world, node), media), 'backup.mediaMissing', { media }),
-      () => noJob(world, node),
+    const verdict = runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(backupDriveLetter(media) === undefined, 'backup.mediaInvalid', { media }),
+      () =>
+        rejectIf(!canWriteMedia(world, getNodeByName(world, node), media), 'backup.mediaMissing', { media }),
+      () => checkNoRunningJob(world, node),
     ]);
     if (!verdict.ok) return verdict;
     const { asrBackupMs, systemStateBackupMs } = world.timing;
@@ -93,7 +100,7 @@ export const backUpNode: CommandSpec<BackUpNode> = {
     startJob(
       tx,
       'backUpNode',
-      theNode(tx.world, fields.node).id,
+      getNodeByName(tx.world, fields.node).id,
       isAsr ? asrBackupMs : systemStateBackupMs,
       [
         'backup.shadowCopy',

@@ -1,8 +1,8 @@
-import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { runningNode } from '../../windows/commands/computer-checks.ts';
+import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
 import { runningJobs } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
 import type { Job } from '../../windows/world.ts';
@@ -13,7 +13,7 @@ export interface CancelBackup {
 }
 
 function runningBackup(world: World, name: string): Job | undefined {
-  const node = nodeNamed(world, name);
+  const node = findNodeByName(world, name);
   if (node === undefined) return undefined;
   return runningJobs(world, node).find(({ jobKind }) => jobKind === 'backUpNode');
 }
@@ -21,12 +21,12 @@ function runningBackup(world: World, name: string): Job | undefined {
 /** Cancels a running backup and discards the data written so far. */
 export const cancelBackup: CommandSpec<CancelBackup> = {
   type: 'cancelBackup',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Backup ▸ Backup Progress ▸ Cancel',
   query: (world, { node }) =>
-    judge([
-      () => runningNode(world, node),
-      () => refuseIf(runningBackup(world, node) === undefined, 'backup.noneRunning', { node }),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(runningBackup(world, node) === undefined, 'backup.noneRunning', { node }),
     ]),
-  execute: (tx, { node }) => failJob(tx, must(runningBackup(tx.world, node)), 'cancelled'),
+  execute: (tx, { node }) => failJob(tx, assertDefined(runningBackup(tx.world, node)), 'cancelled'),
 };

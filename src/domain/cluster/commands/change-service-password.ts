@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { rows } from '../../core/tables.ts';
-import { changeAccount } from '../../windows/commands/directory-support.ts';
+import { updateAccount } from '../../windows/commands/directory-support.ts';
 import { serviceAccount } from '../members.ts';
-import { clusterAnswers } from './cluster-checks.ts';
+import { checkClusterReachable } from './cluster-checks.ts';
 
 /** Changes the Cluster service account password (F-25). */
 export interface ChangeServicePassword {
@@ -20,13 +20,13 @@ export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
   place: 'Command Prompt',
   prompt: 'cluster /changepassword:<new>,<old>',
   query: (world, { password, oldPassword }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => refuseIf(serviceAccount(world)?.password !== oldPassword, 'account.wrongPassword'),
-      () => refuseIf(password.length < 7, 'password.tooShort', { shortest: 7 }),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => rejectIf(serviceAccount(world)?.password !== oldPassword, 'account.wrongPassword'),
+      () => rejectIf(password.length < 7, 'password.tooShort', { shortest: 7 }),
     ]),
   execute(tx, { password }) {
-    changeAccount(tx, must(serviceAccount(tx.world)), { password });
+    updateAccount(tx, assertDefined(serviceAccount(tx.world)), { password });
     for (const node of rows(tx.world, 'node').filter((row) => row.servicePasswordStale))
       tx.patch('node', node.id, { servicePasswordStale: false });
   },

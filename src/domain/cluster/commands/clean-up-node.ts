@@ -1,9 +1,9 @@
-import { judge, nameOnly, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { nodeState } from '../states.ts';
-import { isLastMember, removalWarnings, removeWithCluster } from './node-removal.ts';
+import { isSingleNodeCluster, nodeRemovalWarnings, removeLastNodeAndCluster } from './node-removal.ts';
 
 /** Clears an evicted node's leftover cluster configuration (N-28). */
 export interface CleanUpNode {
@@ -15,11 +15,11 @@ export interface CleanUpNode {
  * A member can be cleaned up only if it is the last node and is down. This is the way to remove a cluster
  * that can no longer form and therefore cannot evict the node.
  */
-function memberRefusal(world: World, name: string): Refusal {
-  const { id } = theNode(world, name);
+function checkMemberCleanup(world: World, name: string): Rejection {
+  const { id } = getNodeByName(world, name);
   return (
-    refuseIf(!isLastMember(world), 'cluster.stillHasNodes', { node: name }) ??
-    refuseIf(nodeState(world, id) !== 'Down', 'node.notDown', { node: name })
+    rejectIf(!isSingleNodeCluster(world), 'cluster.stillHasNodes', { node: name }) ??
+    rejectIf(nodeState(world, id) !== 'Down', 'node.notDown', { node: name })
   );
 }
 
@@ -29,27 +29,27 @@ function memberRefusal(world: World, name: string): Refusal {
  */
 export const cleanUpNode: CommandSpec<CleanUpNode> = {
   type: 'cleanUpNode',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Command Prompt',
   prompt: 'cluster node <node> /forcecleanup',
   query(world, { node }) {
-    const verdict = judge([
-      () => runningNode(world, node),
-      () => (theNode(world, node).clusterMember ? memberRefusal(world, node) : null),
+    const verdict = runChecks([
+      () => checkNodeRunning(world, node),
+      () => (getNodeByName(world, node).clusterMember ? checkMemberCleanup(world, node) : null),
       () => {
-        const { clusterMember, staleConfiguration } = theNode(world, node);
-        return refuseIf(!clusterMember && !staleConfiguration, 'node.nothingToCleanUp', { node });
+        const { clusterMember, staleConfiguration } = getNodeByName(world, node);
+        return rejectIf(!clusterMember && !staleConfiguration, 'node.nothingToCleanUp', { node });
       },
     ]);
-    const isMember = verdict.ok && theNode(world, node).clusterMember;
-    return isMember ? { ...verdict, warnings: removalWarnings(world, node) } : verdict;
+    const isMember = verdict.ok && getNodeByName(world, node).clusterMember;
+    return isMember ? { ...verdict, warnings: nodeRemovalWarnings(world, node) } : verdict;
   },
   execute(tx, { node }) {
-    const { id, clusterMember } = theNode(tx.world, node);
+    const { id, clusterMember } = getNodeByName(tx.world, node);
     tx.patch('node', id, { staleConfiguration: false });
     if (!clusterMember) return;
     tx.patch('node', id, { clusterMember: false, nodeNumber: null, paused: false });
     tx.ask(`clussvc:${id}`, { type: 'EVICTED' });
-    removeWithCluster(tx, id);
+    removeLastNodeAndCluster(tx, id);
   },
 };

@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { refused, type Verdict } from '../../core/reasons.ts';
+import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
 import { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { AtDesk } from '../../windows/commands/directory-support.ts';
-import { deskField } from '../../windows/commands/directory-support.ts';
-import { parameterFields } from '../resources/parameter-fields.ts';
+import type { CommandOrigin } from '../../windows/commands/directory-support.ts';
+import { commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
+import { resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { isVirtualServer } from '../virtual-servers.ts';
-import { clusterAnswers, knownGroup, theGroup } from './cluster-checks.ts';
+import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 import type { CreateGroup } from './create-group.ts';
 import { createGroup } from './create-group.ts';
 import type { CreateResource } from './create-resource.ts';
@@ -28,18 +28,18 @@ export interface NewVirtualServerFields {
     SetGroupProperties,
     'preferredOwners' | 'failoverThreshold' | 'failoverPeriodHours' | 'failback'
   >;
-  readonly ipAddress: VirtualServerPartFields;
-  readonly networkName: VirtualServerPartFields;
+  readonly ipAddress: VirtualServerResourceFields;
+  readonly networkName: VirtualServerResourceFields;
 }
 
 /** The settings for a new virtual server's IP Address or Network Name resource. */
-export type VirtualServerPartFields = Pick<
+export type VirtualServerResourceFields = Pick<
   CreateResource,
   'resource' | 'description' | 'possibleOwners' | 'parameters'
 >;
 
 /** The Cluster Application wizard (U-25) creates a virtual server (G-23) and an application resource. */
-export interface ConfigureApplication extends AtDesk {
+export interface ConfigureApplication extends CommandOrigin {
   readonly type: 'configureApplication';
   /** The virtual server's group. For a new virtual server, the group is given this name. */
   readonly group: string;
@@ -50,21 +50,22 @@ export interface ConfigureApplication extends AtDesk {
 }
 
 /** The commands to which the wizard delegates both validation and execution. */
-const single = { createGroup, renameGroup, setGroupProperties, createResource };
-type Single = CreateGroup | RenameGroup | SetGroupProperties | CreateResource;
+const subcommands = { createGroup, renameGroup, setGroupProperties, createResource };
+type Subcommand = CreateGroup | RenameGroup | SetGroupProperties | CreateResource;
 
 /** Identifies a wizard step. Rejections include it so that the wizard can return to the relevant page. */
 type Part = 'group' | 'policy' | 'ipAddress' | 'networkName' | 'application';
 
-type Step = readonly [part: Part, command: Single];
+type Step = readonly [part: Part, command: Subcommand];
 
-const specOf = (command: Single): CommandSpec<never> => single[command.type] as unknown as CommandSpec<never>;
+const specOf = (command: Subcommand): CommandSpec<never> =>
+  subcommands[command.type] as unknown as CommandSpec<never>;
 
 const partSchema = z.strictObject({
   resource: z.string(),
   description: z.string(),
   possibleOwners: z.array(z.string()),
-  parameters: parameterFields,
+  parameters: resourceParametersSchema,
 });
 
 /** Returns the steps that create the group, or rename an existing one, and set its policy (E-28). */
@@ -82,10 +83,11 @@ function groupSteps(group: string, { existingGroup, description, policy }: NewVi
   ];
 }
 
-const newPart = (group: string, fields: VirtualServerPartFields) =>
+const newPart = (group: string, fields: VirtualServerResourceFields) =>
   ({ type: 'createResource', group, separateMonitor: false, ...fields }) as const;
 
-const from = ({ from: computer }: AtDesk): AtDesk => (computer === undefined ? {} : { from: computer });
+const from = ({ from: computer }: CommandOrigin): CommandOrigin =>
+  computer === undefined ? {} : { from: computer };
 
 /** Expands the wizard command into an equivalent command sequence (E-25 to E-27, E-30). */
 function stepsOf({ group, virtualServer, application, ...at }: ConfigureApplication): readonly Step[] {
@@ -107,11 +109,11 @@ function stepsOf({ group, virtualServer, application, ...at }: ConfigureApplicat
 }
 
 /** Runs the steps in order in a transaction that is then discarded. */
-function trial(world: World, steps: readonly Step[]): Verdict {
+function dryRunSteps(world: World, steps: readonly Step[]): Verdict {
   const tx = new Tx(world, { kind: 'start' });
   for (const [part, command] of steps) {
     const verdict = specOf(command).query(tx.world, command as never);
-    if (!verdict.ok) return refused(verdict.reason, { ...verdict.params, part });
+    if (!verdict.ok) return rejectedVerdict(verdict.reason, { ...verdict.params, part });
     specOf(command).execute(tx, command as never);
   }
   return { ok: true, warnings: [] };
@@ -119,18 +121,22 @@ function trial(world: World, steps: readonly Step[]): Verdict {
 
 function query(world: World, command: ConfigureApplication): Verdict {
   const { group, virtualServer, application } = command;
-  const isThere = virtualServer === null;
-  const used = isThere ? group : virtualServer.existingGroup;
-  const verdict = judge([
-    () => clusterAnswers(world),
-    () => (isThere || used !== '' ? knownGroup(world, used) : null),
+  const usesExistingServer = virtualServer === null;
+  const used = usesExistingServer ? group : virtualServer.existingGroup;
+  const verdict = runChecks([
+    () => checkClusterReachable(world),
+    () => (usesExistingServer || used !== '' ? checkGroupExists(world, used) : null),
     () =>
-      refuseIf(isThere && !isVirtualServer(world, theGroup(world, used)), 'group.notVirtualServer', {
-        group,
-      }),
-    () => refuseIf(isThere && application === null, 'application.nothingToDo'),
+      rejectIf(
+        usesExistingServer && !isVirtualServer(world, getGroupByName(world, used)),
+        'group.notVirtualServer',
+        {
+          group,
+        },
+      ),
+    () => rejectIf(usesExistingServer && application === null, 'application.nothingToDo'),
   ]);
-  return verdict.ok ? trial(world, stepsOf(command)) : verdict;
+  return verdict.ok ? dryRunSteps(world, stepsOf(command)) : verdict;
 }
 
 /**
@@ -153,7 +159,7 @@ export const configureApplication: CommandSpec<ConfigureApplication> = {
         }),
       ),
       application: z.nullable(z.strictObject(newResourceFields)),
-      ...deskField,
+      ...commandOriginSchemaFields,
     }),
   place: 'Cluster Administrator ▸ File ▸ Configure Application',
   query,

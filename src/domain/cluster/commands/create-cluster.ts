@@ -1,39 +1,50 @@
 import { z } from 'zod/mini';
-import { nlbHostNamed } from '../../balancing/hosts.ts';
+import { findNlbHostByName } from '../../balancing/hosts.ts';
 import { sameSubnet } from '../../core/addresses.ts';
-import { beginChart } from '../../core/chart-runner.ts';
-import { judge, must, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { spawnStatechart } from '../../core/chart-runner.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { DiskId, NodeId } from '../../core/ids.ts';
 import type { Verdict } from '../../core/reasons.ts';
-import { diskWithLetter, rows } from '../../core/tables.ts';
+import { findDiskByLetter, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { Disk, Volume } from '../../hardware/world.ts';
-import { addressInUse } from '../../windows/address-conflicts.ts';
-import { goodNetbiosName, noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { type AtDesk, deskField } from '../../windows/commands/directory-support.ts';
+import { isAddressInUse } from '../../windows/address-conflicts.ts';
+import {
+  checkNetbiosName,
+  checkNodeRunning,
+  checkNoRunningJob,
+  getNodeByName,
+} from '../../windows/commands/computer-checks.ts';
+import { type CommandOrigin, commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
 import { nicsOf } from '../../windows/computers.ts';
 import { startJob } from '../../windows/jobs.ts';
-import { isValidAddress, networkAddress, reachesDirectory } from '../../windows/network.ts';
+import { canReachDomainController, isValidAddress, networkAddress } from '../../windows/network.ts';
 import type { JobOf, Nic } from '../../windows/world.ts';
 import {
-  analyseConfiguration,
-  analysisBlocks,
+  analyzeConfiguration,
+  hasAnalysisErrors,
   proposedQuorum,
   suitableQuorumDisks,
 } from '../analysis/analysis.ts';
-import { adoptNetworks, bringUp, diskResourceName, enrolNode, watchInterfaces } from '../cluster-building.ts';
-import { membershipSpec } from '../membership/membership-actions.ts';
-import { quorumSpec } from '../membership/quorum-actions.ts';
-import { quorumWithoutDisk } from '../membership/quorum-kind.ts';
-import { addResource, type NewResource } from '../resources/resource-building.ts';
-import { resourceChart } from '../states.ts';
+import {
+  addDetectedNetworks,
+  diskResourceName,
+  enrollNode,
+  requestGroupOnline,
+  startInterfaceMonitoring,
+} from '../cluster-setup.ts';
+import { membershipMachineSpec } from '../membership/membership-actions.ts';
+import { quorumMachineSpec } from '../membership/quorum-actions.ts';
+import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
+import { addResource, type NewResource } from '../resources/add-resource.ts';
+import { resourceChartId } from '../states.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { addGroup } from './create-group.ts';
-import { accountRefusal, administers } from './service-account.ts';
+import { checkClusterSetupPermission, checkServiceAccountCredentials } from './service-account.ts';
 
-export interface CreateCluster extends AtDesk {
+export interface CreateCluster extends CommandOrigin {
   readonly type: 'createCluster';
   readonly node: string;
   readonly cluster: string;
@@ -54,45 +65,45 @@ export interface CreateCluster extends AtDesk {
 }
 
 /** Returns the selected quorum disk, or null if the quorum uses no disk or the disk is unsuitable. */
-function quorumDisk(world: World, { node, ...command }: FieldsOf<CreateCluster>): Disk | null {
+function quorumDisk(world: World, { node, ...command }: CommandPayload<CreateCluster>): Disk | null {
   const choice = proposedQuorum(world, { ...command, nodes: [node] });
-  if (quorumWithoutDisk(choice) !== null) return null;
+  if (parseDisklessQuorumType(choice) !== null) return null;
   return (
     suitableQuorumDisks(world, [node]).find((disk) => disk.volume?.letter === choice.toUpperCase()) ?? null
   );
 }
 
 /** Whether the quorum choice is a drive letter. */
-const isLetter = (choice: string): boolean => choice !== '' && quorumWithoutDisk(choice) === null;
+const isLetter = (choice: string): boolean => choice !== '' && parseDisklessQuorumType(choice) === null;
 
 /** Finds the node's connection whose subnet contains the address. */
 function nicForAddress(world: World, node: string, address: string): Nic | undefined {
-  return nicsOf(world, theNode(world, node)).find(
+  return nicsOf(world, getNodeByName(world, node)).find(
     (nic) => nic.address !== '' && sameSubnet(nic.address, address, nic.mask),
   );
 }
 
-function judgeCreate(world: World, command: FieldsOf<CreateCluster>): Verdict {
+function validateCreateCluster(world: World, command: CommandPayload<CreateCluster>): Verdict {
   const { node, from = node, cluster, domain, address, account, password } = command;
-  return judge([
-    () => runningNode(world, node),
-    () => refuseIf(world.cluster !== null, 'cluster.exists'),
-    () => refuseIf(nlbHostNamed(world, node) !== undefined, 'nlb.onThisComputer', { node }), // L-59
-    () => goodNetbiosName(cluster),
+  return runChecks([
+    () => checkNodeRunning(world, node),
+    () => rejectIf(world.cluster !== null, 'cluster.exists'),
+    () => rejectIf(findNlbHostByName(world, node) !== undefined, 'nlb.onThisComputer', { node }), // L-59
+    () => checkNetbiosName(cluster),
     () =>
-      refuseIf(
+      rejectIf(
         rows(world, 'node').some((row) => row.name.toLowerCase() === cluster.toLowerCase()),
         'cluster.nameTaken',
         { name: cluster },
       ),
     () =>
-      refuseIf(domain.toLowerCase() !== world.directory.domain.toLowerCase(), 'domain.unknown', { domain }),
-    () => administers(world, from, node),
-    () => refuseIf(!reachesDirectory(world, theNode(world, node).id), 'directory.unreachable'),
+      rejectIf(domain.toLowerCase() !== world.directory.domain.toLowerCase(), 'domain.unknown', { domain }),
+    () => checkClusterSetupPermission(world, from, node),
+    () => rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),
     () =>
-      refuseIf(
-        analysisBlocks(
-          analyseConfiguration(world, {
+      rejectIf(
+        hasAnalysisErrors(
+          analyzeConfiguration(world, {
             kind: 'create',
             nodes: [node],
             cluster,
@@ -104,26 +115,26 @@ function judgeCreate(world: World, command: FieldsOf<CreateCluster>): Verdict {
         'analysis.failed',
         { node },
       ),
-    () => refuseIf(!isValidAddress(address), 'address.invalid', { address }),
+    () => rejectIf(!isValidAddress(address), 'address.invalid', { address }),
     () =>
-      refuseIf(nicForAddress(world, node, address) === undefined, 'address.wrongSubnet', {
+      rejectIf(nicForAddress(world, node, address) === undefined, 'address.wrongSubnet', {
         address,
         subnet: '',
       }),
-    () => refuseIf(addressInUse(world, address), 'address.taken', { address }),
-    () => accountRefusal(world, account, password),
+    () => rejectIf(isAddressInUse(world, address), 'address.taken', { address }),
+    () => checkServiceAccountCredentials(world, account, password),
     () =>
-      refuseIf(
-        isLetter(command.quorumDisk) && diskWithLetter(world, command.quorumDisk) === undefined,
+      rejectIf(
+        isLetter(command.quorumDisk) && findDiskByLetter(world, command.quorumDisk) === undefined,
         'quorum.diskUnknown',
         { disk: command.quorumDisk },
       ),
-    () => refuseIf(isLetter(command.quorumDisk) && quorumDisk(world, command) === null, 'quorum.noDisk'),
+    () => rejectIf(isLetter(command.quorumDisk) && quorumDisk(world, command) === null, 'quorum.noDisk'),
   ]);
 }
 
 function networkOf(tx: Tx, nic: Nic): ClusterNetwork {
-  return must(
+  return assertDefined(
     rows(tx.world, 'network').find(
       (row) => row.mask === nic.mask && row.subnet === networkAddress(nic.address, nic.mask),
     ),
@@ -131,9 +142,9 @@ function networkOf(tx: Tx, nic: Nic): ClusterNetwork {
 }
 
 /** Returns the name, type and parameters of the quorum resource (Q-1 to Q-3). */
-function quorumParts(
+function quorumResourceFields(
   tx: Tx,
-  { quorumDisk: choice }: FieldsOf<CreateCluster>,
+  { quorumDisk: choice }: CommandPayload<CreateCluster>,
   disk: Disk | null,
 ): Pick<NewResource, 'name' | 'resourceType' | 'parameters'> {
   if (disk !== null)
@@ -142,13 +153,18 @@ function quorumParts(
       resourceType: 'Physical Disk',
       parameters: { disk: disk.id },
     };
-  const resourceType = quorumWithoutDisk(choice) ?? 'Local Quorum';
+  const resourceType = parseDisklessQuorumType(choice) ?? 'Local Quorum';
   return { name: resourceType, resourceType, parameters: {} };
 }
 
 /** Creates the Cluster Group with its IP Address, Network Name and quorum resources (G-10). */
-function buildCoreGroup(tx: Tx, node: NodeId, command: FieldsOf<CreateCluster>, disk: Disk | null): void {
-  const nic = must(nicForAddress(tx.world, command.node, command.address));
+function buildCoreGroup(
+  tx: Tx,
+  node: NodeId,
+  command: CommandPayload<CreateCluster>,
+  disk: Disk | null,
+): void {
+  const nic = assertDefined(nicForAddress(tx.world, command.node, command.address));
   const group = addGroup(tx, 'Cluster Group', '', node);
   const parameters = {
     address: command.address,
@@ -170,18 +186,22 @@ function buildCoreGroup(tx: Tx, node: NodeId, command: FieldsOf<CreateCluster>, 
     dependsOn: [address],
     parameters: { networkName: command.cluster, requireDns: false, requireKerberos: false }, // R-58
   });
-  const quorumResource = addResource(tx, { group, dependsOn: [], ...quorumParts(tx, command, disk) });
+  const quorumResource = addResource(tx, {
+    group,
+    dependsOn: [],
+    ...quorumResourceFields(tx, command, disk),
+  });
   tx.patchCluster({ quorumResource });
-  beginChart(tx, 'quorum', quorumSpec, { owner: node });
-  tx.ask(resourceChart(quorumResource), { type: 'MOUNTED' });
-  bringUp(tx, group);
+  spawnStatechart(tx, 'quorum', quorumMachineSpec, { owner: node });
+  tx.ask(resourceChartId(quorumResource), { type: 'MOUNTED' });
+  requestGroupOnline(tx, group);
 }
 
 /** Creates a separate group for each remaining shared disk (E-28). */
 function buildDiskGroups(
   tx: Tx,
   node: NodeId,
-  command: FieldsOf<CreateCluster>,
+  command: CommandPayload<CreateCluster>,
   quorum: DiskId | null,
 ): void {
   const others = suitableQuorumDisks(tx.world, [command.node]).filter(
@@ -196,22 +216,22 @@ function buildDiskGroups(
       dependsOn: [],
       parameters: { disk: disk.id },
     });
-    bringUp(tx, group);
+    requestGroupOnline(tx, group);
   }
 }
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    createCluster: FieldsOf<CreateCluster>;
+    createCluster: CommandPayload<CreateCluster>;
   }
 }
 
 /** Completes the job by creating a one-node cluster. Returns the failure reason, or null on success. */
 export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string | null {
   const command = job.payload;
-  const verdict = judgeCreate(tx.world, command);
+  const verdict = validateCreateCluster(tx.world, command);
   if (!verdict.ok) return verdict.reason;
-  const node = theNode(tx.world, command.node);
+  const node = getNodeByName(tx.world, command.node);
   const disk = quorumDisk(tx.world, command);
   tx.setCluster({
     name: command.cluster,
@@ -224,10 +244,10 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
     startMode: 'normal',
     forcedNodes: [],
   });
-  enrolNode(tx, node.id);
-  adoptNetworks(tx, [node.name]);
-  watchInterfaces(tx);
-  beginChart(tx, 'membership', membershipSpec, { members: [node.id] });
+  enrollNode(tx, node.id);
+  addDetectedNetworks(tx, [node.name]);
+  startInterfaceMonitoring(tx);
+  spawnStatechart(tx, 'membership', membershipMachineSpec, { members: [node.id] });
   buildCoreGroup(tx, node.id, command, disk);
   if (command.minimum !== true) buildDiskGroups(tx, node.id, command, disk?.id ?? null);
   tx.ask(`clussvc:${node.id}`, { type: 'CREATED' });
@@ -249,19 +269,19 @@ export const createCluster: CommandSpec<CreateCluster> = {
       password: z.string(),
       quorumDisk: z.string(),
       minimum: z.optional(z.boolean()),
-      ...deskField,
+      ...commandOriginSchemaFields,
     }),
   place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Create new cluster',
   prompt: 'cluster /create /ipaddr:<address> /user:<account> /pass:<password>',
   query(world, command) {
-    const verdict = noJob(world, command.node) ?? judgeCreate(world, command);
+    const verdict = checkNoRunningJob(world, command.node) ?? validateCreateCluster(world, command);
     return verdict.ok ? { ...verdict, simSeconds: world.timing.createClusterMs / 1000 } : verdict;
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(
       tx,
       'createCluster',
-      theNode(tx.world, fields.node).id,
+      getNodeByName(tx.world, fields.node).id,
       tx.world.timing.createClusterMs,
       [
         'cluster.checkNode',

@@ -1,15 +1,15 @@
 import { z } from 'zod/mini';
-import { beginChart } from '../../core/chart-runner.ts';
-import { goodName, judge, must, refuseIf } from '../../core/checks.ts';
+import { spawnStatechart } from '../../core/chart-runner.ts';
+import { assertDefined, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { GroupId, NodeId } from '../../core/ids.ts';
-import { groupNamed, nextSerial, rows } from '../../core/tables.ts';
+import { findGroupByName, nextSerial, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { servingMembers } from '../connectivity.ts';
-import { groupSpec } from '../groups/group-actions.ts';
-import { newGroupPolicy } from '../groups/group-policy.ts';
-import { clusterAnswers, memberNode } from './cluster-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { listOperationalMembers } from '../connectivity.ts';
+import { groupMachineSpec } from '../groups/group-actions.ts';
+import { defaultFailoverPolicy } from '../groups/group-policy.ts';
+import { checkClusterReachable, checkNodeIsMember } from './cluster-checks.ts';
 
 export interface CreateGroup {
   readonly type: 'createGroup';
@@ -34,11 +34,11 @@ export function addGroup(
     description,
     owner,
     preferredOwners,
-    ...newGroupPolicy,
+    ...defaultFailoverPolicy,
     antiAffinityClasses: [],
     failovers: [],
   });
-  beginChart(tx, `group:${id}`, groupSpec);
+  spawnStatechart(tx, `group:${id}`, groupMachineSpec);
   tx.emit('group.created', id, { group: name });
   return id;
 }
@@ -56,16 +56,16 @@ export const createGroup: CommandSpec<CreateGroup> = {
   place: 'Cluster Administrator ▸ File ▸ New ▸ Group',
   prompt: 'cluster group <group> /create',
   query: (world, { group, preferredOwners }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => goodName(group),
-      () => refuseIf(groupNamed(world, group) !== undefined, 'name.taken', { name: group }),
-      ...preferredOwners.map((node) => () => memberNode(world, node)),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkNameValid(group),
+      () => rejectIf(findGroupByName(world, group) !== undefined, 'name.taken', { name: group }),
+      ...preferredOwners.map((node) => () => checkNodeIsMember(world, node)),
     ]),
   execute(tx, { group, description, preferredOwners }) {
-    const preferred = preferredOwners.map((node) => theNode(tx.world, node).id);
-    const serving = servingMembers(tx.world);
-    const owner = must(preferred.find((node) => serving.includes(node)) ?? serving[0]);
+    const preferred = preferredOwners.map((node) => getNodeByName(tx.world, node).id);
+    const serving = listOperationalMembers(tx.world);
+    const owner = assertDefined(preferred.find((node) => serving.includes(node)) ?? serving[0]);
     addGroup(tx, group, description, owner, preferred);
   },
 };

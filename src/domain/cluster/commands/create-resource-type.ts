@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { goodName, judge, refuseIf } from '../../core/checks.ts';
+import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { resourceTypeNames } from '../resources/resource-type-rules.ts';
-import { resourceTypeNamed } from '../resources/resource-types.ts';
-import { clusterAnswers } from './cluster-checks.ts';
+import { findResourceTypeByName } from '../resources/resource-types.ts';
+import { checkClusterReachable } from './cluster-checks.ts';
 
 /** Registers a resource type whose DLL is not installed on any node (C-5). */
 export interface CreateResourceType {
@@ -16,7 +16,8 @@ export interface CreateResourceType {
 
 /** Exchange resource type names are reserved even before Exchange Setup has run. */
 const isTaken = (world: World, name: string): boolean =>
-  resourceTypeNamed(world, name) !== undefined || resourceTypeNames.some((known) => sameName(known, name));
+  findResourceTypeByName(world, name) !== undefined ||
+  resourceTypeNames.some((known) => sameName(known, name));
 
 /**
  * Registers a resource type in the cluster database (C-5). No node has its DLL, so resources of this type
@@ -29,11 +30,11 @@ export const createResourceType: CommandSpec<CreateResourceType> = {
   place: 'Command Prompt',
   prompt: 'cluster restype "<type>" /create /dll:<file>',
   query: (world, { resourceType, dll }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => goodName(resourceType),
-      () => refuseIf(isTaken(world, resourceType), 'name.taken', { name: resourceType }),
-      () => refuseIf(dll.trim() === '', 'parameter.missing', { parameter: 'dll' }),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkNameValid(resourceType),
+      () => rejectIf(isTaken(world, resourceType), 'name.taken', { name: resourceType }),
+      () => rejectIf(dll.trim() === '', 'parameter.missing', { parameter: 'dll' }),
     ]),
   execute(tx, { resourceType, dll }) {
     const entries = tx.world.cluster?.resourceTypes ?? {};

@@ -1,33 +1,33 @@
 import { z } from 'zod/mini';
-import { goodName, judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, checkNameValid, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
-import { refused, type Verdict } from '../../core/reasons.ts';
-import { evsNamed, resourceNamed, rows } from '../../core/tables.ts';
+import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
+import { findEvsByName, findResourceByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { attendantOf } from '../../exchange/exchange-resources.ts';
+import { findSystemAttendant } from '../../exchange/exchange-resources.ts';
 import { buildVirtualServer } from '../../exchange/virtual-server-building.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { type AtDesk, deskField } from '../../windows/commands/directory-support.ts';
-import { mustRunExchange } from '../../windows/commands/logon-support.ts';
-import { missingPart } from '../resources/completeness.ts';
-import { parameterFields, type ResourceParameterFields } from '../resources/parameter-fields.ts';
-import { parameterRefusal, storedParameters } from '../resources/parameters.ts';
-import { addCheckpoint, checkpointRefusal } from '../resources/registry-checkpoints.ts';
-import { addResource } from '../resources/resource-building.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { type CommandOrigin, commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
+import { checkExchangeFullAdmin } from '../../windows/commands/permission-checks.ts';
+import { addResource } from '../resources/add-resource.ts';
+import { findMissingRequirement } from '../resources/completeness.ts';
+import { type ResourceParameterFields, resourceParametersSchema } from '../resources/parameter-fields.ts';
+import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
+import { addCheckpoint, validateRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
 import { resourceTypeRules } from '../resources/resource-type-rules.ts';
-import { attendantType, isOnlyOneThere } from '../resources/resource-types.ts';
+import { isResourceTypeAtLimit, SYSTEM_ATTENDANT_TYPE } from '../resources/resource-types.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import {
-  clusterAnswers,
-  knownGroup,
-  knownResource,
-  memberNode,
-  theGroup,
-  theResource,
+  checkClusterReachable,
+  checkGroupExists,
+  checkNodeIsMember,
+  checkResourceExists,
+  getGroupByName,
+  getResourceByName,
 } from './cluster-checks.ts';
 
-export interface CreateResource extends AtDesk {
+export interface CreateResource extends CommandOrigin {
   readonly type: 'createResource';
   readonly resource: string;
   readonly description: string;
@@ -55,28 +55,28 @@ export const newResourceFields = {
   separateMonitor: z.boolean(),
   possibleOwners: z.array(z.string()),
   dependsOn: z.array(z.string()),
-  parameters: parameterFields,
+  parameters: resourceParametersSchema,
   checkpoints: z.optional(z.array(z.string())),
 };
 
 function dependenciesOf(world: World, command: CreateResource): readonly Resource[] {
-  return command.dependsOn.map((name) => must(resourceNamed(world, name)));
+  return command.dependsOn.map((name) => assertDefined(findResourceByName(world, name)));
 }
 
-function dependencyRefusal(world: World, command: CreateResource): Refusal {
-  const group = theGroup(world, command.group);
+function checkDependencies(world: World, command: CreateResource): Rejection {
+  const group = getGroupByName(world, command.group);
   const depends = dependenciesOf(world, command);
-  const stranger = depends.find((row) => row.group !== group.id);
+  const outsideGroup = depends.find((row) => row.group !== group.id);
   // E-11: the System Attendant depends on every disk of its group.
   const disks = rows(world, 'resource').filter(
     (row) => row.group === group.id && row.resourceType === 'Physical Disk',
   );
   const disk =
-    command.resourceType === attendantType ? disks.find((row) => !depends.includes(row)) : undefined;
+    command.resourceType === SYSTEM_ATTENDANT_TYPE ? disks.find((row) => !depends.includes(row)) : undefined;
   return (
-    refuseIf(stranger !== undefined, 'resource.otherGroup', { resource: stranger?.name ?? '' }) ??
-    incompleteRefusal(command, depends) ??
-    refuseIf(disk !== undefined, 'resource.dependencyMissing', { resourceType: disk?.name ?? '' })
+    rejectIf(outsideGroup !== undefined, 'resource.otherGroup', { resource: outsideGroup?.name ?? '' }) ??
+    checkComplete(command, depends) ??
+    rejectIf(disk !== undefined, 'resource.dependencyMissing', { resourceType: disk?.name ?? '' })
   );
 }
 
@@ -84,20 +84,20 @@ function dependencyRefusal(world: World, command: CreateResource): Refusal {
  * Rejects missing parameters or dependencies unless `incomplete` is set. A System Attendant must always be
  * complete, because it creates its virtual server immediately (E-29).
  */
-function incompleteRefusal(
+function checkComplete(
   { resourceType, parameters, incomplete }: CreateResource,
   dependsOn: readonly Resource[],
-): Refusal {
-  const missing = missingPart({ resourceType, dependsOn, parameters });
-  if (missing === null || (incomplete === true && resourceType !== attendantType)) return null;
-  return refuseIf(true, missing.reason, missing.params);
+): Rejection {
+  const missing = findMissingRequirement({ resourceType, dependsOn, parameters });
+  if (missing === null || (incomplete === true && resourceType !== SYSTEM_ATTENDANT_TYPE)) return null;
+  return rejectIf(true, missing.reason, missing.params);
 }
 
-function typeRefusal(world: World, resourceType: ResourceTypeName): Refusal {
+function checkTypeCreatable(world: World, resourceType: ResourceTypeName): Rejection {
   const { automatic } = resourceTypeRules[resourceType];
   return (
-    refuseIf(automatic, 'exchange.automaticType', { resourceType }) ??
-    refuseIf(isOnlyOneThere(world, resourceType), 'resource.tooManyOfType', { resourceType })
+    rejectIf(automatic, 'exchange.automaticType', { resourceType }) ??
+    rejectIf(isResourceTypeAtLimit(world, resourceType), 'resource.tooManyOfType', { resourceType })
   );
 }
 
@@ -105,22 +105,27 @@ function typeRefusal(world: World, resourceType: ResourceTypeName): Refusal {
  * Rejects a name that a virtual server in another group is using. An orphaned server object does not block
  * the name (A-17, E-70).
  */
-function serverRefusal(world: World, command: CreateResource): Refusal {
-  if (command.resourceType !== attendantType) return null;
+function checkServerNameAvailable(world: World, command: CreateResource): Rejection {
+  if (command.resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
   const names = dependenciesOf(world, command).flatMap(({ parameters }) => parameters.networkName ?? []);
   const taken = names.find((name) => {
-    const evs = evsNamed(world, name);
-    return evs !== undefined && attendantOf(world, evs) !== undefined;
+    const evs = findEvsByName(world, name);
+    return evs !== undefined && findSystemAttendant(world, evs) !== undefined;
   });
-  return refuseIf(taken !== undefined, 'name.taken', { name: taken ?? '' });
+  return rejectIf(taken !== undefined, 'name.taken', { name: taken ?? '' });
 }
 
-function checkpointsRefusal(world: World, command: CreateResource): Refusal {
+function checkRegistryKeys(world: World, command: CreateResource): Rejection {
   const { resource, group, checkpoints = [] } = command;
-  const owner = must(world.entities.node[theGroup(world, group).owner]);
+  const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]);
   for (const [index, key] of checkpoints.entries()) {
-    const refusal = checkpointRefusal(world, { resource, owner, key, others: checkpoints.slice(0, index) });
-    if (refusal !== null) return refusal;
+    const rejection = validateRegistryCheckpoint(world, {
+      resource,
+      owner,
+      key,
+      others: checkpoints.slice(0, index),
+    });
+    if (rejection !== null) return rejection;
   }
   return null;
 }
@@ -129,35 +134,36 @@ function checkpointsRefusal(world: World, command: CreateResource): Refusal {
  * Creating a System Attendant adds a virtual server to the organization, which requires Exchange permissions
  * (E-29, E-35).
  */
-function attendantRefusal(world: World, { resourceType, group, from }: CreateResource): Refusal {
-  if (resourceType !== attendantType) return null;
-  const owner = must(world.entities.node[theGroup(world, group).owner]).name;
-  return mustRunExchange(world, from ?? owner);
+function checkAttendantPermissions(world: World, { resourceType, group, from }: CreateResource): Rejection {
+  if (resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
+  const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]).name;
+  return checkExchangeFullAdmin(world, from ?? owner);
 }
 
 function query(world: World, command: CreateResource): Verdict {
   const { resource, group, resourceType, parameters } = command;
-  if (resourceTypeRules[resourceType] === undefined) return refused('resource.typeUnknown', { resourceType });
-  return judge([
-    () => clusterAnswers(world),
-    () => goodName(resource),
-    () => refuseIf(resourceNamed(world, resource) !== undefined, 'name.taken', { name: resource }),
-    () => knownGroup(world, group),
-    () => typeRefusal(world, resourceType),
-    () => attendantRefusal(world, command),
-    ...command.possibleOwners.map((node) => () => memberNode(world, node)),
-    ...command.dependsOn.map((name) => () => knownResource(world, name)),
-    () => dependencyRefusal(world, command),
+  if (resourceTypeRules[resourceType] === undefined)
+    return rejectedVerdict('resource.typeUnknown', { resourceType });
+  return runChecks([
+    () => checkClusterReachable(world),
+    () => checkNameValid(resource),
+    () => rejectIf(findResourceByName(world, resource) !== undefined, 'name.taken', { name: resource }),
+    () => checkGroupExists(world, group),
+    () => checkTypeCreatable(world, resourceType),
+    () => checkAttendantPermissions(world, command),
+    ...command.possibleOwners.map((node) => () => checkNodeIsMember(world, node)),
+    ...command.dependsOn.map((name) => () => checkResourceExists(world, name)),
+    () => checkDependencies(world, command),
     () =>
-      parameterRefusal(world, {
+      checkResourceParameters(world, {
         resourceType,
-        group: theGroup(world, group),
+        group: getGroupByName(world, group),
         dependsOn: dependenciesOf(world, command),
         parameters,
         self: null,
       }),
-    () => serverRefusal(world, command),
-    () => checkpointsRefusal(world, command),
+    () => checkServerNameAvailable(world, command),
+    () => checkRegistryKeys(world, command),
   ]);
 }
 
@@ -174,29 +180,29 @@ export const createResource: CommandSpec<CreateResource> = {
       ...newResourceFields,
       group: z.string(),
       incomplete: z.optional(z.boolean()),
-      ...deskField,
+      ...commandOriginSchemaFields,
     }),
   place: 'Cluster Administrator ▸ File ▸ New ▸ Resource',
   prompt: 'cluster res <resource> /create /group:<group> /type:"<type>"',
   query,
   execute(tx, command) {
-    const group = theGroup(tx.world, command.group);
-    const dependsOn: ResourceId[] = command.dependsOn.map((name) => theResource(tx.world, name).id);
+    const group = getGroupByName(tx.world, command.group);
+    const dependsOn: ResourceId[] = command.dependsOn.map((name) => getResourceByName(tx.world, name).id);
     const id = addResource(tx, {
       name: command.resource,
       description: command.description,
       resourceType: command.resourceType,
       group: group.id,
       dependsOn,
-      possibleOwners: command.possibleOwners.map((node) => theNode(tx.world, node).id),
+      possibleOwners: command.possibleOwners.map((node) => getNodeByName(tx.world, node).id),
       separateMonitor: command.separateMonitor,
-      parameters: storedParameters(tx.world, command.parameters),
+      parameters: toStoredParameters(tx.world, command.parameters),
     });
     for (const key of command.checkpoints ?? []) addCheckpoint(tx, id, key);
-    if (command.resourceType !== attendantType) return;
+    if (command.resourceType !== SYSTEM_ATTENDANT_TYPE) return;
     const name = dependsOn
       .map((dependency) => tx.get('resource', dependency).parameters.networkName)
       .find((value) => value !== undefined);
-    buildVirtualServer(tx, tx.get('resource', id), group, must(name));
+    buildVirtualServer(tx, tx.get('resource', id), group, assertDefined(name));
   },
 };

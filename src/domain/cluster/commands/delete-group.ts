@@ -1,7 +1,7 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourcesOf } from '../resources/resources.ts';
-import { clusterAnswers, knownGroup, theGroup } from './cluster-checks.ts';
+import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 
 export interface DeleteGroup {
   readonly type: 'deleteGroup';
@@ -12,18 +12,19 @@ export interface DeleteGroup {
 export const deleteGroup: CommandSpec<DeleteGroup> = {
   type: 'deleteGroup',
   writesDatabase: true,
-  schema: () => nameOnly('group'),
+  schema: () => singleNameSchema('group'),
   place: 'Cluster Administrator ▸ group ▸ Delete',
   prompt: 'cluster group <group> /delete',
   query: (world, { group }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownGroup(world, group),
-      () => refuseIf(theGroup(world, group).name === 'Cluster Group', 'group.isClusterGroup'),
-      () => refuseIf(resourcesOf(world, theGroup(world, group)).length > 0, 'group.notEmpty', { group }),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkGroupExists(world, group),
+      () => rejectIf(getGroupByName(world, group).name === 'Cluster Group', 'group.isClusterGroup'),
+      () =>
+        rejectIf(resourcesOf(world, getGroupByName(world, group)).length > 0, 'group.notEmpty', { group }),
     ]),
   execute(tx, { group }) {
-    const { id, name } = theGroup(tx.world, group);
+    const { id, name } = getGroupByName(tx.world, group);
     tx.remove('group', id);
     tx.setChart(`group:${id}`, null);
     tx.emit('group.deleted', id, { group: name });

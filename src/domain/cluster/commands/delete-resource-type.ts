@@ -1,7 +1,7 @@
-import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { resourceTypeNamed } from '../resources/resource-types.ts';
-import { clusterAnswers, knownResourceType } from './cluster-checks.ts';
+import { findResourceTypeByName } from '../resources/resource-types.ts';
+import { checkClusterReachable, checkResourceTypeExists } from './cluster-checks.ts';
 
 export interface DeleteResourceType {
   readonly type: 'deleteResourceType';
@@ -12,20 +12,20 @@ export interface DeleteResourceType {
 export const deleteResourceType: CommandSpec<DeleteResourceType> = {
   type: 'deleteResourceType',
   writesDatabase: true,
-  schema: () => nameOnly('resourceType'),
+  schema: () => singleNameSchema('resourceType'),
   place: 'Command Prompt',
   prompt: 'cluster restype "<type>" /delete',
   query: (world, { resourceType }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResourceType(world, resourceType),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceTypeExists(world, resourceType),
       () =>
-        refuseIf(resourceTypeNamed(world, resourceType)?.isBuiltIn === true, 'resource.typeBuiltIn', {
+        rejectIf(findResourceTypeByName(world, resourceType)?.isBuiltIn === true, 'resource.typeBuiltIn', {
           resourceType,
         }),
     ]),
   execute(tx, { resourceType }) {
-    const { name } = must(resourceTypeNamed(tx.world, resourceType));
+    const { name } = assertDefined(findResourceTypeByName(tx.world, resourceType));
     const { [name]: _gone, ...rest } = tx.world.cluster?.resourceTypes ?? {};
     tx.patchCluster({ resourceTypes: rest });
   },

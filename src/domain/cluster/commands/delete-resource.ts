@@ -1,8 +1,8 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isCoreResource } from '../resources/core-resources.ts';
-import { firstNotOffline, removeWithDependents } from '../resources/resource-removal.ts';
-import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
+import { findResourceBlockingDeletion, removeWithDependents } from '../resources/resource-removal.ts';
+import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface DeleteResource {
   readonly type: 'deleteResource';
@@ -16,20 +16,21 @@ export interface DeleteResource {
 export const deleteResource: CommandSpec<DeleteResource> = {
   type: 'deleteResource',
   writesDatabase: true,
-  schema: () => nameOnly('resource'),
+  schema: () => singleNameSchema('resource'),
   place: 'Cluster Administrator ▸ resource ▸ Delete',
   prompt: 'cluster res <resource> /delete',
   query: (world, { resource }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResource(world, resource),
-      () => refuseIf(isCoreResource(world, theResource(world, resource)), 'resource.isCore', { resource }),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceExists(world, resource),
+      () =>
+        rejectIf(isCoreResource(world, getResourceByName(world, resource)), 'resource.isCore', { resource }),
       () => {
-        const on = firstNotOffline(world, theResource(world, resource));
-        return refuseIf(on !== undefined, 'resource.notOffline', { resource: on?.name ?? '' });
+        const on = findResourceBlockingDeletion(world, getResourceByName(world, resource));
+        return rejectIf(on !== undefined, 'resource.notOffline', { resource: on?.name ?? '' });
       },
     ]),
   execute(tx, { resource }) {
-    removeWithDependents(tx, theResource(tx.world, resource));
+    removeWithDependents(tx, getResourceByName(tx.world, resource));
   },
 };

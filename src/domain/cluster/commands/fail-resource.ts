@@ -1,7 +1,7 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { resourceChart, resourceState } from '../states.ts';
-import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
+import { resourceChartId, resourceState } from '../states.ts';
+import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface FailResource {
   readonly type: 'failResource';
@@ -11,22 +11,26 @@ export interface FailResource {
 /** The Initiate Failure command. The cluster treats it as a real failure. */
 export const failResource: CommandSpec<FailResource> = {
   type: 'failResource',
-  schema: () => nameOnly('resource'),
+  schema: () => singleNameSchema('resource'),
   place: 'Cluster Administrator ▸ resource ▸ Initiate Failure',
   prompt: 'cluster res <resource> /fail',
   query: (world, { resource }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResource(world, resource),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceExists(world, resource),
       () =>
-        refuseIf(theResource(world, resource).id === world.cluster?.quorumResource, 'resource.isCore', {
+        rejectIf(getResourceByName(world, resource).id === world.cluster?.quorumResource, 'resource.isCore', {
           resource,
         }),
       () =>
-        refuseIf(resourceState(world, theResource(world, resource).id) !== 'Online', 'resource.notOnline', {
-          resource,
-        }), // U-16
+        rejectIf(
+          resourceState(world, getResourceByName(world, resource).id) !== 'Online',
+          'resource.notOnline',
+          {
+            resource,
+          },
+        ), // U-16
     ]),
   execute: (tx, { resource }) =>
-    tx.ask(resourceChart(theResource(tx.world, resource).id), { type: 'FAIL', reason: 'initiated' }),
+    tx.ask(resourceChartId(getResourceByName(tx.world, resource).id), { type: 'FAIL', reason: 'initiated' }),
 };

@@ -1,11 +1,17 @@
 import { z } from 'zod/mini';
-import { chartPath } from '../../core/charts.ts';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { chartStatePath } from '../../core/charts.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { availableTargets, pickTarget } from '../groups/failover.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { listFailoverTargets, pickFailoverTarget } from '../groups/failover.ts';
 import { possibleOwnersOf } from '../resources/resources.ts';
-import { clusterAnswers, knownGroup, memberNode, nodeIn, theGroup } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkGroupExists,
+  checkNodeIsMember,
+  checkNodeState,
+  getGroupByName,
+} from './cluster-checks.ts';
 
 /** An empty `to` selects the Best Possible node. */
 export interface MoveGroup {
@@ -24,28 +30,41 @@ export const moveGroup: CommandSpec<MoveGroup> = {
   place: 'Cluster Administrator ▸ group ▸ Move Group',
   prompt: 'cluster group <group> /moveto[:<node>]',
   query: (world, { group, to }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownGroup(world, group),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkGroupExists(world, group),
       () =>
-        refuseIf(chartPath(world, `group:${theGroup(world, group).id}`) === 'movingOff', 'group.busy', {
-          group,
-        }),
+        rejectIf(
+          chartStatePath(world, `group:${getGroupByName(world, group).id}`) === 'movingOff',
+          'group.busy',
+          {
+            group,
+          },
+        ),
       () =>
         to === ''
-          ? refuseIf(availableTargets(world, theGroup(world, group)).length === 0, 'group.noTarget', {
-              group,
-            })
-          : memberNode(world, to),
+          ? rejectIf(
+              listFailoverTargets(world, getGroupByName(world, group)).length === 0,
+              'group.noTarget',
+              {
+                group,
+              },
+            )
+          : checkNodeIsMember(world, to),
       () =>
-        refuseIf(to !== '' && theGroup(world, group).owner === theNode(world, to).id, 'group.sameOwner', {
-          group,
-          node: to,
-        }),
-      () => (to === '' ? null : nodeIn(world, to, ['Up'], 'node.notUp')), // N-7
+        rejectIf(
+          to !== '' && getGroupByName(world, group).owner === getNodeByName(world, to).id,
+          'group.sameOwner',
+          {
+            group,
+            node: to,
+          },
+        ),
+      () => (to === '' ? null : checkNodeState(world, to, ['Up'], 'node.notUp')), // N-7
       () =>
-        refuseIf(
-          to !== '' && !possibleOwnersOf(world, theGroup(world, group)).includes(theNode(world, to).id),
+        rejectIf(
+          to !== '' &&
+            !possibleOwnersOf(world, getGroupByName(world, group)).includes(getNodeByName(world, to).id),
           'owner.notPossible',
           {
             group,
@@ -54,9 +73,11 @@ export const moveGroup: CommandSpec<MoveGroup> = {
         ), // R-52
     ]),
   execute(tx, { group, to }) {
-    const row = theGroup(tx.world, group);
+    const row = getGroupByName(tx.world, group);
     const target =
-      to === '' ? must(pickTarget(tx, row, 'bestPossible') ?? undefined) : theNode(tx.world, to).id;
+      to === ''
+        ? assertDefined(pickFailoverTarget(tx, row, 'bestPossible') ?? undefined)
+        : getNodeByName(tx.world, to).id;
     tx.ask(`group:${row.id}`, { type: 'MOVE', target, reason: 'planned' });
   },
 };

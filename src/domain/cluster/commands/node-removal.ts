@@ -2,30 +2,30 @@ import type { NodeId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { destroyCluster } from '../cluster-building.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { destroyCluster } from '../cluster-setup.ts';
 import { members } from '../members.ts';
 
 /** Whether only one node remains. Removing it deletes the cluster (N-32). */
-export function isLastMember(world: World): boolean {
+export function isSingleNodeCluster(world: World): boolean {
   return members(world).length === 1;
 }
 
 /**
  * Warns if removing the node would delete the cluster or leave Exchange installed on the node (N-32, N-33).
  */
-export function removalWarnings(world: World, name: string): readonly Reason[] {
-  const node = theNode(world, name);
+export function nodeRemovalWarnings(world: World, name: string): readonly Reason[] {
+  const node = getNodeByName(world, name);
   const cluster = world.cluster?.name ?? '';
-  const goesAlong = node.clusterMember && isLastMember(world);
+  const deletesCluster = node.clusterMember && isSingleNodeCluster(world);
   return [
-    ...(goesAlong ? [{ reason: 'cluster.lastNode' as const, params: { node: name, cluster } }] : []),
+    ...(deletesCluster ? [{ reason: 'cluster.lastNode' as const, params: { node: name, cluster } }] : []),
     ...(node.exchange == null ? [] : [{ reason: 'exchange.leftBehind' as const, params: { node: name } }]),
   ];
 }
 
 /** Deletes the cluster along with its last node. The cluster disks become ordinary disks (N-32). */
-export function removeWithCluster(tx: Tx, id: NodeId): void {
+export function removeLastNodeAndCluster(tx: Tx, id: NodeId): void {
   const { name } = tx.get('node', id);
   const cluster = tx.world.cluster?.name ?? '';
   destroyCluster(tx);

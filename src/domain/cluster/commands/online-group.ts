@@ -1,9 +1,9 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { afterOrder } from '../groups/persistent-state.ts';
+import { persistentStatePatch } from '../groups/persistent-state.ts';
 import { resourcesOf } from '../resources/resources.ts';
-import { groupBusy, groupState } from '../states.ts';
-import { clusterAnswers, knownGroup, ownerIsUp, theGroup } from './cluster-checks.ts';
+import { groupState, isGroupBusy } from '../states.ts';
+import { checkClusterReachable, checkGroupExists, checkOwnerIsUp, getGroupByName } from './cluster-checks.ts';
 
 export interface OnlineGroup {
   readonly type: 'onlineGroup';
@@ -13,29 +13,29 @@ export interface OnlineGroup {
 /** Brings every resource of the group online, dependencies first (R-20, U-16). */
 export const onlineGroup: CommandSpec<OnlineGroup> = {
   type: 'onlineGroup',
-  schema: () => nameOnly('group'),
+  schema: () => singleNameSchema('group'),
   place: 'Cluster Administrator ▸ group ▸ Bring Online',
   prompt: 'cluster group <group> /online',
   query: (world, { group }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownGroup(world, group),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkGroupExists(world, group),
       () =>
-        refuseIf(groupState(world, theGroup(world, group)) === 'Online', 'resource.alreadyOnline', {
+        rejectIf(groupState(world, getGroupByName(world, group)) === 'Online', 'resource.alreadyOnline', {
           resource: group,
         }),
       () => {
-        const row = theGroup(world, group);
-        const changing = groupState(world, row) === 'Pending' || groupBusy(world, row.id);
-        return refuseIf(changing, 'group.busy', { group }); // U-16
+        const row = getGroupByName(world, group);
+        const changing = groupState(world, row) === 'Pending' || isGroupBusy(world, row.id);
+        return rejectIf(changing, 'group.busy', { group }); // U-16
       },
-      () => ownerIsUp(world, theGroup(world, group)),
+      () => checkOwnerIsUp(world, getGroupByName(world, group)),
     ]),
   execute(tx, { group }) {
-    const row = theGroup(tx.world, group);
+    const row = getGroupByName(tx.world, group);
     for (const resource of resourcesOf(tx.world, row))
       tx.patch('resource', resource.id, { wantOnline: true });
-    tx.patch('group', row.id, afterOrder(row, true));
+    tx.patch('group', row.id, persistentStatePatch(row, true));
     tx.ask(`group:${row.id}`, { type: 'ONLINE' });
   },
 };

@@ -1,7 +1,7 @@
-import { judge, nameOnly } from '../../core/checks.ts';
+import { runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { clusterAnswers, memberNode, nodeIn } from './cluster-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 
 export interface PauseNode {
   readonly type: 'pauseNode';
@@ -11,17 +11,17 @@ export interface PauseNode {
 /** Pauses a node. It remains a member, but groups cannot move to it (N-3, N-6 to N-9). */
 export const pauseNode: CommandSpec<PauseNode> = {
   type: 'pauseNode',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Pause Node',
   prompt: 'cluster node <node> /pause',
   query: (world, { node }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => memberNode(world, node),
-      () => nodeIn(world, node, ['Up'], 'node.notUp'),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkNodeIsMember(world, node),
+      () => checkNodeState(world, node, ['Up'], 'node.notUp'),
     ]),
   execute(tx, { node }) {
-    const { id } = theNode(tx.world, node);
+    const { id } = getNodeByName(tx.world, node);
     tx.patch('node', id, { paused: true });
     tx.ask(`clussvc:${id}`, { type: 'PAUSE' });
   },

@@ -1,13 +1,13 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { goodNetbiosName } from '../../windows/commands/computer-checks.ts';
+import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { clusterNameResource, networkNameOf } from '../network-names.ts';
 import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { clusterAnswers } from './cluster-checks.ts';
+import { checkClusterReachable } from './cluster-checks.ts';
 
 export interface RenameCluster {
   readonly type: 'renameCluster';
@@ -33,17 +33,17 @@ function withWarning(world: World, verdict: Verdict): Verdict {
 export const renameCluster: CommandSpec<RenameCluster> = {
   type: 'renameCluster',
   writesDatabase: true,
-  schema: () => nameOnly('name'),
+  schema: () => singleNameSchema('name'),
   place: 'Cluster Administrator ▸ cluster ▸ Rename',
   prompt: 'cluster /rename:<name>',
   query: (world, { name }) =>
     withWarning(
       world,
-      judge([
-        () => clusterAnswers(world),
-        () => goodNetbiosName(name),
+      runChecks([
+        () => checkClusterReachable(world),
+        () => checkNetbiosName(name),
         () =>
-          refuseIf(
+          rejectIf(
             [...rows(world, 'node').map((node) => node.name), world.cluster?.name ?? '']
               .concat(rows(world, 'resource').flatMap(({ parameters }) => parameters.networkName ?? []))
               .some((taken) => sameName(taken, name)),

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { goodName, judge, refuseIf } from '../../core/checks.ts';
+import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { groupNamed } from '../../core/tables.ts';
-import { clusterAnswers, knownGroup, theGroup } from './cluster-checks.ts';
+import { findGroupByName } from '../../core/tables.ts';
+import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 
 export interface RenameGroup {
   readonly type: 'renameGroup';
@@ -17,16 +17,16 @@ export const renameGroup: CommandSpec<RenameGroup> = {
   place: 'Cluster Administrator ▸ group ▸ Rename',
   prompt: 'cluster group <group> /rename:<name>',
   query: (world, { group, name }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownGroup(world, group),
-      () => goodName(name),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkGroupExists(world, group),
+      () => checkNameValid(name),
       () => {
-        const other = groupNamed(world, name);
-        return refuseIf(other !== undefined && other.id !== theGroup(world, group).id, 'name.taken', {
+        const other = findGroupByName(world, name);
+        return rejectIf(other !== undefined && other.id !== getGroupByName(world, group).id, 'name.taken', {
           name,
         });
       },
     ]),
-  execute: (tx, { group, name }) => tx.patch('group', theGroup(tx.world, group).id, { name }),
+  execute: (tx, { group, name }) => tx.patch('group', getGroupByName(tx.world, group).id, { name }),
 };

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { goodName, judge, refuseIf } from '../../core/checks.ts';
+import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { resourceNamed } from '../../core/tables.ts';
-import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
+import { findResourceByName } from '../../core/tables.ts';
+import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface RenameResource {
   readonly type: 'renameResource';
@@ -18,16 +18,21 @@ export const renameResource: CommandSpec<RenameResource> = {
   place: 'Cluster Administrator ▸ resource ▸ Rename',
   prompt: 'cluster res <resource> /rename:<name>',
   query: (world, { resource, name }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResource(world, resource),
-      () => goodName(name),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceExists(world, resource),
+      () => checkNameValid(name),
       () => {
-        const other = resourceNamed(world, name);
-        return refuseIf(other !== undefined && other.id !== theResource(world, resource).id, 'name.taken', {
-          name,
-        });
+        const other = findResourceByName(world, name);
+        return rejectIf(
+          other !== undefined && other.id !== getResourceByName(world, resource).id,
+          'name.taken',
+          {
+            name,
+          },
+        );
       },
     ]),
-  execute: (tx, { resource, name }) => tx.patch('resource', theResource(tx.world, resource).id, { name }),
+  execute: (tx, { resource, name }) =>
+    tx.patch('resource', getResourceByName(tx.world, resource).id, { name }),
 };

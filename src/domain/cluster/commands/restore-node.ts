@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { backupNumbered, canReadMedia } from '../../windows/backups.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { atSetup } from '../../windows/commands/text-setup-support.ts';
+import { canReadMedia, findBackupByNumber } from '../../windows/backups.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkReadyForTextSetup } from '../../windows/commands/text-setup-support.ts';
 import { startJob } from '../../windows/jobs.ts';
 import type { JobOf } from '../../windows/world.ts';
-import { putSavedComputer } from '../saved-computer.ts';
+import { restoreComputerSnapshot } from '../computer-snapshot.ts';
 
 /** `floppy` and `media` are the backup numbers of the inserted ASR floppy disk and backup media (A-2). */
 export interface RestoreNode {
@@ -19,21 +19,26 @@ export interface RestoreNode {
 }
 
 /** Requires an ASR floppy disk and readable media from the same backup (A-2). */
-function missingPart(world: World, { node: name, floppy, media }: FieldsOf<RestoreNode>): Refusal {
-  const node = theNode(world, name);
-  const disk = backupNumbered(node, floppy);
-  const set = backupNumbered(node, media);
+function checkRecoveryMedia(
+  world: World,
+  { node: name, floppy, media }: CommandPayload<RestoreNode>,
+): Rejection {
+  const node = getNodeByName(world, name);
+  const disk = findBackupByNumber(node, floppy);
+  const set = findBackupByNumber(node, media);
   return (
-    refuseIf(disk?.floppy !== true, 'restore.noFloppy', { node: name }) ??
-    refuseIf(set === undefined, 'backup.unknown', { node: name }) ??
-    refuseIf(floppy !== media, 'restore.doesNotMatch', { node: name }) ??
-    refuseIf(!canReadMedia(world, node, must(set)), 'restore.mediaUnreachable', { media: must(set).media })
+    rejectIf(disk?.floppy !== true, 'restore.noFloppy', { node: name }) ??
+    rejectIf(set === undefined, 'backup.unknown', { node: name }) ??
+    rejectIf(floppy !== media, 'restore.doesNotMatch', { node: name }) ??
+    rejectIf(!canReadMedia(world, node, assertDefined(set)), 'restore.mediaUnreachable', {
+      media: assertDefined(set).media,
+    })
   );
 }
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    restoreNode: FieldsOf<RestoreNode>;
+    restoreNode: CommandPayload<RestoreNode>;
   }
 }
 
@@ -43,10 +48,10 @@ declare module '../../windows/world.ts' {
  */
 export function finishRestoreNode(tx: Tx, job: JobOf<'restoreNode'>): string | null {
   const command = job.payload;
-  const missing = missingPart(tx.world, command);
-  if (missing !== null) return missing.reason;
-  const node = theNode(tx.world, command.node);
-  putSavedComputer(tx, node, must(backupNumbered(node, command.media)).saved);
+  const rejection = checkRecoveryMedia(tx.world, command);
+  if (rejection !== null) return rejection.reason;
+  const node = getNodeByName(tx.world, command.node);
+  restoreComputerSnapshot(tx, node, assertDefined(findBackupByNumber(node, command.media)).saved);
   tx.emit('backup.restored', node.id, { node: node.name, backupKind: 'asr' });
   tx.ask(`computer:${node.id}`, { type: 'SETUP_DONE' });
   return null;
@@ -63,11 +68,14 @@ export const restoreNode: CommandSpec<RestoreNode> = {
     }),
   place: 'Windows Setup ▸ F2 ▸ Automated System Recovery',
   query(world, command) {
-    const verdict = judge([() => atSetup(world, command.node), () => missingPart(world, command)]);
+    const verdict = runChecks([
+      () => checkReadyForTextSetup(world, command.node),
+      () => checkRecoveryMedia(world, command),
+    ]);
     return verdict.ok ? { ...verdict, simSeconds: world.timing.restoreNodeMs / 1000 } : verdict;
   },
   execute(tx, { type: _type, ...fields }) {
-    const { id } = theNode(tx.world, fields.node);
+    const { id } = getNodeByName(tx.world, fields.node);
     startJob(
       tx,
       'restoreNode',

@@ -1,7 +1,7 @@
-import { judge, nameOnly } from '../../core/checks.ts';
+import { runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { clusterAnswers, memberNode, nodeIn } from './cluster-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 
 export interface ResumeNode {
   readonly type: 'resumeNode';
@@ -11,17 +11,17 @@ export interface ResumeNode {
 /** Lets a paused node own groups again (N-9, N-13). */
 export const resumeNode: CommandSpec<ResumeNode> = {
   type: 'resumeNode',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Resume Node',
   prompt: 'cluster node <node> /resume',
   query: (world, { node }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => memberNode(world, node),
-      () => nodeIn(world, node, ['Paused'], 'node.notPaused'),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkNodeIsMember(world, node),
+      () => checkNodeState(world, node, ['Paused'], 'node.notPaused'),
     ]),
   execute(tx, { node }) {
-    const { id } = theNode(tx.world, node);
+    const { id } = getNodeByName(tx.world, node);
     tx.patch('node', id, { paused: false });
     tx.ask(`clussvc:${id}`, { type: 'RESUME' });
   },

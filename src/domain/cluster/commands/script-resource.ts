@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { judge } from '../../core/checks.ts';
+import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { ResourceBehaviour } from '../world.ts';
-import { knownResource, theResource } from './cluster-checks.ts';
+import type { ScriptedResourceBehavior } from '../world.ts';
+import { checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 /** Overrides a resource's behavior in a test scenario. Null restores the resource type's behavior. */
 export interface ScriptResource {
   readonly type: 'scriptResource';
   readonly resource: string;
-  readonly behaviour: ResourceBehaviour | null;
+  readonly behaviour: ScriptedResourceBehavior | null;
 }
 
 const ms = z.optional(z.int().check(z.nonnegative()));
@@ -32,8 +32,8 @@ export const scriptResource: CommandSpec<ScriptResource> = {
     }),
   by: ['instructor', 'script'],
   place: 'Test scenario',
-  query: (world, { resource }) => judge([() => knownResource(world, resource)]),
+  query: (world, { resource }) => runChecks([() => checkResourceExists(world, resource)]),
   execute(tx, { resource, behaviour }) {
-    tx.patch('resource', theResource(tx.world, resource).id, { behaviour });
+    tx.patch('resource', getResourceByName(tx.world, resource).id, { behaviour });
   },
 };

@@ -1,9 +1,14 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import type { Failback } from '../world.ts';
-import { clusterAnswers, knownGroup, memberNode, theGroup } from './cluster-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import type { FailbackPolicy } from '../world.ts';
+import {
+  checkClusterReachable,
+  checkGroupExists,
+  checkNodeIsMember,
+  getGroupByName,
+} from './cluster-checks.ts';
 
 export interface SetGroupProperties {
   readonly type: 'setGroupProperties';
@@ -12,7 +17,7 @@ export interface SetGroupProperties {
   readonly preferredOwners?: string[];
   readonly failoverThreshold?: number;
   readonly failoverPeriodHours?: number;
-  readonly failback?: Failback;
+  readonly failback?: FailbackPolicy;
   /** AntiAffinityClassNames (P-6). */
   readonly antiAffinityClasses?: string[];
   /** PersistentState (G-11); null = unset. */
@@ -55,15 +60,15 @@ export const setGroupProperties: CommandSpec<SetGroupProperties> = {
   place: 'Cluster Administrator ▸ group ▸ Properties',
   prompt: 'cluster group <group> /prop',
   query: (world, { group, preferredOwners, failoverPeriodHours }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownGroup(world, group),
-      ...(preferredOwners ?? []).map((node) => () => memberNode(world, node)),
-      () => refuseIf((failoverPeriodHours ?? 0) > 1193, 'number.outOfRange', { low: 0, high: 1193 }), // P-2
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkGroupExists(world, group),
+      ...(preferredOwners ?? []).map((node) => () => checkNodeIsMember(world, node)),
+      () => rejectIf((failoverPeriodHours ?? 0) > 1193, 'number.outOfRange', { low: 0, high: 1193 }), // P-2
     ]),
   execute(tx, { type: _type, group, preferredOwners, ...fields }) {
-    const row = theGroup(tx.world, group);
-    const owners = preferredOwners?.map((node) => theNode(tx.world, node).id);
+    const row = getGroupByName(tx.world, group);
+    const owners = preferredOwners?.map((node) => getNodeByName(tx.world, node).id);
     tx.patch('group', row.id, {
       ...fields,
       ...(fields.persistentState === true && row.keptOffline === true ? { keptOffline: false } : {}),

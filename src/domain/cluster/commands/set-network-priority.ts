@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { networkNamed, rows } from '../../core/tables.ts';
-import { clusterAnswers } from './cluster-checks.ts';
+import { findNetworkByName, rows } from '../../core/tables.ts';
+import { checkClusterReachable } from './cluster-checks.ts';
 
 /** `networks` lists every network, highest priority first (W-38). */
 export interface SetNetworkPriority {
@@ -18,19 +18,21 @@ export const setNetworkPriority: CommandSpec<SetNetworkPriority> = {
   place: 'Cluster Administrator ▸ cluster ▸ Properties ▸ Network Priority',
   prompt: 'cluster /setnetpri:<network>,<network>',
   query: (world, { networks }) =>
-    judge([
-      () => clusterAnswers(world),
+    runChecks([
+      () => checkClusterReachable(world),
       ...networks.map(
         (network) => () =>
-          refuseIf(networkNamed(world, network) === undefined, 'network.unknown', { network }),
+          rejectIf(findNetworkByName(world, network) === undefined, 'network.unknown', { network }),
       ),
       () => {
-        const ids = networks.map((network) => networkNamed(world, network)?.id);
+        const ids = networks.map((network) => findNetworkByName(world, network)?.id);
         const complete = rows(world, 'network').every(({ id }) => ids.includes(id));
-        return refuseIf(!complete || new Set(ids).size < ids.length, 'network.priorityIncomplete');
+        return rejectIf(!complete || new Set(ids).size < ids.length, 'network.priorityIncomplete');
       },
     ]),
   execute(tx, { networks }) {
-    tx.patchCluster({ networkPriority: networks.map((network) => must(networkNamed(tx.world, network)).id) });
+    tx.patchCluster({
+      networkPriority: networks.map((network) => assertDefined(findNetworkByName(tx.world, network)).id),
+    });
   },
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { goodName, judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { networkNamed, rows } from '../../core/tables.ts';
+import { findNetworkByName, rows } from '../../core/tables.ts';
 import type { NetworkRole } from '../world.ts';
-import { clusterAnswers } from './cluster-checks.ts';
+import { checkClusterReachable } from './cluster-checks.ts';
 
 export interface SetNetworkProperties {
   readonly type: 'setNetworkProperties';
@@ -27,36 +27,37 @@ export const setNetworkProperties: CommandSpec<SetNetworkProperties> = {
   place: 'Cluster Administrator ▸ network ▸ Properties',
   prompt: 'cluster network <network> /prop Role=<0..3>',
   query: (world, { network, name, role }) => {
-    const row = networkNamed(world, network);
-    const inner = role === 'client' || role === 'disabled';
-    const outer = role === 'internal' || role === 'disabled';
+    const row = findNetworkByName(world, network);
+    const disablesInternal = role === 'client' || role === 'disabled';
+    const disablesClients = role === 'internal' || role === 'disabled';
     const others = rows(world, 'network').filter((other) => other.id !== row?.id);
-    return judge([
-      () => clusterAnswers(world),
-      () => refuseIf(row === undefined, 'network.unknown', { network }),
-      () => (name === undefined ? null : goodName(name)),
+    return runChecks([
+      () => checkClusterReachable(world),
+      () => rejectIf(row === undefined, 'network.unknown', { network }),
+      () => (name === undefined ? null : checkNameValid(name)),
       () =>
-        refuseIf(
+        rejectIf(
           name !== undefined && others.some((other) => other.name.toLowerCase() === name.toLowerCase()),
           'name.taken',
           { name: name ?? '' },
         ),
       () =>
-        refuseIf(
-          outer && rows(world, 'resource').some((resource) => resource.parameters.network === row?.id),
+        rejectIf(
+          disablesClients &&
+            rows(world, 'resource').some((resource) => resource.parameters.network === row?.id),
           'network.roleInUse',
           { network },
         ),
       () =>
-        refuseIf(
-          inner && !others.some((other) => other.role === 'internal' || other.role === 'all'),
+        rejectIf(
+          disablesInternal && !others.some((other) => other.role === 'internal' || other.role === 'all'),
           'network.lastInternal',
           { network },
         ),
     ]);
   },
   execute(tx, { network, name, role, description }) {
-    const row = must(networkNamed(tx.world, network));
+    const row = assertDefined(findNetworkByName(tx.world, network));
     tx.patch('network', row.id, {
       ...(name === undefined ? {} : { name }),
       ...(role === undefined ? {} : { role }),

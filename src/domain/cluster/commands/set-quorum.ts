@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { beginChart } from '../../core/chart-runner.ts';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { spawnStatechart } from '../../core/chart-runner.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { members } from '../members.ts';
-import { quorumSpec } from '../membership/quorum-actions.ts';
-import { kindOfQuorum } from '../membership/quorum-kind.ts';
-import { withoutQuorum } from '../resources/core-resources.ts';
-import { setCopiesLost } from '../resources/registry-checkpoints.ts';
+import { quorumMachineSpec } from '../membership/quorum-actions.ts';
+import { resourceQuorumKind } from '../membership/quorum-kind.ts';
+import { isFixQuorumMode } from '../resources/core-resources.ts';
+import { setCheckpointsLost } from '../resources/registry-checkpoints.ts';
 import { resourceState } from '../states.ts';
-import { clusterAnswers, knownResource, theResource } from './cluster-checks.ts';
+import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface SetQuorum {
   readonly type: 'setQuorum';
@@ -27,25 +27,32 @@ export const setQuorum: CommandSpec<SetQuorum> = {
   place: 'Cluster Administrator ▸ cluster ▸ Properties ▸ Quorum',
   prompt: 'cluster /quorum:<resource> [/maxlogsize:<KB>]',
   query: (world, { resource }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResource(world, resource),
-      () => refuseIf(kindOfQuorum(theResource(world, resource)) === null, 'quorum.typeCannot', { resource }),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceExists(world, resource),
       () =>
-        refuseIf(
-          kindOfQuorum(theResource(world, resource)) === 'local' && members(world).length > 1,
+        rejectIf(resourceQuorumKind(getResourceByName(world, resource)) === null, 'quorum.typeCannot', {
+          resource,
+        }),
+      () =>
+        rejectIf(
+          resourceQuorumKind(getResourceByName(world, resource)) === 'local' && members(world).length > 1,
           'quorum.localNeedsOneNode',
         ),
-      () => refuseIf(theResource(world, resource).dependsOn.length > 0, 'quorum.noDependencies'),
+      () => rejectIf(getResourceByName(world, resource).dependsOn.length > 0, 'quorum.noDependencies'),
       () =>
-        refuseIf(resourceState(world, theResource(world, resource).id) !== 'Online', 'resource.notOnline', {
-          resource,
-        }),
+        rejectIf(
+          resourceState(world, getResourceByName(world, resource).id) !== 'Online',
+          'resource.notOnline',
+          {
+            resource,
+          },
+        ),
     ]),
   execute(tx, { resource, maxLogSizeKb }) {
-    const row = theResource(tx.world, resource);
+    const row = getResourceByName(tx.world, resource);
     const { owner } = tx.get('group', row.group);
-    const log = must(tx.world.cluster ?? undefined).quorumLog;
+    const log = assertDefined(tx.world.cluster ?? undefined).quorumLog;
     const changes = row.id !== tx.world.cluster?.quorumResource;
     tx.patchCluster({
       quorumResource: row.id,
@@ -54,9 +61,9 @@ export const setQuorum: CommandSpec<SetQuorum> = {
         : { ...log, maxSizeKb: maxLogSizeKb ?? log.maxSizeKb },
     });
     if (!changes) return;
-    if (withoutQuorum(tx.world)) setCopiesLost(tx, true); // the old quorum cannot be read
+    if (isFixQuorumMode(tx.world)) setCheckpointsLost(tx, true); // the old quorum cannot be read
     tx.setChart('quorum', null);
-    beginChart(tx, 'quorum', quorumSpec, { owner });
+    spawnStatechart(tx, 'quorum', quorumMachineSpec, { owner });
     tx.emit('quorum.changed', row.id, { resource: row.name, node: tx.get('node', owner).name });
   },
 };

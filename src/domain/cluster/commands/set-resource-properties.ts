@@ -1,20 +1,25 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { placeOfDisk } from '../../windows/volumes.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { diskLetterOrMountPath } from '../../windows/volumes.ts';
 import { clusterNameResource } from '../network-names.ts';
-import { missingDependency, partsOf } from '../resources/completeness.ts';
+import { getResourceConfig, missingDependency } from '../resources/completeness.ts';
 import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
-import { parameterFields } from '../resources/parameter-fields.ts';
-import { parameterRefusal, storedParameters } from '../resources/parameters.ts';
-import { findSubnet } from '../settle-networks.ts';
+import { resourceParametersSchema } from '../resources/parameter-fields.ts';
+import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
+import { rebindAddressToNetwork } from '../settle-networks.ts';
 import { resourceState } from '../states.ts';
 import type { Resource, RestartAction } from '../world.ts';
-import { clusterAnswers, knownResource, memberNode, theResource } from './cluster-checks.ts';
+import {
+  checkClusterReachable,
+  checkNodeIsMember,
+  checkResourceExists,
+  getResourceByName,
+} from './cluster-checks.ts';
 
 export interface SetResourceProperties {
   readonly type: 'setResourceProperties';
@@ -40,30 +45,33 @@ export interface SetResourceProperties {
 }
 
 /** Whether `from` is `to` or depends on it transitively. Used to detect dependency cycles (R-25). */
-function reaches(world: World, from: ResourceId, to: ResourceId): boolean {
+function dependsTransitively(world: World, from: ResourceId, to: ResourceId): boolean {
   return (
-    from === to || must(world.entities.resource[from]).dependsOn.some((next) => reaches(world, next, to))
+    from === to ||
+    assertDefined(world.entities.resource[from]).dependsOn.some((next) =>
+      dependsTransitively(world, next, to),
+    )
   );
 }
 
-function dependencyRefusal(world: World, row: Resource, names: readonly string[]): Refusal {
-  const depends = names.map((name) => theResource(world, name));
+function checkDependencies(world: World, row: Resource, names: readonly string[]): Rejection {
+  const depends = names.map((name) => getResourceByName(world, name));
   // An incomplete resource may stay incomplete (C-4), but a complete one must keep its required dependencies.
   const missing =
-    missingDependency(partsOf(world, row)) === undefined
-      ? missingDependency({ ...partsOf(world, row), dependsOn: depends })
+    missingDependency(getResourceConfig(world, row)) === undefined
+      ? missingDependency({ ...getResourceConfig(world, row), dependsOn: depends })
       : undefined;
-  const stranger = depends.find((other) => other.group !== row.group);
+  const outsideGroup = depends.find((other) => other.group !== row.group);
   return (
-    refuseIf(resourceState(world, row.id) !== 'Offline', 'resource.notOffline', { resource: row.name }) ?? // R-25
-    refuseIf(stranger !== undefined, 'resource.otherGroup', { resource: stranger?.name ?? '' }) ??
-    refuseIf(
-      depends.some((other) => reaches(world, other.id, row.id)),
+    rejectIf(resourceState(world, row.id) !== 'Offline', 'resource.notOffline', { resource: row.name }) ?? // R-25
+    rejectIf(outsideGroup !== undefined, 'resource.otherGroup', { resource: outsideGroup?.name ?? '' }) ??
+    rejectIf(
+      depends.some((other) => dependsTransitively(world, other.id, row.id)),
       'resource.cycle',
       { resource: row.name },
     ) ??
-    refuseIf(missing !== undefined, 'resource.dependencyMissing', { resourceType: missing ?? '' }) ??
-    refuseIf(names.length > 0 && row.id === world.cluster?.quorumResource, 'quorum.noDependencies') // Q-22
+    rejectIf(missing !== undefined, 'resource.dependencyMissing', { resourceType: missing ?? '' }) ??
+    rejectIf(names.length > 0 && row.id === world.cluster?.quorumResource, 'quorum.noDependencies') // Q-22
   );
 }
 
@@ -73,22 +81,22 @@ function currentFields(world: World, row: Resource): ResourceParameterFields {
   return {
     ...rest,
     ...(networkName === undefined ? {} : { network: networkName }),
-    ...(disk === undefined ? {} : { disk: placeOfDisk(world, disk) }),
+    ...(disk === undefined ? {} : { disk: diskLetterOrMountPath(world, disk) }),
   };
 }
 
 /** Private properties that may be set at any time; they are read when the resource next comes online (E-42, Q-37). */
-const readLater: readonly string[] = ['isAliveTimeoutMs', 'mnsFileShare'];
+const deferredParameters: readonly string[] = ['isAliveTimeoutMs', 'mnsFileShare'];
 
-function parametersRefusal(world: World, row: Resource, parameters: ResourceParameterFields): Refusal {
-  const atOnce = Object.keys(parameters).some((key) => !readLater.includes(key));
-  if (!atOnce) return null;
+function checkParameterChange(world: World, row: Resource, parameters: ResourceParameterFields): Rejection {
+  const requiresOffline = Object.keys(parameters).some((key) => !deferredParameters.includes(key));
+  if (!requiresOffline) return null;
   return (
-    refuseIf(resourceState(world, row.id) !== 'Offline', 'resource.notOffline', { resource: row.name }) ?? // R-28
-    parameterRefusal(world, {
+    rejectIf(resourceState(world, row.id) !== 'Offline', 'resource.notOffline', { resource: row.name }) ?? // R-28
+    checkResourceParameters(world, {
       resourceType: row.resourceType,
-      group: must(world.entities.group[row.group]),
-      dependsOn: partsOf(world, row).dependsOn,
+      group: assertDefined(world.entities.group[row.group]),
+      dependsOn: getResourceConfig(world, row).dependsOn,
       parameters: { ...currentFields(world, row), ...parameters },
       self: row,
     })
@@ -96,9 +104,9 @@ function parametersRefusal(world: World, row: Resource, parameters: ResourcePara
 }
 
 /** Maintenance mode is available only for online disks (C-4). */
-function maintenanceRefusal(world: World, row: Resource): Refusal {
-  const canHaveIt = row.resourceType === 'Physical Disk' && resourceState(world, row.id) === 'Online';
-  return refuseIf(!canHaveIt, 'resource.noMaintenance', { resource: row.name });
+function checkMaintenanceMode(world: World, row: Resource): Rejection {
+  const isSupported = row.resourceType === 'Physical Disk' && resourceState(world, row.id) === 'Online';
+  return rejectIf(!isSupported, 'resource.noMaintenance', { resource: row.name });
 }
 
 function query(world: World, command: SetResourceProperties): Verdict {
@@ -106,23 +114,28 @@ function query(world: World, command: SetResourceProperties): Verdict {
   const { looksAliveMs, isAliveMs, pendingTimeoutMs } = command;
   const tooShort = (value: number | undefined, zero: boolean): boolean =>
     value !== undefined && value < 10 && !(zero && value === 0);
-  return judge([
-    () => clusterAnswers(world),
-    () => knownResource(world, resource),
-    () => refuseIf(possibleOwners?.length === 0, 'possibleOwners.empty', { resource }),
-    ...(possibleOwners ?? []).map((node) => () => memberNode(world, node)),
-    ...(dependsOn ?? []).map((name) => () => knownResource(world, name)),
+  return runChecks([
+    () => checkClusterReachable(world),
+    () => checkResourceExists(world, resource),
+    () => rejectIf(possibleOwners?.length === 0, 'possibleOwners.empty', { resource }),
+    ...(possibleOwners ?? []).map((node) => () => checkNodeIsMember(world, node)),
+    ...(dependsOn ?? []).map((name) => () => checkResourceExists(world, name)),
     () =>
-      refuseIf(
+      rejectIf(
         tooShort(looksAliveMs, true) || tooShort(isAliveMs, true) || tooShort(pendingTimeoutMs, false),
         'number.outOfRange',
         { low: 10, high: 4294967295 },
       ), // R-33, R-43
-    () => (maintenance === undefined ? null : maintenanceRefusal(world, theResource(world, resource))),
     () =>
-      dependsOn === undefined ? null : dependencyRefusal(world, theResource(world, resource), dependsOn),
+      maintenance === undefined ? null : checkMaintenanceMode(world, getResourceByName(world, resource)),
     () =>
-      parameters === undefined ? null : parametersRefusal(world, theResource(world, resource), parameters),
+      dependsOn === undefined
+        ? null
+        : checkDependencies(world, getResourceByName(world, resource), dependsOn),
+    () =>
+      parameters === undefined
+        ? null
+        : checkParameterChange(world, getResourceByName(world, resource), parameters),
   ]);
 }
 
@@ -146,7 +159,7 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
       isAliveMs: z.optional(z.int().check(z.nonnegative())),
       persistentState: z.optional(z.nullable(z.boolean())),
       maintenance: z.optional(z.boolean()),
-      parameters: z.optional(parameterFields),
+      parameters: z.optional(resourceParametersSchema),
     }),
   place: 'Cluster Administrator ▸ resource ▸ Properties',
   prompt: 'cluster res <resource> /prop',
@@ -165,25 +178,25 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
       ...fields
     },
   ) {
-    const row = theResource(tx.world, resource);
+    const row = getResourceByName(tx.world, resource);
     const name = parameters?.networkName;
     if (name !== undefined && row.id === clusterNameResource(tx.world)?.id) tx.patchCluster({ name }); // G-10
     tx.patch('resource', row.id, {
       ...fields,
       ...(possibleOwners === undefined
         ? {}
-        : { possibleOwners: possibleOwners.map((node) => theNode(tx.world, node).id) }),
+        : { possibleOwners: possibleOwners.map((node) => getNodeByName(tx.world, node).id) }),
       ...(dependsOn === undefined
         ? {}
-        : { dependsOn: dependsOn.map((name) => theResource(tx.world, name).id) }),
+        : { dependsOn: dependsOn.map((name) => getResourceByName(tx.world, name).id) }),
       ...(persistentState === undefined ? {} : { wantOnline: persistentState }), // R-45
       ...(looksAliveMs === undefined ? {} : { looksAliveMs: looksAliveMs === 0 ? null : looksAliveMs }),
       ...(isAliveMs === undefined ? {} : { isAliveMs: isAliveMs === 0 ? null : isAliveMs }),
       ...(parameters === undefined
         ? {}
-        : { parameters: { ...row.parameters, ...storedParameters(tx.world, parameters) } }),
+        : { parameters: { ...row.parameters, ...toStoredParameters(tx.world, parameters) } }),
     });
     const isMoved = parameters?.address !== undefined || parameters?.mask !== undefined;
-    if (isMoved && parameters.network === undefined) findSubnet(tx, row.id);
+    if (isMoved && parameters.network === undefined) rebindAddressToNetwork(tx, row.id);
   },
 };

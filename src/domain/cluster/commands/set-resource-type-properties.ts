@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { resourceTypeNamed } from '../resources/resource-types.ts';
-import { clusterAnswers, knownResourceType } from './cluster-checks.ts';
+import { findResourceTypeByName } from '../resources/resource-types.ts';
+import { checkClusterReachable, checkResourceTypeExists } from './cluster-checks.ts';
 
 export interface SetResourceTypeProperties {
   readonly type: 'setResourceTypeProperties';
@@ -28,11 +28,11 @@ export const setResourceTypeProperties: CommandSpec<SetResourceTypeProperties> =
   place: 'Cluster Administrator ▸ Resource Types ▸ type ▸ Properties',
   prompt: 'cluster restype "<type>" /prop',
   query: (world, { resourceType, looksAliveMs = 1, isAliveMs = 1 }) =>
-    judge([
-      () => clusterAnswers(world),
-      () => knownResourceType(world, resourceType),
+    runChecks([
+      () => checkClusterReachable(world),
+      () => checkResourceTypeExists(world, resourceType),
       () =>
-        refuseIf(
+        rejectIf(
           [looksAliveMs, isAliveMs].some((ms) => ms < 1 || ms > maxDword),
           'number.outOfRange',
           {
@@ -42,7 +42,7 @@ export const setResourceTypeProperties: CommandSpec<SetResourceTypeProperties> =
         ),
     ]),
   execute(tx, { type: _type, resourceType, ...fields }) {
-    const { name } = must(resourceTypeNamed(tx.world, resourceType));
+    const { name } = assertDefined(findResourceTypeByName(tx.world, resourceType));
     const entries = tx.world.cluster?.resourceTypes ?? {};
     tx.patchCluster({ resourceTypes: { ...entries, [name]: { ...entries[name], ...fields } } });
   },

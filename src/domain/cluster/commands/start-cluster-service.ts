@@ -1,13 +1,13 @@
 import { z } from 'zod/mini';
-import { chartPath } from '../../core/charts.ts';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { chartStatePath } from '../../core/charts.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { parseStartSwitches } from '../membership/start-switches.ts';
-import { memberNode, nodeIn } from './cluster-checks.ts';
+import { checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 
 /** `switches` contains the arguments to `net start clussvc`, such as `/forcequorum A,B` (Q-41 to Q-45). */
 export interface StartClusterService {
@@ -16,15 +16,15 @@ export interface StartClusterService {
   readonly switches?: string;
 }
 
-function switchRefusal(world: World, text: string): Refusal {
+function checkSwitches(world: World, text: string): Rejection {
   const switches = parseStartSwitches(text);
-  if (switches === null) return refuseIf(true, 'switch.unknown', { switches: text });
-  const stranger = switches.forcedNodes.find((name) => nodeNamed(world, name)?.clusterMember !== true);
+  if (switches === null) return rejectIf(true, 'switch.unknown', { switches: text });
+  const nonMember = switches.forcedNodes.find((name) => findNodeByName(world, name)?.clusterMember !== true);
   const forced = switches.mode === 'forceQuorum';
   return (
-    refuseIf(forced && quorumKind(world) !== 'mns', 'switch.majorityNodeSetOnly') ?? // Q-38
-    refuseIf(forced && switches.forcedNodes.length === 0, 'switch.nodesMissing') ??
-    refuseIf(stranger !== undefined, 'node.notMember', { node: stranger ?? '' })
+    rejectIf(forced && quorumKind(world) !== 'mns', 'switch.majorityNodeSetOnly') ?? // Q-38
+    rejectIf(forced && switches.forcedNodes.length === 0, 'switch.nodesMissing') ??
+    rejectIf(nonMember !== undefined, 'node.notMember', { node: nonMember ?? '' })
   );
 }
 
@@ -45,26 +45,27 @@ export const startClusterService: CommandSpec<StartClusterService> = {
   place: 'Cluster Administrator ▸ node ▸ Start Cluster Service',
   prompt: 'net start clussvc',
   query: (world, { node, switches }) =>
-    judge([
-      () => memberNode(world, node),
-      () => runningNode(world, node),
-      () => refuseIf(theNode(world, node).lacksConfiguration === true, 'node.lacksConfiguration', { node }),
-      () => nodeIn(world, node, ['Down'], 'node.serviceRunning'),
+    runChecks([
+      () => checkNodeIsMember(world, node),
+      () => checkNodeRunning(world, node),
+      () =>
+        rejectIf(getNodeByName(world, node).lacksConfiguration === true, 'node.lacksConfiguration', { node }),
+      () => checkNodeState(world, node, ['Down'], 'node.serviceRunning'),
       // A service that is already starting keeps its original switches.
       () =>
-        refuseIf(
-          !startable.includes(chartPath(world, `clussvc:${theNode(world, node).id}`)),
+        rejectIf(
+          !startable.includes(chartStatePath(world, `clussvc:${getNodeByName(world, node).id}`)),
           'node.serviceRunning',
           { node },
         ),
-      () => switchRefusal(world, switches ?? ''),
+      () => checkSwitches(world, switches ?? ''),
     ]),
   execute(tx, { node, switches }) {
-    const { id } = theNode(tx.world, node);
+    const { id } = getNodeByName(tx.world, node);
     const { mode, forcedNodes } = parseStartSwitches(switches ?? '') ?? { mode: 'normal', forcedNodes: [] };
     tx.patch('node', id, { startMode: mode });
     if (mode === 'forceQuorum')
-      tx.patchCluster({ forcedNodes: forcedNodes.map((name) => theNode(tx.world, name).id) });
+      tx.patchCluster({ forcedNodes: forcedNodes.map((name) => getNodeByName(tx.world, name).id) });
     tx.ask(`clussvc:${id}`, { type: 'START' });
   },
 };

@@ -1,8 +1,8 @@
-import { chartPath } from '../../core/charts.ts';
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { chartStatePath } from '../../core/charts.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { memberNode } from './cluster-checks.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkNodeIsMember } from './cluster-checks.ts';
 
 export interface StopClusterService {
   readonly type: 'stopClusterService';
@@ -12,22 +12,22 @@ export interface StopClusterService {
 /** Stops the Cluster service cleanly after moving the node's groups (N-20). */
 export const stopClusterService: CommandSpec<StopClusterService> = {
   type: 'stopClusterService',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Stop Cluster Service',
   prompt: 'net stop clussvc',
   query: (world, { node }) =>
-    judge([
-      () => memberNode(world, node),
-      () => runningNode(world, node),
+    runChecks([
+      () => checkNodeIsMember(world, node),
+      () => checkNodeRunning(world, node),
       () =>
         // Stopping a service that is waiting to restart is allowed, and cancels the restart (Q-38).
-        refuseIf(
-          chartPath(world, `clussvc:${theNode(world, node).id}`) === 'stopped',
+        rejectIf(
+          chartStatePath(world, `clussvc:${getNodeByName(world, node).id}`) === 'stopped',
           'node.serviceNotRunning',
           { node },
         ),
     ]),
   execute(tx, { node }) {
-    tx.ask(`clussvc:${theNode(tx.world, node).id}`, { type: 'STOP' });
+    tx.ask(`clussvc:${getNodeByName(tx.world, node).id}`, { type: 'STOP' });
   },
 };

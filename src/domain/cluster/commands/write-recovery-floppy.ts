@@ -1,7 +1,11 @@
-import { judge, must, nameOnly, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { backupsOf, newestRecoverySet } from '../../windows/backups.ts';
-import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { backupsOf, findLatestAsrSet } from '../../windows/backups.ts';
+import {
+  checkNodeRunning,
+  checkNoRunningJob,
+  getNodeByName,
+} from '../../windows/commands/computer-checks.ts';
 
 /** Completes an Automated System Recovery backup set. */
 export interface WriteRecoveryFloppy {
@@ -14,19 +18,21 @@ export interface WriteRecoveryFloppy {
  */
 export const writeRecoveryFloppy: CommandSpec<WriteRecoveryFloppy> = {
   type: 'writeRecoveryFloppy',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Backup ▸ Automated System Recovery Wizard ▸ insert a floppy',
   query: (world, { node }) =>
-    judge([
-      () => runningNode(world, node),
-      () => refuseIf(newestRecoverySet(theNode(world, node)) === undefined, 'backup.noSet', { node }),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(findLatestAsrSet(getNodeByName(world, node)) === undefined, 'backup.noSet', { node }),
       () =>
-        refuseIf(newestRecoverySet(theNode(world, node))?.floppy === true, 'backup.floppyWritten', { node }),
-      () => noJob(world, node),
+        rejectIf(findLatestAsrSet(getNodeByName(world, node))?.floppy === true, 'backup.floppyWritten', {
+          node,
+        }),
+      () => checkNoRunningJob(world, node),
     ]),
   execute(tx, { node }) {
-    const row = theNode(tx.world, node);
-    const { number } = must(newestRecoverySet(row));
+    const row = getNodeByName(tx.world, node);
+    const { number } = assertDefined(findLatestAsrSet(row));
     const backups = backupsOf(row).map((set) => (set.number === number ? { ...set, floppy: true } : set));
     tx.patch('node', row.id, { backups });
     tx.emit('backup.floppyWritten', row.id, { node });

@@ -1,10 +1,10 @@
-import { chartPath } from '../../core/charts.ts';
+import { chartStatePath } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { Failback, Group } from '../world.ts';
-import { availableTargets } from './failover.ts';
+import type { FailbackPolicy, Group } from '../world.ts';
+import { listFailoverTargets } from './failover.ts';
 
 const dayMs = 86_400_000;
 const hourMs = 3_600_000;
@@ -13,7 +13,7 @@ const hourMs = 3_600_000;
  * Returns the milliseconds until the failback window opens, 0 if it is open, or null if failback is prevented
  * (P-26 to P-28).
  */
-export function msUntilFailback(world: World, failback: Failback): number | null {
+export function msUntilFailback(world: World, failback: FailbackPolicy): number | null {
   if (failback.kind === 'prevent') return null;
   if (failback.kind === 'immediate') return 0;
   const timeOfDay = (world.startsAtMs + world.now) % dayMs;
@@ -28,7 +28,7 @@ export function msUntilFailback(world: World, failback: Failback): number | null
  * P-30).
  */
 function failbackTarget(world: World, group: Group): NodeId | null {
-  const available = availableTargets(world, group);
+  const available = listFailoverTargets(world, group);
   const best = group.preferredOwners.find((node) => node === group.owner || available.includes(node));
   return best === undefined || best === group.owner ? null : best;
 }
@@ -37,7 +37,7 @@ function failbackTarget(world: World, group: Group): NodeId | null {
  * Schedules a failback check for each group that prefers a node that has just come up. The check waits for
  * the group's failback window (P-24 to P-32).
  */
-export function evaluateFailback(tx: Tx, node: NodeId): void {
+export function scheduleFailbackChecks(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group')) {
     const wait = msUntilFailback(tx.world, group.failback);
     if (wait !== null && group.preferredOwners.includes(node))
@@ -46,10 +46,10 @@ export function evaluateFailback(tx: Tx, node: NodeId): void {
 }
 
 /** Fails a group back if it is idle, its window is open and a preferred owner is still available. */
-export function failBackNow(tx: Tx, groupId: Group['id']): void {
+export function failBackIfEligible(tx: Tx, groupId: Group['id']): void {
   const group = tx.find('group', groupId);
   if (group === undefined || msUntilFailback(tx.world, group.failback) !== 0) return;
   const target = failbackTarget(tx.world, group);
-  if (target === null || chartPath(tx.world, `group:${group.id}`) !== 'idle') return;
+  if (target === null || chartStatePath(tx.world, `group:${group.id}`) !== 'idle') return;
   tx.ask(`group:${group.id}`, { type: 'MOVE', target, reason: 'failback' });
 }

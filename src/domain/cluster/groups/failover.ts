@@ -1,18 +1,18 @@
 import { invariant, ms } from '#kernel';
-import { chartPath } from '../../core/charts.ts';
+import { chartStatePath } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { agreedMembers, partitionOf, quorumOwner, servingMembers } from '../connectivity.ts';
+import { agreedMembers, listOperationalMembers, partitionOf, quorumOwner } from '../connectivity.ts';
 import { members, quorumResource } from '../members.ts';
 import { possibleOwnersOf, resourcesOf } from '../resources/resources.ts';
-import { resourceChart, resourceState } from '../states.ts';
+import { resourceChartId, resourceState } from '../states.ts';
 import type { Group } from '../world.ts';
-import { chooseTarget, type TargetSituation } from './target-choice.ts';
+import { type FailoverTrigger, selectTargetNodes } from './target-choice.ts';
 
 /** Whether the group contains the quorum resource. That group always moves to the quorum owner (P-19). */
-export function holdsQuorum(world: World, group: Group): boolean {
+export function isQuorumGroup(world: World, group: Group): boolean {
   return quorumResource(world)?.group === group.id;
 }
 
@@ -21,20 +21,21 @@ export function holdsQuorum(world: World, group: Group): boolean {
  * the current owner has failed (W-26).
  */
 function voters(world: World, group: Group): readonly NodeId[] {
-  const serving = servingMembers(world);
-  const speaker = serving.includes(group.owner) ? group.owner : quorumOwner(world);
-  return speaker === null || !serving.includes(speaker) ? serving : partitionOf(world, speaker);
+  const serving = listOperationalMembers(world);
+  const coordinator = serving.includes(group.owner) ? group.owner : quorumOwner(world);
+  return coordinator === null || !serving.includes(coordinator) ? serving : partitionOf(world, coordinator);
 }
 
 /** Returns the possible owners that are up and reachable, excluding the current owner (P-20). */
-export function availableTargets(world: World, group: Group): readonly NodeId[] {
-  const heard = voters(world, group);
+export function listFailoverTargets(world: World, group: Group): readonly NodeId[] {
+  const reachable = voters(world, group);
   return possibleOwnersOf(world, group).filter(
-    (node) => node !== group.owner && heard.includes(node) && chartPath(world, `clussvc:${node}`) === 'up',
+    (node) =>
+      node !== group.owner && reachable.includes(node) && chartStatePath(world, `clussvc:${node}`) === 'up',
   );
 }
 
-function repellingNodes(world: World, group: Group): readonly NodeId[] {
+function antiAffinityNodes(world: World, group: Group): readonly NodeId[] {
   return rows(world, 'group')
     .filter(
       (other) =>
@@ -48,35 +49,35 @@ function repellingNodes(world: World, group: Group): readonly NodeId[] {
  * Selects a new owner, using the seeded generator for random choices. Returns null if no node is eligible
  * (P-22).
  */
-export function pickTarget(tx: Tx, group: Group, situation: TargetSituation): NodeId | null {
+export function pickFailoverTarget(tx: Tx, group: Group, situation: FailoverTrigger): NodeId | null {
   const { world } = tx;
-  const available = availableTargets(world, group);
+  const available = listFailoverTargets(world, group);
   const owner = quorumOwner(world);
-  if (situation === 'nodeFailure' && holdsQuorum(world, group))
-    return owner !== null && servingMembers(world).includes(owner) ? owner : null; // P-19, N-12: even to a paused node
-  const answer = chooseTarget({
+  if (situation === 'nodeFailure' && isQuorumGroup(world, group))
+    return owner !== null && listOperationalMembers(world).includes(owner) ? owner : null; // P-19, N-12: even to a paused node
+  const choice = selectTargetNodes({
     situation,
     current: group.owner,
     preferred: group.preferredOwners,
     nodes: members(world).map((node) => node.id),
     available,
-    repelling: repellingNodes(world, group),
+    repelling: antiAffinityNodes(world, group),
   });
-  if (answer.kind === 'none') return null;
-  if (answer.kind === 'node') return answer.node;
-  const chosen = answer.nodes[tx.draw(`target:group#${group.serial}`, [0, answer.nodes.length - 1])];
+  if (choice.kind === 'none') return null;
+  if (choice.kind === 'node') return choice.node;
+  const chosen = choice.nodes[tx.draw(`target:group#${group.serial}`, [0, choice.nodes.length - 1])];
   invariant(chosen !== undefined, 'the random target index is out of range');
   return chosen;
 }
 
 /** Counts the group's failovers within its failover period (P-7, P-8). */
-export function countedFailovers(world: World, group: Group): number {
+export function countRecentFailovers(world: World, group: Group): number {
   const from = world.now - group.failoverPeriodHours * 3_600_000;
   return group.failovers.filter((at) => at > from).length;
 }
 
 /** Resets the failure counts, because the restart threshold applies separately on each node (P-12). */
-function countAnew(tx: Tx, group: Group): void {
+function resetFailureCounts(tx: Tx, group: Group): void {
   for (const { id, failures } of resourcesOf(tx.world, group))
     if (failures.length > 0) tx.patch('resource', id, { failures: [] });
 }
@@ -88,15 +89,15 @@ function countAnew(tx: Tx, group: Group): void {
 export function transferGroup(tx: Tx, group: Group, target: NodeId): void {
   const from = group.owner;
   tx.patch('group', group.id, { owner: target });
-  countAnew(tx, group);
-  if (holdsQuorum(tx.world, group)) tx.ask('quorum', { type: 'HANDOVER', owner: target });
+  resetFailureCounts(tx, group);
+  if (isQuorumGroup(tx.world, group)) tx.ask('quorum', { type: 'HANDOVER', owner: target });
   tx.ask(`clussvc:${from}`, { type: 'GROUPS_CHANGED' });
 }
 
 /** Marks the group's resources as lost, without stopping them cleanly. */
-export function loseResources(tx: Tx, group: Group): void {
+export function markResourcesLost(tx: Tx, group: Group): void {
   for (const { id } of resourcesOf(tx.world, group))
-    if (resourceState(tx.world, id) !== 'Offline') tx.ask(resourceChart(id), { type: 'LOST' });
+    if (resourceState(tx.world, id) !== 'Offline') tx.ask(resourceChartId(id), { type: 'LOST' });
 }
 
 /**
@@ -105,22 +106,22 @@ export function loseResources(tx: Tx, group: Group): void {
  * member instead (G-7).
  */
 export function takeOverGroup(tx: Tx, group: Group): void {
-  loseResources(tx, group);
-  const target = pickTarget(tx, group, 'nodeFailure');
+  markResourcesLost(tx, group);
+  const target = pickFailoverTarget(tx, group, 'nodeFailure');
   if (target === null && tx.get('node', group.owner).clusterMember) {
     tx.ask(`group:${group.id}`, { type: 'LOST' });
     return;
   }
-  const [owner = null] = target === null ? servingMembers(tx.world) : [target];
+  const [owner = null] = target === null ? listOperationalMembers(tx.world) : [target];
   if (owner === null) return;
   const names = tx.world.entities.node;
   const data = { group: group.name, from: names[group.owner]?.name ?? '', to: names[owner]?.name ?? '' };
   if (target !== null && resourcesOf(tx.world, group).length > 0)
     tx.emit('group.failingOver', group.id, data, 'warning');
   tx.patch('group', group.id, { owner });
-  countAnew(tx, group);
+  resetFailureCounts(tx, group);
   const quorum = quorumResource(tx.world);
-  if (quorum?.group === group.id) tx.ask(resourceChart(quorum.id), { type: 'MOUNTED' });
+  if (quorum?.group === group.id) tx.ask(resourceChartId(quorum.id), { type: 'MOUNTED' });
   tx.ask(`group:${group.id}`, { type: 'TAKEN_OVER' });
 }
 
@@ -131,14 +132,14 @@ export function orphanedGroups(world: World): readonly Group[] {
 }
 
 /** Whether any resource in the group is online or pending. */
-export function groupRuns(world: World, group: Group): boolean {
+export function hasActiveResources(world: World, group: Group): boolean {
   return resourcesOf(world, group).some(
     (resource) => !['Offline', 'Failed'].includes(resourceState(world, resource.id)),
   );
 }
 
 /** Records a failover, which counts toward the failover threshold (P-10). */
-export function countFailover(tx: Tx, group: Group): void {
+export function recordFailover(tx: Tx, group: Group): void {
   const from = tx.world.now - group.failoverPeriodHours * 3_600_000;
   tx.patch('group', group.id, {
     failovers: [...group.failovers.filter((at) => at > from), ms(tx.world.now)],

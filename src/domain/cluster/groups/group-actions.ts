@@ -5,18 +5,18 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { agreedMembers } from '../connectivity.ts';
 import { resourcesOf } from '../resources/resources.ts';
-import { groupState, isActive, resourceChart, resourceState } from '../states.ts';
+import { groupState, isClusterServiceActive, resourceChartId, resourceState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 import {
-  availableTargets,
-  countedFailovers,
-  countFailover,
-  groupRuns,
-  pickTarget,
+  countRecentFailovers,
+  hasActiveResources,
+  listFailoverTargets,
+  pickFailoverTarget,
+  recordFailover,
   transferGroup,
 } from './failover.ts';
 import { type GroupFacts, groupMachine } from './group-machine.ts';
-import { shallBeOnline } from './persistent-state.ts';
+import { shouldBeOnline } from './persistent-state.ts';
 
 function rowOf(world: World, chartId: string): Group {
   const group = world.entities.group[chartId.slice('group:'.length) as GroupId];
@@ -28,8 +28,8 @@ function rowOf(world: World, chartId: string): Group {
  * Whether any resource has an ONLINE event that is due but still queued. If so, the group has not settled
  * (V-46).
  */
-function areAsked({ queue, now }: World, resources: readonly Resource[]): boolean {
-  const charts = new Set(resources.map(({ id }) => resourceChart(id)));
+function hasQueuedOnlineEvent({ queue, now }: World, resources: readonly Resource[]): boolean {
+  const charts = new Set(resources.map(({ id }) => resourceChartId(id)));
   for (const { at, to, event } of queue) {
     if (at > now) return false;
     if (event.type === 'ONLINE' && charts.has(to)) return true;
@@ -42,11 +42,12 @@ function facts(world: World, chartId: string): GroupFacts & Record<string, unkno
   const resources = resourcesOf(world, group);
   const states = resources.map((resource) => resourceState(world, resource.id));
   // If the owner's failure has not been detected yet, the move waits for the regroup to reassign the group.
-  const deadUnnoticed = agreedMembers(world).includes(group.owner) && !isActive(world, group.owner);
+  const ownerFailureUndetected =
+    agreedMembers(world).includes(group.owner) && !isClusterServiceActive(world, group.owner);
   return {
-    settled: !states.some((state) => state.endsWith('Pending')) && !areAsked(world, resources),
-    allStopped: !deadUnnoticed && states.every((state) => state === 'Offline' || state === 'Failed'),
-    withinThreshold: countedFailovers(world, group) < group.failoverThreshold,
+    settled: !states.some((state) => state.endsWith('Pending')) && !hasQueuedOnlineEvent(world, resources),
+    allStopped: !ownerFailureUndetected && states.every((state) => state === 'Offline' || state === 'Failed'),
+    withinThreshold: countRecentFailovers(world, group) < group.failoverThreshold,
   };
 }
 
@@ -58,15 +59,15 @@ function onlineResources(tx: Tx, chartId: string): void {
   if (comesUp)
     tx.emit('group.bringingOnline', group.id, { group: group.name, node: nameOf(tx.world, group.owner) });
   for (const resource of comesUp ? resourcesOf(tx.world, group) : []) {
-    if (shallBeOnline(tx.world, resource) && resourceState(tx.world, resource.id) !== 'Online')
-      tx.ask(resourceChart(resource.id), { type: 'ONLINE' });
+    if (shouldBeOnline(tx.world, resource) && resourceState(tx.world, resource.id) !== 'Online')
+      tx.ask(resourceChartId(resource.id), { type: 'ONLINE' });
   }
   tx.ask(chartId, { type: 'RESOURCES' });
 }
 
 function offlineResources(tx: Tx, chartId: string, except: readonly ResourceId[] = []): void {
   for (const { id } of resourcesOf(tx.world, rowOf(tx.world, chartId)))
-    if (!except.includes(id)) tx.ask(resourceChart(id), { type: 'OFFLINE' });
+    if (!except.includes(id)) tx.ask(resourceChartId(id), { type: 'OFFLINE' });
   tx.ask(chartId, { type: 'RESOURCES' });
 }
 
@@ -75,10 +76,10 @@ function offlineResources(tx: Tx, chartId: string, except: readonly ResourceId[]
  * failure stays visible (P-7), and the quorum resource, which the cluster needs (Q-46).
  */
 function stopOthers(tx: Tx, chartId: string): void {
-  const kept = resourcesOf(tx.world, rowOf(tx.world, chartId))
+  const excluded = resourcesOf(tx.world, rowOf(tx.world, chartId))
     .map(({ id }) => id)
     .filter((id) => resourceState(tx.world, id) === 'Failed' || id === tx.world.cluster?.quorumResource);
-  offlineResources(tx, chartId, kept);
+  offlineResources(tx, chartId, excluded);
 }
 
 function announceMove(tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>): void {
@@ -96,9 +97,9 @@ function announceMove(tx: Tx, chartId: string, params: Readonly<Record<string, u
  */
 function failOver(tx: Tx, chartId: string): void {
   const group = rowOf(tx.world, chartId);
-  const target = pickTarget(tx, group, 'resourceFailure');
+  const target = pickFailoverTarget(tx, group, 'resourceFailure');
   if (target === null) return;
-  countFailover(tx, group);
+  recordFailover(tx, group);
   tx.ask(chartId, { type: 'MOVE', target, reason: 'failover' });
 }
 
@@ -107,8 +108,8 @@ function failOver(tx: Tx, chartId: string): void {
  * keeps the current owner (P-20, P-22).
  */
 function transfer(tx: Tx, group: Group, wanted: NodeId): void {
-  const there = availableTargets(tx.world, group).includes(wanted);
-  const target = there ? wanted : pickTarget(tx, group, 'bestPossible');
+  const isAvailable = listFailoverTargets(tx.world, group).includes(wanted);
+  const target = isAvailable ? wanted : pickFailoverTarget(tx, group, 'bestPossible');
   if (target !== null) transferGroup(tx, group, target);
 }
 
@@ -124,7 +125,7 @@ function report(tx: Tx, chartId: string): void {
 }
 
 /** The group state machine, with its guard inputs and side effects. */
-export const groupSpec: MachineSpec = {
+export const groupMachineSpec: MachineSpec = {
   machine: groupMachine,
   facts,
   effects: {
@@ -132,7 +133,7 @@ export const groupSpec: MachineSpec = {
     offlineResources: (tx, chartId) => {
       const group = rowOf(tx.world, chartId);
       const data = { group: group.name, node: nameOf(tx.world, group.owner) };
-      if (groupRuns(tx.world, group)) tx.emit('group.takingOffline', group.id, data); // V-46
+      if (hasActiveResources(tx.world, group)) tx.emit('group.takingOffline', group.id, data); // V-46
       offlineResources(tx, chartId);
     },
     stopOthers,

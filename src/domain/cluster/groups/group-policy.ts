@@ -1,7 +1,7 @@
 import type { Group } from '../world.ts';
 
 /** The Windows Server 2003 failover and failback defaults (P-1 to P-3). */
-export const newGroupPolicy = {
+export const defaultFailoverPolicy = {
   failoverThreshold: 10,
   failoverPeriodHours: 6,
   failback: { kind: 'prevent' },

@@ -1,19 +1,21 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
-import { clockOffset, kerberosSkewMs } from '../../windows/clock.ts';
-import { servingMembers } from '../connectivity.ts';
+import { clockOffset, MAX_KERBEROS_SKEW_MS } from '../../windows/clock.ts';
+import { listOperationalMembers } from '../connectivity.ts';
 
 /**
  * Whether the computer's clock differs so much from an operational member's that Kerberos authentication
  * would fail (F-31).
  */
-export function clockBarsJoin(world: World, id: NodeId): boolean {
+export function clockSkewPreventsJoin(world: World, id: NodeId): boolean {
   const own = world.entities.node[id];
   if (own === undefined) return false;
-  return servingMembers(world).some((other) => {
+  return listOperationalMembers(world).some((other) => {
     const node = world.entities.node[other];
     return (
-      other !== id && node !== undefined && Math.abs(clockOffset(node) - clockOffset(own)) > kerberosSkewMs
+      other !== id &&
+      node !== undefined &&
+      Math.abs(clockOffset(node) - clockOffset(own)) > MAX_KERBEROS_SKEW_MS
     );
   });
 }

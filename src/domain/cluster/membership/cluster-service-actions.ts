@@ -3,23 +3,36 @@ import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { skewParams } from '../../windows/clock.ts';
-import { isRunning } from '../../windows/computers.ts';
-import { reachesDirectory, windowsAlive } from '../../windows/network.ts';
-import { missingServiceRights, serviceIsAdministrator } from '../../windows/security.ts';
+import { clockSkewErrorParams } from '../../windows/clock.ts';
+import { isWindowsRunning } from '../../windows/computers.ts';
+import { canReachDomainController, isWindowsResponsive } from '../../windows/network.ts';
+import { isServiceAccountLocalAdmin, missingServiceRights } from '../../windows/security.ts';
 import type { ComputerNode, StartMode } from '../../windows/world.ts';
-import { agreedMembers, canHear, nicOn, partitionOf, quorumOwner, servingMembers } from '../connectivity.ts';
-import { evaluateFailback } from '../groups/failback.ts';
-import { groupRuns, orphanedGroups, pickTarget, takeOverGroup } from '../groups/failover.ts';
-import { shallBeOnline, staysDownAtForm } from '../groups/persistent-state.ts';
+import {
+  agreedMembers,
+  canExchangeHeartbeats,
+  findNicOnNetwork,
+  listOperationalMembers,
+  partitionOf,
+  quorumOwner,
+} from '../connectivity.ts';
+import { scheduleFailbackChecks } from '../groups/failback.ts';
+import { hasActiveResources, orphanedGroups, pickFailoverTarget, takeOverGroup } from '../groups/failover.ts';
+import { shouldBeOnline, staysOfflineOnClusterStart } from '../groups/persistent-state.ts';
 import { quorumResource, serviceAccount } from '../members.ts';
-import { coreResources, withoutQuorum } from '../resources/core-resources.ts';
-import { reportFailure } from '../resources/failure-events.ts';
-import { onlineProblem } from '../resources/health.ts';
+import { coreResources, isFixQuorumMode } from '../resources/core-resources.ts';
+import { logResourceFailure } from '../resources/failure-events.ts';
+import { findOnlineBlocker } from '../resources/health.ts';
 import { resourcesOf } from '../resources/resources.ts';
-import { groupBusy, groupState, isActive, resourceChart, resourceState } from '../states.ts';
+import {
+  groupState,
+  isClusterServiceActive,
+  isGroupBusy,
+  resourceChartId,
+  resourceState,
+} from '../states.ts';
 import type { Group, Resource } from '../world.ts';
-import { clockBarsJoin } from './clock-skew.ts';
+import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
 import { quorumKind } from './quorum-kind.ts';
 
@@ -30,25 +43,27 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
   const id = nodeOf(chartId);
   const node = world.entities.node[id];
   return {
-    computerRunning: isRunning(world, id),
+    computerRunning: isWindowsRunning(world, id),
     hasConfiguration: hasConfiguration(world, node),
     automatic: node?.serviceAutomatic ?? false,
     sponsorFound: agreedMembers(world).some(
-      (other) => other !== id && isActive(world, other) && canHear(world, id, other),
+      (other) =>
+        other !== id && isClusterServiceActive(world, other) && canExchangeHeartbeats(world, id, other),
     ),
     pausedBefore: node?.paused ?? false,
     staleConfiguration: node?.staleConfiguration ?? false,
     logsOn:
       node !== undefined &&
-      !logonRefused(world, node) &&
+      !isLogonRejected(world, node) &&
       rightsMissing(world, node).length === 0 &&
-      reachesDirectory(world, id),
-    joinBarred: joinBarred(world, id) || clockBarsJoin(world, id),
-    leavesQuorum: node?.startMode === 'fixQuorum' && !othersWork(world, id),
-    secondCluster: othersWork(world, id) && (node?.startMode === 'fixQuorum' || withoutQuorum(world)),
-    quorumUnusable: node !== undefined && quorumTrouble(world, node.startMode) !== null,
-    coreUnusable: coreTrouble(world, id).length > 0,
-    groupsGone: !rows(world, 'group').some((group) => group.owner === id && groupRuns(world, group)),
+      canReachDomainController(world, id),
+    joinBarred: joinBarred(world, id) || clockSkewPreventsJoin(world, id),
+    leavesQuorum: node?.startMode === 'fixQuorum' && !hasOtherActiveNode(world, id),
+    secondCluster:
+      hasOtherActiveNode(world, id) && (node?.startMode === 'fixQuorum' || isFixQuorumMode(world)),
+    quorumUnusable: node !== undefined && findQuorumProblem(world, node.startMode) !== null,
+    coreUnusable: listCoreProblems(world, id).length > 0,
+    groupsGone: !rows(world, 'group').some((group) => group.owner === id && hasActiveResources(world, group)),
   };
 }
 
@@ -65,12 +80,12 @@ function hasConfiguration({ cluster }: World, node: ComputerNode | undefined): b
  * Whether another node is active. Only one cluster is modeled [SIM], so a node started with `/fixquorum` must
  * still arbitrate if unreachable nodes are running (Q-41, W-26).
  */
-function othersWork(world: World, id: NodeId): boolean {
-  return rows(world, 'node').some((other) => other.id !== id && isActive(world, other.id));
+function hasOtherActiveNode(world: World, id: NodeId): boolean {
+  return rows(world, 'node').some((other) => other.id !== id && isClusterServiceActive(world, other.id));
 }
 
 /** Whether logon fails because the stored password is out of date or must be changed (F-25, L-47). */
-function logonRefused(world: World, node: ComputerNode): boolean {
+function isLogonRejected(world: World, node: ComputerNode): boolean {
   return node.servicePasswordStale || serviceAccount(world)?.mustChangePassword === true;
 }
 
@@ -80,11 +95,11 @@ function logonRefused(world: World, node: ComputerNode): boolean {
  */
 function rightsMissing(world: World, node: ComputerNode): readonly string[] {
   const rights = missingServiceRights(world, node).filter((right) => right !== 'actAsSystem');
-  return serviceIsAdministrator(world, node) ? rights : ['administrator', ...rights];
+  return isServiceAccountLocalAdmin(world, node) ? rights : ['administrator', ...rights];
 }
 
 /** Records the service's rights at startup. Later changes require a restart (F-26). */
-function takeRights(tx: Tx, id: NodeId): void {
+function captureRights(tx: Tx, id: NodeId): void {
   const { actsAsSystem, ...node } = tx.get('node', id);
   const lacks = missingServiceRights(tx.world, node).includes('actAsSystem');
   if (lacks === (actsAsSystem === false)) return;
@@ -103,7 +118,7 @@ function joinBarred(world: World, node: NodeId): boolean {
  * Returns the quorum problem that prevents forming the cluster (Q-47, Q-48, Q-50), unless a startup switch
  * bypasses it (Q-42, Q-43).
  */
-function quorumTrouble(world: World, mode: StartMode): 'full' | 'corrupt' | 'missing' | null {
+function findQuorumProblem(world: World, mode: StartMode): 'full' | 'corrupt' | 'missing' | null {
   const log = world.cluster?.quorumLog;
   if (log === undefined || mode === 'fixQuorum' || quorumKind(world) !== 'disk') return null;
   if (log.diskFull) return 'full';
@@ -111,41 +126,42 @@ function quorumTrouble(world: World, mode: StartMode): 'full' | 'corrupt' | 'mis
 }
 
 /** Logs the quorum problem and releases the quorum. */
-function reportQuorumTrouble(tx: Tx, chartId: string): void {
+function reportQuorumProblem(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
-  const trouble = quorumTrouble(tx.world, tx.get('node', node).startMode);
+  const trouble = findQuorumProblem(tx.world, tx.get('node', node).startMode);
   const data = { node: nameOf(tx.world, node) };
   if (trouble === 'full') tx.emit('quorum.fullAtStart', node, data, 'error');
   else tx.emit('quorum.logUnusable', node, { ...data, missing: trouble === 'missing' }, 'error');
   tx.ask('quorum', { type: 'RELEASE' });
-  forgetSwitches(tx, node);
+  clearStartSwitches(tx, node);
 }
 
 /**
  * Whether the node has left an IP Address resource's subnet. The cluster still forms, but the resource fails
  * until it is reconfigured (I-3, I-4).
  */
-function lostItsSubnet(world: World, { resourceType, parameters }: Resource, node: NodeId): boolean {
+function hasLostSubnet(world: World, { resourceType, parameters }: Resource, node: NodeId): boolean {
   const network = world.entities.network[parameters.network ?? 'net:'];
   return (
-    resourceType === 'IP Address' && (network === undefined || nicOn(world, node, network) === undefined)
+    resourceType === 'IP Address' &&
+    (network === undefined || findNicOnNetwork(world, node, network) === undefined)
   );
 }
 
 /** Lists the problems that prevent the cluster IP address and name from coming online on a node (N-25). */
-function coreTrouble(world: World, node: NodeId): readonly { resource: Resource; problem: string }[] {
+function listCoreProblems(world: World, node: NodeId): readonly { resource: Resource; problem: string }[] {
   return coreResources(world).flatMap((resource) => {
-    const problem = onlineProblem(world, resource, node);
-    return problem === null || lostItsSubnet(world, resource, node) ? [] : [{ resource, problem }];
+    const problem = findOnlineBlocker(world, resource, node);
+    return problem === null || hasLostSubnet(world, resource, node) ? [] : [{ resource, problem }];
   });
 }
 
 /** Aborts forming the cluster because a core resource failed. No group comes online (N-25). */
 function coreUnusable(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
-  for (const { resource, problem } of coreTrouble(tx.world, node)) {
+  for (const { resource, problem } of listCoreProblems(tx.world, node)) {
     const group = tx.get('group', resource.group).name;
-    reportFailure(tx, resource, problem, {
+    logResourceFailure(tx, resource, problem, {
       resource: resource.name,
       group,
       node: nameOf(tx.world, node),
@@ -169,7 +185,7 @@ function tooLate(tx: Tx, chartId: string): void {
 }
 
 /** Startup switches apply to a single start. */
-function forgetSwitches(tx: Tx, node: NodeId): void {
+function clearStartSwitches(tx: Tx, node: NodeId): void {
   if (tx.get('node', node).startMode !== 'normal') tx.patch('node', node, { startMode: 'normal' });
 }
 
@@ -177,26 +193,26 @@ function forgetSwitches(tx: Tx, node: NodeId): void {
 function logonFailed(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   const row = tx.get('node', node);
-  const wrongPassword = logonRefused(tx.world, row);
+  const wrongPassword = isLogonRejected(tx.world, row);
   const missing = rightsMissing(tx.world, row);
-  if (!wrongPassword && reachesDirectory(tx.world, node) && missing.length > 0) {
+  if (!wrongPassword && canReachDomainController(tx.world, node) && missing.length > 0) {
     const account = tx.world.cluster?.serviceAccount ?? '';
     tx.emit('service.rightsMissing', node, { node: row.name, account, rights: missing.join(',') }, 'error');
   } else tx.emit('service.logonFailed', node, { node: row.name, wrongPassword }, 'error');
-  forgetSwitches(tx, node);
+  clearStartSwitches(tx, node);
 }
 
 function couldNotStart(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
-  const others = servingMembers(tx.world).length > 0;
+  const others = listOperationalMembers(tx.world).length > 0;
   const data = { node: nameOf(tx.world, node) };
   const row = tx.get('node', node);
-  if (others && clockBarsJoin(tx.world, node))
-    tx.emit('clock.skewed', node, { ...skewParams(row) }, 'warning'); // F-31
+  if (others && clockSkewPreventsJoin(tx.world, node))
+    tx.emit('clock.skewed', node, { ...clockSkewErrorParams(row) }, 'warning'); // F-31
   if (others && facts(tx.world, chartId).sponsorFound) tx.emit('node.joinFailed', node, data, 'error');
   else if (others) tx.emit('node.cannotReachMembers', node, data, 'error');
   tx.emit('node.couldNotJoinOrForm', node, { node: nameOf(tx.world, node) }, 'error');
-  forgetSwitches(tx, node);
+  clearStartSwitches(tx, node);
 }
 
 function setMembers(tx: Tx, members: readonly NodeId[]): void {
@@ -205,15 +221,15 @@ function setMembers(tx: Tx, members: readonly NodeId[]): void {
 
 /** Handles the loss of a node's resources. Any remaining members detect the loss later, through a regroup. */
 function loseNode(tx: Tx, node: NodeId): void {
-  const nobodyLeft = servingMembers(tx.world).length === 0;
-  for (const group of rows(tx.world, 'group').filter((row) => nobodyLeft || row.owner === node)) {
+  const noMembersLeft = listOperationalMembers(tx.world).length === 0;
+  for (const group of rows(tx.world, 'group').filter((row) => noMembersLeft || row.owner === node)) {
     for (const resource of resourcesOf(tx.world, group)) {
       const pending = resourceState(tx.world, resource.id).endsWith('Pending');
-      if (nobodyLeft || pending) tx.ask(resourceChart(resource.id), { type: 'LOST' });
+      if (noMembersLeft || pending) tx.ask(resourceChartId(resource.id), { type: 'LOST' });
     }
-    if (nobodyLeft) tx.ask(`group:${group.id}`, { type: 'LOST' });
+    if (noMembersLeft) tx.ask(`group:${group.id}`, { type: 'LOST' });
   }
-  if (nobodyLeft) setMembers(tx, []);
+  if (noMembersLeft) setMembers(tx, []);
 }
 
 function join(tx: Tx, chartId: string): void {
@@ -228,7 +244,7 @@ function join(tx: Tx, chartId: string): void {
 function mountQuorum(tx: Tx, node: NodeId): void {
   const resource = quorumResource(tx.world);
   if (resource === undefined || tx.get('group', resource.group).owner !== node) return;
-  tx.ask(resourceChart(resource.id), { type: 'MOUNTED' });
+  tx.ask(resourceChartId(resource.id), { type: 'MOUNTED' });
 }
 
 function form(tx: Tx, chartId: string): void {
@@ -244,7 +260,7 @@ function form(tx: Tx, chartId: string): void {
     ...(startMode === 'forceQuorum' ? {} : { forcedNodes: [] }), // Q-40
   });
   for (const group of rows(tx.world, 'group'))
-    if (staysDownAtForm(tx.world, group)) tx.patch('group', group.id, { keptOffline: true });
+    if (staysOfflineOnClusterStart(tx.world, group)) tx.patch('group', group.id, { keptOffline: true });
   if (startMode === 'fixQuorum') tx.ask('quorum', { type: 'RELEASE' });
   else mountQuorum(tx, node);
   tx.emit('cluster.formed', node, { cluster: tx.world.cluster?.name ?? '', node: nameOf(tx.world, node) });
@@ -255,31 +271,31 @@ function form(tx: Tx, chartId: string): void {
  * Reassigns orphaned groups, starts the node's groups and schedules failback after a node comes up or resumes
  * (N-24 step 7, N-26 step 7, P-31).
  */
-export function nodeCameUp(tx: Tx, node: NodeId): void {
-  if (withoutQuorum(tx.world)) {
+export function handleNodeUp(tx: Tx, node: NodeId): void {
+  if (isFixQuorumMode(tx.world)) {
     bringUpCoreOnly(tx, node);
     return;
   }
   for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group);
   for (const group of ownedBy(tx.world, node)) {
     if (groupState(tx.world, group) !== 'Failed') tx.ask(`group:${group.id}`, { type: 'ONLINE' });
-    else startBesideFailed(tx, group);
+    else startUnblockedResources(tx, group);
   }
-  evaluateFailback(tx, node);
+  scheduleFailbackChecks(tx, node);
 }
 
 /** Starts a group's resources except failed ones and their dependents, which need an administrator (R-50). */
-function startBesideFailed(tx: Tx, group: Group): void {
+function startUnblockedResources(tx: Tx, group: Group): void {
   const blocked = ({ id, dependsOn }: Resource): boolean =>
     resourceState(tx.world, id) === 'Failed' || dependsOn.some((other) => blocked(tx.get('resource', other)));
   if (group.keptOffline === true) return; // G-11
   for (const resource of resourcesOf(tx.world, group))
     if (
-      shallBeOnline(tx.world, resource) &&
+      shouldBeOnline(tx.world, resource) &&
       resourceState(tx.world, resource.id) === 'Offline' &&
       !blocked(resource)
     )
-      tx.ask(resourceChart(resource.id), { type: 'ONLINE' });
+      tx.ask(resourceChartId(resource.id), { type: 'ONLINE' });
 }
 
 /**
@@ -288,7 +304,7 @@ function startBesideFailed(tx: Tx, group: Group): void {
 function bringUpCoreOnly(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group'))
     if (group.owner !== node) tx.patch('group', group.id, { owner: node });
-  for (const { id } of coreResources(tx.world)) tx.ask(resourceChart(id), { type: 'ONLINE' });
+  for (const { id } of coreResources(tx.world)) tx.ask(resourceChartId(id), { type: 'ONLINE' });
 }
 
 const ownedBy = (world: World, node: NodeId): readonly Group[] =>
@@ -297,23 +313,25 @@ const ownedBy = (world: World, node: NodeId): readonly Group[] =>
 /** Moves each group to the best possible node (N-20), or takes it offline if there is none. */
 function moveAway(tx: Tx, groups: readonly Group[]): void {
   for (const group of groups) {
-    const target = pickTarget(tx, group, 'bestPossible');
+    const target = pickFailoverTarget(tx, group, 'bestPossible');
     if (target !== null) tx.ask(`group:${group.id}`, { type: 'MOVE', target, reason: 'planned' });
-    else if (groupRuns(tx.world, group)) tx.ask(`group:${group.id}`, { type: 'OFFLINE' });
+    else if (hasActiveResources(tx.world, group)) tx.ask(`group:${group.id}`, { type: 'OFFLINE' });
   }
 }
 
 function moveReturnedGroupsAway(tx: Tx, chartId: string): void {
   const returned = ownedBy(tx.world, nodeOf(chartId)).filter(
-    (group) => groupRuns(tx.world, group) && !groupBusy(tx.world, group.id),
+    (group) => hasActiveResources(tx.world, group) && !isGroupBusy(tx.world, group.id),
   );
   moveAway(tx, returned);
 }
 
 /** Returns the members notified that the node is leaving. If it has just shut down, all are notified. */
-function listeners(world: World, node: NodeId): readonly NodeId[] {
-  const heard = windowsAlive(world, node) ? partitionOf(world, node) : servingMembers(world);
-  return heard.filter((other) => other !== node);
+function notifiedMembers(world: World, node: NodeId): readonly NodeId[] {
+  const reachable = isWindowsResponsive(world, node)
+    ? partitionOf(world, node)
+    : listOperationalMembers(world);
+  return reachable.filter((other) => other !== node);
 }
 
 /**
@@ -322,21 +340,21 @@ function listeners(world: World, node: NodeId): readonly NodeId[] {
  */
 function leave(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
-  const [heir] = listeners(tx.world, node);
+  const [successor] = notifiedMembers(tx.world, node);
   tx.emit('service.stopped', node, { node: nameOf(tx.world, node), orderly: true });
-  forgetSwitches(tx, node);
+  clearStartSwitches(tx, node);
   loseNode(tx, node);
-  if (heir === undefined && servingMembers(tx.world).some((other) => other !== node)) return;
+  if (successor === undefined && listOperationalMembers(tx.world).some((other) => other !== node)) return;
   tx.ask('membership', { type: 'REMOVE_MEMBER', node });
   if (quorumOwner(tx.world) === node)
-    tx.ask('quorum', heir === undefined ? { type: 'RELEASE' } : { type: 'HANDOVER', owner: heir });
+    tx.ask('quorum', successor === undefined ? { type: 'RELEASE' } : { type: 'HANDOVER', owner: successor });
   tx.ask('cluster', { type: 'NODE_LEFT', node });
 }
 
 function die(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   tx.emit('service.stopped', node, { node: nameOf(tx.world, node), orderly: false }, 'error');
-  forgetSwitches(tx, node);
+  clearStartSwitches(tx, node);
   loseNode(tx, node);
 }
 
@@ -346,7 +364,7 @@ function terminate(tx: Tx, chartId: string): void {
 }
 
 /** The Cluster service state machine, with its guard inputs and side effects. */
-export const clusterServiceSpec: MachineSpec = {
+export const clusterServiceMachineSpec: MachineSpec = {
   machine: clusterServiceMachine,
   facts,
   effects: {
@@ -355,7 +373,7 @@ export const clusterServiceSpec: MachineSpec = {
     form,
     couldNotStart,
     logonFailed,
-    quorumUnusable: reportQuorumTrouble,
+    quorumUnusable: reportQuorumProblem,
     tooLate,
     coreUnusable,
     watchdogExpired: (tx, chartId) =>
@@ -369,7 +387,7 @@ export const clusterServiceSpec: MachineSpec = {
     cleanUp,
   },
   onChange: (tx, chartId, from, to) => {
-    if (to === 'starting') takeRights(tx, nodeOf(chartId));
+    if (to === 'starting') captureRights(tx, nodeOf(chartId));
     if (from !== '')
       tx.emit(
         'node.stateChanged',

@@ -2,17 +2,17 @@ import type { NetworkId, NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { interfaceVerdict, networkState, servingMembers } from '../connectivity.ts';
+import { diagnoseInterface, listOperationalMembers, networkState } from '../connectivity.ts';
 import { interfaceMachine } from './interface-machine.ts';
 
 /** Extracts the node and network IDs from an interface's statechart ID. */
-export function partsOfInterface(chartId: string): { node: NodeId; network: NetworkId } {
+export function parseInterfaceChartId(chartId: string): { node: NodeId; network: NetworkId } {
   const [node = '', network = ''] = chartId.slice('interface:'.length).split('|');
   return { node: node as NodeId, network: network as NetworkId };
 }
 
 function names(world: World, chartId: string): { node: string; network: string } {
-  const { node, network } = partsOfInterface(chartId);
+  const { node, network } = parseInterfaceChartId(chartId);
   return {
     node: world.entities.node[node]?.name ?? '',
     network: world.entities.network[network]?.name ?? '',
@@ -20,54 +20,56 @@ function names(world: World, chartId: string): { node: string; network: string }
 }
 
 /** Calls `emit` with each operational member's name. Skips the interface's node if `othersOnly` is set. */
-function onMembers(tx: Tx, chartId: string, others: boolean, emit: (on: string) => void): void {
-  const { node } = partsOfInterface(chartId);
-  for (const member of servingMembers(tx.world)) {
-    if (!others || member !== node) emit(tx.world.entities.node[member]?.name ?? '');
+function forEachMember(tx: Tx, chartId: string, othersOnly: boolean, emit: (on: string) => void): void {
+  const { node } = parseInterfaceChartId(chartId);
+  for (const member of listOperationalMembers(tx.world)) {
+    if (!othersOnly || member !== node) emit(tx.world.entities.node[member]?.name ?? '');
   }
 }
 
 /** Logs an event if the whole network is down or partitioned (V-36, V-37). */
 function announceNetwork(tx: Tx, chartId: string): void {
-  const { network } = partsOfInterface(chartId);
+  const { network } = parseInterfaceChartId(chartId);
   const state = networkState(tx.world, network);
   if (state !== 'Down' && state !== 'Partitioned') return;
   const type = state === 'Down' ? 'network.down' : 'network.partitioned';
   const data = names(tx.world, chartId);
-  onMembers(tx, chartId, false, (on) => tx.emit(type, network, { network: data.network, on }, 'error'));
+  forEachMember(tx, chartId, false, (on) => tx.emit(type, network, { network: data.network, on }, 'error'));
 }
 
 /** The network interface state machine, with its guard inputs and side effects. */
-export const interfaceSpec: MachineSpec = {
+export const interfaceMachineSpec: MachineSpec = {
   machine: interfaceMachine,
   facts: (world, chartId) => {
-    const { node, network } = partsOfInterface(chartId);
+    const { node, network } = parseInterfaceChartId(chartId);
     const row = world.entities.network[network];
     return row === undefined
       ? { verdict: 'unavailable', mediaLost: false }
-      : interfaceVerdict(world, node, row);
+      : diagnoseInterface(world, node, row);
   },
   effects: {
     lost: (tx, chartId) => {
       const data = names(tx.world, chartId);
-      onMembers(tx, chartId, true, (on) =>
+      forEachMember(tx, chartId, true, (on) =>
         tx.emit('network.communicationLost', chartId, { ...data, on }, 'warning'),
       );
     },
     regained: (tx, chartId) => {
       const data = names(tx.world, chartId);
-      onMembers(tx, chartId, true, (on) =>
+      forEachMember(tx, chartId, true, (on) =>
         tx.emit('network.communicationRegained', chartId, { ...data, on }),
       );
     },
     failed: (tx, chartId) => {
       const data = names(tx.world, chartId);
-      onMembers(tx, chartId, false, (on) => tx.emit('interface.failed', chartId, { ...data, on }, 'error'));
+      forEachMember(tx, chartId, false, (on) =>
+        tx.emit('interface.failed', chartId, { ...data, on }, 'error'),
+      );
       announceNetwork(tx, chartId);
     },
     unreachable: (tx, chartId) => {
       const data = names(tx.world, chartId);
-      onMembers(tx, chartId, false, (on) =>
+      forEachMember(tx, chartId, false, (on) =>
         tx.emit('interface.unreachable', chartId, { ...data, on }, 'warning'),
       );
       announceNetwork(tx, chartId);
@@ -76,6 +78,6 @@ export const interfaceSpec: MachineSpec = {
   onChange: (tx, chartId, _from, to) => {
     if (to !== 'up') return;
     const data = names(tx.world, chartId);
-    onMembers(tx, chartId, false, (on) => tx.emit('interface.up', chartId, { ...data, on }, 'debug'));
+    forEachMember(tx, chartId, false, (on) => tx.emit('interface.up', chartId, { ...data, on }, 'debug'));
   },
 };

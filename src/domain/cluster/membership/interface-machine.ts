@@ -1,11 +1,11 @@
 import { assign, setup } from 'xstate';
 
 /** The result of the cluster's checks on a network interface (W-12 to W-19). */
-export type InterfaceVerdict = 'unavailable' | 'up' | 'failed' | 'unreachable';
+export type InterfaceDiagnosis = 'unavailable' | 'up' | 'failed' | 'unreachable';
 
 /** Guard inputs for the interface state machine, computed for each event. */
 export interface InterfaceFacts {
-  readonly verdict: InterfaceVerdict;
+  readonly verdict: InterfaceDiagnosis;
   /** The link is down. Media sense detects this immediately, before any heartbeat is missed (W-20). */
   readonly mediaLost: boolean;
 }

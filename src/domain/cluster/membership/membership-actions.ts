@@ -3,28 +3,28 @@ import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { nicLinked } from '../../windows/network.ts';
+import { nicHasLink } from '../../windows/network.ts';
 import {
   agreedMembers,
-  isSplit,
-  nicOn,
+  findNicOnNetwork,
+  hasUnreachableMembers,
+  listClusterPartitions,
+  listOperationalMembers,
   partitionOf,
-  partitions,
   quorumOwner,
-  servingMembers,
 } from '../connectivity.ts';
-import { loseResources, orphanedGroups, takeOverGroup } from '../groups/failover.ts';
-import { withoutQuorum } from '../resources/core-resources.ts';
-import { isActive } from '../states.ts';
+import { markResourcesLost, orphanedGroups, takeOverGroup } from '../groups/failover.ts';
+import { isFixQuorumMode } from '../resources/core-resources.ts';
+import { isClusterServiceActive } from '../states.ts';
 import { membershipMachine } from './membership-machine.ts';
-import { quorumDefended } from './quorum-actions.ts';
+import { isQuorumDefended } from './quorum-actions.ts';
 import { quorumKind } from './quorum-kind.ts';
-import { haveMajority } from './quorum-votes.ts';
+import { hasVoteMajority } from './quorum-votes.ts';
 
 function hasWorkingInterface(world: World, node: NodeId): boolean {
   return rows(world, 'network').some((network) => {
-    const nic = nicOn(world, node, network);
-    return nic !== undefined && nicLinked(world, nic);
+    const nic = findNicOnNetwork(world, node, network);
+    return nic !== undefined && nicHasLink(world, nic);
   });
 }
 
@@ -32,16 +32,16 @@ function hasWorkingInterface(world: World, node: NodeId): boolean {
  * Returns the partition that can reach a majority of the shares. A witness or client network can give two
  * partitions a majority, in which case the quorum owner's partition wins (Q-4, Q-37, W-26).
  */
-function majorityPart(world: World): readonly NodeId[] {
-  const able = partitions(world).filter((part) => haveMajority(world, part));
+function majorityPartition(world: World): readonly NodeId[] {
+  const withMajority = listClusterPartitions(world).filter((part) => hasVoteMajority(world, part));
   const owner = quorumOwner(world);
-  return able.find((part) => owner !== null && part.includes(owner)) ?? able[0] ?? [];
+  return withMajority.find((part) => owner !== null && part.includes(owner)) ?? withMajority[0] ?? [];
 }
 
 /** In a majority node set, terminates the Cluster service outside the majority partition (Q-36, W-26). */
-function countShares(tx: Tx): void {
-  const winners = majorityPart(tx.world);
-  for (const node of servingMembers(tx.world))
+function terminateMinority(tx: Tx): void {
+  const winners = majorityPartition(tx.world);
+  for (const node of listOperationalMembers(tx.world))
     if (!winners.includes(node)) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
 }
 
@@ -52,18 +52,18 @@ function countShares(tx: Tx): void {
 function arbitrateSplit(tx: Tx): void {
   const { world } = tx;
   if (quorumKind(world) === 'mns') {
-    countShares(tx);
+    terminateMinority(tx);
     return;
   }
-  if (withoutQuorum(world)) return; // Q-41: one node only
-  const parts = partitions(world);
+  if (isFixQuorumMode(world)) return; // Q-41: one node only
+  const parts = listClusterPartitions(world);
   const owner = quorumOwner(world);
   const defending =
-    owner !== null && quorumDefended(world) ? parts.find((part) => part.includes(owner)) : undefined;
+    owner !== null && isQuorumDefended(world) ? parts.find((part) => part.includes(owner)) : undefined;
   const others = parts.filter((part) => part !== defending);
   if (defending !== undefined && others.length > 0) {
-    const deaf = defending.every((node) => !hasWorkingInterface(world, node));
-    if (deaf && others.some((part) => part.some((node) => hasWorkingInterface(world, node)))) {
+    const isDisconnected = defending.every((node) => !hasWorkingInterface(world, node));
+    if (isDisconnected && others.some((part) => part.some((node) => hasWorkingInterface(world, node)))) {
       for (const node of defending) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' }); // Q-27: an owner with no network link yields
     }
   }
@@ -73,40 +73,45 @@ function arbitrateSplit(tx: Tx): void {
 
 /** Returns the members of the partition that has the quorum device or the majority (Q-4). */
 function survivorsOf(world: World): readonly NodeId[] {
-  if (quorumKind(world) === 'mns') return majorityPart(world);
-  if (withoutQuorum(world)) return servingMembers(world);
+  if (quorumKind(world) === 'mns') return majorityPartition(world);
+  if (isFixQuorumMode(world)) return listOperationalMembers(world);
   const owner = quorumOwner(world);
-  return owner !== null && isActive(world, owner) ? partitionOf(world, owner) : [];
+  return owner !== null && isClusterServiceActive(world, owner) ? partitionOf(world, owner) : [];
 }
 
 /** Removes every node outside the surviving partition from the membership (W-25, V-38). */
 function removeLost(tx: Tx): void {
   const { world } = tx;
   const survivors = survivorsOf(world);
-  const [heir] = survivors;
+  const [successor] = survivors;
   const owner = quorumOwner(world);
-  if (quorumKind(world) === 'mns' && heir !== undefined && (owner === null || !survivors.includes(owner)))
-    tx.ask('quorum', { type: 'HANDOVER', owner: heir });
+  if (
+    quorumKind(world) === 'mns' &&
+    successor !== undefined &&
+    (owner === null || !survivors.includes(owner))
+  )
+    tx.ask('quorum', { type: 'HANDOVER', owner: successor });
   const name = (node: NodeId): string => world.entities.node[node]?.name ?? node;
   for (const lost of agreedMembers(world).filter((node) => !survivors.includes(node))) {
     for (const on of survivors) tx.emit('node.removed', lost, { node: name(lost), on: name(on) }, 'error');
-    if (isActive(world, lost)) {
+    if (isClusterServiceActive(world, lost)) {
       tx.emit('node.poisoned', lost, { node: name(lost) }, 'error'); // W-25
       tx.ask(`clussvc:${lost}`, { type: 'TERMINATE' });
     }
-    for (const group of rows(world, 'group').filter((row) => row.owner === lost)) loseResources(tx, group);
+    for (const group of rows(world, 'group').filter((row) => row.owner === lost))
+      markResourcesLost(tx, group);
   }
   tx.ask('membership', { type: 'SET_MEMBERS', members: survivors });
 }
 
 /** The membership state machine, with its guard inputs and side effects. */
-export const membershipSpec: MachineSpec = {
+export const membershipMachineSpec: MachineSpec = {
   machine: membershipMachine,
   facts: (world) => ({
-    split: isSplit(world),
+    split: hasUnreachableMembers(world),
     quorumContested:
       ['contested', 'mounting'].includes(String(world.charts.quorum?.value)) &&
-      servingMembers(world).length > 0,
+      listOperationalMembers(world).length > 0,
   }),
   effects: {
     arbitrateSplit,

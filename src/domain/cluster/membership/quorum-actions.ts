@@ -1,35 +1,36 @@
-import { chartPath } from '../../core/charts.ts';
+import { chartStatePath } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { windowsAlive } from '../../windows/network.ts';
+import { isWindowsResponsive } from '../../windows/network.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
 import { partitionOf, quorumOwner } from '../connectivity.ts';
 import { quorumResource } from '../members.ts';
-import { isActive } from '../states.ts';
+import { isClusterServiceActive } from '../states.ts';
 import { quorumKind } from './quorum-kind.ts';
 import { quorumMachine } from './quorum-machine.ts';
-import { haveMajority } from './quorum-votes.ts';
+import { hasVoteMajority } from './quorum-votes.ts';
 
 /** Whether the node can access the quorum disk or, in a majority node set, a majority of the shares (Q-4). */
-export function reachesQuorum(world: World, node: NodeId): boolean {
+export function canAccessQuorum(world: World, node: NodeId): boolean {
   const kind = quorumKind(world);
-  if (kind === 'mns') return windowsAlive(world, node) && haveMajority(world, partAround(world, node));
-  if (kind === 'local') return windowsAlive(world, node);
+  if (kind === 'mns')
+    return isWindowsResponsive(world, node) && hasVoteMajority(world, effectivePartition(world, node));
+  if (kind === 'local') return isWindowsResponsive(world, node);
   const disk = quorumResource(world)?.parameters.disk;
-  return disk !== undefined && windowsAlive(world, node) && hasStoragePath(world, node, disk);
+  return disk !== undefined && isWindowsResponsive(world, node) && hasStoragePath(world, node, disk);
 }
 
 /** Returns the node's partition. A node that has not joined yet is in a partition of its own. */
-function partAround(world: World, node: NodeId): readonly NodeId[] {
-  return isActive(world, node) ? partitionOf(world, node) : [node];
+function effectivePartition(world: World, node: NodeId): readonly NodeId[] {
+  return isClusterServiceActive(world, node) ? partitionOf(world, node) : [node];
 }
 
 /** Whether the owner renews its reservation (Q-14). */
-export function quorumDefended(world: World): boolean {
+export function isQuorumDefended(world: World): boolean {
   const owner = quorumOwner(world);
-  return owner !== null && isActive(world, owner) && reachesQuorum(world, owner);
+  return owner !== null && isClusterServiceActive(world, owner) && canAccessQuorum(world, owner);
 }
 
 function name(world: World, node: unknown): string {
@@ -44,7 +45,7 @@ function challengerOf(world: World): NodeId | null {
  * Rejects a challenge. A node that was trying to form the cluster stays down, and an active partition
  * terminates (Q-17, N-18).
  */
-function refuse(tx: Tx, _chartId: string, params: Readonly<Record<string, unknown>>): void {
+function rejectChallenge(tx: Tx, _chartId: string, params: Readonly<Record<string, unknown>>): void {
   const challenger = params.challenger as NodeId;
   const owner = quorumOwner(tx.world);
   tx.emit(
@@ -53,13 +54,13 @@ function refuse(tx: Tx, _chartId: string, params: Readonly<Record<string, unknow
     { owner: name(tx.world, owner), challenger: name(tx.world, challenger) },
     'debug',
   );
-  disappoint(tx, challenger);
+  stopChallenger(tx, challenger);
 }
 
-function disappoint(tx: Tx, challenger: NodeId): void {
-  if (chartPath(tx.world, `clussvc:${challenger}`) === 'arbitrating')
+function stopChallenger(tx: Tx, challenger: NodeId): void {
+  if (chartStatePath(tx.world, `clussvc:${challenger}`) === 'arbitrating')
     tx.ask(`clussvc:${challenger}`, { type: 'QUORUM_REFUSED' });
-  else if (isActive(tx.world, challenger)) {
+  else if (isClusterServiceActive(tx.world, challenger)) {
     for (const node of partitionOf(tx.world, challenger)) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
   }
 }
@@ -67,7 +68,7 @@ function disappoint(tx: Tx, challenger: NodeId): void {
 function acquire(tx: Tx): void {
   const owner = quorumOwner(tx.world);
   tx.emit('quorum.acquired', String(owner), { owner: name(tx.world, owner) });
-  if (chartPath(tx.world, `clussvc:${owner}`) === 'arbitrating')
+  if (chartStatePath(tx.world, `clussvc:${owner}`) === 'arbitrating')
     tx.ask(`clussvc:${owner}`, { type: 'QUORUM_WON' });
 }
 
@@ -76,17 +77,17 @@ function acquire(tx: Tx): void {
  * (N-34).
  */
 function canArbitrate(world: World, node: NodeId): boolean {
-  const path = chartPath(world, `clussvc:${node}`);
-  return path === 'arbitrating' || (isActive(world, node) && path !== 'hung');
+  const path = chartStatePath(world, `clussvc:${node}`);
+  return path === 'arbitrating' || (isClusterServiceActive(world, node) && path !== 'hung');
 }
 
 /** The quorum state machine, with its guard inputs and side effects. */
-export const quorumSpec: MachineSpec = {
+export const quorumMachineSpec: MachineSpec = {
   machine: quorumMachine,
   facts: (world) => {
     const challenger = challengerOf(world);
-    const able = challenger !== null && canArbitrate(world, challenger) && reachesQuorum(world, challenger);
-    return { defended: quorumDefended(world), challengerAble: able };
+    const able = challenger !== null && canArbitrate(world, challenger) && canAccessQuorum(world, challenger);
+    return { defended: isQuorumDefended(world), challengerAble: able };
   },
   effects: {
     resetBus: (tx) => {
@@ -96,9 +97,9 @@ export const quorumSpec: MachineSpec = {
       };
       tx.emit('quorum.challenged', 'quorum', data, 'debug');
     },
-    refuse,
+    refuse: rejectChallenge,
     acquire,
     settle: (tx) => tx.ask('membership', { type: 'QUORUM_SETTLED' }),
-    disappoint: (tx, _chartId, params) => disappoint(tx, params.challenger as NodeId),
+    disappoint: (tx, _chartId, params) => stopChallenger(tx, params.challenger as NodeId),
   },
 };

@@ -12,19 +12,19 @@ const kinds: Readonly<Record<string, QuorumKind>> = {
 };
 
 /** Returns the quorum model that a resource provides, or null if it is not quorum-capable (R-56). */
-export function kindOfQuorum(resource: Resource): QuorumKind | null {
+export function resourceQuorumKind(resource: Resource): QuorumKind | null {
   return kinds[resource.resourceType] ?? null;
 }
 
 /** Returns the cluster's quorum model. Defaults to `disk` if there is no quorum resource. */
 export function quorumKind(world: World): QuorumKind {
   const resource = quorumResource(world);
-  return resource === undefined ? 'disk' : (kindOfQuorum(resource) ?? 'disk');
+  return resource === undefined ? 'disk' : (resourceQuorumKind(resource) ?? 'disk');
 }
 
 /**
  * Returns the resource type for a quorum choice that needs no disk, or null for any other choice (Q-1, Q-3).
  */
-export function quorumWithoutDisk(choice: string): 'Local Quorum' | 'Majority Node Set' | null {
+export function parseDisklessQuorumType(choice: string): 'Local Quorum' | 'Majority Node Set' | null {
   return choice === 'Local Quorum' || choice === 'Majority Node Set' ? choice : null;
 }

@@ -19,11 +19,11 @@ export type QuorumEvent = { readonly facts: QuorumFacts } & (
 );
 
 /** Captures the challenger as an action parameter, because the same transition clears it from the context. */
-const theChallenger = ({ context }: { context: { challenger: NodeId | null } }) => ({
+const challengerParams = ({ context }: { context: { challenger: NodeId | null } }) => ({
   challenger: context.challenger,
 });
 /** Rejects a challenge while another is in progress. */
-const turnAway = {
+const rejectChallenge = {
   actions: {
     type: 'refuse',
     params: ({ event }: { event: { challenger: NodeId } }) => ({ challenger: event.challenger }),
@@ -75,13 +75,13 @@ export const quorumMachine = setup({
           {
             guard: 'defended',
             target: 'held',
-            actions: [{ type: 'refuse', params: theChallenger }, assign({ challenger: null }), 'settle'],
+            actions: [{ type: 'refuse', params: challengerParams }, assign({ challenger: null }), 'settle'],
           },
           {
             guard: 'challengerGone',
             target: 'free',
             actions: [
-              { type: 'disappoint', params: theChallenger },
+              { type: 'disappoint', params: challengerParams },
               assign({ owner: null, challenger: null }),
               'settle',
             ],
@@ -90,20 +90,20 @@ export const quorumMachine = setup({
         ],
       },
       on: {
-        CHALLENGE: turnAway,
+        CHALLENGE: rejectChallenge,
         RELEASE: { target: 'mounting', actions: assign({ owner: null }) },
         HANDOVER: { actions: assign({ owner: ({ event }) => event.owner }) },
       },
     },
     mounting: {
-      on: { CHALLENGE: turnAway },
+      on: { CHALLENGE: rejectChallenge },
       after: {
         quorumMountMs: [
           {
             guard: 'challengerGone',
             target: 'free',
             actions: [
-              { type: 'disappoint', params: theChallenger },
+              { type: 'disappoint', params: challengerParams },
               assign({ owner: null, challenger: null }),
               'settle',
             ],

@@ -1,12 +1,12 @@
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { nicReachesDirectory, windowsAlive } from '../../windows/network.ts';
-import { reachOn } from '../connectivity.ts';
+import { isWindowsResponsive, nicReachesDomainController } from '../../windows/network.ts';
+import { canReachOverNetwork } from '../connectivity.ts';
 import { members, quorumResource } from '../members.ts';
 
 /** Returns the voting nodes: all configured nodes, or those listed in a forced quorum (Q-31, Q-38). */
-function configured(world: World): readonly NodeId[] {
+function votingNodes(world: World): readonly NodeId[] {
   const { startMode, forcedNodes } = world.cluster ?? { startMode: 'normal', forcedNodes: [] };
   const forced =
     startMode === 'forceQuorum' || members(world).some((node) => node.startMode === 'forceQuorum');
@@ -16,34 +16,36 @@ function configured(world: World): readonly NodeId[] {
 /**
  * Whether `from` can reach the share on node `of`. This requires Windows but not the Cluster service (Q-35).
  */
-function seesShare(world: World, from: NodeId, of: NodeId): boolean {
-  if (!windowsAlive(world, from) || !windowsAlive(world, of)) return false;
-  return from === of || rows(world, 'network').some((network) => reachOn(world, from, of, network));
+function canReachShare(world: World, from: NodeId, of: NodeId): boolean {
+  if (!isWindowsResponsive(world, from) || !isWindowsResponsive(world, of)) return false;
+  return (
+    from === of || rows(world, 'network').some((network) => canReachOverNetwork(world, from, of, network))
+  );
 }
 
 /**
  * The file share witness is colocated with the domain controller. It votes only in two-node clusters (Q-37).
  */
-function seesWitness(world: World, from: NodeId): boolean {
+function canReachWitness(world: World, from: NodeId): boolean {
   const share = quorumResource(world)?.parameters.mnsFileShare;
   if (share === undefined || share === '') return false;
-  return rows(world, 'nic').some((nic) => nic.node === from && nicReachesDirectory(world, nic));
+  return rows(world, 'nic').some((nic) => nic.node === from && nicReachesDomainController(world, nic));
 }
 
 /**
  * Returns how many votes the partition has beyond the required floor(N/2) + 1. The result is negative if it
  * lacks a majority (Q-31 to Q-33, Q-35, Q-37).
  */
-export function spareVotes(world: World, part: readonly NodeId[]): number {
-  const nodes = configured(world);
+export function spareVotes(world: World, partition: readonly NodeId[]): number {
+  const nodes = votingNodes(world);
   const resource = quorumResource(world);
   const hasWitness = nodes.length === 2 && (resource?.parameters.mnsFileShare ?? '') !== '';
-  const shares = nodes.filter((of) => part.some((from) => seesShare(world, from, of))).length;
-  const votes = shares + (hasWitness && part.some((from) => seesWitness(world, from)) ? 1 : 0);
+  const shares = nodes.filter((of) => partition.some((from) => canReachShare(world, from, of))).length;
+  const votes = shares + (hasWitness && partition.some((from) => canReachWitness(world, from)) ? 1 : 0);
   return votes - Math.floor((nodes.length + (hasWitness ? 1 : 0)) / 2) - 1;
 }
 
 /** Whether the partition can reach a majority of the votes. */
-export function haveMajority(world: World, part: readonly NodeId[]): boolean {
-  return spareVotes(world, part) >= 0;
+export function hasVoteMajority(world: World, partition: readonly NodeId[]): boolean {
+  return spareVotes(world, partition) >= 0;
 }

@@ -32,22 +32,22 @@ const diagnostics = [
 
 /** Parses the startup switches. Returns null if a switch is unknown or two switches conflict. */
 export function parseStartSwitches(text: string): StartSwitches | null {
-  const words = text
+  const tokens = text
     .trim()
     .split(/[\s:]+/)
-    .filter((word) => word !== '');
+    .filter((token) => token !== '');
   let found: StartSwitches = { mode: 'normal', forcedNodes: [] };
-  for (let index = 0; index < words.length; index += 1) {
-    const word = (words[index] ?? '').toLowerCase();
-    if (!/^[/-]/.test(word)) return null;
-    const mode = modes[word.slice(1)];
+  for (let index = 0; index < tokens.length; index += 1) {
+    const token = (tokens[index] ?? '').toLowerCase();
+    if (!/^[/-]/.test(token)) return null;
+    const mode = modes[token.slice(1)];
     if (mode === undefined) {
-      if (!diagnostics.includes(word.slice(1))) return null;
-      if (/^\d+$/.test(words[index + 1] ?? '')) index += 1;
+      if (!diagnostics.includes(token.slice(1))) return null;
+      if (/^\d+$/.test(tokens[index + 1] ?? '')) index += 1;
       continue;
     }
     if (found.mode !== 'normal') return null;
-    const list = words[index + 1];
+    const list = tokens[index + 1];
     const listed = mode === 'forceQuorum' && list !== undefined && !/^[/-]/.test(list);
     if (listed) index += 1;
     found = { mode, forcedNodes: listed ? list.split(',').filter((name) => name !== '') : [] };

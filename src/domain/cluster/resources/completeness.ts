@@ -1,12 +1,12 @@
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { isOfOldServer } from '../../exchange/exchange-upgrade.ts';
+import { isExchange2000Resource } from '../../exchange/exchange-upgrade.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
 import type { ResourceParameterFields } from './parameter-fields.ts';
 import { resourceTypeRules } from './resource-type-rules.ts';
 
 /** The type, dependencies and parameters of an existing or proposed resource. */
-export interface ResourceParts {
+export interface ResourceConfig {
   readonly resourceType: ResourceTypeName;
   readonly dependsOn: readonly Resource[];
   readonly parameters: ResourceParameterFields | ResourceParameters;
@@ -19,7 +19,7 @@ export function missingDependency({
   resourceType,
   dependsOn,
   isOld = false,
-}: Pick<ResourceParts, 'resourceType' | 'dependsOn' | 'isOld'>): ResourceTypeName | undefined {
+}: Pick<ResourceConfig, 'resourceType' | 'dependsOn' | 'isOld'>): ResourceTypeName | undefined {
   const { needs, needsIn2000 = needs } = resourceTypeRules[resourceType];
   return (isOld ? needsIn2000 : needs).find((type) => !dependsOn.some((row) => row.resourceType === type));
 }
@@ -28,7 +28,7 @@ export function missingDependency({
 export function missingParameter({
   resourceType,
   parameters,
-}: Pick<ResourceParts, 'resourceType' | 'parameters'>): keyof ResourceParameterFields | undefined {
+}: Pick<ResourceConfig, 'resourceType' | 'parameters'>): keyof ResourceParameterFields | undefined {
   return resourceTypeRules[resourceType].parameters.find((key) => (parameters[key] ?? '') === '');
 }
 
@@ -36,18 +36,18 @@ export function missingParameter({
  * Returns the first missing dependency or parameter, or null if the resource is complete. cluster.exe can
  * create incomplete resources (C-4).
  */
-export function missingPart(parts: ResourceParts): Reason | null {
-  const resourceType = missingDependency(parts);
+export function findMissingRequirement(config: ResourceConfig): Reason | null {
+  const resourceType = missingDependency(config);
   if (resourceType !== undefined) return { reason: 'resource.dependencyMissing', params: { resourceType } };
-  const parameter = missingParameter(parts);
+  const parameter = missingParameter(config);
   return parameter === undefined ? null : { reason: 'parameter.missing', params: { parameter } };
 }
 
 /** Returns an existing resource's configuration, with its dependencies resolved. */
-export function partsOf(world: World, resource: Resource): ResourceParts {
+export function getResourceConfig(world: World, resource: Resource): ResourceConfig {
   const { resourceType, dependsOn, parameters } = resource;
   return {
-    isOld: isOfOldServer(world, resource),
+    isOld: isExchange2000Resource(world, resource),
     resourceType,
     dependsOn: dependsOn.flatMap((id) => world.entities.resource[id] ?? []),
     parameters,

@@ -15,7 +15,7 @@ export function hasComputerObject(world: World, networkName: string): boolean {
  * Creates, renames or takes over the computer object when a Kerberos-enabled Network Name resource comes
  * online (O-1, O-13).
  */
-export function keepComputerObject(tx: Tx, { id, parameters }: Resource): void {
+export function ensureComputerObject(tx: Tx, { id, parameters }: Resource): void {
   const { networkName: name, requireKerberos = false } = parameters;
   if (!requireKerberos || name === undefined) return;
   const objects = objectsOf(tx.world);

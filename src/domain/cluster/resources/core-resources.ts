@@ -4,7 +4,7 @@ import { clusterNameResource } from '../network-names.ts';
 import type { Resource } from '../world.ts';
 
 /** Whether the cluster was started with `/fixquorum` (Q-41). */
-export function withoutQuorum(world: World): boolean {
+export function isFixQuorumMode(world: World): boolean {
   return world.cluster?.startMode === 'fixQuorum';
 }
 

@@ -1,7 +1,7 @@
 import type { ResourceId } from '../../core/ids.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { skewParams } from '../../windows/clock.ts';
+import { clockSkewErrorParams } from '../../windows/clock.ts';
 import type { Resource } from '../world.ts';
 
 interface Names {
@@ -32,8 +32,8 @@ const reports: Readonly<Record<string, Report>> = {
   kerberosMissing: (tx, { id, parameters }, names) =>
     tx.emit('resource.kerberosMissing', id, { ...names, name: parameters.networkName ?? '' }, 'error'),
   clockSkewed: (tx, _resource, { node }) => {
-    const row = nodeNamed(tx.world, node);
-    if (row !== undefined) tx.emit('clock.skewed', row.id, { ...skewParams(row) }, 'warning');
+    const row = findNodeByName(tx.world, node);
+    if (row !== undefined) tx.emit('clock.skewed', row.id, { ...clockSkewErrorParams(row) }, 'warning');
   },
   nowhereToRegister: (tx, { id }, names) => tx.emit('resource.nowhereToRegister', id, { ...names }, 'error'),
   interfaceFailed: (tx, { id }, names) => tx.emit('resource.interfaceFailed', id, { ...names }, 'error'),
@@ -52,24 +52,27 @@ const reports: Readonly<Record<string, Report>> = {
 };
 
 /** Failure reasons that are logged as a failure to create the share (V-20). */
-const shareNotMade: readonly string[] = ['scripted', 'folderMissing', 'shareNameTaken'];
+const shareCreationFailures: readonly string[] = ['scripted', 'folderMissing', 'shareNameTaken'];
 
 /** Failure reasons that the health thread detects while the resource is online (E-40, E-45). */
-const whileOnline: readonly string[] = ['sick', 'hung', 'crashed'];
+const runtimeFailures: readonly string[] = ['sick', 'hung', 'crashed'];
 
 /**
  * Logs a resource failure and its cause (V-9, V-10, V-12, V-15 to V-20, V-25, V-28, V-44 to V-48, V-51, V-73,
  * V-74, V-85).
  */
-export function reportFailure(tx: Tx, resource: Resource, reason: string, names: Names): void {
+export function logResourceFailure(tx: Tx, resource: Resource, reason: string, names: Names): void {
   reports[reason]?.(tx, resource, names);
-  if (resource.resourceType === 'File Share' && [...whileOnline, ...shareNotMade].includes(reason)) {
-    const made = !shareNotMade.includes(reason);
+  if (
+    resource.resourceType === 'File Share' &&
+    [...runtimeFailures, ...shareCreationFailures].includes(reason)
+  ) {
+    const made = !shareCreationFailures.includes(reason);
     tx.emit('resource.shareFailed', resource.id, { ...names, made }, 'error');
   }
   if (resource.resourceType.startsWith('Microsoft Exchange')) {
     if (reason === 'crashed') tx.emit('exchange.serviceDied', resource.id, { ...names }, 'error');
-    if (whileOnline.includes(reason)) tx.emit('exchange.checkFailed', resource.id, { ...names }, 'error');
+    if (runtimeFailures.includes(reason)) tx.emit('exchange.checkFailed', resource.id, { ...names }, 'error');
     else tx.emit('exchange.onlineFailed', resource.id, { ...names }, 'error');
   }
   tx.emit('resource.failed', resource.id, { ...names, reason }, 'error');

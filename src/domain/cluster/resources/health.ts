@@ -2,22 +2,22 @@ import { after, ms, type SimTime } from '#kernel';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { versionProblem } from '../../exchange/exchange-upgrade.ts';
-import { bindingConflicts } from '../../exchange/protocol-bindings.ts';
+import { findExchangeVersionMismatch } from '../../exchange/exchange-upgrade.ts';
+import { hasBindingConflict } from '../../exchange/protocol-bindings.ts';
 import { isServiceDisabled } from '../../exchange/protocol-services.ts';
-import { addressInUse } from '../../windows/address-conflicts.ts';
-import { isSkewed } from '../../windows/clock.ts';
-import { isValidAddress, isValidMask, nicLinked, reachesDirectory } from '../../windows/network.ts';
+import { isAddressInUse } from '../../windows/address-conflicts.ts';
+import { exceedsKerberosSkew } from '../../windows/clock.ts';
+import { canReachDomainController, isValidAddress, isValidMask, nicHasLink } from '../../windows/network.ts';
+import { portsOfNic } from '../../windows/nic-teams.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
-import { portsOfNic } from '../../windows/teams.ts';
-import { interfaceState, isCutOff, nicOn } from '../connectivity.ts';
+import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
 import { members } from '../members.ts';
-import { resourceChart, resourceState } from '../states.ts';
-import type { Ailment, Resource, ResourceTypeName } from '../world.ts';
-import { missingPart, partsOf } from './completeness.ts';
+import { resourceChartId, resourceState } from '../states.ts';
+import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
+import { findMissingRequirement, getResourceConfig } from './completeness.ts';
 import { hasComputerObject } from './computer-objects.ts';
-import { programProblem } from './program-checks.ts';
-import { pollsOfType } from './resource-types.ts';
+import { findPathOrShareProblem } from './program-checks.ts';
+import { getTypePollIntervals } from './resource-types.ts';
 
 /** A problem code, or null if the check passed. */
 type Problem = string | null;
@@ -31,13 +31,13 @@ function addressProblem(world: World, resource: Resource, owner: NodeId): Proble
   if (!isValidAddress(resource.parameters.address ?? '')) return 'addressInvalid'; // V-15
   if (!isValidMask(resource.parameters.mask ?? '')) return 'maskInvalid'; // V-15
   if (network === undefined) return 'networkMissing';
-  const nic = nicOn(world, owner, network);
+  const nic = findNicOnNetwork(world, owner, network);
   if (nic === undefined || portsOfNic(nic).every((port) => world.entities.port[port]?.broken === true))
     return 'adapterInvalid'; // V-15
-  if (!nicLinked(world, nic) || isCutOff(world, owner, network)) return 'interfaceFailed';
+  if (!nicHasLink(world, nic) || isInterfaceIsolated(world, owner, network)) return 'interfaceFailed';
   if (
     resource.parameters.address !== undefined &&
-    addressInUse(world, resource.parameters.address, resource.id)
+    isAddressInUse(world, resource.parameters.address, resource.id)
   )
     return 'duplicateAddress';
   return null;
@@ -52,11 +52,11 @@ function withoutNetbios(world: World, addresses: Resource['dependsOn']): boolean
 function nameProblem(world: World, { parameters, dependsOn }: Resource, owner: NodeId): Problem {
   if (world.entities.node[owner]?.actsAsSystem === false) return 'rightMissing'; // F-26
   const { networkName = '', requireDns = false, requireKerberos = false } = parameters;
-  if (requireKerberos && !reachesDirectory(world, owner)) return 'noDirectory'; // V-48
-  if (!requireKerberos && reachesDirectory(world, owner) && hasComputerObject(world, networkName))
+  if (requireKerberos && !canReachDomainController(world, owner)) return 'noDirectory'; // V-48
+  if (!requireKerberos && canReachDomainController(world, owner) && hasComputerObject(world, networkName))
     return 'kerberosMissing'; // O-7
   const node = world.entities.node[owner];
-  if (requireKerberos && node !== undefined && isSkewed(node)) return 'clockSkewed'; // F-31
+  if (requireKerberos && node !== undefined && exceedsKerberosSkew(node)) return 'clockSkewed'; // F-31
   if (world.surroundings.foreignNames.some((name) => name.toLowerCase() === networkName.toLowerCase()))
     return 'duplicateName';
   if (world.surroundings.dnsDown && withoutNetbios(world, dependsOn)) return 'nowhereToRegister'; // V-18
@@ -68,7 +68,7 @@ function diskProblem(world: World, resource: Resource, owner: NodeId): Problem {
   return disk !== undefined && hasStoragePath(world, owner, disk) ? null : 'diskNotFound';
 }
 
-function hasExchange(world: World, _resource: Resource, owner: NodeId): Problem {
+function exchangeProblem(world: World, _resource: Resource, owner: NodeId): Problem {
   return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
 }
 
@@ -81,12 +81,12 @@ function protocolProblem(world: World, resource: Resource, owner: NodeId): Probl
 
 /** SMTP and HTTP need Exchange to be installed and a binding that no other listener uses (E-74). */
 function listenerProblem(world: World, resource: Resource, owner: NodeId): Problem {
-  const conflict = bindingConflicts(world, resource, owner) ? 'bindingConflict' : null;
-  return hasExchange(world, resource, owner) ?? conflict;
+  const conflict = hasBindingConflict(world, resource, owner) ? 'bindingConflict' : null;
+  return exchangeProblem(world, resource, owner) ?? conflict;
 }
 
 function attendantProblem(world: World, resource: Resource, owner: NodeId): Problem {
-  const crowded =
+  const hostsAnotherEvs =
     members(world).length >= 3 &&
     rows(world, 'resource').some((other) => {
       const group = world.entities.group[other.group];
@@ -97,24 +97,24 @@ function attendantProblem(world: World, resource: Resource, owner: NodeId): Prob
         resourceState(world, other.id) === 'Online'
       );
     });
-  if (crowded) return 'secondEvsOnNode'; // E-60
-  if (!reachesDirectory(world, owner)) return 'directoryUnreachable'; // F-27
-  return hasExchange(world, resource, owner) ?? versionProblem(world, resource, owner);
+  if (hostsAnotherEvs) return 'secondEvsOnNode'; // E-60
+  if (!canReachDomainController(world, owner)) return 'directoryUnreachable'; // F-27
+  return exchangeProblem(world, resource, owner) ?? findExchangeVersionMismatch(world, resource, owner);
 }
 
 const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'IP Address': addressProblem,
   'Network Name': nameProblem,
   'Physical Disk': diskProblem,
-  'File Share': programProblem,
-  'Print Spooler': programProblem,
-  'Generic Application': programProblem,
-  'Generic Script': programProblem,
+  'File Share': findPathOrShareProblem,
+  'Print Spooler': findPathOrShareProblem,
+  'Generic Application': findPathOrShareProblem,
+  'Generic Script': findPathOrShareProblem,
   'Microsoft Exchange System Attendant': attendantProblem,
-  'Microsoft Exchange Information Store': hasExchange,
-  'Microsoft Exchange Message Transfer Agent': hasExchange,
-  'Microsoft Exchange Routing Service': hasExchange,
-  'Microsoft Search Service Instance': hasExchange,
+  'Microsoft Exchange Information Store': exchangeProblem,
+  'Microsoft Exchange Message Transfer Agent': exchangeProblem,
+  'Microsoft Exchange Routing Service': exchangeProblem,
+  'Microsoft Search Service Instance': exchangeProblem,
   'Microsoft Exchange SMTP Server Instance': listenerProblem,
   'Microsoft Exchange HTTP Server Instance': listenerProblem,
   'Microsoft Exchange POP3 Server Instance': protocolProblem,
@@ -122,19 +122,19 @@ const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
 };
 
 /** Returns the problem that would prevent the resource from coming online on `owner`, or null. */
-export function onlineProblem(world: World, resource: Resource, owner: NodeId): Problem {
+export function findOnlineBlocker(world: World, resource: Resource, owner: NodeId): Problem {
   const { behaviour } = resource;
   const name = world.entities.node[owner]?.name ?? '';
   if (behaviour?.online === 'fails' || behaviour?.onlineOn?.includes(name) === false) return 'scripted';
   const problem = onlineChecks[resource.resourceType]?.(world, resource, owner) ?? null;
   if (problem !== null) return problem;
-  const missing = missingPart(partsOf(world, resource));
+  const missing = findMissingRequirement(getResourceConfig(world, resource));
   if (missing === null) return null;
   return missing.reason === 'parameter.missing' ? 'parameterMissing' : 'dependencyMissing';
 }
 
 /** A problem with an online resource and the time at which the cluster will detect it. */
-export interface Noticed {
+export interface PendingHealthFailure {
   readonly problem: string;
   readonly noticedAt: SimTime;
 }
@@ -148,8 +148,8 @@ function signalsFailures({ resourceType }: Resource): boolean {
 }
 
 /** Returns the resource's polling intervals, defaulting to those of its type (R-33). */
-function pollsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resource) {
-  const ofType = pollsOfType(world, resourceType);
+function pollIntervalsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resource) {
+  const ofType = getTypePollIntervals(world, resourceType);
   return {
     looksAliveMs: looksAliveMs ?? ofType.looksAliveMs,
     isAliveMs: isAliveMs ?? ofType.isAliveMs,
@@ -162,7 +162,7 @@ function pollsOf(world: World, { resourceType, looksAliveMs, isAliveMs }: Resour
  */
 function nextPoll(world: World, resource: Resource, everyMs: number): SimTime {
   const since =
-    world.now - Number(world.charts[resourceChart(resource.id)]?.context.onlineSince ?? world.now);
+    world.now - Number(world.charts[resourceChartId(resource.id)]?.context.onlineSince ?? world.now);
   return after(world.now, ms(since === 0 ? everyMs : (everyMs - (since % everyMs)) % everyMs));
 }
 
@@ -170,9 +170,9 @@ function nextPoll(world: World, resource: Resource, everyMs: number): SimTime {
  * Returns when a health check will detect the fault, or null if none ever will. Windows Server 2003 waits
  * indefinitely for a hung resource (R-46).
  */
-function ailmentNoticedAt(world: World, resource: Resource, ailment: Ailment): SimTime | null {
+function faultDetectionTime(world: World, resource: Resource, ailment: ResourceProcessFault): SimTime | null {
   const { timing } = world;
-  const { looksAliveMs, isAliveMs } = pollsOf(world, resource);
+  const { looksAliveMs, isAliveMs } = pollIntervalsOf(world, resource);
   const signals = signalsFailures(resource);
   if (ailment.kind === 'crashed') return signals ? world.now : nextPoll(world, resource, looksAliveMs); // E-45, R-38
   if (ailment.kind === 'sick')
@@ -187,26 +187,30 @@ function ailmentNoticedAt(world: World, resource: Resource, ailment: Ailment): S
  * Whether a health check could fail. Without a process fault, only IP addresses and disks can fail, because
  * their checks depend on external conditions.
  */
-export function canBeFoundIll({ ailment, resourceType }: Resource): boolean {
+export function canFailHealthCheck({ ailment, resourceType }: Resource): boolean {
   return ailment !== null || resourceType === 'IP Address' || resourceType === 'Physical Disk';
 }
 
 /**
  * Returns the first problem that an online resource's health checks will detect, or null if there is none.
  */
-export function healthProblem(world: World, resource: Resource, owner: NodeId): Noticed | null {
-  if (!canBeFoundIll(resource)) return null;
+export function predictHealthFailure(
+  world: World,
+  resource: Resource,
+  owner: NodeId,
+): PendingHealthFailure | null {
+  if (!canFailHealthCheck(resource)) return null;
   const { timing } = world;
   const { ailment } = resource;
-  const found: Noticed[] = [];
+  const found: PendingHealthFailure[] = [];
   // Maintenance mode suspends a disk's health checks (C-4), but its reservation is still renewed.
   if (ailment !== null && resource.maintenance !== true) {
-    const noticedAt = ailmentNoticedAt(world, resource, ailment);
+    const noticedAt = faultDetectionTime(world, resource, ailment);
     if (noticedAt !== null) found.push({ problem: ailment.kind, noticedAt });
   }
   if (resource.resourceType === 'IP Address') {
     const problem = onlineAddressProblem(world, resource, owner);
-    const noticedAt = nextPoll(world, resource, pollsOf(world, resource).looksAliveMs);
+    const noticedAt = nextPoll(world, resource, pollIntervalsOf(world, resource).looksAliveMs);
     if (problem !== null) found.push({ problem, noticedAt });
   }
   if (resource.resourceType === 'Physical Disk') {
@@ -225,7 +229,7 @@ function onlineAddressProblem(world: World, { parameters }: Resource, owner: Nod
   const { network, address = '' } = parameters;
   const row = network === undefined ? undefined : world.entities.network[network];
   if (row === undefined) return 'networkMissing';
-  if (nicOn(world, owner, row) === undefined) return 'adapterInvalid';
+  if (findNicOnNetwork(world, owner, row) === undefined) return 'adapterInvalid';
   if (interfaceState(world, owner, row.id) === 'Failed') return 'interfaceFailed';
   return world.surroundings.foreignAddresses.includes(address) ? 'duplicateAddress' : null; // F-21
 }

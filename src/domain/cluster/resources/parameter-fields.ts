@@ -24,7 +24,7 @@ export interface ResourceParameterFields extends ProgramParameters {
 }
 
 /** The parameters to validate, together with the resource's type, group and dependencies. */
-export interface ParameterQuestion {
+export interface ParameterValidationInput {
   readonly resourceType: ResourceTypeName;
   readonly group: Group;
   readonly dependsOn: readonly Resource[];
@@ -34,7 +34,7 @@ export interface ParameterQuestion {
 }
 
 /** Schema of {@link ResourceParameterFields}. */
-export const parameterFields = z.strictObject({
+export const resourceParametersSchema = z.strictObject({
   address: z.optional(z.string()),
   mask: z.optional(z.string()),
   network: z.optional(z.string()),

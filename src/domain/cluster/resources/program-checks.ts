@@ -1,13 +1,13 @@
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { diskHolders } from '../../windows/storage.ts';
-import { diskOfPath } from '../../windows/volumes.ts';
+import { nodesMountingDisk } from '../../windows/storage.ts';
+import { findDiskContainingPath } from '../../windows/volumes.ts';
 import { resourceState } from '../states.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
-import type { ParameterQuestion } from './parameter-fields.ts';
+import type { ParameterValidationInput } from './parameter-fields.ts';
 import { resourceTypeRules } from './resource-type-rules.ts';
 
 type PathParameter = 'sharePath' | 'currentDirectory' | 'scriptFilePath' | 'spoolDirectory';
@@ -22,44 +22,47 @@ const pathOfType: { readonly [T in ResourceTypeName]?: PathParameter } = {
 
 const isFullPath = (path: string): boolean => /^[A-Za-z]:\\[^"*?<>|]*$/.test(path);
 
-const LONGEST_SHARE = 80;
+const MAX_SHARE_NAME_LENGTH = 80;
 
 /**
  * Validates File Share, Print Spooler and generic resource parameters. Omitted ones can be set later (C-4).
  */
-export function programChecks(_: World, { resourceType, parameters }: ParameterQuestion): Verdict {
+export function validateProgramParameters(
+  _: World,
+  { resourceType, parameters }: ParameterValidationInput,
+): Verdict {
   const key = pathOfType[resourceType];
   const path = key === undefined ? '' : (parameters[key] ?? '');
   const share = parameters.shareName ?? '';
   const emptied = resourceTypeRules[resourceType].parameters.find((one) => parameters[one] === '');
-  return judge([
-    () => refuseIf(emptied !== undefined, 'parameter.missing', { parameter: emptied ?? '' }),
+  return runChecks([
+    () => rejectIf(emptied !== undefined, 'parameter.missing', { parameter: emptied ?? '' }),
     () =>
-      refuseIf(share.length > LONGEST_SHARE, 'name.tooLong', {
-        longest: LONGEST_SHARE,
+      rejectIf(share.length > MAX_SHARE_NAME_LENGTH, 'name.tooLong', {
+        longest: MAX_SHARE_NAME_LENGTH,
         parameter: 'shareName',
       }),
     () =>
-      refuseIf(/["/\\[\]:|<>+=;,?*]/.test(share), 'name.invalidCharacters', {
+      rejectIf(/["/\\[\]:|<>+=;,?*]/.test(share), 'name.invalidCharacters', {
         name: share,
         parameter: 'shareName',
       }),
-    () => refuseIf(path !== '' && !isFullPath(path), 'parameter.noPath', { path, parameter: key ?? '' }),
+    () => rejectIf(path !== '' && !isFullPath(path), 'parameter.noPath', { path, parameter: key ?? '' }),
   ]);
 }
 
 /** Whether the path is on the node's C: drive or on a volume that it currently has mounted (L-41, L-57). */
-function leadsSomewhere(world: World, node: NodeId, path: string): boolean {
+function isPathAvailable(world: World, node: NodeId, path: string): boolean {
   if (sameName(path.slice(0, 1), 'C')) return true;
-  const disk = diskOfPath(world, path);
-  return disk !== undefined && diskHolders(world, disk.id).includes(node);
+  const disk = findDiskContainingPath(world, path);
+  return disk !== undefined && nodesMountingDisk(world, disk.id).includes(node);
 }
 
 /**
  * Whether the node already hosts a share with this name. Share names are scoped to the node, not to the
  * network name.
  */
-function sharesName(world: World, { id, parameters }: Resource, node: NodeId): boolean {
+function hasDuplicateShareName(world: World, { id, parameters }: Resource, node: NodeId): boolean {
   const name = parameters.shareName;
   return rows(world, 'resource').some(
     (other) =>
@@ -72,9 +75,9 @@ function sharesName(world: World, { id, parameters }: Resource, node: NodeId): b
 }
 
 /** Returns a problem code if a missing folder or duplicate share name prevents the resource from starting. */
-export function programProblem(world: World, resource: Resource, owner: NodeId): string | null {
+export function findPathOrShareProblem(world: World, resource: Resource, owner: NodeId): string | null {
   const key = pathOfType[resource.resourceType];
   const path = key === undefined ? '' : (resource.parameters[key] ?? '');
-  if (path !== '' && !leadsSomewhere(world, owner, path)) return 'folderMissing';
-  return sharesName(world, resource, owner) ? 'shareNameTaken' : null; // V-20
+  if (path !== '' && !isPathAvailable(world, owner, path)) return 'folderMissing';
+  return hasDuplicateShareName(world, resource, owner) ? 'shareNameTaken' : null; // V-20
 }

@@ -1,25 +1,25 @@
-import { must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { goodRegistryKey } from '../../windows/commands/computer-checks.ts';
-import { isWithin, registryKeySpelled, registryOf } from '../../windows/registry.ts';
+import { checkRegistryKeyPath } from '../../windows/commands/computer-checks.ts';
+import { findCanonicalRegistryKey, isKeyOrSubkey, registryOf } from '../../windows/registry.ts';
 import type { CheckpointCopy, RegistryValue } from '../../windows/registry-values.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { isActive, resourceState } from '../states.ts';
+import { isClusterServiceActive, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { withoutQuorum } from './core-resources.ts';
+import { isFixQuorumMode } from './core-resources.ts';
 
-const placeOf = ({ key, name }: RegistryValue): string => `${key.toLowerCase()}\n${name.toLowerCase()}`;
+const sortKeyOf = ({ key, name }: RegistryValue): string => `${key.toLowerCase()}\n${name.toLowerCase()}`;
 
-function inOrder(values: readonly RegistryValue[]): readonly RegistryValue[] {
-  return values.toSorted((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));
+function sortValues(values: readonly RegistryValue[]): readonly RegistryValue[] {
+  return values.toSorted((a, b) => (sortKeyOf(a) < sortKeyOf(b) ? -1 : 1));
 }
 
 /** Returns the values in a key and all its subkeys. */
 function subtree(values: readonly RegistryValue[], root: string): readonly RegistryValue[] {
-  return values.filter(({ key }) => isWithin(key, root));
+  return values.filter(({ key }) => isKeyOrSubkey(key, root));
 }
 
 function sameValues(a: readonly RegistryValue[], b: readonly RegistryValue[]): boolean {
@@ -27,8 +27,8 @@ function sameValues(a: readonly RegistryValue[], b: readonly RegistryValue[]): b
 }
 
 /** Whether the quorum disk is mounted and has free space for checkpoints (Q-41, Q-50). */
-function takesCopies(world: World): boolean {
-  return !withoutQuorum(world) && world.cluster?.quorumLog.diskFull !== true;
+function canSaveCheckpoints(world: World): boolean {
+  return !isFixQuorumMode(world) && world.cluster?.quorumLog.diskFull !== true;
 }
 
 const copiesIn = (world: World): readonly CheckpointCopy[] => world.cluster?.checkpointCopies ?? [];
@@ -42,7 +42,7 @@ function putCopies(tx: Tx, copies: readonly CheckpointCopy[]): void {
 }
 
 /** A request to add a registry checkpoint to a resource. */
-export interface CheckpointQuestion {
+export interface RegistryCheckpointInput {
   /** The resource name. */
   readonly resource: string;
   readonly owner: ComputerNode;
@@ -52,34 +52,34 @@ export interface CheckpointQuestion {
 }
 
 /** Returns a rejection if the key cannot be checkpointed, or null otherwise (R-59). */
-export function checkpointRefusal(world: World, question: CheckpointQuestion): Refusal {
-  const { resource, owner, key, others } = question;
+export function validateRegistryCheckpoint(world: World, input: RegistryCheckpointInput): Rejection {
+  const { resource, owner, key, others } = input;
   const node = owner.name;
   return (
-    goodRegistryKey(key) ??
-    refuseIf(
+    checkRegistryKeyPath(key) ??
+    rejectIf(
       others.some((one) => sameName(one, key)),
       'checkpoint.exists',
       { resource, key },
     ) ??
-    refuseIf(!isActive(world, owner.id), 'node.notUp', { node }) ??
-    refuseIf(registryKeySpelled(owner, key) === null, 'registry.keyUnknown', { node, key }) ??
-    refuseIf(withoutQuorum(world), 'cluster.startedWithoutQuorum') // Q-41
+    rejectIf(!isClusterServiceActive(world, owner.id), 'node.notUp', { node }) ??
+    rejectIf(findCanonicalRegistryKey(owner, key) === null, 'registry.keyUnknown', { node, key }) ??
+    rejectIf(isFixQuorumMode(world), 'cluster.startedWithoutQuorum') // Q-41
   );
 }
 
 /** Adds a checkpoint and saves it immediately. The key must have passed `validateRegistryCheckpoint`. */
 export function addCheckpoint(tx: Tx, id: ResourceId, key: string): void {
   const row = tx.get('resource', id);
-  const spelled = must(registryKeySpelled(ownerOf(tx, row), key) ?? undefined);
-  tx.patch('resource', id, { checkpoints: [...(row.checkpoints ?? []), spelled] });
-  saveCheckpoint(tx, row, spelled);
-  tx.emit('checkpoint.added', id, { resource: row.name, key: spelled });
+  const canonical = assertDefined(findCanonicalRegistryKey(ownerOf(tx, row), key) ?? undefined);
+  tx.patch('resource', id, { checkpoints: [...(row.checkpoints ?? []), canonical] });
+  saveCheckpoint(tx, row, canonical);
+  tx.emit('checkpoint.added', id, { resource: row.name, key: canonical });
 }
 
 /** Copies a checkpointed key from the owner's registry to the quorum (R-59). */
 export function saveCheckpoint(tx: Tx, resource: Resource, key: string): void {
-  if (!takesCopies(tx.world)) return;
+  if (!canSaveCheckpoints(tx.world)) return;
   const node = ownerOf(tx, resource);
   const copy = { resource: resource.id, key, values: subtree(registryOf(node), key), lost: false };
   putCopies(tx, [...copiesIn(tx.world).filter((one) => !isCopyOf(one, resource.id, key)), copy]);
@@ -91,18 +91,18 @@ const isCopyOf = (copy: CheckpointCopy, resource: ResourceId, key: string): bool
 
 /** Deletes the saved copy of a key, or of all the resource's keys if `key` is null (R-27). */
 export function dropCheckpoints(tx: Tx, resource: Resource, key: string | null): void {
-  const goes = (copy: CheckpointCopy): boolean =>
+  const shouldDrop = (copy: CheckpointCopy): boolean =>
     copy.resource === resource.id && (key === null || sameName(copy.key, key));
   const before = copiesIn(tx.world);
-  if (before.some(goes))
+  if (before.some(shouldDrop))
     putCopies(
       tx,
-      before.filter((copy) => !goes(copy)),
+      before.filter((copy) => !shouldDrop(copy)),
     );
 }
 
 /** Marks all checkpoints as lost or readable, to match the quorum files (Q-47, Q-48) [SIM]. */
-export function setCopiesLost(tx: Tx, lost: boolean): void {
+export function setCheckpointsLost(tx: Tx, lost: boolean): void {
   const copies = copiesIn(tx.world);
   if (copies.length > 0)
     putCopies(
@@ -124,11 +124,11 @@ function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryVa
 }
 
 /** Sets a registry value. An existing value keeps the case of its key and name. */
-export function setValue(tx: Tx, node: ComputerNode, value: RegistryValue): void {
+export function writeRegistryValue(tx: Tx, node: ComputerNode, value: RegistryValue): void {
   const before = registryOf(node);
-  const there = before.find((one) => placeOf(one) === placeOf(value));
-  const spelled = there === undefined ? value : { ...value, key: there.key, name: there.name };
-  replaceRegistry(tx, node, inOrder([...before.filter((one) => one !== there), spelled]));
+  const existing = before.find((one) => sortKeyOf(one) === sortKeyOf(value));
+  const canonical = existing === undefined ? value : { ...value, key: existing.key, name: existing.name };
+  replaceRegistry(tx, node, sortValues([...before.filter((one) => one !== existing), canonical]));
 }
 
 /**
@@ -140,12 +140,12 @@ export function restoreCheckpoints(tx: Tx, resource: Resource): void {
     const node = ownerOf(tx, resource);
     const data = { resource: resource.name, key, node: node.name };
     const copy = copiesIn(tx.world).find((one) => isCopyOf(one, resource.id, key));
-    if (copy === undefined || copy.lost || withoutQuorum(tx.world)) {
+    if (copy === undefined || copy.lost || isFixQuorumMode(tx.world)) {
       tx.emit('checkpoint.notRestored', resource.id, data, 'error');
       continue;
     }
-    const others = registryOf(node).filter((value) => !isWithin(value.key, key));
-    const values = inOrder([...others, ...copy.values]);
+    const others = registryOf(node).filter((value) => !isKeyOrSubkey(value.key, key));
+    const values = sortValues([...others, ...copy.values]);
     if (!sameValues(registryOf(node), values)) replaceRegistry(tx, node, values);
     tx.emit('checkpoint.restored', resource.id, data, 'debug');
   }

@@ -1,5 +1,5 @@
 import { invariant } from '#kernel';
-import { chartPath } from '../../core/charts.ts';
+import { chartStatePath } from '../../core/charts.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -7,22 +7,34 @@ import type { World } from '../../core/world.ts';
 import { continueProtocolLog } from '../../exchange/protocol-bindings.ts';
 import { mountStorageGroups } from '../../exchange/storage-groups.ts';
 import { mountPath } from '../../windows/volumes.ts';
-import { shallBeOnline } from '../groups/persistent-state.ts';
-import { groupBusy, groupLeaves, isActive, resourceChart, resourceIn, resourceState } from '../states.ts';
+import { shouldBeOnline } from '../groups/persistent-state.ts';
+import {
+  isClusterServiceActive,
+  isGroupBusy,
+  isGroupStopping,
+  resourceChartId,
+  resourceIdFromChartId,
+  resourceState,
+} from '../states.ts';
 import type { Group, Resource } from '../world.ts';
-import { keepComputerObject } from './computer-objects.ts';
-import { isCoreResource, withoutQuorum } from './core-resources.ts';
-import { reportFailure } from './failure-events.ts';
-import { healthProblem, onlineProblem } from './health.ts';
-import { mountProblem } from './mount-points.ts';
+import { ensureComputerObject } from './computer-objects.ts';
+import { isCoreResource, isFixQuorumMode } from './core-resources.ts';
+import { logResourceFailure } from './failure-events.ts';
+import { findOnlineBlocker, predictHealthFailure } from './health.ts';
+import { findMountPointProblem } from './mount-points.ts';
 import { restoreCheckpoints } from './registry-checkpoints.ts';
 import { type ResourceFacts, resourceMachine } from './resource-machine.ts';
-import { offlineLimit, offlineTime, onlineLimit, onlineTime } from './resource-times.ts';
+import {
+  getStartTimeoutMs,
+  getStopTimeoutMs,
+  sampleStartDurationMs,
+  sampleStopDurationMs,
+} from './resource-times.ts';
 import { dependentsOf, possibleOwnersOf } from './resources.ts';
-import { afterFailure } from './restart-policy.ts';
+import { decideFailureResponse } from './restart-policy.ts';
 
 function rowOf(world: World, chartId: string): { resource: Resource; group: Group } {
-  const resource = world.entities.resource[resourceIn(chartId)];
+  const resource = world.entities.resource[resourceIdFromChartId(chartId)];
   const group = resource === undefined ? undefined : world.entities.group[resource.group];
   invariant(resource !== undefined && group !== undefined, `chart ${chartId} has no resource`);
   return { resource, group };
@@ -30,7 +42,7 @@ function rowOf(world: World, chartId: string): { resource: Resource; group: Grou
 
 /** Whether the resource is offline, or has failed and finished stopping its dependents. */
 const stopped = (world: World, id: ResourceId): boolean =>
-  ['offline', 'failed.given'].includes(chartPath(world, resourceChart(id)));
+  ['offline', 'failed.given'].includes(chartStatePath(world, resourceChartId(id)));
 
 /**
  * Summarizes the dependency states. A stopping dependency counts as failed, because it waits for its
@@ -44,39 +56,43 @@ function dependenciesOf(world: World, resource: Resource): ResourceFacts['depend
 
 function facts(world: World, chartId: string): ResourceFacts & Record<string, unknown> {
   const { resource, group } = rowOf(world, chartId);
-  const ownerUp = isActive(world, group.owner);
-  const ownerAble = chartPath(world, `clussvc:${group.owner}`) === 'up';
+  const ownerUp = isClusterServiceActive(world, group.owner);
+  const ownerAble = chartStatePath(world, `clussvc:${group.owner}`) === 'up';
   return {
     now: world.now,
     ownerAble,
-    mayStart: ownerAble && resource.possibleOwners.includes(group.owner) && !groupLeaves(world, group.id), // R-52
+    mayStart: ownerAble && resource.possibleOwners.includes(group.owner) && !isGroupStopping(world, group.id), // R-52
     dependencies: dependenciesOf(world, resource),
     dependentsOffline: dependentsOf(world, resource.id).every((other) => stopped(world, other.id)),
-    onlineProblem: ownerUp ? onlineProblem(world, resource, group.owner) : 'ownerDown',
+    onlineProblem: ownerUp ? findOnlineBlocker(world, resource, group.owner) : 'ownerDown',
     healthProblem: ownerUp ? problemNow(world, resource, group) : null,
     afterFailure:
-      world.charts[chartId]?.context.retried === true || groupLeaves(world, group.id)
+      world.charts[chartId]?.context.retried === true || isGroupStopping(world, group.id)
         ? 'stayFailed' // R-19: no restart after the final retry, or while the group is stopping
-        : afterFailure(world, resource, ownerAble && possibleOwnersOf(world, group).includes(group.owner)), // R-53
+        : decideFailureResponse(
+            world,
+            resource,
+            ownerAble && possibleOwnersOf(world, group).includes(group.owner),
+          ), // R-53
   };
 }
 
 /** Returns the problem that a health check would detect now, or null. */
 function problemNow(world: World, resource: Resource, group: Group): string | null {
-  const found = healthProblem(world, resource, group.owner);
+  const found = predictHealthFailure(world, resource, group.owner);
   return found !== null && found.noticedAt <= world.now ? found.problem : null;
 }
 
 function onlineDependencies(tx: Tx, chartId: string): void {
   for (const id of rowOf(tx.world, chartId).resource.dependsOn) {
-    if (resourceState(tx.world, id) !== 'Online') tx.ask(resourceChart(id), { type: 'ONLINE' });
+    if (resourceState(tx.world, id) !== 'Online') tx.ask(resourceChartId(id), { type: 'ONLINE' });
   }
   tx.ask(chartId, { type: 'DEPENDENCIES' });
 }
 
 function offlineDependents(tx: Tx, chartId: string): void {
-  for (const other of dependentsOf(tx.world, resourceIn(chartId))) {
-    if (!stopped(tx.world, other.id)) tx.ask(resourceChart(other.id), { type: 'OFFLINE' });
+  for (const other of dependentsOf(tx.world, resourceIdFromChartId(chartId))) {
+    if (!stopped(tx.world, other.id)) tx.ask(resourceChartId(other.id), { type: 'OFFLINE' });
   }
   tx.ask(chartId, { type: 'DEPENDENTS' });
 }
@@ -98,7 +114,7 @@ function fail(tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>
   tx.patch('resource', resource.id, {
     failures: [...resource.failures.filter((at) => at > from), tx.world.now],
   });
-  reportFailure(tx, resource, reason, names(tx, chartId));
+  logResourceFailure(tx, resource, reason, names(tx, chartId));
 }
 
 /**
@@ -107,7 +123,7 @@ function fail(tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>
  */
 function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource): void {
   const disk = parameters.disk === undefined ? undefined : tx.world.entities.disk[parameters.disk];
-  const problem = disk === undefined ? null : mountProblem(tx.world, disk);
+  const problem = disk === undefined ? null : findMountPointProblem(tx.world, disk);
   if (disk === undefined || problem === null || problem === 'noDependency') return;
   const path = mountPath(tx.world, disk);
   tx.emit('resource.mountPointInvalid', id, { ...names(tx, chartId), path }, 'error');
@@ -122,15 +138,15 @@ function cameOnline(tx: Tx, chartId: string): void {
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });
   reportMountPoint(tx, chartId, resource);
-  if (resource.resourceType === 'Network Name') keepComputerObject(tx, resource);
+  if (resource.resourceType === 'Network Name') ensureComputerObject(tx, resource);
   if (resource.resourceType === 'Network Name' && tx.world.surroundings.dnsDown)
     // F-23
     tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');
-  const core = withoutQuorum(tx.world); // Q-41: only core resources start automatically
-  for (const other of dependentsOf(tx.world, resourceIn(chartId))) {
+  const core = isFixQuorumMode(tx.world); // Q-41: only core resources start automatically
+  for (const other of dependentsOf(tx.world, resourceIdFromChartId(chartId))) {
     if (core && !isCoreResource(tx.world, other)) continue;
-    if (shallBeOnline(tx.world, other) && resourceState(tx.world, other.id) === 'Offline')
-      tx.ask(resourceChart(other.id), { type: 'ONLINE' });
+    if (shouldBeOnline(tx.world, other) && resourceState(tx.world, other.id) === 'Offline')
+      tx.ask(resourceChartId(other.id), { type: 'ONLINE' });
   }
 }
 
@@ -161,35 +177,40 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
     );
   }
   for (const other of dependentsOf(tx.world, resource.id)) {
-    if (chartPath(tx.world, resourceChart(other.id)) === 'onlinePending.waiting')
-      tx.ask(resourceChart(other.id), { type: 'DEPENDENCIES' });
+    if (chartStatePath(tx.world, resourceChartId(other.id)) === 'onlinePending.waiting')
+      tx.ask(resourceChartId(other.id), { type: 'DEPENDENCIES' });
   }
   for (const id of resource.dependsOn) {
-    const path = chartPath(tx.world, resourceChart(id));
+    const path = chartStatePath(tx.world, resourceChartId(id));
     if (path === 'offlinePending.waiting' || path === 'failed.stoppingDependents')
-      tx.ask(resourceChart(id), { type: 'DEPENDENTS' });
+      tx.ask(resourceChartId(id), { type: 'DEPENDENTS' });
   }
-  if (groupBusy(tx.world, group.id)) tx.ask(`group:${group.id}`, { type: 'RESOURCES' });
+  if (isGroupBusy(tx.world, group.id)) tx.ask(`group:${group.id}`, { type: 'RESOURCES' });
 }
 
 /** The resource state machine, with its guard inputs and side effects. */
-export const resourceSpec: MachineSpec = {
+export const resourceMachineSpec: MachineSpec = {
   machine: resourceMachine,
   facts,
   effects: {
     onlineDependencies,
     offlineDependents,
     fail,
-    timeOut: (tx, chartId) => tx.emit('resource.timedOut', resourceIn(chartId), names(tx, chartId), 'error'),
+    timeOut: (tx, chartId) =>
+      tx.emit('resource.timedOut', resourceIdFromChartId(chartId), names(tx, chartId), 'error'),
     cameOnline,
     moveGroup: (tx, chartId) => tx.ask(`group:${rowOf(tx.world, chartId).group.id}`, { type: 'FAILOVER' }),
   },
   delays: {
     onlineMs: (tx, chartId) =>
-      onlineTime(tx, rowOf(tx.world, chartId).resource, tx.world.charts[chartId]?.context.unclean === true),
-    offlineMs: (tx, chartId) => offlineTime(tx, rowOf(tx.world, chartId).resource),
-    pendingTimeoutMs: (tx, chartId) => onlineLimit(rowOf(tx.world, chartId).resource),
-    stopTimeoutMs: (tx, chartId) => offlineLimit(rowOf(tx.world, chartId).resource),
+      sampleStartDurationMs(
+        tx,
+        rowOf(tx.world, chartId).resource,
+        tx.world.charts[chartId]?.context.unclean === true,
+      ),
+    offlineMs: (tx, chartId) => sampleStopDurationMs(tx, rowOf(tx.world, chartId).resource),
+    pendingTimeoutMs: (tx, chartId) => getStartTimeoutMs(rowOf(tx.world, chartId).resource),
+    stopTimeoutMs: (tx, chartId) => getStopTimeoutMs(rowOf(tx.world, chartId).resource),
     retryMs: (tx, chartId) =>
       tx.world.charts[chartId]?.context.retried === true
         ? null

@@ -1,33 +1,36 @@
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { leaveInDirectory } from '../../exchange/virtual-server-building.ts';
-import { resourceChart, resourceState } from '../states.ts';
+import { orphanEvsDirectoryObject } from '../../exchange/virtual-server-building.ts';
+import { resourceChartId, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { dropCheckpoints } from './registry-checkpoints.ts';
 import { dependentsOf } from './resources.ts';
 
 /** Returns all direct and indirect dependents, followed by the resource itself. */
-export function withDependents(world: World, resource: Resource): readonly Resource[] {
-  return [...dependentsOf(world, resource.id).flatMap((other) => withDependents(world, other)), resource];
+export function listResourceAndDependents(world: World, resource: Resource): readonly Resource[] {
+  return [
+    ...dependentsOf(world, resource.id).flatMap((other) => listResourceAndDependents(world, other)),
+    resource,
+  ];
 }
 
 /** Finds an online or pending resource among this one and its dependents, which blocks deletion. */
-export function firstNotOffline(world: World, resource: Resource): Resource | undefined {
-  return withDependents(world, resource).find(
+export function findResourceBlockingDeletion(world: World, resource: Resource): Resource | undefined {
+  return listResourceAndDependents(world, resource).find(
     (row) => !['Offline', 'Failed'].includes(resourceState(world, row.id)),
   );
 }
 
 /** Deletes the resource and all its dependents. */
 export function removeWithDependents(tx: Tx, resource: Resource): void {
-  for (const row of withDependents(tx.world, resource)) removeOne(tx, row);
+  for (const row of listResourceAndDependents(tx.world, resource)) removeOne(tx, row);
 }
 
 function removeOne(tx: Tx, resource: Resource): void {
   if (tx.find('resource', resource.id) === undefined) return;
   dropCheckpoints(tx, resource, null);
   tx.remove('resource', resource.id);
-  tx.setChart(resourceChart(resource.id), null);
-  leaveInDirectory(tx, resource);
+  tx.setChart(resourceChartId(resource.id), null);
+  orphanEvsDirectoryObject(tx, resource);
   tx.emit('resource.deleted', resource.id, { resource: resource.name });
 }

@@ -1,11 +1,11 @@
 import { invariant } from '#kernel';
 import type { Tx } from '../../core/tx.ts';
 import type { Resource } from '../world.ts';
-import { isStore } from './resource-types.ts';
+import { isInformationStore } from './resource-types.ts';
 
 /** Each resource has its own random stream, so operating on one does not change the timing of others. */
-const streamOf = (what: string, { resourceType, serial }: Resource): string =>
-  `${what}:${resourceType}#${serial}`;
+const streamOf = (purpose: string, { resourceType, serial }: Resource): string =>
+  `${purpose}:${resourceType}#${serial}`;
 
 function drawTime(tx: Tx, resource: Resource, table: 'onlineMs' | 'offlineMs'): number {
   const range = tx.world.timing[table][resource.resourceType];
@@ -17,18 +17,18 @@ function drawTime(tx: Tx, resource: Resource, table: 'onlineMs' | 'offlineMs'): 
  * Returns the startup time in milliseconds, or null if the resource never reports online. Includes log replay
  * for a store that did not stop cleanly (E-48, E-49).
  */
-export function onlineTime(tx: Tx, resource: Resource, unclean: boolean): number | null {
+export function sampleStartDurationMs(tx: Tx, resource: Resource, unclean: boolean): number | null {
   const { behaviour, replayMs } = resource;
   if (behaviour?.online === 'silent') return null;
   const base = behaviour?.onlineAfterMs ?? drawTime(tx, resource, 'onlineMs');
   if (replayMs > 0) return base + replayMs;
-  return isStore(resource) && unclean
+  return isInformationStore(resource) && unclean
     ? base + tx.draw(streamOf('logReplay', resource), tx.world.timing.logReplayMs)
     : base;
 }
 
 /** Returns the time for a clean stop in milliseconds, or null if the resource never responds. */
-export function offlineTime(tx: Tx, resource: Resource): number | null {
+export function sampleStopDurationMs(tx: Tx, resource: Resource): number | null {
   const { behaviour, ailment } = resource;
   if (behaviour?.offline === 'silent' || ailment?.kind === 'hung') return null;
   return behaviour?.offlineAfterMs ?? drawTime(tx, resource, 'offlineMs');
@@ -44,14 +44,14 @@ function keepsReporting({ behaviour, pendingTimeoutMs }: Resource): boolean {
 }
 
 /** Returns the startup timeout, or null if there is none. The Information Store never times out (E-47). */
-export function onlineLimit(resource: Resource): number | null {
+export function getStartTimeoutMs(resource: Resource): number | null {
   const unlimited =
-    isStore(resource) || (keepsReporting(resource) && resource.behaviour?.online !== 'silent');
+    isInformationStore(resource) || (keepsReporting(resource) && resource.behaviour?.online !== 'silent');
   return unlimited ? null : resource.pendingTimeoutMs;
 }
 
 /** Returns the time after which a stopping resource is terminated (R-15), or null if there is no limit. */
-export function offlineLimit(resource: Resource): number | null {
-  const answers = resource.behaviour?.offline !== 'silent' && resource.ailment?.kind !== 'hung';
-  return answers && keepsReporting(resource) ? null : resource.pendingTimeoutMs;
+export function getStopTimeoutMs(resource: Resource): number | null {
+  const isResponsive = resource.behaviour?.offline !== 'silent' && resource.ailment?.kind !== 'hung';
+  return isResponsive && keepsReporting(resource) ? null : resource.pendingTimeoutMs;
 }

@@ -25,28 +25,28 @@ const automatic: ResourceTypeRule = {
   automatic: true,
 };
 
-const byHand = (
+const manualRule = (
   needs: readonly ResourceTypeName[] = [],
   parameters: ResourceTypeRule['parameters'] = [],
 ): ResourceTypeRule => ({ needs, parameters, single: false, automatic: false });
 
 /** The requirements for each built-in resource type. */
 export const resourceTypeRules: Readonly<Record<ResourceTypeName, ResourceTypeRule>> = {
-  'IP Address': byHand([], ['address', 'mask', 'network']),
-  'Network Name': byHand(['IP Address'], ['networkName']),
-  'Physical Disk': byHand([], ['disk']),
-  'Distributed Transaction Coordinator': { ...byHand(['Network Name', 'Physical Disk']), single: true },
-  'File Share': byHand([], ['shareName', 'sharePath']),
-  'Print Spooler': byHand(['Network Name', 'Physical Disk'], ['spoolDirectory']),
-  'Generic Application': byHand([], ['commandLine', 'currentDirectory']),
-  'Generic Service': byHand([], ['serviceName']),
-  'Generic Script': byHand([], ['scriptFilePath']),
-  'DHCP Service': byHand(['Physical Disk']),
-  'WINS Service': byHand(['Physical Disk']),
-  MSMQ: byHand(['IP Address', 'Network Name', 'Physical Disk']),
-  'Local Quorum': { ...byHand(), single: true },
-  'Majority Node Set': { ...byHand(), single: true },
-  [attendant]: byHand(
+  'IP Address': manualRule([], ['address', 'mask', 'network']),
+  'Network Name': manualRule(['IP Address'], ['networkName']),
+  'Physical Disk': manualRule([], ['disk']),
+  'Distributed Transaction Coordinator': { ...manualRule(['Network Name', 'Physical Disk']), single: true },
+  'File Share': manualRule([], ['shareName', 'sharePath']),
+  'Print Spooler': manualRule(['Network Name', 'Physical Disk'], ['spoolDirectory']),
+  'Generic Application': manualRule([], ['commandLine', 'currentDirectory']),
+  'Generic Service': manualRule([], ['serviceName']),
+  'Generic Script': manualRule([], ['scriptFilePath']),
+  'DHCP Service': manualRule(['Physical Disk']),
+  'WINS Service': manualRule(['Physical Disk']),
+  MSMQ: manualRule(['IP Address', 'Network Name', 'Physical Disk']),
+  'Local Quorum': { ...manualRule(), single: true },
+  'Majority Node Set': { ...manualRule(), single: true },
+  [attendant]: manualRule(
     ['Network Name', 'Physical Disk'],
     ['administrativeGroup', 'routingGroup', 'dataDirectory'],
   ),
@@ -56,8 +56,8 @@ export const resourceTypeRules: Readonly<Record<ResourceTypeName, ResourceTypeRu
   'Microsoft Search Service Instance': { ...automatic, needs: ['Microsoft Exchange Information Store'] },
   'Microsoft Exchange SMTP Server Instance': { ...automatic, ...underStore }, // E-16
   'Microsoft Exchange HTTP Server Instance': { ...automatic, ...underStore }, // E-17
-  'Microsoft Exchange POP3 Server Instance': { ...byHand([attendant]), ...underStore }, // E-18
-  'Microsoft Exchange IMAP4 Server Instance': { ...byHand([attendant]), ...underStore }, // E-19
+  'Microsoft Exchange POP3 Server Instance': { ...manualRule([attendant]), ...underStore }, // E-18
+  'Microsoft Exchange IMAP4 Server Instance': { ...manualRule([attendant]), ...underStore }, // E-19
 };
 
 /** The built-in resource type names, spelled as in Cluster Administrator. */

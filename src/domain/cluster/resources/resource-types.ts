@@ -5,7 +5,7 @@ import type { Resource, ResourceTypeName } from '../world.ts';
 import { resourceTypeNames, resourceTypeRules } from './resource-type-rules.ts';
 
 /** A resource type that is registered in the cluster database (C-5). */
-export interface KnownResourceType {
+export interface RegisteredResourceType {
   readonly name: string;
   /** The resource DLL that implements the type. */
   readonly dll: string;
@@ -21,7 +21,7 @@ export interface KnownResourceType {
 }
 
 /** Returns a resource type's default polling intervals. */
-export function pollsOfType(
+export function getTypePollIntervals(
   { cluster, timing }: World,
   type: string,
 ): { readonly looksAliveMs: number; readonly isAliveMs: number } {
@@ -33,65 +33,65 @@ export function pollsOfType(
 }
 
 /** Lists the registered types: Windows types, Exchange types if any node has Exchange, then custom types. */
-export function resourceTypesOf(world: World): readonly KnownResourceType[] {
+export function resourceTypesOf(world: World): readonly RegisteredResourceType[] {
   const hasExchange = members(world).some(({ exchange }) => exchange !== null);
-  const builtIn = resourceTypeNames.filter((name) => hasExchange || !isOfExchange(name));
+  const builtIn = resourceTypeNames.filter((name) => hasExchange || !isExchangeType(name));
   const named = Object.entries(world.cluster?.resourceTypes ?? {}).filter(([, { dll }]) => dll !== undefined);
   return [...builtIn, ...named.map(([name]) => name)].map((name) => knownType(world, name));
 }
 
 /** Finds a resource type by name, ignoring case. */
-export function resourceTypeNamed(world: World, name: string): KnownResourceType | undefined {
+export function findResourceTypeByName(world: World, name: string): RegisteredResourceType | undefined {
   return resourceTypesOf(world).find((type) => sameName(type.name, name));
 }
 
 /** Whether the type is limited to one resource per cluster and that resource exists (R-57, E-13). */
-export function isOnlyOneThere(world: World, resourceType: ResourceTypeName): boolean {
-  const isThere = rows(world, 'resource').some((row) => row.resourceType === resourceType);
-  return resourceTypeRules[resourceType].single && isThere;
+export function isResourceTypeAtLimit(world: World, resourceType: ResourceTypeName): boolean {
+  const exists = rows(world, 'resource').some((row) => row.resourceType === resourceType);
+  return resourceTypeRules[resourceType].single && exists;
 }
 
 /** Whether an administrator can create a resource of this type. Does not check dependencies or parameters. */
-export function mayBeMade(world: World, resourceType: ResourceTypeName): boolean {
-  return !resourceTypeRules[resourceType].automatic && !isOnlyOneThere(world, resourceType);
+export function canCreateResourceOfType(world: World, resourceType: ResourceTypeName): boolean {
+  return !resourceTypeRules[resourceType].automatic && !isResourceTypeAtLimit(world, resourceType);
 }
 
-function knownType(world: World, name: string): KnownResourceType {
+function knownType(world: World, name: string): RegisteredResourceType {
   const entry = world.cluster?.resourceTypes?.[name];
   const isBuiltIn = resourceTypeNames.includes(name);
-  const has = members(world).filter(({ exchange }) => !isOfExchange(name) || exchange !== null);
+  const has = members(world).filter(({ exchange }) => !isExchangeType(name) || exchange !== null);
   return {
     name,
     dll: entry?.dll ?? builtInDll(name),
     description: entry?.description ?? '',
-    ...pollsOfType(world, name),
+    ...getTypePollIntervals(world, name),
     isBuiltIn,
     nodes: isBuiltIn ? has.map((node) => node.name) : [],
   };
 }
 
-function isOfExchange(name: string): boolean {
+function isExchangeType(name: string): boolean {
   return resourceTypeNames.includes(name) && name.startsWith('Microsoft ');
 }
 
 function builtInDll(name: string): string {
   if (name === 'Microsoft Search Service Instance') return 'gathercl.dll';
-  return isOfExchange(name) ? 'exres.dll' : 'clusres.dll';
+  return isExchangeType(name) ? 'exres.dll' : 'clusres.dll';
 }
 
-export const attendantType = 'Microsoft Exchange System Attendant';
+export const SYSTEM_ATTENDANT_TYPE = 'Microsoft Exchange System Attendant';
 
-export const mtaType = 'Microsoft Exchange Message Transfer Agent';
+export const MTA_TYPE = 'Microsoft Exchange Message Transfer Agent';
 
 /**
  * Whether this is a System Attendant, on which the other Exchange resources in an EVS depend (E-11, E-22).
  */
-export function isAttendant({ resourceType }: Resource): boolean {
-  return resourceType === attendantType;
+export function isSystemAttendant({ resourceType }: Resource): boolean {
+  return resourceType === SYSTEM_ATTENDANT_TYPE;
 }
 
-export const storeType = 'Microsoft Exchange Information Store';
+export const INFORMATION_STORE_TYPE = 'Microsoft Exchange Information Store';
 
-export function isStore({ resourceType }: Resource): boolean {
-  return resourceType === storeType;
+export function isInformationStore({ resourceType }: Resource): boolean {
+  return resourceType === INFORMATION_STORE_TYPE;
 }

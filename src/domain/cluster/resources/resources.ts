@@ -1,15 +1,15 @@
 import type { NodeId, ResourceId } from '../../core/ids.ts';
-import { keptWith } from '../../core/tables.ts';
+import { memoizeByIdentity } from '../../core/tables.ts';
 import type { Entities, World } from '../../core/world.ts';
 import { members } from '../members.ts';
 import type { Group, Resource } from '../world.ts';
 
-const byGroup = keptWith((table: Entities['resource']): ReadonlyMap<string, readonly Resource[]> => {
+const byGroup = memoizeByIdentity((table: Entities['resource']): ReadonlyMap<string, readonly Resource[]> => {
   const found = new Map<string, Resource[]>();
   for (const resource of Object.values(table) as Resource[]) {
-    const mates = found.get(resource.group);
-    if (mates === undefined) found.set(resource.group, [resource]);
-    else mates.push(resource);
+    const siblings = found.get(resource.group);
+    if (siblings === undefined) found.set(resource.group, [resource]);
+    else siblings.push(resource);
   }
   return found;
 });
@@ -19,12 +19,14 @@ export function resourcesOf(world: World, group: Group): readonly Resource[] {
   return byGroup(world.entities.resource).get(group.id) ?? [];
 }
 
-const byDependency = keptWith((table: Entities['resource']): ReadonlyMap<string, readonly Resource[]> => {
-  const found = new Map<string, Resource[]>();
-  for (const resource of Object.values(table) as Resource[])
-    for (const id of resource.dependsOn) found.set(id, [...(found.get(id) ?? []), resource]);
-  return found;
-});
+const byDependency = memoizeByIdentity(
+  (table: Entities['resource']): ReadonlyMap<string, readonly Resource[]> => {
+    const found = new Map<string, Resource[]>();
+    for (const resource of Object.values(table) as Resource[])
+      for (const id of resource.dependsOn) found.set(id, [...(found.get(id) ?? []), resource]);
+    return found;
+  },
+);
 
 /** Returns a resource's direct dependents in creation order. */
 export function dependentsOf(world: World, id: ResourceId): readonly Resource[] {

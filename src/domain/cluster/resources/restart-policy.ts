@@ -2,10 +2,10 @@ import type { World } from '../../core/world.ts';
 import type { Resource } from '../world.ts';
 
 /** The restart policy's response to a failure that has already been recorded. */
-export type AfterFailure = 'restart' | 'moveGroup' | 'stayFailed';
+export type FailureResponse = 'restart' | 'moveGroup' | 'stayFailed';
 
 /** Counts the failures within the resource's restart period, which is a sliding window (R-49). */
-export function countedFailures(world: World, resource: Resource): number {
+export function countRecentFailures(world: World, resource: Resource): number {
   const from = world.now - resource.restartPeriodMs;
   return resource.failures.filter((at) => at > from).length;
 }
@@ -14,8 +14,12 @@ export function countedFailures(world: World, resource: Resource): number {
  * Applies the restart policy. With a threshold of 3, the fourth failure causes a failover (R-30). The
  * resource is never restarted if `ownerCanRestart` is false (N-10).
  */
-export function afterFailure(world: World, resource: Resource, ownerAble: boolean): AfterFailure {
+export function decideFailureResponse(
+  world: World,
+  resource: Resource,
+  ownerCanRestart: boolean,
+): FailureResponse {
   if (resource.restartAction === 'doNotRestart') return 'stayFailed';
-  if (ownerAble && countedFailures(world, resource) <= resource.restartThreshold) return 'restart';
+  if (ownerCanRestart && countRecentFailures(world, resource) <= resource.restartThreshold) return 'restart';
   return resource.restartAction === 'restartAffectGroup' ? 'moveGroup' : 'stayFailed'; // R-48
 }

@@ -1,20 +1,20 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
-import { deviceNamed } from '../../core/tables.ts';
+import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import {
-  canBeTaken,
-  knownDevice,
-  listingWarnings,
-  restocked,
-  shelfCard,
-  shelfOf,
-  switchedOff,
+  adjustPartQuantity,
+  certificationWarnings,
+  checkDeviceExists,
+  checkDeviceOff,
+  checkPartInStock,
+  findShelfCard,
+  getPartsShelf,
 } from '../../hardware/commands/shelf-support.ts';
 import type { Device } from '../../hardware/world.ts';
-import { addPortOfCard, beginNewCharts } from '../room-parts.ts';
+import { addCardPort, startMissingCharts } from '../hardware-lifecycle.ts';
 
 /** Slot numbers start at 1. */
 export interface FitCard {
@@ -25,15 +25,15 @@ export interface FitCard {
 }
 
 /** Rejects a slot number that the device does not have. */
-export function knownSlot({ name, slots = 0 }: Device, slot: number): Refusal {
+export function checkSlotExists({ name, slots = 0 }: Device, slot: number): Rejection {
   return (
-    refuseIf(slots === 0, 'device.noSlots', { device: name }) ??
-    refuseIf(slot < 1 || slot > slots, 'slot.unknown', { device: name, slot })
+    rejectIf(slots === 0, 'device.noSlots', { device: name }) ??
+    rejectIf(slot < 1 || slot > slots, 'slot.unknown', { device: name, slot })
   );
 }
 
 /** Returns `prefix` followed by the lowest number that gives an unused port name on the device. */
-function freeName(world: World, device: Device, prefix: string): string {
+function nextPortName(world: World, device: Device, prefix: string): string {
   let number = 1;
   while (world.entities.port[portId(device.name, `${prefix}${number}`)] !== undefined) number += 1;
   return `${prefix}${number}`;
@@ -53,27 +53,27 @@ export const fitCard: CommandSpec<FitCard> = {
     }),
   place: 'Rack room ▸ Parts shelf ▸ card ▸ Install card; device ▸ Slots',
   query(world, { device: name, slot, card }) {
-    const device = (): Device => must(deviceNamed(world, name));
-    const part = shelfCard(world, card);
-    const verdict = judge([
-      () => knownDevice(world, name),
-      () => knownSlot(device(), slot),
-      () => canBeTaken(part),
-      () => refuseIf(device().cards?.some((each) => each.slot === slot) === true, 'slot.occupied', { slot }),
-      () => switchedOff(world, device()),
+    const device = (): Device => assertDefined(findDeviceByName(world, name));
+    const part = findShelfCard(world, card);
+    const verdict = runChecks([
+      () => checkDeviceExists(world, name),
+      () => checkSlotExists(device(), slot),
+      () => checkPartInStock(part),
+      () => rejectIf(device().cards?.some((each) => each.slot === slot) === true, 'slot.occupied', { slot }),
+      () => checkDeviceOff(world, device()),
     ]);
-    return verdict.ok ? { ok: true, warnings: listingWarnings(must(part).listing) } : verdict;
+    return verdict.ok ? { ok: true, warnings: certificationWarnings(assertDefined(part).listing) } : verdict;
   },
   execute(tx, { device: name, slot, card }) {
-    const device = must(deviceNamed(tx.world, name));
-    const { prefix, portKind, listing } = must(shelfCard(tx.world, card));
-    const port = freeName(tx.world, device, prefix);
-    const id = addPortOfCard(tx, device.id, { name: port, portKind, label: port.toUpperCase() });
+    const device = assertDefined(findDeviceByName(tx.world, name));
+    const { prefix, portKind, listing } = assertDefined(findShelfCard(tx.world, card));
+    const port = nextPortName(tx.world, device, prefix);
+    const id = addCardPort(tx, device.id, { name: port, portKind, label: port.toUpperCase() });
     const cards = [...(device.cards ?? []), { slot, card, port: id, listing }];
     tx.patch('device', device.id, { cards: cards.toSorted((a, b) => a.slot - b.slot) });
-    beginNewCharts(tx);
-    const shelf = shelfOf(tx.world);
-    tx.setShelf({ ...shelf, cards: restocked(shelf.cards, (part) => part.card === card, -1) });
+    startMissingCharts(tx);
+    const shelf = getPartsShelf(tx.world);
+    tx.setShelf({ ...shelf, cards: adjustPartQuantity(shelf.cards, (part) => part.card === card, -1) });
     tx.emit('card.fitted', device.id, { device: device.name, slot, card });
   },
 };

@@ -1,21 +1,21 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { DeviceId } from '../../core/ids.ts';
-import { deviceNamed, nodeNamed, rows } from '../../core/tables.ts';
+import { findDeviceByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import {
-  canBeTaken,
-  listingWarnings,
-  restocked,
-  shelfDevice,
-  shelfOf,
+  adjustPartQuantity,
+  certificationWarnings,
+  checkPartInStock,
+  findShelfDevice,
+  getPartsShelf,
 } from '../../hardware/commands/shelf-support.ts';
-import { addDevice, addDisk } from '../../hardware/device-building.ts';
-import { goodNetbiosName } from '../../windows/commands/computer-checks.ts';
-import { addComputer } from '../../windows/fresh-windows.ts';
-import { beginNewCharts } from '../room-parts.ts';
+import { addDevice, addDisk } from '../../hardware/device-setup.ts';
+import { addComputer } from '../../windows/clean-install.ts';
+import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
+import { startMissingCharts } from '../hardware-lifecycle.ts';
 
 /** `unit` is the lowest rack unit that the device occupies. The device starts powered off and uncabled. */
 export interface PlaceDevice {
@@ -27,25 +27,28 @@ export interface PlaceDevice {
 }
 
 /** Checks that the rack exists and that the device fits at the requested position. */
-function freePlace(world: World, { model, rack, unit }: PlaceDevice): Refusal {
-  const { heightUnits } = must(shelfDevice(world, model));
+function checkRackSpace(world: World, { model, rack, unit }: PlaceDevice): Rejection {
+  const { heightUnits } = assertDefined(findShelfDevice(world, model));
   const devices = rows(world, 'device').filter((device) => device.rack === rack);
   const top = unit + heightUnits - 1;
   const other = devices.find((device) => device.unit <= top && unit < device.unit + device.heightUnits);
   return (
-    refuseIf(devices.length === 0, 'rack.unknown', { rack }) ??
-    refuseIf(unit < 1 || top > shelfOf(world).units, 'rack.outside', { rack, units: shelfOf(world).units }) ??
-    refuseIf(other !== undefined, 'rack.occupied', { rack, other: other?.name ?? '' })
+    rejectIf(devices.length === 0, 'rack.unknown', { rack }) ??
+    rejectIf(unit < 1 || top > getPartsShelf(world).units, 'rack.outside', {
+      rack,
+      units: getPartsShelf(world).units,
+    }) ??
+    rejectIf(other !== undefined, 'rack.occupied', { rack, other: other?.name ?? '' })
   );
 }
 
-function freeName(world: World, name: string): Refusal {
-  const isTaken = deviceNamed(world, name) !== undefined || nodeNamed(world, name) !== undefined;
-  return goodNetbiosName(name) ?? refuseIf(isTaken, 'name.taken', { name });
+function checkDeviceName(world: World, name: string): Rejection {
+  const isTaken = findDeviceByName(world, name) !== undefined || findNodeByName(world, name) !== undefined;
+  return checkNetbiosName(name) ?? rejectIf(isTaken, 'name.taken', { name });
 }
 
 function addDisks(tx: Tx, array: DeviceId, disksMb: readonly number[]): void {
-  const highest = rows(tx.world, 'disk').reduce((most, { number }) => Math.max(most, number), 0);
+  const highest = rows(tx.world, 'disk').reduce((max, { number }) => Math.max(max, number), 0);
   for (const [index, sizeMb] of disksMb.entries())
     addDisk(tx, { array, number: highest + 1 + index, sizeMb, dynamic: false });
 }
@@ -65,16 +68,16 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
     }),
   place: 'Rack room ▸ Parts shelf ▸ Install in rack',
   query(world, command) {
-    const part = shelfDevice(world, command.model);
-    const verdict = judge([
-      () => canBeTaken(part),
-      () => freeName(world, command.name),
-      () => freePlace(world, command),
+    const part = findShelfDevice(world, command.model);
+    const verdict = runChecks([
+      () => checkPartInStock(part),
+      () => checkDeviceName(world, command.name),
+      () => checkRackSpace(world, command),
     ]);
-    return verdict.ok ? { ok: true, warnings: listingWarnings(must(part).listing) } : verdict;
+    return verdict.ok ? { ok: true, warnings: certificationWarnings(assertDefined(part).listing) } : verdict;
   },
   execute(tx, { model, name, rack, unit }) {
-    const part = must(shelfDevice(tx.world, model));
+    const part = assertDefined(findShelfDevice(tx.world, model));
     const { deviceKind, heightUnits, ports, uplink, listing, slots, edition, windowsComponents } = part;
     const id = addDevice(tx, {
       name,
@@ -93,9 +96,9 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
     if (deviceKind === 'server')
       addComputer(tx, { name, device: name, edition, windowsComponents, domain: null });
     addDisks(tx, id, part.disksMb);
-    beginNewCharts(tx);
-    const shelf = shelfOf(tx.world);
-    tx.setShelf({ ...shelf, devices: restocked(shelf.devices, (each) => each.model === model, -1) });
+    startMissingCharts(tx);
+    const shelf = getPartsShelf(tx.world);
+    tx.setShelf({ ...shelf, devices: adjustPartQuantity(shelf.devices, (each) => each.model === model, -1) });
     tx.emit('device.placed', id, { device: name, model, rack, unit });
   },
 };

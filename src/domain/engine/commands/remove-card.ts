@@ -1,17 +1,17 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { deviceNamed } from '../../core/tables.ts';
+import { findDeviceByName } from '../../core/tables.ts';
 import {
-  knownDevice,
-  restocked,
-  shelfOf,
-  switchedOff,
-  unplugged,
+  adjustPartQuantity,
+  checkDeviceExists,
+  checkDeviceOff,
+  checkPortsUnplugged,
+  getPartsShelf,
 } from '../../hardware/commands/shelf-support.ts';
-import type { Device, FittedCard } from '../../hardware/world.ts';
-import { dropPort } from '../room-parts.ts';
-import { knownSlot } from './fit-card.ts';
+import type { Device, InstalledCard } from '../../hardware/world.ts';
+import { deletePort } from '../hardware-lifecycle.ts';
+import { checkSlotExists } from './fit-card.ts';
 
 export interface RemoveCard {
   readonly type: 'removeCard';
@@ -19,7 +19,7 @@ export interface RemoveCard {
   readonly slot: number;
 }
 
-const cardIn = ({ cards = [] }: Device, slot: number): FittedCard | undefined =>
+const cardIn = ({ cards = [] }: Device, slot: number): InstalledCard | undefined =>
   cards.find((card) => card.slot === slot);
 
 /** Removes a card from a server that is powered off, and deletes the card's Windows network connection. */
@@ -28,25 +28,25 @@ export const removeCard: CommandSpec<RemoveCard> = {
   schema: () => z.strictObject({ device: z.string().check(z.minLength(1)), slot: z.int() }),
   place: 'Rack room ▸ device ▸ Slots ▸ Remove',
   query(world, { device: name, slot }) {
-    const device = (): Device => must(deviceNamed(world, name));
-    return judge([
-      () => knownDevice(world, name),
-      () => knownSlot(device(), slot),
-      () => refuseIf(cardIn(device(), slot) === undefined, 'slot.empty', { slot }),
-      () => switchedOff(world, device()),
-      () => unplugged(world, name, [must(cardIn(device(), slot)).port]),
+    const device = (): Device => assertDefined(findDeviceByName(world, name));
+    return runChecks([
+      () => checkDeviceExists(world, name),
+      () => checkSlotExists(device(), slot),
+      () => rejectIf(cardIn(device(), slot) === undefined, 'slot.empty', { slot }),
+      () => checkDeviceOff(world, device()),
+      () => checkPortsUnplugged(world, name, [assertDefined(cardIn(device(), slot)).port]),
     ]);
   },
   execute(tx, { device: name, slot }) {
-    const device = must(deviceNamed(tx.world, name));
-    const { card, port } = must(cardIn(device, slot));
-    dropPort(tx, port);
+    const device = assertDefined(findDeviceByName(tx.world, name));
+    const { card, port } = assertDefined(cardIn(device, slot));
+    deletePort(tx, port);
     tx.patch('device', device.id, {
       ports: device.ports.filter((id) => id !== port),
       cards: (device.cards ?? []).filter((each) => each.slot !== slot),
     });
-    const shelf = shelfOf(tx.world);
-    tx.setShelf({ ...shelf, cards: restocked(shelf.cards, (part) => part.card === card, 1) });
+    const shelf = getPartsShelf(tx.world);
+    tx.setShelf({ ...shelf, cards: adjustPartQuantity(shelf.cards, (part) => part.card === card, 1) });
     tx.emit('card.removed', device.id, { device: device.name, slot, card });
   },
 };

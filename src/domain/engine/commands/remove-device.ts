@@ -1,21 +1,21 @@
-import { judge, must, nameOnly, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { deviceNamed, rows } from '../../core/tables.ts';
+import { findDeviceByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import {
-  knownDevice,
-  restocked,
-  shelfOf,
-  switchedOff,
-  unplugged,
+  adjustPartQuantity,
+  checkDeviceExists,
+  checkDeviceOff,
+  checkPortsUnplugged,
+  getPartsShelf,
 } from '../../hardware/commands/shelf-support.ts';
-import { hasButton } from '../../hardware/devices.ts';
+import { hasPowerButton } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
-import { noJob } from '../../windows/commands/computer-checks.ts';
-import { notBeingFormatted } from '../../windows/commands/disk-support.ts';
-import { computerOn } from '../../windows/computers.ts';
-import { diskResource } from '../../windows/storage.ts';
-import { dropDevice } from '../room-parts.ts';
+import { checkNoRunningJob } from '../../windows/commands/computer-checks.ts';
+import { checkNotBeingFormatted } from '../../windows/commands/disk-support.ts';
+import { findComputerByDevice } from '../../windows/computers.ts';
+import { findDiskResource } from '../../windows/storage.ts';
+import { deleteDevice } from '../hardware-lifecycle.ts';
 
 export interface RemoveDevice {
   readonly type: 'removeDevice';
@@ -25,49 +25,49 @@ export interface RemoveDevice {
 /**
  * Rejects the removal if the cluster, Exchange or a running job still uses the server or the array's disks.
  */
-function notNeeded(world: World, device: Device): Refusal {
-  const node = computerOn(world, device.id);
+function checkDeviceUnused(world: World, device: Device): Rejection {
+  const node = findComputerByDevice(world, device.id);
   const isNode =
     node !== undefined && (node.clusterMember || node.staleConfiguration || node.exchange !== null);
   const disks = rows(world, 'disk').filter(({ array }) => array === device.id);
   return (
-    refuseIf(isNode, 'device.stillNeeded', { device: device.name }) ??
-    (node === undefined ? null : noJob(world, node.name)) ??
-    refuseIf(
-      disks.some(({ id }) => diskResource(world, id) !== undefined),
+    rejectIf(isNode, 'device.stillNeeded', { device: device.name }) ??
+    (node === undefined ? null : checkNoRunningJob(world, node.name)) ??
+    rejectIf(
+      disks.some(({ id }) => findDiskResource(world, id) !== undefined),
       'device.stillNeeded',
       { device: device.name },
     ) ??
-    disks.reduce<Refusal>((found, { number }) => found ?? notBeingFormatted(world, number), null)
+    disks.reduce<Rejection>((found, { number }) => found ?? checkNotBeingFormatted(world, number), null)
   );
 }
 
 /** Returns a device and its cards to the parts shelf. The device must have come from the shelf. */
 export const removeDevice: CommandSpec<RemoveDevice> = {
   type: 'removeDevice',
-  schema: () => nameOnly('device'),
+  schema: () => singleNameSchema('device'),
   place: 'Rack room ▸ Parts shelf or wiring list ▸ device ▸ Remove from rack',
   query(world, { device: name }) {
-    const device = (): Device => must(deviceNamed(world, name));
-    return judge([
-      () => knownDevice(world, name),
-      () => refuseIf(device().fromShelf !== true, 'device.notFromShelf', { device: name }),
-      () => (hasButton(device()) ? switchedOff(world, device()) : null),
-      () => unplugged(world, name, device().ports),
-      () => notNeeded(world, device()),
+    const device = (): Device => assertDefined(findDeviceByName(world, name));
+    return runChecks([
+      () => checkDeviceExists(world, name),
+      () => rejectIf(device().fromShelf !== true, 'device.notFromShelf', { device: name }),
+      () => (hasPowerButton(device()) ? checkDeviceOff(world, device()) : null),
+      () => checkPortsUnplugged(world, name, device().ports),
+      () => checkDeviceUnused(world, device()),
     ]);
   },
   execute(tx, { device: name }) {
-    const device = must(deviceNamed(tx.world, name));
-    dropDevice(tx, device.id);
-    const shelf = shelfOf(tx.world);
+    const device = assertDefined(findDeviceByName(tx.world, name));
+    deleteDevice(tx, device.id);
+    const shelf = getPartsShelf(tx.world);
     const cards = (device.cards ?? []).reduce(
-      (left, { card }) => restocked(left, (part) => part.card === card, 1),
+      (left, { card }) => adjustPartQuantity(left, (part) => part.card === card, 1),
       shelf.cards,
     );
     tx.setShelf({
       ...shelf,
-      devices: restocked(shelf.devices, (part) => part.model === device.model, 1),
+      devices: adjustPartQuantity(shelf.devices, (part) => part.model === device.model, 1),
       cards,
     });
     tx.emit('device.removed', device.id, { device: device.name });

@@ -1,13 +1,18 @@
 import { z } from 'zod/mini';
-import { goodName, judge, refuseIf } from '../../core/checks.ts';
+import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { hasRoomForGroup } from '../storage-groups.ts';
-import { putStorageGroups } from '../store-building.ts';
-import { storageGroupLimit, storageGroupNamed, storageGroupsThatMayMeet } from '../stores.ts';
+import { canMountAnotherStorageGroup } from '../storage-groups.ts';
+import { putStorageGroups } from '../store-updates.ts';
+import { countStorageGroupsAfterFailover, findStorageGroupByName, storageGroupLimit } from '../stores.ts';
 import type { StorageGroupFields } from './exchange-support.ts';
-import { dataPathRefusal, groupFields, managedServer, theServer } from './exchange-support.ts';
+import {
+  checkDataPath,
+  checkServerManageable,
+  getEvsByName,
+  storageGroupSchemaFields,
+} from './exchange-support.ts';
 
 export interface CreateStorageGroup extends StorageGroupFields {
   readonly type: 'createStorageGroup';
@@ -17,7 +22,7 @@ export interface CreateStorageGroup extends StorageGroupFields {
 
 /** Warns if a failover could put more storage groups on one node than the node can mount (L-5, L-6). */
 function warningsOf(world: World, server: string): readonly Reason[] {
-  const count = storageGroupsThatMayMeet(world, theServer(world, server)) + 1;
+  const count = countStorageGroupsAfterFailover(world, getEvsByName(world, server)) + 1;
   if (count <= storageGroupLimit) return [];
   return [{ reason: 'storageGroup.manyTogether', params: { count, limit: storageGroupLimit } }];
 }
@@ -25,29 +30,37 @@ function warningsOf(world: World, server: string): readonly Reason[] {
 /** Creates an empty storage group with its own set of transaction logs (L-5, E-4, A-37). */
 export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
   type: 'createStorageGroup',
-  schema: () => z.strictObject({ ...groupFields, logPath: z.string(), systemPath: z.string() }),
+  schema: () => z.strictObject({ ...storageGroupSchemaFields, logPath: z.string(), systemPath: z.string() }),
   place: 'Exchange System Manager ▸ server ▸ New ▸ Storage Group',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
-    const verdict = judge([
-      () => managedServer(world, node, server),
+    const verdict = runChecks([
+      () => checkServerManageable(world, node, server),
       () =>
-        refuseIf(theServer(world, server).storageGroups.length >= storageGroupLimit, 'storageGroup.tooMany', {
-          server,
-          limit: storageGroupLimit,
-        }),
-      () => goodName(storageGroup, 64),
+        rejectIf(
+          getEvsByName(world, server).storageGroups.length >= storageGroupLimit,
+          'storageGroup.tooMany',
+          {
+            server,
+            limit: storageGroupLimit,
+          },
+        ),
+      () => checkNameValid(storageGroup, 64),
       () =>
-        refuseIf(storageGroupNamed(theServer(world, server), storageGroup) !== undefined, 'name.taken', {
-          name: storageGroup,
-        }),
-      () => dataPathRefusal(world, server, logPath),
-      () => dataPathRefusal(world, server, systemPath),
+        rejectIf(
+          findStorageGroupByName(getEvsByName(world, server), storageGroup) !== undefined,
+          'name.taken',
+          {
+            name: storageGroup,
+          },
+        ),
+      () => checkDataPath(world, server, logPath),
+      () => checkDataPath(world, server, systemPath),
     ]);
     return verdict.ok ? { ...verdict, warnings: warningsOf(world, server) } : verdict;
   },
   execute(tx, { server, storageGroup, logPath, systemPath }) {
-    const evs = theServer(tx.world, server);
-    const surplus = hasRoomForGroup(tx.world, evs) ? {} : { surplus: true };
+    const evs = getEvsByName(tx.world, server);
+    const surplus = canMountAnotherStorageGroup(tx.world, evs) ? {} : { surplus: true };
     const group = { name: storageGroup.trim(), logPath, systemPath, stores: [], ...surplus };
     putStorageGroups(tx, evs, [...evs.storageGroups, group]);
     tx.emit('storageGroup.created', evs.id, { server: evs.name, storageGroup: group.name });

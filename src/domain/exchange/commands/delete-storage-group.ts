@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { putStorageGroups } from '../store-building.ts';
+import { putStorageGroups } from '../store-updates.ts';
 import type { StorageGroupFields } from './exchange-support.ts';
 import {
-  groupFields,
-  knownStorageGroup,
-  managedServer,
-  theServer,
-  theStorageGroup,
+  checkServerManageable,
+  checkStorageGroupExists,
+  getEvsByName,
+  getStorageGroupByName,
+  storageGroupSchemaFields,
 } from './exchange-support.ts';
 
 export interface DeleteStorageGroup extends StorageGroupFields {
@@ -18,33 +18,33 @@ export interface DeleteStorageGroup extends StorageGroupFields {
 /** Deletes an empty storage group. Its log files remain on disk [GK]. */
 export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   type: 'deleteStorageGroup',
-  schema: () => z.strictObject(groupFields),
+  schema: () => z.strictObject(storageGroupSchemaFields),
   place: 'Exchange System Manager ▸ storage group ▸ Delete',
   query(world, { node, server, storageGroup }) {
-    const verdict = judge([
-      () => managedServer(world, node, server),
-      () => knownStorageGroup(world, server, storageGroup),
+    const verdict = runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkStorageGroupExists(world, server, storageGroup),
       () => {
-        const stores = theStorageGroup(world, server, storageGroup).stores.length;
-        return refuseIf(stores > 0, 'storageGroup.notEmpty', { storageGroup, stores });
+        const stores = getStorageGroupByName(world, server, storageGroup).stores.length;
+        return rejectIf(stores > 0, 'storageGroup.notEmpty', { storageGroup, stores });
       },
     ]);
     if (!verdict.ok) return verdict;
-    const path = theStorageGroup(world, server, storageGroup).logPath;
+    const path = getStorageGroupByName(world, server, storageGroup).logPath;
     return { ...verdict, warnings: [{ reason: 'storageGroup.filesStay', params: { path } }] };
   },
   execute(tx, { server, storageGroup }) {
-    const evs = theServer(tx.world, server);
-    const gone = theStorageGroup(tx.world, server, storageGroup);
+    const evs = getEvsByName(tx.world, server);
+    const deleted = getStorageGroupByName(tx.world, server, storageGroup);
     putStorageGroups(
       tx,
       evs,
-      evs.storageGroups.filter((group) => group !== gone),
+      evs.storageGroups.filter((group) => group !== deleted),
     );
     tx.emit('storageGroup.deleted', evs.id, {
       server: evs.name,
-      storageGroup: gone.name,
-      path: gone.logPath,
+      storageGroup: deleted.name,
+      path: deleted.logPath,
     });
   },
 };

@@ -1,18 +1,18 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { hasRole, isLastPublicStore, usersOfPublicStore } from '../server-roles.ts';
-import { patchStorageGroup } from '../store-building.ts';
-import { storeProblem } from '../stores.ts';
+import { hasRole, isLastPublicStore, listStoresUsingPublicStore } from '../server-roles.ts';
+import { patchStorageGroup } from '../store-updates.ts';
+import { getDismountReason } from '../stores.ts';
 import type { StoreFields } from './exchange-support.ts';
 import {
-  knownStore,
-  managedServer,
-  notInMaintenance,
-  storeFields,
-  theServer,
-  theStore,
+  checkServerManageable,
+  checkStoreExists,
+  checkStoresNotInMaintenance,
+  getEvsByName,
+  getStoreByName,
+  storeSchemaFields,
 } from './exchange-support.ts';
 
 export interface DeleteStore extends StoreFields {
@@ -23,14 +23,14 @@ export interface DeleteStore extends StoreFields {
  * A public folder store can be deleted only if it is empty, is not a default public store, and is not the
  * last one in its administrative group (E-68).
  */
-function publicRefusal(world: World, { server, store }: DeleteStore): Refusal {
-  const evs = theServer(world, server);
-  const users = usersOfPublicStore(world, evs);
+function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore): Rejection {
+  const evs = getEvsByName(world, server);
+  const users = listStoresUsingPublicStore(world, evs);
   const { administrativeGroup } = evs;
   return (
-    refuseIf(isLastPublicStore(world, evs), 'store.lastPublic', { store, administrativeGroup }) ??
-    refuseIf(hasRole(world, evs, 'publicFolders'), 'store.holdsFolders', { store }) ??
-    refuseIf(users.length > 0, 'store.isDefaultPublic', {
+    rejectIf(isLastPublicStore(world, evs), 'store.lastPublic', { store, administrativeGroup }) ??
+    rejectIf(hasRole(world, evs, 'publicFolders'), 'store.holdsFolders', { store }) ??
+    rejectIf(users.length > 0, 'store.isDefaultPublic', {
       store,
       stores: users.map(({ placed }) => placed.store.name).join(', '),
     })
@@ -43,36 +43,36 @@ function publicRefusal(world: World, { server, store }: DeleteStore): Refusal {
  */
 export const deleteStore: CommandSpec<DeleteStore> = {
   type: 'deleteStore',
-  schema: () => z.strictObject(storeFields),
+  schema: () => z.strictObject(storeSchemaFields),
   place: 'Exchange System Manager ▸ store ▸ Delete',
   query(world, command) {
     const { node, server, storageGroup, store } = command;
-    const known = judge([
-      () => managedServer(world, node, server),
-      () => knownStore(world, server, storageGroup, store),
+    const known = runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkStoreExists(world, server, storageGroup, store),
     ]);
     if (!known.ok) return known;
-    const placed = theStore(world, server, storageGroup, store);
-    const problem = storeProblem(world, theServer(world, server), placed);
+    const placed = getStoreByName(world, server, storageGroup, store);
+    const problem = getDismountReason(world, getEvsByName(world, server), placed);
     const { mailboxes, storeKind, database, filesMissing } = placed.store;
-    const verdict = judge([
-      () => refuseIf(mailboxes > 0, 'store.hasMailboxes', { store, mailboxes }),
-      () => (storeKind === 'public' ? publicRefusal(world, command) : null),
-      () => refuseIf(problem === 'moving', 'store.beingMoved', { store }),
-      () => notInMaintenance([placed.store]),
-      () => refuseIf(problem === null, 'store.stillMounted', { store }),
+    const verdict = runChecks([
+      () => rejectIf(mailboxes > 0, 'store.hasMailboxes', { store, mailboxes }),
+      () => (storeKind === 'public' ? checkPublicStoreDeletable(world, command) : null),
+      () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
+      () => checkStoresNotInMaintenance([placed.store]),
+      () => rejectIf(problem === null, 'store.stillMounted', { store }),
     ]);
     if (!verdict.ok || filesMissing === true) return verdict;
     return { ...verdict, warnings: [{ reason: 'store.filesStay', params: { path: database } }] };
   },
   execute(tx, { server, storageGroup, store }) {
-    const evs = theServer(tx.world, server);
-    const { store: gone, group } = theStore(tx.world, server, storageGroup, store);
+    const evs = getEvsByName(tx.world, server);
+    const { store: deleted, group } = getStoreByName(tx.world, server, storageGroup, store);
     patchStorageGroup(tx, evs, storageGroup, (one) => ({
       ...one,
-      stores: one.stores.filter((row) => row !== gone),
+      stores: one.stores.filter((row) => row !== deleted),
     }));
-    const data = { server: evs.name, storageGroup: group.name, store: gone.name, path: gone.database };
+    const data = { server: evs.name, storageGroup: group.name, store: deleted.name, path: deleted.database };
     tx.emit('store.deleted', evs.id, data);
   },
 };

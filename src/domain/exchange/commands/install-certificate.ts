@@ -1,7 +1,7 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { reachesDirectory } from '../../windows/network.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { canReachDomainController } from '../../windows/network.ts';
 
 /** `node` is the computer whose default website receives the certificate (E-75). */
 export interface InstallCertificate {
@@ -15,22 +15,22 @@ export interface InstallCertificate {
  */
 export const installCertificate: CommandSpec<InstallCertificate> = {
   type: 'installCertificate',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Exchange System Manager ▸ HTTP virtual server ▸ Properties ▸ Access',
   query: (world, { node }) =>
-    judge([
-      () => runningNode(world, node),
+    runChecks([
+      () => checkNodeRunning(world, node),
       () => {
-        const computer = theNode(world, node);
+        const computer = getNodeByName(world, node);
         return (
-          refuseIf(!computer.windowsComponents.includes('www'), 'certificate.noWebSite', { node }) ??
-          refuseIf(computer.webCertificate === true, 'certificate.there', { node }) ??
-          refuseIf(!reachesDirectory(world, computer.id), 'directory.unreachable')
+          rejectIf(!computer.windowsComponents.includes('www'), 'certificate.noWebSite', { node }) ??
+          rejectIf(computer.webCertificate === true, 'certificate.there', { node }) ??
+          rejectIf(!canReachDomainController(world, computer.id), 'directory.unreachable')
         );
       },
     ]),
   execute(tx, { node: name }) {
-    const { id, name: node } = theNode(tx.world, name);
+    const { id, name: node } = getNodeByName(tx.world, name);
     tx.patch('node', id, { webCertificate: true });
     tx.emit('certificate.installed', id, { node });
   },

@@ -1,21 +1,25 @@
 import { z } from 'zod/mini';
-import { memberNode } from '../../cluster/commands/cluster-checks.ts';
+import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
 import { members } from '../../cluster/members.ts';
-import { isActive, resourceState } from '../../cluster/states.ts';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { isClusterServiceActive, resourceState } from '../../cluster/states.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { mustAdministerNode, mustRunExchange } from '../../windows/commands/logon-support.ts';
-import { missingForExchange } from '../../windows/components.ts';
+import {
+  checkNodeRunning,
+  checkNoRunningJob,
+  getNodeByName,
+} from '../../windows/commands/computer-checks.ts';
+import { checkExchangeFullAdmin, checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
+import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { startJob } from '../../windows/jobs.ts';
-import { reachesDirectory } from '../../windows/network.ts';
+import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, ExchangeComponent, JobOf } from '../../windows/world.ts';
-import { builtServers } from '../exchange-resources.ts';
-import { choicesRefusal, setupElsewhere, virtualServerHere } from './setup-support.ts';
+import { listEvssWithResources } from '../exchange-resources.ts';
+import { checkNoConcurrentSetup, checkNoEvsOnNode, checkSetupOptions } from './setup-support.ts';
 
 /**
  * On an Exchange 2000 node, this command performs an upgrade (E-77). A level's setup steps can set `version`
@@ -30,50 +34,53 @@ export interface InstallExchange {
 }
 
 /** Rejects the installation and lists every required Windows component that is missing (E-33). */
-function componentRefusal(node: ComputerNode): Refusal {
-  const missing = missingForExchange(node);
-  return refuseIf(missing.length > 0, 'exchange.noPrerequisites', {
+function checkWindowsComponents(node: ComputerNode): Rejection {
+  const missing = missingExchangePrerequisites(node);
+  return rejectIf(missing.length > 0, 'exchange.noPrerequisites', {
     node: node.name,
     components: missing.join(','),
   });
 }
 
 /** Rejects an existing installation, unless this is an upgrade from Exchange 2000 to Exchange 2003 (E-77). */
-function installedRefusal({ exchange, name }: ComputerNode, version: '2000' | undefined): Refusal {
+function checkExistingInstallation({ exchange, name }: ComputerNode, version: '2000' | undefined): Rejection {
   const isUpgrade = exchange?.version === '2000' && version === undefined;
-  return refuseIf(exchange !== null && !isUpgrade, 'exchange.alreadyInstalled', { node: name });
+  return rejectIf(exchange !== null && !isUpgrade, 'exchange.alreadyInstalled', { node: name });
 }
 
 /** The computer's fully qualified name must not match an SMTP domain in a recipient policy (E-36). */
-function mailDomainRefusal({ directory }: World, { name, domain }: ComputerNode): Refusal {
-  const whole = `${name}.${domain ?? ''}`;
-  const isTaken = (directory.smtpDomains ?? []).some((other) => sameName(other, whole));
-  return refuseIf(isTaken, 'exchange.nameIsSmtpDomain', { name: whole.toLowerCase() });
+function checkSmtpDomainConflict({ directory }: World, { name, domain }: ComputerNode): Rejection {
+  const fqdn = `${name}.${domain ?? ''}`;
+  const isTaken = (directory.smtpDomains ?? []).some((other) => sameName(other, fqdn));
+  return rejectIf(isTaken, 'exchange.nameIsSmtpDomain', { name: fqdn.toLowerCase() });
 }
 
 /** A cluster with three or more nodes must keep at least one passive node (E-38, E-61). */
-function countRefusal(world: World): Refusal {
+function checkEvsCount(world: World): Rejection {
   const nodes = members(world).length;
-  return refuseIf(nodes >= 3 && builtServers(world).length > nodes - 1, 'exchange.tooManyEvs');
+  return rejectIf(nodes >= 3 && listEvssWithResources(world).length > nodes - 1, 'exchange.tooManyEvs');
 }
 
-function judgeInstall(world: World, command: FieldsOf<InstallExchange>): Verdict {
+function validateInstall(world: World, command: CommandPayload<InstallExchange>): Verdict {
   const { node, components, path, version } = command;
-  return judge([
-    () => runningNode(world, node),
-    () => refuseIf(theNode(world, node).domain === null, 'node.notInDomain', { node }), // L-46
-    () => installedRefusal(theNode(world, node), version),
-    () => mustAdministerNode(world, node, node),
-    () => mailDomainRefusal(world, theNode(world, node)),
-    () => componentRefusal(theNode(world, node)),
-    () => refuseIf(!world.directory.forestPrepared, 'exchange.forestNotPrepared'), // E-39b
-    () => refuseIf(!world.directory.domainPrepared, 'exchange.domainNotPrepared'),
-    () => refuseIf(!reachesDirectory(world, theNode(world, node).id), 'directory.unreachable'),
-    () => mustRunExchange(world, node), // E-35
-    () => memberNode(world, node),
-    () => refuseIf(!isActive(world, theNode(world, node).id), 'exchange.serviceNotRunning', { node }), // E-37
+  return runChecks([
+    () => checkNodeRunning(world, node),
+    () => rejectIf(getNodeByName(world, node).domain === null, 'node.notInDomain', { node }), // L-46
+    () => checkExistingInstallation(getNodeByName(world, node), version),
+    () => checkLocalAdmin(world, node, node),
+    () => checkSmtpDomainConflict(world, getNodeByName(world, node)),
+    () => checkWindowsComponents(getNodeByName(world, node)),
+    () => rejectIf(!world.directory.forestPrepared, 'exchange.forestNotPrepared'), // E-39b
+    () => rejectIf(!world.directory.domainPrepared, 'exchange.domainNotPrepared'),
+    () => rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),
+    () => checkExchangeFullAdmin(world, node), // E-35
+    () => checkNodeIsMember(world, node),
     () =>
-      refuseIf(
+      rejectIf(!isClusterServiceActive(world, getNodeByName(world, node).id), 'exchange.serviceNotRunning', {
+        node,
+      }), // E-37
+    () =>
+      rejectIf(
         !rows(world, 'resource').some(
           (row) =>
             row.resourceType === 'Distributed Transaction Coordinator' &&
@@ -81,26 +88,26 @@ function judgeInstall(world: World, command: FieldsOf<InstallExchange>): Verdict
         ),
         'exchange.noMsdtc',
       ), // E-34
-    () => choicesRefusal(world, { components, path }),
-    () => virtualServerHere(world, theNode(world, node)), // E-76
-    () => countRefusal(world),
-    () => setupElsewhere(world, theNode(world, node)), // E-39a
+    () => checkSetupOptions(world, { components, path }),
+    () => checkNoEvsOnNode(world, getNodeByName(world, node)), // E-76
+    () => checkEvsCount(world),
+    () => checkNoConcurrentSetup(world, getNodeByName(world, node)), // E-39a
   ]);
 }
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    installExchange: FieldsOf<InstallExchange>;
+    installExchange: CommandPayload<InstallExchange>;
   }
 }
 
 /** Completes Exchange Setup, so that the node can host Exchange resources. Returns null or a failure code. */
 export function finishInstallExchange(tx: Tx, job: JobOf<'installExchange'>): string | null {
   const command = job.payload;
-  const verdict = judgeInstall(tx.world, command);
+  const verdict = validateInstall(tx.world, command);
   if (!verdict.ok) return verdict.reason;
   const { path, components, version } = command;
-  const { id, name, exchange } = theNode(tx.world, command.node);
+  const { id, name, exchange } = getNodeByName(tx.world, command.node);
   if (version === '2000') {
     const startTypes = { POP3Svc: 'manual', IMAP4Svc: 'manual' } as const; // Z-8: every EVS runs them
     tx.patch('node', id, { exchange: { path, components, version }, startTypes });
@@ -125,14 +132,14 @@ export const installExchange: CommandSpec<InstallExchange> = {
   place: 'Exchange Setup on the node',
   prompt: 'setup.exe',
   query(world, command) {
-    const verdict = noJob(world, command.node) ?? judgeInstall(world, command);
+    const verdict = checkNoRunningJob(world, command.node) ?? validateInstall(world, command);
     return verdict.ok ? { ...verdict, simSeconds: world.timing.installExchangeMs / 1000 } : verdict;
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(
       tx,
       'installExchange',
-      theNode(tx.world, fields.node).id,
+      getNodeByName(tx.world, fields.node).id,
       tx.world.timing.installExchangeMs,
       ['exchange.checkPrerequisites', 'exchange.copyFiles', 'exchange.registerTypes', 'exchange.finish'],
       fields,

@@ -1,20 +1,20 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { lostPath } from '../mail-paths.ts';
-import { hasRoomForGroup } from '../storage-groups.ts';
-import { patchStorageGroup } from '../store-building.ts';
-import { storageGroupLimit, storeProblem } from '../stores.ts';
+import { canMountAnotherStorageGroup } from '../storage-groups.ts';
+import { findUnresolvedStorePath } from '../store-paths.ts';
+import { patchStorageGroup } from '../store-updates.ts';
+import { getDismountReason, storageGroupLimit } from '../stores.ts';
 import type { StoreFields } from './exchange-support.ts';
 import {
-  knownStore,
-  managedServer,
-  notInMaintenance,
-  storeFields,
-  theServer,
-  theStore,
+  checkServerManageable,
+  checkStoreExists,
+  checkStoresNotInMaintenance,
+  getEvsByName,
+  getStoreByName,
+  storeSchemaFields,
 } from './exchange-support.ts';
 
 export interface MountStore extends StoreFields {
@@ -23,25 +23,25 @@ export interface MountStore extends StoreFields {
 
 function query(world: World, command: MountStore): Verdict {
   const { node, server, storageGroup, store } = command;
-  const known = judge([
-    () => managedServer(world, node, server),
-    () => knownStore(world, server, storageGroup, store),
+  const known = runChecks([
+    () => checkServerManageable(world, node, server),
+    () => checkStoreExists(world, server, storageGroup, store),
   ]);
   if (!known.ok) return known;
-  const evs = theServer(world, server);
-  const placed = theStore(world, server, storageGroup, store);
-  const problem = storeProblem(world, evs, placed);
-  const path = lostPath(world, placed.group, placed.store);
-  const isFull = problem === 'nodeFull' && !hasRoomForGroup(world, evs);
-  const verdict = judge([
-    () => refuseIf(problem === null, 'store.alreadyMounted', { store }),
-    () => refuseIf(problem === 'serverDown', 'store.serverDown', { server }),
-    () => refuseIf(problem === 'logDriveFull', 'store.logDriveFull', { storageGroup }),
-    () => refuseIf(problem === 'moving', 'store.beingMoved', { store }),
-    () => notInMaintenance([placed.store]),
-    () => refuseIf(problem === 'damaged', 'store.damaged', { store }),
-    () => refuseIf(path !== null, 'store.pathLost', { store, path: path ?? '' }),
-    () => refuseIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: storageGroupLimit }), // L-6
+  const evs = getEvsByName(world, server);
+  const placed = getStoreByName(world, server, storageGroup, store);
+  const problem = getDismountReason(world, evs, placed);
+  const path = findUnresolvedStorePath(world, placed.group, placed.store);
+  const isFull = problem === 'nodeFull' && !canMountAnotherStorageGroup(world, evs);
+  const verdict = runChecks([
+    () => rejectIf(problem === null, 'store.alreadyMounted', { store }),
+    () => rejectIf(problem === 'serverDown', 'store.serverDown', { server }),
+    () => rejectIf(problem === 'logDriveFull', 'store.logDriveFull', { storageGroup }),
+    () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
+    () => checkStoresNotInMaintenance([placed.store]),
+    () => rejectIf(problem === 'damaged', 'store.damaged', { store }),
+    () => rejectIf(path !== null, 'store.pathLost', { store, path: path ?? '' }),
+    () => rejectIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: storageGroupLimit }), // L-6
   ]);
   const isEmpty = placed.store.filesMissing === true;
   if (!verdict.ok || !isEmpty) return verdict;
@@ -54,16 +54,16 @@ function query(world: World, command: MountStore): Verdict {
  */
 export const mountStore: CommandSpec<MountStore> = {
   type: 'mountStore',
-  schema: () => z.strictObject(storeFields),
+  schema: () => z.strictObject(storeSchemaFields),
   place: 'Exchange System Manager ▸ store ▸ Mount Store',
   query,
   execute(tx, { server, storageGroup, store }) {
-    const evs = theServer(tx.world, server);
-    const meant = theStore(tx.world, server, storageGroup, store).store;
+    const evs = getEvsByName(tx.world, server);
+    const target = getStoreByName(tx.world, server, storageGroup, store).store;
     patchStorageGroup(tx, evs, storageGroup, ({ surplus: _surplus, ...group }) => ({
       ...group,
       stores: group.stores.map((one) => {
-        if (one !== meant) return one;
+        if (one !== target) return one;
         const { dismounted: _dismounted, filesMissing: _missing, ...mounted } = one;
         return mounted;
       }),

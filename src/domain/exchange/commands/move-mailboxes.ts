@@ -1,15 +1,21 @@
 import { z } from 'zod/mini';
 import { hours } from '#kernel';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
-import { timeRefusal, untilTimeOfDay } from '../../core/time-of-day.ts';
+import { checkTimeOfDay, msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { World } from '../../core/world.ts';
 import { beginMailboxMove } from '../mailbox-moves.ts';
-import { moveOutOf, storeProblem } from '../stores.ts';
+import { findMailboxMoveFromStore, getDismountReason } from '../stores.ts';
 import type { StoreFields } from './exchange-support.ts';
-import { knownStore, managedServer, storeFields, theServer, theStore } from './exchange-support.ts';
+import {
+  checkServerManageable,
+  checkStoreExists,
+  getEvsByName,
+  getStoreByName,
+  storeSchemaFields,
+} from './exchange-support.ts';
 
 export interface MoveMailboxes extends StoreFields {
   readonly type: 'moveMailboxes';
@@ -32,27 +38,38 @@ const dayMs = hours(24);
 
 /** Returns the delays in ms until the move window opens and closes. `end` is null if it never closes. */
 function scheduleOf(world: World, { beginsAt, endsAt }: MoveMailboxes) {
-  const begin = beginsAt === undefined ? 0 : (untilTimeOfDay(world, beginsAt) ?? 0);
-  const end = endsAt === undefined ? null : (untilTimeOfDay(world, endsAt) ?? 0);
+  const begin = beginsAt === undefined ? 0 : (msUntilTimeOfDay(world, beginsAt) ?? 0);
+  const end = endsAt === undefined ? null : (msUntilTimeOfDay(world, endsAt) ?? 0);
   // An end time that is not after the start time refers to the next day.
   return { begin, end: end !== null && end <= begin ? end + dayMs : end };
 }
 
-function storeRefusal(world: World, server: string, storageGroup: string, store: string): Refusal {
-  const placed = theStore(world, server, storageGroup, store);
-  const problem = storeProblem(world, theServer(world, server), placed);
+function checkMailboxStoreMounted(
+  world: World,
+  server: string,
+  storageGroup: string,
+  store: string,
+): Rejection {
+  const placed = getStoreByName(world, server, storageGroup, store);
+  const problem = getDismountReason(world, getEvsByName(world, server), placed);
   return (
-    refuseIf(placed.store.storeKind !== 'mailbox', 'store.notMailbox', { store }) ??
-    refuseIf(problem === 'serverDown', 'store.serverDown', { server }) ??
-    refuseIf(problem !== null, 'store.notMounted', { store })
+    rejectIf(placed.store.storeKind !== 'mailbox', 'store.notMailbox', { store }) ??
+    rejectIf(problem === 'serverDown', 'store.serverDown', { server }) ??
+    rejectIf(problem !== null, 'store.notMounted', { store })
   );
 }
 
-function countRefusal(world: World, { server, storageGroup, store, mailboxes }: MoveMailboxes): Refusal {
-  const there = theStore(world, server, storageGroup, store).store.mailboxes;
+function checkMailboxCount(
+  world: World,
+  { server, storageGroup, store, mailboxes }: MoveMailboxes,
+): Rejection {
+  const available = getStoreByName(world, server, storageGroup, store).store.mailboxes;
   return (
-    refuseIf(there === 0, 'mailboxes.none', { store }) ??
-    refuseIf(mailboxes !== undefined && mailboxes > there, 'mailboxes.tooMany', { store, mailboxes: there })
+    rejectIf(available === 0, 'mailboxes.none', { store }) ??
+    rejectIf(mailboxes !== undefined && mailboxes > available, 'mailboxes.tooMany', {
+      store,
+      mailboxes: available,
+    })
   );
 }
 
@@ -60,24 +77,28 @@ function query(world: World, command: MoveMailboxes): Verdict {
   const { node, server, storageGroup, store, toServer, toStorageGroup, toStore } = command;
   const isSame =
     sameName(server, toServer) && sameName(storageGroup, toStorageGroup) && sameName(store, toStore);
-  const verdict = judge([
-    () => managedServer(world, node, server),
-    () => knownStore(world, server, storageGroup, store),
-    () => countRefusal(world, command),
-    () => storeRefusal(world, server, storageGroup, store),
+  const verdict = runChecks([
+    () => checkServerManageable(world, node, server),
+    () => checkStoreExists(world, server, storageGroup, store),
+    () => checkMailboxCount(world, command),
+    () => checkMailboxStoreMounted(world, server, storageGroup, store),
     () => {
-      const moving = moveOutOf(world, theServer(world, server), theStore(world, server, storageGroup, store));
-      return refuseIf(moving !== undefined, 'mailboxes.alreadyMoving', { store });
+      const moving = findMailboxMoveFromStore(
+        world,
+        getEvsByName(world, server),
+        getStoreByName(world, server, storageGroup, store),
+      );
+      return rejectIf(moving !== undefined, 'mailboxes.alreadyMoving', { store });
     },
-    () => managedServer(world, node, toServer),
-    () => knownStore(world, toServer, toStorageGroup, toStore),
-    () => refuseIf(isSame, 'store.sameStore', { store }),
-    () => storeRefusal(world, toServer, toStorageGroup, toStore),
-    () => timeRefusal(world, command.beginsAt),
-    () => timeRefusal(world, command.endsAt),
+    () => checkServerManageable(world, node, toServer),
+    () => checkStoreExists(world, toServer, toStorageGroup, toStore),
+    () => rejectIf(isSame, 'store.sameStore', { store }),
+    () => checkMailboxStoreMounted(world, toServer, toStorageGroup, toStore),
+    () => checkTimeOfDay(world, command.beginsAt),
+    () => checkTimeOfDay(world, command.endsAt),
   ]);
   if (!verdict.ok) return verdict;
-  const count = command.mailboxes ?? theStore(world, server, storageGroup, store).store.mailboxes;
+  const count = command.mailboxes ?? getStoreByName(world, server, storageGroup, store).store.mailboxes;
   return { ...verdict, simSeconds: (count * world.timing.moveMailboxMs) / 1000 };
 }
 
@@ -86,7 +107,7 @@ export const moveMailboxes: CommandSpec<MoveMailboxes> = {
   type: 'moveMailboxes',
   schema: () =>
     z.strictObject({
-      ...storeFields,
+      ...storeSchemaFields,
       toServer: z.string(),
       toStorageGroup: z.string(),
       toStore: z.string(),
@@ -99,7 +120,7 @@ export const moveMailboxes: CommandSpec<MoveMailboxes> = {
   query,
   execute(tx, command) {
     const { type: _type, beginsAt: _beginsAt, endsAt: _endsAt, ...fields } = command;
-    const { store } = theStore(tx.world, fields.server, fields.storageGroup, fields.store);
+    const { store } = getStoreByName(tx.world, fields.server, fields.storageGroup, fields.store);
     const mailboxes = fields.mailboxes ?? store.mailboxes;
     beginMailboxMove(tx, { ...fields, mailboxes }, scheduleOf(tx.world, command));
   },

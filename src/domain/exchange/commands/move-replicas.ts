@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { beginMoveReplicas, moveReplicasMs, publicStoreWorks } from '../role-changes.ts';
+import { beginMoveReplicas, isPublicStoreMounted, moveReplicasMs } from '../role-changes.ts';
 import { hasRole, publicStoreOf } from '../server-roles.ts';
-import { managedServer, theServer } from './exchange-support.ts';
+import { checkServerManageable, getEvsByName } from './exchange-support.ts';
 
 /** `server` hosts the source public folder store. */
 export interface MoveReplicas {
@@ -16,16 +16,16 @@ export interface MoveReplicas {
 }
 
 /** Checks that the server has a public folder store and that the store is mounted. */
-function storeRefusal(world: World, server: string): Refusal {
-  const evs = theServer(world, server);
+function checkPublicStoreMounted(world: World, server: string): Rejection {
+  const evs = getEvsByName(world, server);
   const placed = publicStoreOf(evs);
   return (
-    refuseIf(placed === undefined, 'publicFolders.noStore', { server }) ??
-    refuseIf(!publicStoreWorks(world, evs), 'store.notMounted', { store: placed?.store.name ?? '' })
+    rejectIf(placed === undefined, 'publicFolders.noStore', { server }) ??
+    rejectIf(!isPublicStoreMounted(world, evs), 'store.notMounted', { store: placed?.store.name ?? '' })
   );
 }
 
-const isUnderWay = (world: World): boolean =>
+const isMoveRunning = (world: World): boolean =>
   rows(world, 'job').some(({ jobKind, state }) => jobKind === 'moveReplicas' && state === 'running');
 
 /** Moves all public folder replicas to another server. The move takes time but causes no downtime (E-68). */
@@ -34,17 +34,17 @@ export const moveReplicas: CommandSpec<MoveReplicas> = {
   schema: () => z.strictObject({ node: z.string(), server: z.string(), toServer: z.string() }),
   place: 'Exchange System Manager ▸ public folder store ▸ Move All Replicas',
   query(world, { node, server, toServer }) {
-    const verdict = judge([
-      () => managedServer(world, node, server),
-      () => storeRefusal(world, server),
+    const verdict = runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkPublicStoreMounted(world, server),
       () =>
-        refuseIf(!hasRole(world, theServer(world, server), 'publicFolders'), 'publicFolders.none', {
+        rejectIf(!hasRole(world, getEvsByName(world, server), 'publicFolders'), 'publicFolders.none', {
           server,
         }),
-      () => refuseIf(isUnderWay(world), 'publicFolders.alreadyMoving'),
-      () => managedServer(world, node, toServer),
-      () => refuseIf(sameName(server, toServer), 'publicFolders.sameServer', { server }),
-      () => storeRefusal(world, toServer),
+      () => rejectIf(isMoveRunning(world), 'publicFolders.alreadyMoving'),
+      () => checkServerManageable(world, node, toServer),
+      () => rejectIf(sameName(server, toServer), 'publicFolders.sameServer', { server }),
+      () => checkPublicStoreMounted(world, toServer),
     ]);
     return verdict.ok ? { ...verdict, simSeconds: moveReplicasMs / 1000 } : verdict;
   },

@@ -1,34 +1,38 @@
 import { z } from 'zod/mini';
-import { refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { rejectIf } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { JobOf } from '../../windows/world.ts';
-import { finishPreparation, type Preparation, preparationCommand } from './preparation-support.ts';
+import {
+  createDirectoryPrepSpec,
+  type DirectoryPrepConfig,
+  finishDirectoryPrep,
+} from './directory-prep-support.ts';
 
 export interface PrepareDomain {
   readonly type: 'prepareDomain';
   readonly node: string;
 }
 
-const domain: Preparation = {
+const domain: DirectoryPrepConfig = {
   kind: 'prepareDomain',
   prompt: 'setup /DomainPrep',
   sets: 'domainPrepared',
   duration: 'prepareDomainMs',
   steps: ['preparation.check', 'preparation.groups', 'preparation.permissions'],
-  first: ({ directory }) => refuseIf(!directory.forestPrepared, 'exchange.forestNotPrepared'),
+  first: ({ directory }) => rejectIf(!directory.forestPrepared, 'exchange.forestNotPrepared'),
   groups: ['Domain Admins'],
 };
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    prepareDomain: FieldsOf<PrepareDomain>;
+    prepareDomain: CommandPayload<PrepareDomain>;
   }
 }
 
 /** Completes DomainPrep. Returns null or a failure code. */
 export const finishPrepareDomain = (tx: Tx, job: JobOf<'prepareDomain'>): string | null =>
-  finishPreparation(domain, tx, job);
+  finishDirectoryPrep(domain, tx, job);
 
 /**
  * Runs DomainPrep, which creates the Exchange groups and permissions. It is needed once per domain, after
@@ -37,5 +41,5 @@ export const finishPrepareDomain = (tx: Tx, job: JobOf<'prepareDomain'>): string
 export const prepareDomain: CommandSpec<PrepareDomain> = {
   type: 'prepareDomain',
   schema: () => z.strictObject({ node: z.string() }),
-  ...preparationCommand(domain),
+  ...createDirectoryPrepSpec(domain),
 };

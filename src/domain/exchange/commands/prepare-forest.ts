@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { loggedOnUser, principalName } from '../../windows/security.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { loggedOnUser, normalizePrincipalName } from '../../windows/security.ts';
 import type { JobOf } from '../../windows/world.ts';
 import {
-  finishPreparation,
-  type Preparation,
-  type PreparationCommand,
-  preparationCommand,
-} from './preparation-support.ts';
+  createDirectoryPrepSpec,
+  type DirectoryPrepCommand,
+  type DirectoryPrepConfig,
+  finishDirectoryPrep,
+} from './directory-prep-support.ts';
 
 /**
  * Runs ForestPrep on `node` (E-39b). `administrator` becomes the first Exchange Full Administrator and
@@ -22,7 +22,7 @@ export interface PrepareForest {
   readonly administrator?: string;
 }
 
-const forest: Preparation = {
+const forest: DirectoryPrepConfig = {
   kind: 'prepareForest',
   prompt: 'setup /ForestPrep',
   sets: 'forestPrepared',
@@ -30,16 +30,16 @@ const forest: Preparation = {
   steps: ['preparation.check', 'preparation.extendSchema', 'preparation.organization'],
   first: () => null,
   groups: ['Schema Admins', 'Enterprise Admins'],
-  finish: nameAdministrator,
+  finish: assignFirstAdministrator,
 };
 
 /** Makes the named account, or else the logged-on user, the first Exchange Full Administrator (E-35). */
-function nameAdministrator(tx: Tx, command: PreparationCommand): void {
+function assignFirstAdministrator(tx: Tx, command: DirectoryPrepCommand): void {
   const { directory } = tx.world;
   if (directory.forestPrepared) return;
-  const account = principalName(
+  const account = normalizePrincipalName(
     tx.world,
-    command.administrator ?? loggedOnUser(theNode(tx.world, command.node)) ?? '',
+    command.administrator ?? loggedOnUser(getNodeByName(tx.world, command.node)) ?? '',
   );
   if (sameName(account, 'Administrator')) return; // This account has the role by default.
   tx.setDirectory({ ...directory, exchangeDelegations: [{ account, role: 'fullAdministrator' }] });
@@ -47,13 +47,13 @@ function nameAdministrator(tx: Tx, command: PreparationCommand): void {
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    prepareForest: FieldsOf<PrepareForest>;
+    prepareForest: CommandPayload<PrepareForest>;
   }
 }
 
 /** Completes ForestPrep. Returns null or a failure code. */
 export const finishPrepareForest = (tx: Tx, job: JobOf<'prepareForest'>): string | null =>
-  finishPreparation(forest, tx, job);
+  finishDirectoryPrep(forest, tx, job);
 
 /**
  * Runs ForestPrep, which extends the Active Directory schema for Exchange. It is needed once per forest
@@ -62,5 +62,5 @@ export const finishPrepareForest = (tx: Tx, job: JobOf<'prepareForest'>): string
 export const prepareForest: CommandSpec<PrepareForest> = {
   type: 'prepareForest',
   schema: () => z.strictObject({ node: z.string(), administrator: z.optional(z.string()) }),
-  ...preparationCommand(forest),
+  ...createDirectoryPrepSpec(forest),
 };

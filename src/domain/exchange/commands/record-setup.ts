@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import type { AnswerFile, ExchangeComponent } from '../../windows/world.ts';
-import { choicesRefusal } from './setup-support.ts';
+import { checkSetupOptions } from './setup-support.ts';
 
 /** `file` is the answer file to write, and `path` is the installation folder to record in it. */
 export interface RecordSetup {
@@ -16,14 +16,16 @@ export interface RecordSetup {
 }
 
 /** The answer file must be in the root of drive C or in its Windows folder. */
-function fileRefusal(file: string): Refusal {
-  return refuseIf(!/^c:\\(windows\\)?[^\\/:*?"<>|]+$/i.test(file), 'exchange.fileInvalid', { file });
+function checkAnswerFilePath(file: string): Rejection {
+  return rejectIf(!/^c:\\(windows\\)?[^\\/:*?"<>|]+$/i.test(file), 'exchange.fileInvalid', { file });
 }
 
 const sameFile = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 
 function withFile(world: World, node: string, answers: AnswerFile): readonly AnswerFile[] {
-  const others = (theNode(world, node).answerFiles ?? []).filter(({ file }) => !sameFile(file, answers.file));
+  const others = (getNodeByName(world, node).answerFiles ?? []).filter(
+    ({ file }) => !sameFile(file, answers.file),
+  );
   return [...others, answers];
 }
 
@@ -43,9 +45,13 @@ export const recordSetup: CommandSpec<RecordSetup> = {
   place: 'Exchange Setup on the node, started with /createunattend',
   prompt: 'setup /createunattend:<file>',
   query: (world, { node, file, ...choices }) =>
-    judge([() => runningNode(world, node), () => fileRefusal(file), () => choicesRefusal(world, choices)]),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => checkAnswerFilePath(file),
+      () => checkSetupOptions(world, choices),
+    ]),
   execute(tx, { node, file, components, path }) {
-    const { id, name } = theNode(tx.world, node);
+    const { id, name } = getNodeByName(tx.world, node);
     tx.patch('node', id, { answerFiles: withFile(tx.world, node, { file, components, path }) });
     tx.emit('exchange.answersRecorded', id, { node: name, file });
   },

@@ -1,16 +1,20 @@
 import { members } from '../../cluster/members.ts';
-import { isActive } from '../../cluster/states.ts';
-import { judge, nameOnly, type Refusal, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { isClusterServiceActive } from '../../cluster/states.ts';
+import { type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { noJob, runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import {
+  checkNodeRunning,
+  checkNoRunningJob,
+  getNodeByName,
+} from '../../windows/commands/computer-checks.ts';
 import { startJob } from '../../windows/jobs.ts';
-import { reachesDirectory } from '../../windows/network.ts';
+import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
-import { builtServers } from '../exchange-resources.ts';
-import { setupElsewhere, virtualServerHere } from './setup-support.ts';
+import { listEvssWithResources } from '../exchange-resources.ts';
+import { checkNoConcurrentSetup, checkNoEvsOnNode } from './setup-support.ts';
 
 /** Runs Exchange Setup with the Remove action (E-71). */
 export interface RemoveExchange {
@@ -19,7 +23,7 @@ export interface RemoveExchange {
 }
 
 /** Whether no other cluster node has Exchange installed. */
-function isLastOne(world: World, { id }: ComputerNode): boolean {
+function isLastExchangeNode(world: World, { id }: ComputerNode): boolean {
   return members(world).every((node) => node.id === id || node.exchange === null);
 }
 
@@ -27,30 +31,32 @@ function isLastOne(world: World, { id }: ComputerNode): boolean {
  * Uninstalling from the last node unregisters the Exchange resource types, so every EVS must be removed
  * first.
  */
-function leftoverRefusal(world: World, node: ComputerNode): Refusal {
-  const [left] = builtServers(world);
-  const isLeft = left !== undefined && node.clusterMember && isLastOne(world, node);
-  return refuseIf(isLeft, 'exchange.evsStillThere', { evs: left?.name ?? '', node: node.name });
+function checkNoEvsRemains(world: World, node: ComputerNode): Rejection {
+  const [remaining] = listEvssWithResources(world);
+  const isBlocked = remaining !== undefined && node.clusterMember && isLastExchangeNode(world, node);
+  return rejectIf(isBlocked, 'exchange.evsStillThere', { evs: remaining?.name ?? '', node: node.name });
 }
 
-function judgeRemoval(world: World, name: string): Verdict {
-  return judge([
-    () => runningNode(world, name),
-    () => refuseIf(theNode(world, name).exchange === null, 'exchange.notInstalled', { node: name }),
-    () => refuseIf(!reachesDirectory(world, theNode(world, name).id), 'directory.unreachable'),
+function validateRemoval(world: World, name: string): Verdict {
+  return runChecks([
+    () => checkNodeRunning(world, name),
+    () => rejectIf(getNodeByName(world, name).exchange === null, 'exchange.notInstalled', { node: name }),
+    () => rejectIf(!canReachDomainController(world, getNodeByName(world, name).id), 'directory.unreachable'),
     () => {
-      const { clusterMember, id } = theNode(world, name);
-      return refuseIf(clusterMember && !isActive(world, id), 'exchange.serviceNotRunning', { node: name });
+      const { clusterMember, id } = getNodeByName(world, name);
+      return rejectIf(clusterMember && !isClusterServiceActive(world, id), 'exchange.serviceNotRunning', {
+        node: name,
+      });
     },
-    () => virtualServerHere(world, theNode(world, name)),
-    () => leftoverRefusal(world, theNode(world, name)),
-    () => setupElsewhere(world, theNode(world, name)),
+    () => checkNoEvsOnNode(world, getNodeByName(world, name)),
+    () => checkNoEvsRemains(world, getNodeByName(world, name)),
+    () => checkNoConcurrentSetup(world, getNodeByName(world, name)),
   ]);
 }
 
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    removeExchange: FieldsOf<RemoveExchange>;
+    removeExchange: CommandPayload<RemoveExchange>;
   }
 }
 
@@ -60,10 +66,10 @@ declare module '../../windows/world.ts' {
  */
 export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'>): string | null {
   const { node } = payload;
-  const verdict = judgeRemoval(tx.world, node);
+  const verdict = validateRemoval(tx.world, node);
   if (!verdict.ok) return verdict.reason;
-  const { startTypes: _gone, ...computer } = theNode(tx.world, node);
-  const last = computer.clusterMember && isLastOne(tx.world, computer);
+  const { startTypes: _startTypes, ...computer } = getNodeByName(tx.world, node);
+  const last = computer.clusterMember && isLastExchangeNode(tx.world, computer);
   tx.put('node', computer.id, { ...computer, exchange: null });
   tx.emit('exchange.removed', computer.id, { node: computer.name, last });
   return null;
@@ -72,17 +78,17 @@ export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'
 /** Uninstalls Exchange from a node that does not currently host an EVS (E-71). */
 export const removeExchange: CommandSpec<RemoveExchange> = {
   type: 'removeExchange',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Exchange Setup on the node ▸ Remove',
   query(world, { node }) {
-    const verdict = noJob(world, node) ?? judgeRemoval(world, node);
+    const verdict = checkNoRunningJob(world, node) ?? validateRemoval(world, node);
     return verdict.ok ? { ...verdict, simSeconds: world.timing.removeExchangeMs / 1000 } : verdict;
   },
   execute(tx, { node }) {
     startJob(
       tx,
       'removeExchange',
-      theNode(tx.world, node).id,
+      getNodeByName(tx.world, node).id,
       tx.world.timing.removeExchangeMs,
       ['exchange.checkPrerequisites', 'exchange.unregisterTypes', 'exchange.removeFiles', 'exchange.finish'],
       { node },

@@ -1,23 +1,23 @@
-import { theResource } from '../../cluster/commands/cluster-checks.ts';
+import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
 import { removeWithDependents } from '../../cluster/resources/resource-removal.ts';
-import { judge, nameOnly, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { closeAccount } from '../../run/settle-ledger.ts';
+import { closeEvsOutage } from '../../run/settle-ledger.ts';
 import type { ServerRole } from '../../windows/directory-roles.ts';
-import { builtServers, ownsMta } from '../exchange-resources.ts';
-import { forgetRoles } from '../role-changes.ts';
+import { listEvssWithResources, ownsMta } from '../exchange-resources.ts';
+import { clearServerRoles } from '../role-changes.ts';
 import {
   hasRole,
   isLastPublicStore,
+  listRoleSuccessors,
+  listStoresUsingPublicStore,
   publicStoreOf,
-  successorsOf,
-  usersOfPublicStore,
 } from '../server-roles.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { attendantChecks, theServer } from './virtual-server-support.ts';
+import { getEvsByAttendant, systemAttendantChecks } from './virtual-server-support.ts';
 
 /** `resource` names the System Attendant, whose context menu offers this command (E-69). */
 export interface RemoveVirtualServer {
@@ -26,10 +26,10 @@ export interface RemoveVirtualServer {
 }
 
 /** The EVS that hosts the cluster's only MTA must be removed last (E-67). */
-function mtaRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
-  const others = builtServers(world).filter(({ id }) => id !== evs.id);
+function checkMtaRemovedLast(world: World, evs: ExchangeVirtualServer): Rejection {
+  const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
   const isNeeded = ownsMta(world, evs) && others.length > 0;
-  return refuseIf(isNeeded, 'exchange.mtaLast', {
+  return rejectIf(isNeeded, 'exchange.mtaLast', {
     evs: evs.name,
     others: others.map(({ name }) => name).join(', '),
   });
@@ -51,20 +51,20 @@ const roleReasons = [
  * Checks that no other EVS depends on this server's roles or public folder store. The last EVS is exempt
  * (E-68).
  */
-function roleRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
+function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): Rejection {
   const names = (list: readonly ExchangeVirtualServer[]): string => list.map(({ name }) => name).join(', ');
-  const others = builtServers(world).filter(({ id }) => id !== evs.id);
+  const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
   if (others.length === 0) return null;
-  const mates = others.filter((other) => sameName(other.administrativeGroup, evs.administrativeGroup));
-  const isLast = mates.length > 0 && publicStoreOf(evs) !== undefined && isLastPublicStore(world, evs);
-  if (isLast) return refuseIf(true, 'exchange.lastPublicStore', { evs: evs.name, others: names(mates) });
+  const peers = others.filter((other) => sameName(other.administrativeGroup, evs.administrativeGroup));
+  const isLast = peers.length > 0 && publicStoreOf(evs) !== undefined && isLastPublicStore(world, evs);
+  if (isLast) return rejectIf(true, 'exchange.lastPublicStore', { evs: evs.name, others: names(peers) });
   for (const [role, reason] of roleReasons) {
-    const able = successorsOf(world, evs, role);
-    if (able.length > 0 && hasRole(world, evs, role))
-      return refuseIf(true, reason, { evs: evs.name, others: names(able) });
+    const successors = listRoleSuccessors(world, evs, role);
+    if (successors.length > 0 && hasRole(world, evs, role))
+      return rejectIf(true, reason, { evs: evs.name, others: names(successors) });
   }
-  const users = usersOfPublicStore(world, evs).filter(({ server }) => server.id !== evs.id);
-  return refuseIf(users.length > 0, 'exchange.publicStoreUsed', {
+  const users = listStoresUsingPublicStore(world, evs).filter(({ server }) => server.id !== evs.id);
+  return rejectIf(users.length > 0, 'exchange.publicStoreUsed', {
     evs: evs.name,
     stores: users.map(({ placed }) => placed.store.name).join(', '),
   });
@@ -76,25 +76,25 @@ function roleRefusal(world: World, evs: ExchangeVirtualServer): Refusal {
  */
 export const removeVirtualServer: CommandSpec<RemoveVirtualServer> = {
   type: 'removeVirtualServer',
-  schema: () => nameOnly('resource'),
+  schema: () => singleNameSchema('resource'),
   place: 'Cluster Administrator ▸ System Attendant ▸ Remove Exchange Virtual Server',
   query: (world, { resource }) =>
-    judge([
-      ...attendantChecks(world, resource),
-      () => mtaRefusal(world, theServer(world, resource)),
+    runChecks([
+      ...systemAttendantChecks(world, resource),
+      () => checkMtaRemovedLast(world, getEvsByAttendant(world, resource)),
       () => {
-        const { name: evs, users } = theServer(world, resource);
-        return refuseIf(users > 0, 'exchange.hasMailboxes', { evs, users }); // E-68
+        const { name: evs, users } = getEvsByAttendant(world, resource);
+        return rejectIf(users > 0, 'exchange.hasMailboxes', { evs, users }); // E-68
       },
-      () => roleRefusal(world, theServer(world, resource)),
+      () => checkRolesTransferred(world, getEvsByAttendant(world, resource)),
     ]),
   execute(tx, { resource }) {
-    const { id, name, group } = theServer(tx.world, resource);
+    const { id, name, group } = getEvsByAttendant(tx.world, resource);
     const groupName = tx.get('group', group).name;
-    closeAccount(tx, id);
+    closeEvsOutage(tx, id);
     tx.remove('evs', id);
-    forgetRoles(tx, id);
-    removeWithDependents(tx, theResource(tx.world, resource));
+    clearServerRoles(tx, id);
+    removeWithDependents(tx, getResourceByName(tx.world, resource));
     tx.emit('evs.removed', id, { evs: name, group: groupName });
   },
 };

@@ -1,10 +1,16 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { publicServerOf, publicStoreOf } from '../server-roles.ts';
-import { patchStore } from '../store-building.ts';
+import { findDefaultPublicServer, publicStoreOf } from '../server-roles.ts';
+import { patchStore } from '../store-updates.ts';
 import type { StoreFields } from './exchange-support.ts';
-import { knownStore, managedServer, storeFields, theServer, theStore } from './exchange-support.ts';
+import {
+  checkServerManageable,
+  checkStoreExists,
+  getEvsByName,
+  getStoreByName,
+  storeSchemaFields,
+} from './exchange-support.ts';
 
 /** `publicServer` hosts the public folder store that becomes the default. */
 export interface SetDefaultPublicStore extends StoreFields {
@@ -15,30 +21,30 @@ export interface SetDefaultPublicStore extends StoreFields {
 /** Sets the default public folder store for the users of a mailbox store (E-68). */
 export const setDefaultPublicStore: CommandSpec<SetDefaultPublicStore> = {
   type: 'setDefaultPublicStore',
-  schema: () => z.strictObject({ ...storeFields, publicServer: z.string() }),
+  schema: () => z.strictObject({ ...storeSchemaFields, publicServer: z.string() }),
   place: 'Exchange System Manager ▸ mailbox store ▸ Properties ▸ General',
   query: (world, { node, server, storageGroup, store, publicServer }) =>
-    judge([
-      () => managedServer(world, node, server),
-      () => knownStore(world, server, storageGroup, store),
+    runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkStoreExists(world, server, storageGroup, store),
       () => {
-        const { storeKind } = theStore(world, server, storageGroup, store).store;
-        return refuseIf(storeKind !== 'mailbox', 'store.notMailbox', { store });
+        const { storeKind } = getStoreByName(world, server, storageGroup, store).store;
+        return rejectIf(storeKind !== 'mailbox', 'store.notMailbox', { store });
       },
-      () => managedServer(world, node, publicServer),
+      () => checkServerManageable(world, node, publicServer),
       () => {
-        const target = theServer(world, publicServer);
-        const { store: row } = theStore(world, server, storageGroup, store);
-        const isSame = publicServerOf(world, theServer(world, server), row)?.id === target.id;
+        const target = getEvsByName(world, publicServer);
+        const { store: row } = getStoreByName(world, server, storageGroup, store);
+        const isSame = findDefaultPublicServer(world, getEvsByName(world, server), row)?.id === target.id;
         return (
-          refuseIf(publicStoreOf(target) === undefined, 'publicFolders.noStore', { server: publicServer }) ??
-          refuseIf(isSame, 'publicFolders.alreadyDefault', { server: publicServer, store })
+          rejectIf(publicStoreOf(target) === undefined, 'publicFolders.noStore', { server: publicServer }) ??
+          rejectIf(isSame, 'publicFolders.alreadyDefault', { server: publicServer, store })
         );
       },
     ]),
   execute(tx, { server, storageGroup, store, publicServer }) {
-    const evs = theServer(tx.world, server);
-    const target = theServer(tx.world, publicServer);
+    const evs = getEvsByName(tx.world, server);
+    const target = getEvsByName(tx.world, publicServer);
     patchStore(tx, evs, storageGroup, store, ({ publicServer: _before, ...one }) =>
       target.id === evs.id ? one : { ...one, publicServer: target.id },
     );

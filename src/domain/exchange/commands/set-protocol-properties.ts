@@ -1,15 +1,15 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { refused } from '../../core/reasons.ts';
+import { rejectedVerdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { nodesWithoutCertificate } from '../certificates.ts';
 import { mailProtocols, protocolResource, protocolSettings } from '../exchange-servers.ts';
-import { ownerWithLog } from '../protocol-bindings.ts';
+import { findProtocolLogNode } from '../protocol-bindings.ts';
 import { isOnSharedDisk } from '../stores.ts';
 import type { MailProtocol } from '../world.ts';
-import { dataPathRefusal, managedServer, theServer } from './exchange-support.ts';
+import { checkDataPath, checkServerManageable, getEvsByName } from './exchange-support.ts';
 
 export interface SetProtocolProperties {
   readonly type: 'setProtocolProperties';
@@ -25,19 +25,22 @@ export interface SetProtocolProperties {
 }
 
 /** Checks that the SMTP log folder is on a local drive or on one of the server's own shared disks (E-73). */
-function logRefusal(world: World, { server, protocol, logDirectory }: SetProtocolProperties): Refusal {
+function checkLogDirectory(
+  world: World,
+  { server, protocol, logDirectory }: SetProtocolProperties,
+): Rejection {
   if (typeof logDirectory !== 'string') return null;
-  if (protocol !== 'smtp') return refused('protocol.noLog', { protocol }) as Refusal;
+  if (protocol !== 'smtp') return rejectedVerdict('protocol.noLog', { protocol }) as Rejection;
   if (!/^[A-Za-z]:\\[^"*?<>|/:]+$/.test(logDirectory))
-    return refused('path.invalid', { path: logDirectory }) as Refusal;
-  return isOnSharedDisk(world, logDirectory) ? dataPathRefusal(world, server, logDirectory) : null;
+    return rejectedVerdict('path.invalid', { path: logDirectory }) as Rejection;
+  return isOnSharedDisk(world, logDirectory) ? checkDataPath(world, server, logDirectory) : null;
 }
 
 /**
  * Warns about nodes that have no certificate and about front-end servers, which connect without SSL (E-75).
  */
 function sslWarnings(world: World, server: string): readonly Reason[] {
-  const nodes = nodesWithoutCertificate(world, theServer(world, server)).map(({ name }) => name);
+  const nodes = nodesWithoutCertificate(world, getEvsByName(world, server)).map(({ name }) => name);
   return [
     ...(nodes.length === 0
       ? []
@@ -78,24 +81,24 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
   place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
   query(world, command) {
     const { node, server, protocol } = command;
-    const verdict = judge([
-      () => managedServer(world, node, server),
+    const verdict = runChecks([
+      () => checkServerManageable(world, node, server),
       () =>
-        refuseIf(
-          protocolResource(world, theServer(world, server), protocol) === undefined,
+        rejectIf(
+          protocolResource(world, getEvsByName(world, server), protocol) === undefined,
           'protocol.unknown',
           {
             server,
             protocol,
           },
         ),
-      () => logRefusal(world, command),
-      () => refuseIf(command.requireSsl !== undefined && protocol !== 'http', 'protocol.noSsl', { protocol }),
+      () => checkLogDirectory(world, command),
+      () => rejectIf(command.requireSsl !== undefined && protocol !== 'http', 'protocol.noSsl', { protocol }),
     ]);
     return verdict.ok ? { ...verdict, warnings: warningsOf(world, command) } : verdict;
   },
   execute(tx, { server, protocol, unassigned, logDirectory, requireSsl }) {
-    const evs = theServer(tx.world, server);
+    const evs = getEvsByName(tx.world, server);
     const {
       unassigned: before = false,
       logDirectory: logBefore,
@@ -105,7 +108,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
     } = protocolSettings(evs, protocol);
     const log = logDirectory === undefined ? logBefore : (logDirectory ?? undefined);
     const isNewLog = log !== logBefore;
-    const owner = isNewLog ? ownerWithLog(tx.world, evs, protocol) : loggedOn;
+    const owner = isNewLog ? findProtocolLogNode(tx.world, evs, protocol) : loggedOn;
     const settings = {
       ...rest,
       ...((unassigned ?? before) ? { unassigned: true } : {}),

@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { attendantOf } from '../exchange-resources.ts';
-import { giveRole } from '../role-changes.ts';
-import type { GivenRole } from '../server-roles.ts';
-import { givenRoles, hasConnector, roleHolder } from '../server-roles.ts';
-import { managedServer, theServer } from './exchange-support.ts';
+import { findSystemAttendant } from '../exchange-resources.ts';
+import { assignServerRole } from '../role-changes.ts';
+import type { AssignableRole } from '../server-roles.ts';
+import { assignableRoles, hasConnector, roleHolder } from '../server-roles.ts';
+import { checkServerManageable, getEvsByName } from './exchange-support.ts';
 
 export interface SetServerRole {
   readonly type: 'setServerRole';
   readonly node: string;
-  readonly role: GivenRole;
+  readonly role: AssignableRole;
   readonly server: string;
 }
 
@@ -20,25 +20,25 @@ export interface SetServerRole {
  */
 export const setServerRole: CommandSpec<SetServerRole> = {
   type: 'setServerRole',
-  schema: () => z.strictObject({ node: z.string(), role: z.enum(givenRoles), server: z.string() }),
+  schema: () => z.strictObject({ node: z.string(), role: z.enum(assignableRoles), server: z.string() }),
   place: 'Exchange System Manager ▸ Routing Groups ▸ Members ▸ Set as Master; Recipients ▸ Properties',
   query: (world, { node, role, server }) =>
-    judge([
-      () => managedServer(world, node, server),
+    runChecks([
+      () => checkServerManageable(world, node, server),
       () => {
-        const evs = theServer(world, server);
+        const evs = getEvsByName(world, server);
         const { routingGroup } = evs;
-        const isAlone = role === 'bridgehead' && !hasConnector(world, routingGroup);
+        const lacksConnector = role === 'bridgehead' && !hasConnector(world, routingGroup);
         return (
-          refuseIf(attendantOf(world, evs) === undefined, 'role.onlyObject', { server }) ??
-          refuseIf(isAlone, 'role.noConnector', { routingGroup }) ??
-          refuseIf(roleHolder(world, role, routingGroup)?.id === evs.id, 'role.alreadyHeld', { server })
+          rejectIf(findSystemAttendant(world, evs) === undefined, 'role.onlyObject', { server }) ??
+          rejectIf(lacksConnector, 'role.noConnector', { routingGroup }) ??
+          rejectIf(roleHolder(world, role, routingGroup)?.id === evs.id, 'role.alreadyHeld', { server })
         );
       },
     ]),
   execute(tx, { role, server }) {
-    const evs = theServer(tx.world, server);
-    giveRole(tx, role, evs);
+    const evs = getEvsByName(tx.world, server);
+    assignServerRole(tx, role, evs);
     tx.emit('server.roleTaken', evs.id, { server: evs.name, serverRole: role });
   },
 };

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import type { ProtocolService, ServiceStartType } from '../../windows/world.ts';
 import { protocolServices, serviceStartTypes } from '../protocol-services.ts';
 
@@ -28,12 +28,12 @@ export const setServiceStartType: CommandSpec<SetServiceStartType> = {
   place: 'Services ▸ service ▸ Properties ▸ General',
   prompt: 'sc config <service> start= auto|demand|disabled',
   query: (world, { node, service }) =>
-    judge([
-      () => runningNode(world, node),
-      () => refuseIf(theNode(world, node).exchange === null, 'service.notInstalled', { node, service }),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(getNodeByName(world, node).exchange === null, 'service.notInstalled', { node, service }),
     ]),
   execute(tx, { node, service, startType }) {
-    const { id, startTypes } = theNode(tx.world, node);
+    const { id, startTypes } = getNodeByName(tx.world, node);
     tx.patch('node', id, { startTypes: { ...startTypes, [service]: startType } });
   },
 };

@@ -1,18 +1,18 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { beginMoveDatabase, noUsersLoseMail } from '../database-moves.ts';
-import { isBeingMoved } from '../stores.ts';
+import { beginMoveDatabase, databaseMoveWarnings } from '../database-moves.ts';
+import { isStorageGroupBeingMoved } from '../stores.ts';
 import type { StorageGroupFields } from './exchange-support.ts';
 import {
-  besideLogs,
-  dataPathRefusal,
-  groupFields,
-  knownStorageGroup,
-  managedServer,
-  notInMaintenance,
-  theServer,
-  theStorageGroup,
+  checkDataPath,
+  checkServerManageable,
+  checkStorageGroupExists,
+  checkStoresNotInMaintenance,
+  getEvsByName,
+  getStorageGroupByName,
+  logPlacementWarnings,
+  storageGroupSchemaFields,
 } from './exchange-support.ts';
 
 export interface SetStorageGroupPaths extends StorageGroupFields {
@@ -27,30 +27,33 @@ export interface SetStorageGroupPaths extends StorageGroupFields {
  */
 export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
   type: 'setStorageGroupPaths',
-  schema: () => z.strictObject({ ...groupFields, logPath: z.string(), systemPath: z.string() }),
+  schema: () => z.strictObject({ ...storageGroupSchemaFields, logPath: z.string(), systemPath: z.string() }),
   place: 'Exchange System Manager ▸ storage group ▸ Properties ▸ General',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
-    const verdict = judge([
-      () => managedServer(world, node, server),
-      () => knownStorageGroup(world, server, storageGroup),
+    const verdict = runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkStorageGroupExists(world, server, storageGroup),
       () => {
-        const group = theStorageGroup(world, server, storageGroup);
+        const group = getStorageGroupByName(world, server, storageGroup);
         const isSame = group.logPath === logPath && group.systemPath === systemPath;
-        return refuseIf(isSame, 'path.unchanged');
+        return rejectIf(isSame, 'path.unchanged');
       },
-      () => dataPathRefusal(world, server, logPath),
-      () => dataPathRefusal(world, server, systemPath),
-      () => notInMaintenance(theStorageGroup(world, server, storageGroup).stores),
+      () => checkDataPath(world, server, logPath),
+      () => checkDataPath(world, server, systemPath),
+      () => checkStoresNotInMaintenance(getStorageGroupByName(world, server, storageGroup).stores),
       () => {
-        const evs = theServer(world, server);
-        const busy = isBeingMoved(world, evs, theStorageGroup(world, server, storageGroup));
-        return refuseIf(busy, 'store.beingMoved', { store: storageGroup });
+        const evs = getEvsByName(world, server);
+        const busy = isStorageGroupBeingMoved(world, evs, getStorageGroupByName(world, server, storageGroup));
+        return rejectIf(busy, 'store.beingMoved', { store: storageGroup });
       },
     ]);
     if (!verdict.ok) return verdict;
-    const group = theStorageGroup(world, server, storageGroup);
+    const group = getStorageGroupByName(world, server, storageGroup);
     const simSeconds = world.timing.moveLogsMs / 1000;
-    const warnings = [...noUsersLoseMail(storageGroup, group.stores), ...besideLogs(group, { logPath })];
+    const warnings = [
+      ...databaseMoveWarnings(storageGroup, group.stores),
+      ...logPlacementWarnings(group, { logPath }),
+    ];
     return { ...verdict, warnings, simSeconds };
   },
   execute(tx, { type: _type, ...fields }) {

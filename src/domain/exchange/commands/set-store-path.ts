@@ -1,19 +1,19 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { beginMoveDatabase, databaseMoveMs, noUsersLoseMail } from '../database-moves.ts';
-import { isBeingMoved } from '../stores.ts';
+import { beginMoveDatabase, databaseMoveMs, databaseMoveWarnings } from '../database-moves.ts';
+import { isStorageGroupBeingMoved } from '../stores.ts';
 import type { StoreFields } from './exchange-support.ts';
 import {
-  besideLogs,
-  databaseRefusal,
-  knownStore,
-  managedServer,
-  notInMaintenance,
-  storeFields,
-  theServer,
-  theStorageGroup,
-  theStore,
+  checkDatabasePath,
+  checkServerManageable,
+  checkStoreExists,
+  checkStoresNotInMaintenance,
+  getEvsByName,
+  getStorageGroupByName,
+  getStoreByName,
+  logPlacementWarnings,
+  storeSchemaFields,
 } from './exchange-support.ts';
 
 export interface SetStorePath extends StoreFields {
@@ -24,34 +24,35 @@ export interface SetStorePath extends StoreFields {
 /** Moves a store's database files. The store is dismounted during the move (E-4, A-37). */
 export const setStorePath: CommandSpec<SetStorePath> = {
   type: 'setStorePath',
-  schema: () => z.strictObject({ ...storeFields, database: z.string() }),
+  schema: () => z.strictObject({ ...storeSchemaFields, database: z.string() }),
   place: 'Exchange System Manager ▸ store ▸ Properties ▸ Database',
   query(world, { node, server, storageGroup, store, database }) {
-    const verdict = judge([
-      () => managedServer(world, node, server),
-      () => knownStore(world, server, storageGroup, store),
+    const verdict = runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkStoreExists(world, server, storageGroup, store),
       () => {
-        const now = theStore(world, server, storageGroup, store).store;
-        return refuseIf(now.database === database, 'path.unchanged');
+        const current = getStoreByName(world, server, storageGroup, store).store;
+        return rejectIf(current.database === database, 'path.unchanged');
       },
-      () => notInMaintenance([theStore(world, server, storageGroup, store).store]),
-      () => databaseRefusal(world, server, database, theStore(world, server, storageGroup, store).store),
+      () => checkStoresNotInMaintenance([getStoreByName(world, server, storageGroup, store).store]),
+      () =>
+        checkDatabasePath(world, server, database, getStoreByName(world, server, storageGroup, store).store),
       () => {
-        const evs = theServer(world, server);
-        const busy = isBeingMoved(world, evs, theStorageGroup(world, server, storageGroup));
-        return refuseIf(busy, 'store.beingMoved', { store });
+        const evs = getEvsByName(world, server);
+        const busy = isStorageGroupBeingMoved(world, evs, getStorageGroupByName(world, server, storageGroup));
+        return rejectIf(busy, 'store.beingMoved', { store });
       },
     ]);
     if (!verdict.ok) return verdict;
-    const { store: row, group } = theStore(world, server, storageGroup, store);
+    const { store: row, group } = getStoreByName(world, server, storageGroup, store);
     return {
       ...verdict,
-      warnings: [...noUsersLoseMail(store, [row]), ...besideLogs(group, { database })],
+      warnings: [...databaseMoveWarnings(store, [row]), ...logPlacementWarnings(group, { database })],
       simSeconds: databaseMoveMs(world, row) / 1000,
     };
   },
   execute(tx, { type: _type, ...fields }) {
-    const { store } = theStore(tx.world, fields.server, fields.storageGroup, fields.store);
+    const { store } = getStoreByName(tx.world, fields.server, fields.storageGroup, fields.store);
     beginMoveDatabase(tx, fields, databaseMoveMs(tx.world, store));
   },
 };

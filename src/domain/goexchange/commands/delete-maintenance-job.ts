@@ -1,12 +1,12 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { patchAgent } from '../agent-changes.ts';
 import { runningMaintenance } from '../agents.ts';
-import { putPlan } from '../plans.ts';
-import { type JobFields, jobFields, knownJob } from './agent-checks.ts';
+import { setJobSchedule } from '../schedules.ts';
+import { checkMaintenanceJobExists, type JobFields, jobSchemaFields } from './agent-checks.ts';
 
 export interface DeleteMaintenanceJob extends JobFields {
   readonly type: 'deleteMaintenanceJob';
@@ -15,20 +15,24 @@ export interface DeleteMaintenanceJob extends JobFields {
 /** Deletes a job and its schedule. Its reports remain in the history. */
 export const deleteMaintenanceJob: CommandSpec<DeleteMaintenanceJob> = {
   type: 'deleteMaintenanceJob',
-  schema: () => z.strictObject(jobFields),
+  schema: () => z.strictObject(jobSchemaFields),
   place: 'GOexchange ▸ job ▸ Delete',
   query: (world, { node, job }) =>
-    judge([
-      () => knownJob(world, { node, job }),
+    runChecks([
+      () => checkMaintenanceJobExists(world, { node, job }),
       () =>
-        refuseIf(sameName(runningMaintenance(theNode(world, node))?.job ?? '', job), 'goexchange.busy', {
-          node,
-          job,
-        }),
+        rejectIf(
+          sameName(runningMaintenance(getNodeByName(world, node))?.job ?? '', job),
+          'goexchange.busy',
+          {
+            node,
+            job,
+          },
+        ),
     ]),
   execute(tx, { node, job }) {
-    const { id } = theNode(tx.world, node);
-    putPlan(tx, id, job, undefined);
+    const { id } = getNodeByName(tx.world, node);
+    setJobSchedule(tx, id, job, undefined);
     patchAgent(tx, id, ({ jobs }) => ({ jobs: jobs.filter(({ name }) => !sameName(name, job)) }));
   },
 };

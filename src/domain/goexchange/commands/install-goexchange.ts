@@ -1,10 +1,10 @@
-import { refuseIf } from '../../core/checks.ts';
+import { rejectIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { runningNode, theNode } from '../../windows/commands/computer-checks.ts';
-import { mustAdministerNode } from '../../windows/commands/logon-support.ts';
-import { designate, judgeLicensing, type Licensing, licensingSchema } from './licensing.ts';
+import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
+import { type LicensingFields, licenseAgentForEvs, licensingSchema, validateLicensing } from './licensing.ts';
 
-export interface InstallGoExchange extends Licensing {
+export interface InstallGoExchange extends LicensingFields {
   readonly type: 'installGoExchange';
 }
 
@@ -18,11 +18,11 @@ export const installGoExchange: CommandSpec<InstallGoExchange> = {
   query(world, command) {
     const { node } = command;
     return (
-      runningNode(world, node) ??
-      mustAdministerNode(world, node, node) ??
-      refuseIf(theNode(world, node).goexchange !== undefined, 'goexchange.installed', { node }) ??
-      judgeLicensing(world, command)
+      checkNodeRunning(world, node) ??
+      checkLocalAdmin(world, node, node) ??
+      rejectIf(getNodeByName(world, node).goexchange !== undefined, 'goexchange.installed', { node }) ??
+      validateLicensing(world, command)
     );
   },
-  execute: designate,
+  execute: licenseAgentForEvs,
 };

@@ -1,8 +1,8 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { idleAgent } from './agent-checks.ts';
-import { designate, judgeLicensing, type Licensing, licensingSchema } from './licensing.ts';
+import { checkAgentIdle } from './agent-checks.ts';
+import { type LicensingFields, licenseAgentForEvs, licensingSchema, validateLicensing } from './licensing.ts';
 
-export interface LicenseGoExchange extends Licensing {
+export interface LicenseGoExchange extends LicensingFields {
   readonly type: 'licenseGoExchange';
 }
 
@@ -14,6 +14,6 @@ export const licenseGoExchange: CommandSpec<LicenseGoExchange> = {
   type: 'licenseGoExchange',
   schema: licensingSchema,
   place: 'GOexchange ▸ server ▸ License Wizard',
-  query: (world, command) => idleAgent(world, command.node) ?? judgeLicensing(world, command),
-  execute: designate,
+  query: (world, command) => checkAgentIdle(world, command.node) ?? validateLicensing(world, command),
+  execute: licenseAgentForEvs,
 };

@@ -1,17 +1,17 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { Reason, Verdict } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { putLicence } from '../agent-changes.ts';
-import { activeServers, licenceOf } from '../agents.ts';
-import type { LicenceTerms } from '../world.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { setNodeLicense } from '../agent-changes.ts';
+import { findNodeLicense, listEvssOnNode } from '../agents.ts';
+import type { LicenseTerms } from '../world.ts';
 
 /** The input that Setup and the License Wizard have in common (GX-43). */
-export interface Licensing {
+export interface LicensingFields {
   readonly node: string;
   /** Can be omitted if the node hosts only one EVS. */
   readonly evs?: string;
@@ -27,29 +27,32 @@ export const licensingSchema = () =>
     mailboxes: z.optional(z.int().check(z.nonnegative())),
   });
 
-function chosenServer(world: World, { node, evs }: Licensing): ExchangeVirtualServer | undefined {
-  return activeServers(world, theNode(world, node)).find(({ name }) => sameName(name, evs ?? name));
+function chosenServer(world: World, { node, evs }: LicensingFields): ExchangeVirtualServer | undefined {
+  return listEvssOnNode(world, getNodeByName(world, node)).find(({ name }) => sameName(name, evs ?? name));
 }
 
 /**
  * Returns the license that the node would receive, or undefined if all purchased licenses are issued to other
  * nodes (GX-45).
  */
-function termsFor(world: World, command: Licensing): LicenceTerms | undefined {
+function termsFor(world: World, command: LicensingFields): LicenseTerms | undefined {
   const { boughtLicences: bought, issuedLicences: issued = [] } = world;
-  const own = licenceOf(world, theNode(world, command.node));
+  const own = findNodeLicense(world, getNodeByName(world, command.node));
   if (own === undefined && bought !== undefined && issued.length >= bought.licences) return undefined;
-  const mailboxes = command.mailboxes ?? bought?.mailboxes ?? must(chosenServer(world, command)).users;
+  const mailboxes =
+    command.mailboxes ?? bought?.mailboxes ?? assertDefined(chosenServer(world, command)).users;
   const runs = (own ?? bought)?.runs;
   return runs === undefined ? { mailboxes } : { mailboxes, runs };
 }
 
-function warningsOf(world: World, command: Licensing): readonly Reason[] {
+function warningsOf(world: World, command: LicensingFields): readonly Reason[] {
   const { node } = command;
-  const evs = must(chosenServer(world, command));
+  const evs = assertDefined(chosenServer(world, command));
   const terms = termsFor(world, command);
   if (terms === undefined) return [{ reason: 'goexchange.noLicenceLeft', params: { node } }];
-  const others = activeServers(world, theNode(world, node)).flatMap((one) => (one === evs ? [] : [one.name]));
+  const others = listEvssOnNode(world, getNodeByName(world, node)).flatMap((one) =>
+    one === evs ? [] : [one.name],
+  );
   const warnings: Reason[] = [];
   if (others.length > 0)
     warnings.push({
@@ -65,28 +68,28 @@ function warningsOf(world: World, command: Licensing): readonly Reason[] {
  * Validates the EVS and mailbox count. The EVS must be in the node's Active Groups, and must be named if
  * there is more than one (X-3, X-5, GX-44).
  */
-export function judgeLicensing(world: World, command: Licensing): Verdict {
+export function validateLicensing(world: World, command: LicensingFields): Verdict {
   const { node, evs, mailboxes = 0 } = command;
-  const offered = activeServers(world, theNode(world, node)).length;
-  const most = world.boughtLicences?.mailboxes ?? mailboxes;
-  const verdict = judge([
-    () => refuseIf(offered === 0, 'goexchange.noServerHere', { node }),
-    () => refuseIf(offered > 1 && evs === undefined, 'goexchange.chooseServer', { node }),
+  const offered = listEvssOnNode(world, getNodeByName(world, node)).length;
+  const maxMailboxes = world.boughtLicences?.mailboxes ?? mailboxes;
+  const verdict = runChecks([
+    () => rejectIf(offered === 0, 'goexchange.noServerHere', { node }),
+    () => rejectIf(offered > 1 && evs === undefined, 'goexchange.chooseServer', { node }),
     () =>
-      refuseIf(chosenServer(world, command) === undefined, 'goexchange.serverElsewhere', {
+      rejectIf(chosenServer(world, command) === undefined, 'goexchange.serverElsewhere', {
         node,
         evs: evs ?? '',
       }),
-    () => refuseIf(mailboxes > most, 'goexchange.notBought', { most }),
+    () => rejectIf(mailboxes > maxMailboxes, 'goexchange.notBought', { most: maxMailboxes }),
   ]);
   return verdict.ok ? { ok: true, warnings: warningsOf(world, command) } : verdict;
 }
 
 /** Licenses the node's agent and assigns it to the selected EVS. Existing jobs and history are preserved. */
-export function designate(tx: Tx, command: Licensing): void {
-  const { id, name, goexchange = { jobs: [], runs: [] } } = theNode(tx.world, command.node);
-  const evs = must(chosenServer(tx.world, command)).name;
-  putLicence(tx, id, termsFor(tx.world, command));
+export function licenseAgentForEvs(tx: Tx, command: LicensingFields): void {
+  const { id, name, goexchange = { jobs: [], runs: [] } } = getNodeByName(tx.world, command.node);
+  const evs = assertDefined(chosenServer(tx.world, command)).name;
+  setNodeLicense(tx, id, termsFor(tx.world, command));
   tx.patch('node', id, { goexchange: { ...goexchange, evs } });
   tx.emit('goexchange.designated', id, { node: name, evs });
 }

@@ -1,13 +1,13 @@
 import { z } from 'zod/mini';
 import { after, hours } from '#kernel';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { timeRefusal, untilTimeOfDay } from '../../core/time-of-day.ts';
+import { checkTimeOfDay, msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { World } from '../../core/world.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { putPlan } from '../plans.ts';
-import { repetitions } from '../scripts.ts';
-import type { MaintenancePlan, Repetition } from '../world.ts';
-import { type JobFields, jobFields, jobWarnings, knownJob } from './agent-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { setJobSchedule } from '../schedules.ts';
+import { repeatIntervals } from '../scripts.ts';
+import type { MaintenanceSchedule, RepeatInterval } from '../world.ts';
+import { checkMaintenanceJobExists, type JobFields, jobSchemaFields, jobWarnings } from './agent-checks.ts';
 
 export interface PlanMaintenanceJob extends JobFields {
   readonly type: 'planMaintenanceJob';
@@ -16,7 +16,7 @@ export interface PlanMaintenanceJob extends JobFields {
   /** Delays the first start by this many days. */
   readonly daysLater?: number;
   /** If absent, the job runs once. */
-  readonly every?: Repetition;
+  readonly every?: RepeatInterval;
   /** The time of day at which a run that is still in progress is canceled. */
   readonly endsAt?: string;
 }
@@ -26,15 +26,17 @@ const dayMs = hours(24);
 /**
  * Returns the schedule that the command would create. A start time equal to the current time means tomorrow.
  */
-export function maintenancePlanOf(
+export function buildMaintenanceSchedule(
   world: World,
   { beginsAt, daysLater = 0, every, endsAt }: PlanMaintenanceJob,
-): MaintenancePlan {
-  const nextAt = after(world.now, (untilTimeOfDay(world, beginsAt) || dayMs) + daysLater * dayMs);
+): MaintenanceSchedule {
+  const nextAt = after(world.now, (msUntilTimeOfDay(world, beginsAt) || dayMs) + daysLater * dayMs);
   return {
     nextAt,
     ...(every === undefined ? {} : { every }),
-    ...(endsAt === undefined ? {} : { limitMs: untilTimeOfDay({ ...world, now: nextAt }, endsAt) || dayMs }),
+    ...(endsAt === undefined
+      ? {}
+      : { limitMs: msUntilTimeOfDay({ ...world, now: nextAt }, endsAt) || dayMs }),
   };
 }
 
@@ -43,21 +45,26 @@ export const planMaintenanceJob: CommandSpec<PlanMaintenanceJob> = {
   type: 'planMaintenanceJob',
   schema: () =>
     z.strictObject({
-      ...jobFields,
+      ...jobSchemaFields,
       beginsAt: z.string(),
       daysLater: z.optional(z.int().check(z.nonnegative(), z.lte(365))),
-      every: z.optional(z.enum(repetitions)),
+      every: z.optional(z.enum(repeatIntervals)),
       endsAt: z.optional(z.string()),
     }),
   place: 'GOexchange ▸ job ▸ Schedule',
   query: (world, command) =>
-    knownJob(world, command) ??
-    timeRefusal(world, command.beginsAt) ??
-    timeRefusal(world, command.endsAt) ?? {
+    checkMaintenanceJobExists(world, command) ??
+    checkTimeOfDay(world, command.beginsAt) ??
+    checkTimeOfDay(world, command.endsAt) ?? {
       ok: true,
-      warnings: jobWarnings(world, command, maintenancePlanOf(world, command).limitMs),
+      warnings: jobWarnings(world, command, buildMaintenanceSchedule(world, command).limitMs),
     },
   execute(tx, command) {
-    putPlan(tx, theNode(tx.world, command.node).id, command.job, maintenancePlanOf(tx.world, command));
+    setJobSchedule(
+      tx,
+      getNodeByName(tx.world, command.node).id,
+      command.job,
+      buildMaintenanceSchedule(tx.world, command),
+    );
   },
 };

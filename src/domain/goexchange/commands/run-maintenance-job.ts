@@ -1,8 +1,15 @@
 import { z } from 'zod/mini';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { beginMaintenance } from '../runs.ts';
-import { idleAgent, type JobFields, jobFields, jobWarnings, knownJob, theJob } from './agent-checks.ts';
+import {
+  checkAgentIdle,
+  checkMaintenanceJobExists,
+  getMaintenanceJob,
+  type JobFields,
+  jobSchemaFields,
+  jobWarnings,
+} from './agent-checks.ts';
 
 export interface RunMaintenanceJob extends JobFields {
   readonly type: 'runMaintenanceJob';
@@ -14,10 +21,11 @@ export interface RunMaintenanceJob extends JobFields {
  */
 export const runMaintenanceJob: CommandSpec<RunMaintenanceJob> = {
   type: 'runMaintenanceJob',
-  schema: () => z.strictObject(jobFields),
+  schema: () => z.strictObject(jobSchemaFields),
   place: 'GOexchange ▸ job ▸ Run Now',
   query: (world, command) =>
-    knownJob(world, command) ??
-    idleAgent(world, command.node) ?? { ok: true, warnings: jobWarnings(world, command) },
-  execute: (tx, command) => beginMaintenance(tx, theNode(tx.world, command.node), theJob(tx.world, command)),
+    checkMaintenanceJobExists(world, command) ??
+    checkAgentIdle(world, command.node) ?? { ok: true, warnings: jobWarnings(world, command) },
+  execute: (tx, command) =>
+    beginMaintenance(tx, getNodeByName(tx.world, command.node), getMaintenanceJob(tx.world, command)),
 };

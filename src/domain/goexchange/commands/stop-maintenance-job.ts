@@ -1,9 +1,9 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { runningMaintenance } from '../agents.ts';
 import { endMaintenance } from '../runs.ts';
-import { runningAgent } from './agent-checks.ts';
+import { checkAgentRunning } from './agent-checks.ts';
 
 export interface StopMaintenanceJob {
   readonly type: 'stopMaintenanceJob';
@@ -16,12 +16,13 @@ export interface StopMaintenanceJob {
  */
 export const stopMaintenanceJob: CommandSpec<StopMaintenanceJob> = {
   type: 'stopMaintenanceJob',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'GOexchange ▸ server ▸ Stop Job',
   query: (world, { node }) =>
-    judge([
-      () => runningAgent(world, node),
-      () => refuseIf(runningMaintenance(theNode(world, node)) === undefined, 'goexchange.idle', { node }),
+    runChecks([
+      () => checkAgentRunning(world, node),
+      () =>
+        rejectIf(runningMaintenance(getNodeByName(world, node)) === undefined, 'goexchange.idle', { node }),
     ]),
-  execute: (tx, { node }) => endMaintenance(tx, theNode(tx.world, node).id, 'stopped'),
+  execute: (tx, { node }) => endMaintenance(tx, getNodeByName(tx.world, node).id, 'stopped'),
 };

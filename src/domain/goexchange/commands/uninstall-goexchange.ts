@@ -1,9 +1,9 @@
-import { judge, must, nameOnly } from '../../core/checks.ts';
+import { assertDefined, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { mustAdministerNode } from '../../windows/commands/logon-support.ts';
-import { putPlan } from '../plans.ts';
-import { idleAgent } from './agent-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
+import { setJobSchedule } from '../schedules.ts';
+import { checkAgentIdle } from './agent-checks.ts';
 
 export interface UninstallGoExchange {
   readonly type: 'uninstallGoExchange';
@@ -16,13 +16,13 @@ export interface UninstallGoExchange {
  */
 export const uninstallGoExchange: CommandSpec<UninstallGoExchange> = {
   type: 'uninstallGoExchange',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'GOexchange Setup ▸ Remove',
   query: (world, { node }) =>
-    judge([() => idleAgent(world, node), () => mustAdministerNode(world, node, node)]),
+    runChecks([() => checkAgentIdle(world, node), () => checkLocalAdmin(world, node, node)]),
   execute(tx, { node }) {
-    const { goexchange, ...rest } = theNode(tx.world, node);
-    for (const { name } of must(goexchange).jobs) putPlan(tx, rest.id, name, undefined);
+    const { goexchange, ...rest } = getNodeByName(tx.world, node);
+    for (const { name } of assertDefined(goexchange).jobs) setJobSchedule(tx, rest.id, name, undefined);
     tx.put('node', rest.id, rest);
     tx.emit('goexchange.removed', rest.id, { node: rest.name });
   },

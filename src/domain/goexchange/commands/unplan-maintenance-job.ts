@@ -1,9 +1,14 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from '../../windows/commands/computer-checks.ts';
-import { putPlan } from '../plans.ts';
-import { type JobFields, jobFields, knownJob, theJob } from './agent-checks.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { setJobSchedule } from '../schedules.ts';
+import {
+  checkMaintenanceJobExists,
+  getMaintenanceJob,
+  type JobFields,
+  jobSchemaFields,
+} from './agent-checks.ts';
 
 export interface UnplanMaintenanceJob extends JobFields {
   readonly type: 'unplanMaintenanceJob';
@@ -12,13 +17,15 @@ export interface UnplanMaintenanceJob extends JobFields {
 /** Removes a job's schedule. A run in progress continues. */
 export const unplanMaintenanceJob: CommandSpec<UnplanMaintenanceJob> = {
   type: 'unplanMaintenanceJob',
-  schema: () => z.strictObject(jobFields),
+  schema: () => z.strictObject(jobSchemaFields),
   place: 'GOexchange ▸ job ▸ Remove from Schedule',
   query: (world, command) =>
-    judge([
-      () => knownJob(world, command),
+    runChecks([
+      () => checkMaintenanceJobExists(world, command),
       () =>
-        refuseIf(theJob(world, command).plan === undefined, 'goexchange.notPlanned', { job: command.job }),
+        rejectIf(getMaintenanceJob(world, command).plan === undefined, 'goexchange.notPlanned', {
+          job: command.job,
+        }),
     ]),
-  execute: (tx, { node, job }) => putPlan(tx, theNode(tx.world, node).id, job, undefined),
+  execute: (tx, { node, job }) => setJobSchedule(tx, getNodeByName(tx.world, node).id, job, undefined),
 };

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { portField } from '../../core/checks.ts';
+import { portIdSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { CableId, PortId } from '../../core/ids.ts';
-import { plugFits } from '../devices.ts';
+import { checkCableFits } from '../devices.ts';
 import type { CableKind } from '../world.ts';
 
 export interface ConnectCable {
@@ -18,11 +18,11 @@ export const connectCable: CommandSpec<ConnectCable> = {
   schema: () =>
     z.strictObject({
       cableKind: z.enum(['lan', 'crossover', 'fc', 'scsi', 'power']),
-      from: portField,
-      to: portField,
+      from: portIdSchema,
+      to: portIdSchema,
     }),
   place: 'Rack room ▸ drag from port to port; wiring list ▸ Connect',
-  query: (world, { from, to, cableKind }) => plugFits(world, from, to, cableKind),
+  query: (world, { from, to, cableKind }) => checkCableFits(world, from, to, cableKind),
   execute(tx, { from, to, cableKind }) {
     const id: CableId = `cable:${tx.nextNumber()}`;
     tx.put('cable', id, { id, cableKind, from, to });

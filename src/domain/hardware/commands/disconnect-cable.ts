@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { judge, must, portField, refuseIf } from '../../core/checks.ts';
+import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import { cableAt } from '../../core/tables.ts';
@@ -12,15 +12,15 @@ export interface DisconnectCable {
 /** Unplugs the cable at a port and returns it to the parts shelf. */
 export const disconnectCable: CommandSpec<DisconnectCable> = {
   type: 'disconnectCable',
-  schema: () => z.strictObject({ port: portField }),
+  schema: () => z.strictObject({ port: portIdSchema }),
   place: 'Rack room ▸ pull the plug; wiring list ▸ Disconnect',
   query: (world, { port }) =>
-    judge([
-      () => refuseIf(world.entities.port[port] === undefined, 'port.unknown', { port }),
-      () => refuseIf(cableAt(world, port) === undefined, 'port.empty', { port }),
+    runChecks([
+      () => rejectIf(world.entities.port[port] === undefined, 'port.unknown', { port }),
+      () => rejectIf(cableAt(world, port) === undefined, 'port.empty', { port }),
     ]),
   execute(tx, { port }) {
-    const { id, from, to, cableKind } = must(cableAt(tx.world, port));
+    const { id, from, to, cableKind } = assertDefined(cableAt(tx.world, port));
     tx.remove('cable', id);
     tx.emit('cable.disconnected', id, { from, to, cableKind });
   },

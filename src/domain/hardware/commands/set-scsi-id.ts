@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, must, portField, refuseIf } from '../../core/checks.ts';
+import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
-import { scsiHolder } from '../scsi-bus.ts';
-import { settableBus } from './shelf-support.ts';
+import { scsiSettingsPort } from '../scsi-bus.ts';
+import { checkScsiConfigurable } from './shelf-support.ts';
 
 /** `port` identifies the SCSI controller or storage array to configure (T-15). */
 export interface SetScsiId {
@@ -13,21 +13,21 @@ export interface SetScsiId {
 }
 
 /** A wide SCSI bus has IDs 0 to 15. */
-const ids = 16;
+const SCSI_ID_COUNT = 16;
 
 /** Sets the SCSI ID of a controller or storage array. A cluster's two controllers use 7 and 6 (T-15). */
 export const setScsiId: CommandSpec<SetScsiId> = {
   type: 'setScsiId',
-  schema: () => z.strictObject({ port: portField, id: z.int() }),
+  schema: () => z.strictObject({ port: portIdSchema, id: z.int() }),
   place: 'Rack room ▸ device ▸ SCSI ▸ ID',
   query: (world, { port, id }) =>
-    judge([
-      () => settableBus(world, port),
-      () => refuseIf(id < 0 || id >= ids, 'scsi.idInvalid', { id, most: ids - 1 }),
+    runChecks([
+      () => checkScsiConfigurable(world, port),
+      () => rejectIf(id < 0 || id >= SCSI_ID_COUNT, 'scsi.idInvalid', { id, most: SCSI_ID_COUNT - 1 }),
     ]),
   execute(tx, { port, id }) {
-    const holder = scsiHolder(tx.world.entities, must(tx.find('port', port)));
-    tx.patch('port', holder.id, { scsiId: id });
-    tx.emit('scsi.idSet', holder.id, { port, id });
+    const settingsPort = scsiSettingsPort(tx.world.entities, assertDefined(tx.find('port', port)));
+    tx.patch('port', settingsPort.id, { scsiId: id });
+    tx.emit('scsi.idSet', settingsPort.id, { port, id });
   },
 };

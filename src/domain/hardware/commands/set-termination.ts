@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, must, portField } from '../../core/checks.ts';
+import { assertDefined, portIdSchema, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
-import { scsiHolder } from '../scsi-bus.ts';
-import { settableBus } from './shelf-support.ts';
+import { scsiSettingsPort } from '../scsi-bus.ts';
+import { checkScsiConfigurable } from './shelf-support.ts';
 
 export interface SetTermination {
   readonly type: 'setTermination';
@@ -17,12 +17,12 @@ export interface SetTermination {
  */
 export const setTermination: CommandSpec<SetTermination> = {
   type: 'setTermination',
-  schema: () => z.strictObject({ port: portField, terminated: z.boolean() }),
+  schema: () => z.strictObject({ port: portIdSchema, terminated: z.boolean() }),
   place: 'Rack room ▸ device ▸ SCSI ▸ Termination',
-  query: (world, { port }) => judge([() => settableBus(world, port)]),
+  query: (world, { port }) => runChecks([() => checkScsiConfigurable(world, port)]),
   execute(tx, { port, terminated }) {
-    const holder = scsiHolder(tx.world.entities, must(tx.find('port', port)));
-    tx.patch('port', holder.id, { terminated });
-    tx.emit(terminated ? 'scsi.terminated' : 'scsi.notTerminated', holder.id, { port });
+    const settingsPort = scsiSettingsPort(tx.world.entities, assertDefined(tx.find('port', port)));
+    tx.patch('port', settingsPort.id, { terminated });
+    tx.emit(terminated ? 'scsi.terminated' : 'scsi.notTerminated', settingsPort.id, { port });
   },
 };

@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { goodName, judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, checkNameValid, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
-import { deviceNamed, sameName } from '../../core/tables.ts';
+import { findDeviceByName, sameName } from '../../core/tables.ts';
 import { isDeviceOn } from '../devices.ts';
 import type { Device, Zone } from '../world.ts';
-import { knownDevice } from './shelf-support.ts';
+import { checkDeviceExists } from './shelf-support.ts';
 
 /** Port names omit the device prefix. An empty `zones` list disables zoning (T-17). */
 export interface SetZones {
@@ -14,19 +14,19 @@ export interface SetZones {
   readonly zones: { name: string; ports: string[] }[];
 }
 
-function goodZone(device: Device, zone: Zone, before: readonly Zone[]): Refusal {
+function checkZone(device: Device, zone: Zone, earlierZones: readonly Zone[]): Rejection {
   const unknown = zone.ports.find((port) => {
     const id = portId(device.name, port);
     return !device.ports.includes(id) || port.startsWith('psu');
   });
   return (
-    goodName(zone.name, 64) ??
-    refuseIf(
-      before.some(({ name }) => sameName(name, zone.name)),
+    checkNameValid(zone.name, 64) ??
+    rejectIf(
+      earlierZones.some(({ name }) => sameName(name, zone.name)),
       'zone.nameTaken',
       { zone: zone.name },
     ) ??
-    refuseIf(unknown !== undefined, 'zone.portUnknown', { zone: zone.name, socket: unknown ?? '' })
+    rejectIf(unknown !== undefined, 'zone.portUnknown', { zone: zone.name, socket: unknown ?? '' })
   );
 }
 
@@ -45,17 +45,17 @@ export const setZones: CommandSpec<SetZones> = {
     }),
   place: 'Rack room ▸ Fibre Channel switch ▸ Zones',
   query(world, { device: name, zones }) {
-    const device = (): Device => must(deviceNamed(world, name));
-    return judge([
-      () => knownDevice(world, name),
-      () => refuseIf(device().deviceKind !== 'fcSwitch', 'device.noZones', { device: name }),
-      () => refuseIf(!isDeviceOn(world, device().id), 'device.notOn', { device: name }),
-      ...zones.map((zone, index) => () => goodZone(device(), zone, zones.slice(0, index))),
+    const device = (): Device => assertDefined(findDeviceByName(world, name));
+    return runChecks([
+      () => checkDeviceExists(world, name),
+      () => rejectIf(device().deviceKind !== 'fcSwitch', 'device.noZones', { device: name }),
+      () => rejectIf(!isDeviceOn(world, device().id), 'device.notOn', { device: name }),
+      ...zones.map((zone, index) => () => checkZone(device(), zone, zones.slice(0, index))),
     ]);
   },
   execute(tx, { device: name, zones }) {
-    const { id, name: known } = must(deviceNamed(tx.world, name));
+    const { id, name: deviceName } = assertDefined(findDeviceByName(tx.world, name));
     tx.patch('device', id, { zones });
-    tx.emit('zones.set', id, { device: known, count: zones.length });
+    tx.emit('zones.set', id, { device: deviceName, count: zones.length });
   },
 };

@@ -1,12 +1,12 @@
 import type { QueuedEvent } from '#kernel';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { faultSpecs, hitOf } from '../faults/fault-specs.ts';
-import { isBroken, mend } from '../faults/flapping.ts';
+import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
+import { needsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { faultFields } from './inject-fault.ts';
+import { faultCommandSchema } from './inject-fault.ts';
 
 /** The suspected fault and its location, as reported to the technician. */
 export interface CallTechnician {
@@ -16,14 +16,14 @@ export interface CallTechnician {
 }
 
 /** A queued event that marks the end of a technician's visit. */
-interface Visit extends QueuedEvent {
+interface VisitEvent extends QueuedEvent {
   readonly type: 'VISIT';
   readonly faultKind: FaultKind;
   readonly hit: string;
 }
 
 /** Whether a technician's visit is in progress. */
-export const technicianIsBusy = (world: World): boolean =>
+export const isTechnicianBusy = (world: World): boolean =>
   world.queue.some(({ to, event }) => to === 'faults' && event.type === 'VISIT');
 
 /**
@@ -33,17 +33,17 @@ export const technicianIsBusy = (world: World): boolean =>
  */
 export const callTechnician: CommandSpec<CallTechnician> = {
   type: 'callTechnician',
-  schema: () => faultFields,
+  schema: () => faultCommandSchema,
   place: 'Pager ▸ Call a technician',
   query: (world, { fault, target }) =>
-    judge([
-      () => refuseIf(faultSpecs[fault].visitMs === undefined, 'fault.mendedByHand', { fault }),
-      () => refuseIf(hitOf(world, fault, target) === null, 'fault.noTarget', { fault }),
-      () => refuseIf(technicianIsBusy(world), 'technician.busy'),
+    runChecks([
+      () => rejectIf(faultSpecs[fault].visitMs === undefined, 'fault.mendedByHand', { fault }),
+      () => rejectIf(resolveFaultTargetName(world, fault, target) === null, 'fault.noTarget', { fault }),
+      () => rejectIf(isTechnicianBusy(world), 'technician.busy'),
     ]),
   execute(tx, { fault, target }) {
-    const hit = must(hitOf(tx.world, fault, target) ?? undefined);
-    const visit: Visit = { type: 'VISIT', faultKind: fault, hit };
+    const hit = assertDefined(resolveFaultTargetName(tx.world, fault, target) ?? undefined);
+    const visit: VisitEvent = { type: 'VISIT', faultKind: fault, hit };
     const visitMs = faultSpecs[fault].visitMs ?? 0;
     tx.emit('technician.called', hit, { faultKind: fault, hit, minutes: visitMs / 60_000 });
     tx.schedule('faults', visit, visitMs);
@@ -53,9 +53,9 @@ export const callTechnician: CommandSpec<CallTechnician> = {
 };
 
 /** Ends a technician's visit and repairs the reported fault if it exists. */
-export function endVisit(tx: Tx, event: QueuedEvent): void {
-  const { faultKind, hit } = event as Visit;
-  const isFound = isBroken(tx.world, faultKind, hit);
+export function finishTechnicianVisit(tx: Tx, event: QueuedEvent): void {
+  const { faultKind, hit } = event as VisitEvent;
+  const isFound = needsRepair(tx.world, faultKind, hit);
   tx.emit(isFound ? 'technician.mended' : 'technician.foundNothing', hit, { faultKind, hit });
-  if (isFound) mend(tx, faultKind, hit);
+  if (isFound) repairFault(tx, faultKind, hit);
 }

@@ -1,9 +1,9 @@
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { faultSpecs, hitOf } from '../faults/fault-specs.ts';
-import { isBroken, mend } from '../faults/flapping.ts';
+import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
+import { needsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { faultFields } from './inject-fault.ts';
+import { faultCommandSchema } from './inject-fault.ts';
 
 export interface HealFault {
   readonly type: 'healFault';
@@ -17,21 +17,21 @@ export interface HealFault {
  */
 export const healFault: CommandSpec<HealFault> = {
   type: 'healFault',
-  schema: () => faultFields,
+  schema: () => faultCommandSchema,
   by: ['instructor', 'script'],
   place: 'Instructor ▸ Repair',
   query: (world, { fault, target }) => {
     const spec = faultSpecs[fault];
-    const hit = hitOf(world, fault, target);
-    return judge([
-      () => refuseIf(hit === null, 'fault.noTarget', { fault }),
-      () => refuseIf(spec.heal === undefined, 'fault.mendedByHand', { fault }),
-      () => refuseIf(hit !== null && !isBroken(world, fault, hit), 'fault.notThere', { fault }),
+    const hit = resolveFaultTargetName(world, fault, target);
+    return runChecks([
+      () => rejectIf(hit === null, 'fault.noTarget', { fault }),
+      () => rejectIf(spec.heal === undefined, 'fault.mendedByHand', { fault }),
+      () => rejectIf(hit !== null && !needsRepair(world, fault, hit), 'fault.notThere', { fault }),
     ]);
   },
   execute(tx, { fault, target }) {
-    const hit = must(hitOf(tx.world, fault, target) ?? undefined);
+    const hit = assertDefined(resolveFaultTargetName(tx.world, fault, target) ?? undefined);
     tx.emit('fault.healed', hit, { fault, hit });
-    mend(tx, fault, hit);
+    repairFault(tx, fault, hit);
   },
 };

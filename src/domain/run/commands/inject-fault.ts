@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
 import type { QueuedEvent } from '#kernel';
-import { must } from '../../core/checks.ts';
+import { assertDefined } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { refused } from '../../core/reasons.ts';
+import { rejectedVerdict } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
-import { faultSpecs, hitOf } from '../faults/fault-specs.ts';
+import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 
 /** Only instructors and scripts can issue this command. */
@@ -17,7 +17,7 @@ export interface InjectFault {
 const text = z.string().check(z.minLength(1));
 
 /** The schema for a fault kind and its target, as written in level files. */
-export const faultFields = z.strictObject({
+export const faultCommandSchema = z.strictObject({
   fault: z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]),
   target: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('node'), node: text }),
@@ -46,7 +46,7 @@ export const faultFields = z.strictObject({
 });
 
 /** A queued event that applies an injected fault. */
-interface Blow extends QueuedEvent {
+interface InjectionEvent extends QueuedEvent {
   readonly type: 'INJECT';
   /** The ID that identifies this fault in events and in the ledger. */
   readonly fault: string;
@@ -59,11 +59,11 @@ interface Blow extends QueuedEvent {
  * Up to this rules version, the effects of a scripted fault are attributed to the script's command instead of
  * the fault. Older worlds keep that behavior so that their hashes do not change.
  */
-const lastRulesOfDeeds = 9;
+const LAST_COMMAND_CAUSE_VERSION = 9;
 
 /** Applies an injected fault. Like a planned fault, it is the cause of the events that follow. */
-export function strikeInjected(tx: Tx, event: QueuedEvent): void {
-  const { fault, faultKind, hit, target } = event as Blow;
+export function applyInjectedFault(tx: Tx, event: QueuedEvent): void {
+  const { fault, faultKind, hit, target } = event as InjectionEvent;
   tx.emit('fault.struck', hit, { fault, faultKind, hit }, 'debug');
   faultSpecs[faultKind].inject(tx, hit, target);
 }
@@ -73,19 +73,21 @@ export function strikeInjected(tx: Tx, event: QueuedEvent): void {
  */
 export const injectFault: CommandSpec<InjectFault> = {
   type: 'injectFault',
-  schema: () => faultFields,
+  schema: () => faultCommandSchema,
   place: 'Instructor ▸ Inject fault',
   by: ['instructor', 'script'],
   query: (world, { fault, target }) =>
-    hitOf(world, fault, target) === null ? refused('fault.noTarget', { fault }) : { ok: true, warnings: [] },
+    resolveFaultTargetName(world, fault, target) === null
+      ? rejectedVerdict('fault.noTarget', { fault })
+      : { ok: true, warnings: [] },
   execute(tx, { fault: faultKind, target }) {
     const { cause, world } = tx;
-    const hit = must(hitOf(world, faultKind, target) ?? undefined);
-    const blow: Blow = { type: 'INJECT', fault: faultKind, faultKind, hit, target };
-    const isGiven = cause.kind === 'command';
-    if (isGiven && (world.simVersion > lastRulesOfDeeds || cause.actor === 'instructor')) {
+    const hit = assertDefined(resolveFaultTargetName(world, faultKind, target) ?? undefined);
+    const injection: InjectionEvent = { type: 'INJECT', fault: faultKind, faultKind, hit, target };
+    const isCommand = cause.kind === 'command';
+    if (isCommand && (world.simVersion > LAST_COMMAND_CAUSE_VERSION || cause.actor === 'instructor')) {
       const fault = `${faultKind}:${cause.seq}`;
-      tx.scheduleInjection('faults', { ...blow, fault }, 0, { kind: 'fault', fault });
-    } else strikeInjected(tx, blow);
+      tx.scheduleInjection('faults', { ...injection, fault }, 0, { kind: 'fault', fault });
+    } else applyInjectedFault(tx, injection);
   },
 };

@@ -1,18 +1,18 @@
-import { isActive } from '../../cluster/states.ts';
-import { chartPath } from '../../core/charts.ts';
-import { must } from '../../core/checks.ts';
+import { isClusterServiceActive } from '../../cluster/states.ts';
+import { chartStatePath } from '../../core/charts.ts';
+import { assertDefined } from '../../core/checks.ts';
 import { nodeId } from '../../core/ids.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import { computerState } from '../../windows/computers.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
-import { aComputer, hitNode } from './targets.ts';
+import { computerTargetKinds, targetNodeId } from './targets.ts';
 
 /** The operating system hangs or shows a blue screen (F-8). */
 const hangFault: FaultSpec = {
-  hits: aComputer,
+  hits: computerTargetKinds,
   targets: 'computers',
-  inject: (tx, hit) => tx.ask(`computer:${hitNode(tx.world, hit)}`, { type: 'HANG' }),
-  healed: (world, hit) => computerState(world, hitNode(world, hit)) === 'running',
+  inject: (tx, hit) => tx.ask(`computer:${targetNodeId(tx.world, hit)}`, { type: 'HANG' }),
+  healed: (world, hit) => computerState(world, targetNodeId(world, hit)) === 'running',
 };
 
 /**
@@ -20,10 +20,10 @@ const hangFault: FaultSpec = {
  * use Automated System Recovery or reinstall Windows (A-7, A-15).
  */
 const systemDiskFault: FaultSpec = {
-  hits: aComputer,
+  hits: computerTargetKinds,
   targets: 'computers',
   inject(tx, hit) {
-    const { id, name } = must(nodeNamed(tx.world, hit));
+    const { id, name } = assertDefined(findNodeByName(tx.world, hit));
     tx.patch('node', id, { systemDisk: 'dead' });
     tx.emit('computer.systemDiskFailed', id, { node: name }, 'error');
     tx.ask(`computer:${id}`, { type: 'SYSTEM_LOST' });
@@ -36,10 +36,10 @@ const systemDiskFault: FaultSpec = {
  * detect the failure (B-21, F-41). A restart fixes it.
  */
 const webHangFault: FaultSpec = {
-  hits: aComputer,
+  hits: computerTargetKinds,
   targets: 'computers',
   inject(tx, hit) {
-    const { id, name } = must(nodeNamed(tx.world, hit));
+    const { id, name } = assertDefined(findNodeByName(tx.world, hit));
     tx.patch('node', id, { webHung: true });
     tx.emit('computer.webHung', id, { node: name }, 'error');
   },
@@ -52,10 +52,10 @@ const webHangFault: FaultSpec = {
  * minute (W-25, V-51).
  */
 const serviceCrashFault: FaultSpec = {
-  hits: aComputer,
+  hits: computerTargetKinds,
   targets: 'computers',
-  inject: (tx, hit) => tx.ask(`clussvc:${hitNode(tx.world, hit)}`, { type: 'CRASH' }),
-  healed: (world, hit) => isActive(world, hitNode(world, hit)),
+  inject: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'CRASH' }),
+  healed: (world, hit) => isClusterServiceActive(world, targetNodeId(world, hit)),
 };
 
 /**
@@ -63,11 +63,11 @@ const serviceCrashFault: FaultSpec = {
  * N-36, F-8).
  */
 const serviceHangFault: FaultSpec = {
-  hits: aComputer,
+  hits: computerTargetKinds,
   targets: 'computers',
-  inject: (tx, hit) => tx.ask(`clussvc:${hitNode(tx.world, hit)}`, { type: 'HANG' }),
-  heal: (tx, hit) => tx.ask(`clussvc:${hitNode(tx.world, hit)}`, { type: 'RECOVER' }),
-  healed: (world, hit) => chartPath(world, `clussvc:${hitNode(world, hit)}`) !== 'hung',
+  inject: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'HANG' }),
+  heal: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'RECOVER' }),
+  healed: (world, hit) => chartStatePath(world, `clussvc:${targetNodeId(world, hit)}`) !== 'hung',
 };
 
 declare module './fault-kinds.ts' {

@@ -1,5 +1,5 @@
 import { minutes } from '#kernel';
-import { diskWithLetter } from '../../core/tables.ts';
+import { findDiskByLetter } from '../../core/tables.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
 /** A shared disk fails (F-16, F-17). */
@@ -8,14 +8,14 @@ const diskFault: FaultSpec = {
   hits: ['disk'],
   targets: 'disks',
   inject(tx, hit) {
-    const disk = diskWithLetter(tx.world, hit);
+    const disk = findDiskByLetter(tx.world, hit);
     if (disk !== undefined) tx.patch('disk', disk.id, { broken: true });
   },
   heal(tx, hit) {
-    const disk = diskWithLetter(tx.world, hit);
+    const disk = findDiskByLetter(tx.world, hit);
     if (disk !== undefined) tx.patch('disk', disk.id, { broken: false });
   },
-  healed: (world, hit) => diskWithLetter(world, hit)?.broken === false,
+  healed: (world, hit) => findDiskByLetter(world, hit)?.broken === false,
 };
 
 declare module './fault-kinds.ts' {

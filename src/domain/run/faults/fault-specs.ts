@@ -27,6 +27,6 @@ export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
  * Returns the name of the object that the fault would affect now, or null if the target is unsupported or
  * does not exist.
  */
-export function hitOf(world: World, kind: FaultKind, target: FaultTarget): string | null {
+export function resolveFaultTargetName(world: World, kind: FaultKind, target: FaultTarget): string | null {
   return faultSpecs[kind].hits.includes(target.kind) ? nameOfTarget(world, target) : null;
 }

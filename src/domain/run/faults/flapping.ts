@@ -7,7 +7,7 @@ import type { FaultKind, PlannedFault } from '../goal.ts';
 import { faultSpecs } from './fault-specs.ts';
 
 /** A queued event that switches an intermittent fault on or off. */
-interface Turn extends QueuedEvent {
+interface ToggleEvent extends QueuedEvent {
   readonly type: 'TURN';
   readonly fault: FaultId;
   /** The number of failure periods that have started so far. */
@@ -15,8 +15,8 @@ interface Turn extends QueuedEvent {
 }
 
 /** Schedules the end of the current failure period. Does nothing if the fault is not intermittent. */
-export function planRest(tx: Tx, { id, flapping }: PlannedFault, count = 1): void {
-  const next: Turn = { type: 'TURN', fault: id, count };
+export function scheduleFlapRecovery(tx: Tx, { id, flapping }: PlannedFault, count = 1): void {
+  const next: ToggleEvent = { type: 'TURN', fault: id, count };
   if (flapping !== undefined) tx.schedule('faults', next, flapping.badMs);
 }
 
@@ -24,8 +24,8 @@ export function planRest(tx: Tx, { id, flapping }: PlannedFault, count = 1): voi
  * Switches an intermittent fault between failing and working (K-51). A fault that has been repaired stays
  * repaired.
  */
-export function turn(tx: Tx, event: QueuedEvent): void {
-  const { fault: id, count } = event as Turn;
+export function toggleFlappingFault(tx: Tx, event: QueuedEvent): void {
+  const { fault: id, count } = event as ToggleEvent;
   const fault = tx.get('fault', id);
   const { flapping, hit, state } = fault;
   if (flapping === undefined || hit === null || state === 'healed') return;
@@ -33,7 +33,7 @@ export function turn(tx: Tx, event: QueuedEvent): void {
   if (state === 'resting') {
     tx.patch('fault', id, { state: 'active' });
     spec.inject(tx, hit, fault.target);
-    planRest(tx, fault, count + 1);
+    scheduleFlapRecovery(tx, fault, count + 1);
     return;
   }
   spec.heal?.(tx, hit);
@@ -46,20 +46,20 @@ export function turn(tx: Tx, event: QueuedEvent): void {
   }
 }
 
-const restingOn = (world: World, kind: FaultKind, name: string): readonly PlannedFault[] =>
+const dormantFaultsOn = (world: World, kind: FaultKind, name: string): readonly PlannedFault[] =>
   rows(world, 'fault').filter(
     ({ state, faultKind, hit }) => state === 'resting' && faultKind === kind && hit === name,
   );
 
 /** Whether the target needs repair, including an intermittent fault that is currently dormant. */
-export function isBroken(world: World, kind: FaultKind, hit: string): boolean {
-  return !faultSpecs[kind].healed(world, hit) || restingOn(world, kind, hit).length > 0;
+export function needsRepair(world: World, kind: FaultKind, hit: string): boolean {
+  return !faultSpecs[kind].healed(world, hit) || dormantFaultsOn(world, kind, hit).length > 0;
 }
 
 /** Repairs a fault permanently, even if it is intermittent. */
-export function mend(tx: Tx, kind: FaultKind, hit: string): void {
+export function repairFault(tx: Tx, kind: FaultKind, hit: string): void {
   // Mark dormant faults as active, so that the next settle pass detects the repair as it does for any other
   // fault.
-  for (const { id } of restingOn(tx.world, kind, hit)) tx.patch('fault', id, { state: 'active' });
+  for (const { id } of dormantFaultsOn(tx.world, kind, hit)) tx.patch('fault', id, { state: 'active' });
   faultSpecs[kind].heal?.(tx, hit);
 }

@@ -1,16 +1,16 @@
 import { minutes } from '#kernel';
-import { cableAt, deviceNamed, nodeNamed, portsOf } from '../../core/tables.ts';
+import { cableAt, findDeviceByName, findNodeByName, portsOf } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { hasPower } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
-import { aComputer } from './targets.ts';
+import { computerTargetKinds } from './targets.ts';
 
 /** Resolves a node name or device name to its device. */
-function deviceHit(world: World, hit: string): Device | undefined {
-  const node = nodeNamed(world, hit);
-  return node === undefined ? deviceNamed(world, hit) : world.entities.device[node.device];
+function findTargetDevice(world: World, hit: string): Device | undefined {
+  const node = findNodeByName(world, hit);
+  return node === undefined ? findDeviceByName(world, hit) : world.entities.device[node.device];
 }
 
 /**
@@ -18,10 +18,10 @@ function deviceHit(world: World, hit: string): Device | undefined {
  * reconnected and powered on.
  */
 const powerFault: FaultSpec = {
-  hits: [...aComputer, 'device'],
+  hits: [...computerTargetKinds, 'device'],
   targets: 'computers',
   inject(tx: Tx, hit: string) {
-    const device = deviceHit(tx.world, hit);
+    const device = findTargetDevice(tx.world, hit);
     if (device === undefined) return;
     for (const port of portsOf(tx.world, device).filter((row) => row.portKind === 'inlet')) {
       const cable = cableAt(tx.world, port.id);
@@ -36,7 +36,7 @@ const powerFault: FaultSpec = {
     }
   },
   healed(world, hit) {
-    const device = deviceHit(world, hit);
+    const device = findTargetDevice(world, hit);
     return device !== undefined && hasPower(world, device.id);
   },
 };
@@ -75,14 +75,14 @@ const switchFault: FaultSpec = {
   hits: ['device'],
   targets: 'infrastructure',
   inject(tx, hit) {
-    const device = deviceNamed(tx.world, hit);
+    const device = findDeviceByName(tx.world, hit);
     if (device !== undefined) tx.patch('device', device.id, { broken: true });
   },
   heal(tx, hit) {
-    const device = deviceNamed(tx.world, hit);
+    const device = findDeviceByName(tx.world, hit);
     if (device !== undefined) tx.patch('device', device.id, { broken: false });
   },
-  healed: (world, hit) => deviceNamed(world, hit)?.broken === false,
+  healed: (world, hit) => findDeviceByName(world, hit)?.broken === false,
 };
 
 declare module './fault-kinds.ts' {

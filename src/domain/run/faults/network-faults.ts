@@ -1,11 +1,11 @@
 import { minutes } from '#kernel';
 import { members } from '../../cluster/members.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { networkNamed, nodeNamed } from '../../core/tables.ts';
+import { findNetworkByName, findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
-const subnetOf = (world: World, network: string): string => networkNamed(world, network)?.subnet ?? '';
+const subnetOf = (world: World, network: string): string => findNetworkByName(world, network)?.subnet ?? '';
 
 /**
  * A network drops traffic between groups of nodes, although all links stay up and external hosts still
@@ -20,7 +20,7 @@ const cutFault: FaultSpec = {
   inject(tx, hit, target) {
     const sides = target.kind === 'network' ? (target.between ?? []) : [];
     const between = sides.map((side) =>
-      side.map((name) => nodeNamed(tx.world, name)?.id).filter((id): id is NodeId => id !== undefined),
+      side.map((name) => findNodeByName(tx.world, name)?.id).filter((id): id is NodeId => id !== undefined),
     );
     const subnet = subnetOf(tx.world, hit);
     tx.setSurroundings({ cuts: [...tx.world.surroundings.cuts, { subnet, between }] });

@@ -5,7 +5,7 @@ import type { World } from '../../core/world.ts';
 import type { FaultTarget } from '../goal.ts';
 
 /** Records when a fault occurred in a run and which target it affected. */
-export interface Strike {
+export interface FaultOccurrence {
   readonly fault: string;
   readonly at: SimTime;
   readonly hit: string;
@@ -15,7 +15,7 @@ export interface Strike {
  * Replaces an owner-based target with the node that it resolved to, so that later ownership changes have no
  * effect.
  */
-export function sameTarget(target: FaultTarget, hit: string): FaultTarget {
+export function pinFaultTarget(target: FaultTarget, hit: string): FaultTarget {
   return target.kind === 'ownerOfEvs' || target.kind === 'ownerOfGroup'
     ? { kind: 'node', node: hit }
     : target;
@@ -25,20 +25,20 @@ export function sameTarget(target: FaultTarget, hit: string): FaultTarget {
  * Returns a world in which each pending fault has the same time and target as in another run. Faults that
  * never occurred in that run are suppressed.
  */
-export function pinFaults(world: World, strikes: readonly Strike[]): World {
-  const coming = rows(world, 'fault').filter(({ state }) => state === 'waiting' || state === 'scheduled');
-  const ids = new Set<unknown>(coming.map(({ id }) => id));
+export function pinFaults(world: World, occurrences: readonly FaultOccurrence[]): World {
+  const pending = rows(world, 'fault').filter(({ state }) => state === 'waiting' || state === 'scheduled');
+  const ids = new Set<unknown>(pending.map(({ id }) => id));
   const queue = world.queue.filter(({ to, event }) => to !== 'faults' || !ids.has(event.fault));
   const tx = new Tx({ ...world, queue }, { kind: 'start' });
-  for (const { id, target } of coming) {
-    const strike = strikes.find(({ fault, at }) => fault === id && at >= world.now);
+  for (const { id, target } of pending) {
+    const occurrence = occurrences.find(({ fault, at }) => fault === id && at >= world.now);
     tx.patch('fault', id, {
       state: 'scheduled',
-      strikesAt: strike?.at ?? null,
-      target: strike === undefined ? target : sameTarget(target, strike.hit),
+      strikesAt: occurrence?.at ?? null,
+      target: occurrence === undefined ? target : pinFaultTarget(target, occurrence.hit),
     });
-    if (strike !== undefined)
-      tx.scheduleInjection('faults', { type: 'STRIKE', fault: id }, strike.at - world.now, {
+    if (occurrence !== undefined)
+      tx.scheduleInjection('faults', { type: 'STRIKE', fault: id }, occurrence.at - world.now, {
         kind: 'fault',
         fault: id,
       });

@@ -1,6 +1,6 @@
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { faultSpecs, hitOf } from './fault-specs.ts';
+import { faultSpecs, resolveFaultTargetName } from './fault-specs.ts';
 import { targetSets } from './target-sets.ts';
 
 /** A fault kind paired with a target. */
@@ -11,11 +11,13 @@ export interface FaultOnTarget {
 
 /** Lists the faults that can be injected now, each with its target. */
 export function possibleFaults(world: World): readonly FaultOnTarget[] {
-  return faultsFor(world).filter(({ fault, target }) => hitOf(world, fault, target) !== null);
+  return listFaultCandidates(world).filter(
+    ({ fault, target }) => resolveFaultTargetName(world, fault, target) !== null,
+  );
 }
 
 /** Pairs every fault kind with each target in its target set, without checking that the target resolves. */
-export function faultsFor(world: World): readonly FaultOnTarget[] {
+export function listFaultCandidates(world: World): readonly FaultOnTarget[] {
   const kinds = Object.keys(faultSpecs) as FaultKind[];
   return Object.entries(targetSets).flatMap(([set, listTargets]) => {
     const faults = kinds.filter((kind) => faultSpecs[kind].targets === set);

@@ -1,7 +1,7 @@
 import { minutes } from '#kernel';
 import { quorumOwner } from '../../cluster/connectivity.ts';
-import { setCopiesLost } from '../../cluster/resources/registry-checkpoints.ts';
-import { isActive } from '../../cluster/states.ts';
+import { setCheckpointsLost } from '../../cluster/resources/registry-checkpoints.ts';
+import { isClusterServiceActive } from '../../cluster/states.ts';
 import type { QuorumLog } from '../../cluster/world.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
@@ -22,7 +22,7 @@ const quorumFullFault: FaultSpec = {
   inject(tx) {
     patchLog(tx, { diskFull: true });
     const owner = quorumOwner(tx.world);
-    if (owner !== null && isActive(tx.world, owner))
+    if (owner !== null && isClusterServiceActive(tx.world, owner))
       tx.emit('quorum.full', owner, { node: tx.get('node', owner).name }, 'warning');
   },
   heal: (tx) => patchLog(tx, { diskFull: false }),
@@ -31,15 +31,15 @@ const quorumFullFault: FaultSpec = {
 
 /** Creates a fault that affects both the quorum log and the registry checkpoints stored with it. */
 function logFault(state: QuorumLog['state']): FaultSpec {
-  const become = (tx: Tx, now: QuorumLog['state']): void => {
-    patchLog(tx, { state: now });
-    setCopiesLost(tx, now !== 'good');
+  const setLogState = (tx: Tx, next: QuorumLog['state']): void => {
+    patchLog(tx, { state: next });
+    setCheckpointsLost(tx, next !== 'good');
   };
   return {
     hits: ['cluster'],
     targets: 'cluster',
-    inject: (tx) => become(tx, state),
-    heal: (tx) => become(tx, 'good'),
+    inject: (tx) => setLogState(tx, state),
+    heal: (tx) => setLogState(tx, 'good'),
     healed: (world) => world.cluster?.quorumLog.state !== state,
   };
 }

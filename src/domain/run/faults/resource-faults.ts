@@ -1,28 +1,30 @@
 import { minutes } from '#kernel';
-import { isActive, resourceChart, resourceState } from '../../cluster/states.ts';
-import type { Ailment, Resource } from '../../cluster/world.ts';
-import { nodeNamed, resourceNamed, rows } from '../../core/tables.ts';
+import { isClusterServiceActive, resourceChartId, resourceState } from '../../cluster/states.ts';
+import type { Resource, ResourceProcessFault } from '../../cluster/world.ts';
+import { findNodeByName, findResourceByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
-import { aComputer } from './targets.ts';
+import { computerTargetKinds } from './targets.ts';
 
 /** Applies a health problem to a resource. Has no effect unless the resource is online. */
-function fallIll(tx: Tx, name: string, ailment: Ailment): void {
-  const resource = resourceNamed(tx.world, name);
+function markUnhealthy(tx: Tx, name: string, ailment: ResourceProcessFault): void {
+  const resource = findResourceByName(tx.world, name);
   if (resource !== undefined && resourceState(tx.world, resource.id) === 'Online')
     tx.patch('resource', resource.id, { ailment });
 }
 
-function ailing(kind: Ailment['kind']): Pick<FaultSpec, 'hits' | 'targets' | 'heal' | 'healed'> {
+function healthFaultBase(
+  kind: ResourceProcessFault['kind'],
+): Pick<FaultSpec, 'hits' | 'targets' | 'heal' | 'healed'> {
   return {
     hits: ['resource'],
     targets: 'resources',
     heal(tx, hit) {
-      const resource = resourceNamed(tx.world, hit);
+      const resource = findResourceByName(tx.world, hit);
       if (resource?.ailment?.kind === kind) tx.patch('resource', resource.id, { ailment: null });
     },
-    healed: (world, hit) => resourceNamed(world, hit)?.ailment?.kind !== kind,
+    healed: (world, hit) => findResourceByName(world, hit)?.ailment?.kind !== kind,
   };
 }
 
@@ -30,9 +32,9 @@ function ailing(kind: Ailment['kind']): Pick<FaultSpec, 'hits' | 'targets' | 'he
  * The process keeps running but is unhealthy. `seenBy` selects the health check that detects it (R-34, R-38).
  */
 const sickFault: FaultSpec = {
-  ...ailing('sick'),
+  ...healthFaultBase('sick'),
   inject: (tx, hit, target) =>
-    fallIll(tx, hit, {
+    markUnhealthy(tx, hit, {
       kind: 'sick',
       seenBy: target.kind === 'resource' ? (target.seenBy ?? 'isAlive') : 'isAlive',
     }),
@@ -40,19 +42,19 @@ const sickFault: FaultSpec = {
 
 /** The resource's process terminates (F-9, E-45). */
 const crashFault: FaultSpec = {
-  ...ailing('crashed'),
-  inject: (tx, hit) => fallIll(tx, hit, { kind: 'crashed' }),
+  ...healthFaultBase('crashed'),
+  inject: (tx, hit) => markUnhealthy(tx, hit, { kind: 'crashed' }),
 };
 
 /** The resource's process stops responding (F-10, E-42). */
 const hangsFault: FaultSpec = {
-  ...ailing('hung'),
-  inject: (tx, hit) => fallIll(tx, hit, { kind: 'hung', since: tx.world.now }),
+  ...healthFaultBase('hung'),
+  inject: (tx, hit) => markUnhealthy(tx, hit, { kind: 'hung', since: tx.world.now }),
 };
 
 /** Lists the active resources in a node's shared Resource Monitor (R-54, R-44). */
 function sharedResources(world: World, node: string): readonly Resource[] {
-  const id = nodeNamed(world, node)?.id;
+  const id = findNodeByName(world, node)?.id;
   return rows(world, 'resource').filter(
     (resource) =>
       !resource.ownMonitor &&
@@ -64,15 +66,15 @@ function sharedResources(world: World, node: string): readonly Resource[] {
 
 /** A node's Resource Monitor crashes. Its resources fail and are restarted (R-54, F-33). */
 const monitorCrashFault: FaultSpec = {
-  hits: aComputer,
+  hits: computerTargetKinds,
   targets: 'computers',
   inject(tx, hit) {
-    const node = nodeNamed(tx.world, hit);
-    if (node === undefined || !isActive(tx.world, node.id)) return;
+    const node = findNodeByName(tx.world, hit);
+    if (node === undefined || !isClusterServiceActive(tx.world, node.id)) return;
     tx.emit('monitor.died', node.id, { node: node.name }, 'error');
     for (const { id } of sharedResources(tx.world, hit)) {
       const stopping = resourceState(tx.world, id) === 'Offline Pending';
-      tx.ask(resourceChart(id), stopping ? { type: 'LOST' } : { type: 'FAIL', reason: 'monitorDied' });
+      tx.ask(resourceChartId(id), stopping ? { type: 'LOST' } : { type: 'FAIL', reason: 'monitorDied' });
     }
   },
   healed: () => true,
@@ -115,9 +117,9 @@ const duplicateNameFault: FaultSpec = {
 };
 
 const addressOf = (world: World, name: string): string =>
-  resourceNamed(world, name)?.parameters.address ?? '';
+  findResourceByName(world, name)?.parameters.address ?? '';
 const networkNameOf = (world: World, name: string): string =>
-  resourceNamed(world, name)?.parameters.networkName ?? '';
+  findResourceByName(world, name)?.parameters.networkName ?? '';
 
 declare module './fault-kinds.ts' {
   interface FaultKinds {

@@ -1,8 +1,8 @@
 import { minutes } from '#kernel';
-import { evsNamed } from '../../core/tables.ts';
+import { findEvsByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { storeOf } from '../../exchange/exchange-resources.ts';
+import { findInformationStore } from '../../exchange/exchange-resources.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
 import type { FaultGroup, FaultSpec } from './fault-spec.ts';
 
@@ -20,7 +20,7 @@ const logDriveFullFault: FaultSpec = {
   hits: ['evs'],
   targets: 'virtualServers',
   inject(tx: Tx, hit: string) {
-    const evs = evsNamed(tx.world, hit);
+    const evs = findEvsByName(tx.world, hit);
     if (evs === undefined) return;
     const full = evs.storageGroups.find(({ halted }) => halted !== true);
     tx.patch('evs', evs.id, {
@@ -29,14 +29,15 @@ const logDriveFullFault: FaultSpec = {
     tx.emit('exchange.logDriveFull', evs.id, namesOf(tx.world, evs), 'error');
   },
   heal(tx, hit) {
-    const evs = evsNamed(tx.world, hit);
+    const evs = findEvsByName(tx.world, hit);
     if (evs === undefined) return;
     tx.patch('evs', evs.id, {
       storageGroups: evs.storageGroups.map(({ halted: _halted, ...group }) => group),
     });
     tx.emit('exchange.remounted', evs.id, namesOf(tx.world, evs));
   },
-  healed: (world, hit) => evsNamed(world, hit)?.storageGroups.every(({ halted }) => halted !== true) === true,
+  healed: (world, hit) =>
+    findEvsByName(world, hit)?.storageGroups.every(({ halted }) => halted !== true) === true,
 };
 
 /** The store has uncommitted transaction logs, which it must replay the next time it starts (E-49). */
@@ -45,19 +46,19 @@ const replayFault: FaultSpec = {
   targets: 'virtualServers',
   targetFields: () => ({ takesMs: 60_000 }),
   inject(tx, hit, target) {
-    const evs = evsNamed(tx.world, hit);
-    const store = evs === undefined ? undefined : storeOf(tx.world, evs);
-    const takes = target.kind === 'evs' ? (target.takesMs ?? 0) : 0;
-    if (store !== undefined) tx.patch('resource', store.id, { replayMs: takes });
+    const evs = findEvsByName(tx.world, hit);
+    const store = evs === undefined ? undefined : findInformationStore(tx.world, evs);
+    const durationMs = target.kind === 'evs' ? (target.takesMs ?? 0) : 0;
+    if (store !== undefined) tx.patch('resource', store.id, { replayMs: durationMs });
   },
   heal(tx, hit) {
-    const evs = evsNamed(tx.world, hit);
-    const store = evs === undefined ? undefined : storeOf(tx.world, evs);
+    const evs = findEvsByName(tx.world, hit);
+    const store = evs === undefined ? undefined : findInformationStore(tx.world, evs);
     if (store !== undefined) tx.patch('resource', store.id, { replayMs: 0 });
   },
   healed(world, hit) {
-    const evs = evsNamed(world, hit);
-    return evs === undefined || (storeOf(world, evs)?.replayMs ?? 0) === 0;
+    const evs = findEvsByName(world, hit);
+    return evs === undefined || (findInformationStore(world, evs)?.replayMs ?? 0) === 0;
   },
 };
 

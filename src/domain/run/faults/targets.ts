@@ -2,23 +2,24 @@ import type { Group } from '../../cluster/world.ts';
 import type { PortId } from '../../core/ids.ts';
 import { type NodeId, nodeId } from '../../core/ids.ts';
 import {
-  deviceNamed,
-  diskWithLetter,
-  evsNamed,
-  groupNamed,
-  networkNamed,
-  nodeNamed,
-  resourceNamed,
+  findDeviceByName,
+  findDiskByLetter,
+  findEvsByName,
+  findGroupByName,
+  findNetworkByName,
+  findNodeByName,
+  findResourceByName,
 } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { servingEvss } from '../../exchange/service.ts';
+import { listScoredEvss } from '../../exchange/availability.ts';
 import type { FaultTarget } from '../goal.ts';
 
 /** Returns the node ID for a resolved target name. */
-export const hitNode = (world: World, hit: string): NodeId => nodeNamed(world, hit)?.id ?? nodeId(hit);
+export const targetNodeId = (world: World, hit: string): NodeId =>
+  findNodeByName(world, hit)?.id ?? nodeId(hit);
 
 /** The target kinds that identify a computer, either by name or as the current owner of an EVS or group. */
-export const aComputer = ['node', 'ownerOfEvs', 'ownerOfGroup'] as const;
+export const computerTargetKinds = ['node', 'ownerOfEvs', 'ownerOfGroup'] as const;
 
 type TargetKind = FaultTarget['kind'];
 type Named = { readonly name: string } | null | undefined;
@@ -27,7 +28,7 @@ const ownerOf = (world: World, group: Group | undefined): Named =>
   group === undefined ? null : world.entities.node[group.owner];
 
 function ownerOfFirstEvs(world: World): Named {
-  const [evs] = servingEvss(world);
+  const [evs] = listScoredEvss(world);
   return evs === undefined ? null : ownerOf(world, world.entities.group[evs.group]);
 }
 
@@ -35,22 +36,22 @@ function ownerOfFirstEvs(world: World): Named {
  * The resolver for each target kind. A node can be identified by its original name in the level, even after
  * it is renamed.
  */
-const found: {
+const resolvers: {
   readonly [K in TargetKind]: (world: World, target: Extract<FaultTarget, { kind: K }>) => Named;
 } = {
-  node: (world, { node }) => world.entities.node[nodeId(node)] ?? nodeNamed(world, node),
+  node: (world, { node }) => world.entities.node[nodeId(node)] ?? findNodeByName(world, node),
   ownerOfEvs: ownerOfFirstEvs,
-  ownerOfGroup: (world, { group }) => ownerOf(world, groupNamed(world, group)),
+  ownerOfGroup: (world, { group }) => ownerOf(world, findGroupByName(world, group)),
   port: (world, { port }) => (world.entities.port[port as PortId] === undefined ? null : { name: port }),
-  device: (world, { device }) => deviceNamed(world, device),
-  disk: (world, { letter }) => (diskWithLetter(world, letter) === undefined ? null : { name: letter }),
-  resource: (world, { resource }) => resourceNamed(world, resource),
-  network: (world, { network }) => networkNamed(world, network),
-  evs: (world, { evs }) => evsNamed(world, evs),
+  device: (world, { device }) => findDeviceByName(world, device),
+  disk: (world, { letter }) => (findDiskByLetter(world, letter) === undefined ? null : { name: letter }),
+  resource: (world, { resource }) => findResourceByName(world, resource),
+  network: (world, { network }) => findNetworkByName(world, network),
+  evs: (world, { evs }) => findEvsByName(world, evs),
   cluster: (world) => world.cluster,
 };
 
 /** Returns the name of the object that a target currently refers to, or null if there is none. */
 export function nameOfTarget(world: World, target: FaultTarget): string | null {
-  return found[target.kind](world, target as never)?.name ?? null;
+  return resolvers[target.kind](world, target as never)?.name ?? null;
 }

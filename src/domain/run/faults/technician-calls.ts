@@ -8,7 +8,7 @@ import { type FaultOnTarget, possibleFaults } from './possible-faults.ts';
  * Lists every fault and target that can be reported to a technician, whether or not the fault is present. The
  * list is empty until a cluster exists.
  */
-export function technicianCalls(world: World): readonly FaultOnTarget[] {
+export function listTechnicianCallOptions(world: World): readonly FaultOnTarget[] {
   if (members(world).length === 0) return [];
   const types = new Map<string, string>(rows(world, 'resource').map((row) => [row.name, row.resourceType]));
   return possibleFaults(world).filter(({ fault, target }) => {

@@ -1,26 +1,26 @@
-import { newGroupPolicy } from '../../cluster/groups/group-policy.ts';
+import { defaultFailoverPolicy } from '../../cluster/groups/group-policy.ts';
 import { members } from '../../cluster/members.ts';
 import type { ClusterNetwork, Group, Resource } from '../../cluster/world.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { isServiceDisabled, serviceBehind } from '../../exchange/protocol-services.ts';
-import { guardedGroups, guardedResources } from './guarded.ts';
+import { isServiceDisabled, serviceForResourceType } from '../../exchange/protocol-services.ts';
+import { listCriticalGroups, listCriticalResources } from './critical-resources.ts';
 import type { WeaknessSpec } from './weakness.ts';
 
-const resourcesThat = (world: World, are: (resource: Resource) => boolean): readonly string[] =>
-  guardedResources(world)
-    .filter(are)
+const resourceNamesWhere = (world: World, matches: (resource: Resource) => boolean): readonly string[] =>
+  listCriticalResources(world)
+    .filter(matches)
     .map(({ name }) => name);
 
-const groupsThat = (world: World, are: (group: Group) => boolean): readonly string[] =>
-  guardedGroups(world)
-    .filter(are)
+const groupNamesWhere = (world: World, matches: (group: Group) => boolean): readonly string[] =>
+  listCriticalGroups(world)
+    .filter(matches)
     .map(({ name }) => name);
 
 /** A node is not a possible owner of a resource, so the whole group cannot fail over to it (R-52, P-20). */
 export const ownerExcluded: WeaknessSpec = {
   standing: (world) =>
-    resourcesThat(world, ({ possibleOwners }) =>
+    resourceNamesWhere(world, ({ possibleOwners }) =>
       members(world).some(({ id }) => !possibleOwners.includes(id)),
     ),
   remedy: (world, resource) => [
@@ -31,14 +31,18 @@ export const ownerExcluded: WeaknessSpec = {
 /** The POP3 or IMAP4 service is disabled, so its resource cannot come online on the node (E-23). */
 export const protocolDisabled: WeaknessSpec = {
   standing: (world) => {
-    const types = guardedResources(world).map(({ resourceType }) => resourceType);
+    const types = listCriticalResources(world).map(({ resourceType }) => resourceType);
     return members(world)
       .filter((node) => node.exchange !== null && types.some((type) => isServiceDisabled(node, type)))
       .map(({ name }) => name);
   },
   remedy: (world, node) =>
     [
-      ...new Set(guardedResources(world).flatMap(({ resourceType }) => serviceBehind(resourceType) ?? [])),
+      ...new Set(
+        listCriticalResources(world).flatMap(
+          ({ resourceType }) => serviceForResourceType(resourceType) ?? [],
+        ),
+      ),
     ].map((service) => ({ type: 'setServiceStartType', node, service, startType: 'manual' })),
 };
 
@@ -56,7 +60,7 @@ export const heartbeatsOff: WeaknessSpec = {
 
 /** The resource is set not to restart, so it stays down after its first failure. */
 export const restartOff: WeaknessSpec = {
-  standing: (world) => resourcesThat(world, ({ restartAction }) => restartAction === 'doNotRestart'),
+  standing: (world) => resourceNamesWhere(world, ({ restartAction }) => restartAction === 'doNotRestart'),
   remedy: (_world, resource) => [
     { type: 'setResourceProperties', resource, restartAction: 'restartAffectGroup' },
   ],
@@ -65,16 +69,16 @@ export const restartOff: WeaknessSpec = {
 /**
  * "Affect the group" is cleared, so the resource is restarted locally but never triggers a failover (R-48).
  */
-export const groupUnaffected: WeaknessSpec = {
-  standing: (world) => resourcesThat(world, ({ restartAction }) => restartAction === 'restart'),
+export const affectGroupOff: WeaknessSpec = {
+  standing: (world) => resourceNamesWhere(world, ({ restartAction }) => restartAction === 'restart'),
   remedy: restartOff.remedy,
 };
 
 /** The failover threshold is 0, so the group does not fail over automatically (P-1). */
 export const failoverOff: WeaknessSpec = {
-  standing: (world) => groupsThat(world, ({ failoverThreshold }) => failoverThreshold === 0),
+  standing: (world) => groupNamesWhere(world, ({ failoverThreshold }) => failoverThreshold === 0),
   remedy: (_world, group) => [
-    { type: 'setGroupProperties', group, failoverThreshold: newGroupPolicy.failoverThreshold },
+    { type: 'setGroupProperties', group, failoverThreshold: defaultFailoverPolicy.failoverThreshold },
   ],
 };
 
@@ -82,7 +86,9 @@ export const failoverOff: WeaknessSpec = {
  * The group fails back as soon as its preferred owner returns, which can cause a second outage during
  * business hours (P-3).
  */
-export const failbackAtOnce: WeaknessSpec = {
-  standing: (world) => groupsThat(world, ({ failback }) => failback.kind === 'immediate'),
-  remedy: (_world, group) => [{ type: 'setGroupProperties', group, failback: newGroupPolicy.failback }],
+export const immediateFailback: WeaknessSpec = {
+  standing: (world) => groupNamesWhere(world, ({ failback }) => failback.kind === 'immediate'),
+  remedy: (_world, group) => [
+    { type: 'setGroupProperties', group, failback: defaultFailoverPolicy.failback },
+  ],
 };

@@ -1,17 +1,17 @@
 import type { World } from '../../core/world.ts';
-import { servingEvss } from '../../exchange/service.ts';
+import { listScoredEvss } from '../../exchange/availability.ts';
 import { exchangeMissing, nodeOff, nodePaused, serviceStopped } from './node-weaknesses.ts';
 import {
-  failbackAtOnce,
+  affectGroupOff,
   failoverOff,
-  groupUnaffected,
   heartbeatsOff,
+  immediateFailback,
   ownerExcluded,
   protocolDisabled,
   restartOff,
 } from './setting-weaknesses.ts';
 import type { Remedy, WeaknessId, WeaknessSpec } from './weakness.ts';
-import { singleFeed, singlePath } from './wiring-weaknesses.ts';
+import { singlePowerFeed, singleStoragePath } from './wiring-weaknesses.ts';
 
 const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   nodePaused,
@@ -20,13 +20,13 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   exchangeMissing,
   ownerExcluded,
   protocolDisabled,
-  singleFeed,
-  singlePath,
+  singleFeed: singlePowerFeed,
+  singlePath: singleStoragePath,
   heartbeatsOff,
   restartOff,
-  groupUnaffected,
+  groupUnaffected: affectGroupOff,
   failoverOff,
-  failbackAtOnce,
+  failbackAtOnce: immediateFailback,
 };
 
 /** All weakness IDs, in display order. */
@@ -43,19 +43,19 @@ export interface Weakness {
  * Lists the current weaknesses that would make the next failure worse. The list is empty until an EVS with
  * users enters service.
  */
-export function weaknesses(world: World): readonly Weakness[] {
-  if (!servingEvss(world).some(({ users }) => users > 0)) return [];
+export function listWeaknesses(world: World): readonly Weakness[] {
+  if (!listScoredEvss(world).some(({ users }) => users > 0)) return [];
   return weaknessIds.flatMap((weakness) =>
     specs[weakness].standing(world).map((subject) => ({ weakness, subject })),
   );
 }
 
 /** Whether the weakness still exists. */
-export function standsWeak(world: World, { weakness, subject }: Weakness): boolean {
+export function hasWeakness(world: World, { weakness, subject }: Weakness): boolean {
   return specs[weakness].standing(world).includes(subject);
 }
 
 /** Returns the commands that would fix the weakness now, or an empty list if no fix is available. */
-export function remedyOf(world: World, { weakness, subject }: Weakness): readonly Remedy[] {
+export function getRemedyCommands(world: World, { weakness, subject }: Weakness): readonly Remedy[] {
   return specs[weakness].remedy(world, subject);
 }

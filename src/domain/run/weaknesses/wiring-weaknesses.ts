@@ -1,15 +1,15 @@
 import { members } from '../../cluster/members.ts';
 import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
-import { cableAt, deviceNamed, nodeNamed, portsOf } from '../../core/tables.ts';
+import { cableAt, findDeviceByName, findNodeByName, portsOf } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { plugTargets, powerFeeds } from '../../hardware/devices.ts';
+import { listPlugTargets, powerFeeds } from '../../hardware/devices.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { storagePathCount, storagePorts } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { guardedDisks } from './guarded.ts';
+import { listCriticalDisks } from './critical-resources.ts';
 import type { Remedy, WeaknessSpec } from './weakness.ts';
 
-const suppliesOf = (world: World, id: DeviceId): readonly PortId[] => {
+const powerInletsOf = (world: World, id: DeviceId): readonly PortId[] => {
   const device = world.entities.device[id];
   const ports = device === undefined ? [] : portsOf(world, device);
   return ports.filter(({ portKind }) => portKind === 'inlet').map((port) => port.id);
@@ -26,18 +26,18 @@ function withCable(world: World, cableKind: CableKind, from: PortId, to: PortId)
  * Returns the commands for the first connection from one of the given ports that satisfies `helps`. Tries
  * free ports before it moves an existing cable.
  */
-function cableThat(
+function findCablingFix(
   world: World,
-  sockets: readonly PortId[],
+  candidatePorts: readonly PortId[],
   helps: (world: World) => boolean,
 ): readonly Remedy[] {
-  const free = sockets.filter((port) => cableAt(world, port) === undefined);
-  const taken = sockets.filter((port) => !free.includes(port)).toReversed();
+  const free = candidatePorts.filter((port) => cableAt(world, port) === undefined);
+  const taken = candidatePorts.filter((port) => !free.includes(port)).toReversed();
   for (const from of [...free, ...taken]) {
     const before = cableAt(world, from);
-    for (const { port, cableKind, verdict } of plugTargets(world, from, 'auto', before?.id)) {
+    for (const { port, cableKind, verdict } of listPlugTargets(world, from, 'auto', before?.id)) {
       const isFree = before === undefined || cableAt(world, port) === undefined;
-      if (!verdict.ok || !isFree || !helps(withCable(withoutPlug(world, from), cableKind, from, port)))
+      if (!verdict.ok || !isFree || !helps(withCable(withoutCableAt(world, from), cableKind, from, port)))
         continue;
       const connect: Remedy = { type: 'connectCable', cableKind, from, to: port };
       return before === undefined ? [connect] : [{ type: 'disconnectCable', port: from }, connect];
@@ -46,27 +46,31 @@ function cableThat(
   return [];
 }
 
-function withoutPlug(world: World, port: PortId): World {
-  const gone = cableAt(world, port)?.id;
-  if (gone === undefined) return world;
-  const { [gone]: _gone, ...cable } = world.entities.cable;
+function withoutCableAt(world: World, port: PortId): World {
+  const removedId = cableAt(world, port)?.id;
+  if (removedId === undefined) return world;
+  const { [removedId]: _removed, ...cable } = world.entities.cable;
   return { ...world, entities: { ...world.entities, cable } };
 }
 
 /** A node or array has two power supplies but is connected to fewer than two power feeds (L-65, F-28). */
-export const singleFeed: WeaknessSpec = {
+export const singlePowerFeed: WeaknessSpec = {
   standing: (world) => {
-    const arrays = guardedDisks(world).flatMap((disk) => world.entities.disk[disk]?.array ?? []);
+    const arrays = listCriticalDisks(world).flatMap((disk) => world.entities.disk[disk]?.array ?? []);
     const devices = new Set<DeviceId>([...members(world).map(({ device }) => device), ...arrays]);
     return [...devices]
-      .filter((id) => suppliesOf(world, id).length >= 2 && powerFeeds(world, id).length < 2)
+      .filter((id) => powerInletsOf(world, id).length >= 2 && powerFeeds(world, id).length < 2)
       .flatMap((id) => world.entities.device[id]?.name ?? []);
   },
   remedy: (world, subject) => {
-    const device = deviceNamed(world, subject);
+    const device = findDeviceByName(world, subject);
     // One cable adds at most one feed, so there is no need to try every outlet for a device that has none.
     if (device === undefined || powerFeeds(world, device.id).length === 0) return [];
-    return cableThat(world, suppliesOf(world, device.id), (next) => powerFeeds(next, device.id).length >= 2);
+    return findCablingFix(
+      world,
+      powerInletsOf(world, device.id),
+      (next) => powerFeeds(next, device.id).length >= 2,
+    );
   },
 };
 
@@ -74,8 +78,8 @@ export const singleFeed: WeaknessSpec = {
  * Returns the actual and possible path counts for the first critical disk to which the node is missing a
  * path, or `[0, 0]` if there is no such disk.
  */
-function ways(world: World, { id, device }: ComputerNode): readonly [number, number] {
-  const counts = guardedDisks(world).map((disk) => {
+function findPathShortfall(world: World, { id, device }: ComputerNode): readonly [number, number] {
+  const counts = listCriticalDisks(world).map((disk) => {
     const array = world.entities.disk[disk]?.array ?? 'dev:';
     const possible = Math.min(2, storagePorts(world, device).length, storagePorts(world, array).length);
     return [storagePathCount(world, id, disk), possible] as const;
@@ -87,23 +91,23 @@ function ways(world: World, { id, device }: ComputerNode): readonly [number, num
  * A node has fewer paths to a critical disk than the server and array ports allow, counting up to two (L-64,
  * F-14, F-15).
  */
-export const singlePath: WeaknessSpec = {
+export const singleStoragePath: WeaknessSpec = {
   standing: (world) =>
     members(world)
       .filter((node) => {
-        const [count, possible] = ways(world, node);
+        const [count, possible] = findPathShortfall(world, node);
         return count < possible;
       })
       .map(({ name }) => name),
   remedy: (world, subject) => {
-    const node = nodeNamed(world, subject);
+    const node = findNodeByName(world, subject);
     if (node === undefined) return [];
-    const [count] = ways(world, node);
+    const [count] = findPathShortfall(world, node);
     const helps = (next: World): boolean => {
-      const [after, possible] = ways(next, node);
+      const [after, possible] = findPathShortfall(next, node);
       return after >= possible || after > count;
     };
     const free = storagePorts(world, node.device).filter((port) => cableAt(world, port) === undefined);
-    return cableThat(world, free, helps);
+    return findCablingFix(world, free, helps);
   },
 };

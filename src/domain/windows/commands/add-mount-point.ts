@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { writeToVolume } from '../shared-volumes.ts';
-import { theNode } from './computer-checks.ts';
-import { sharedUse, theDisk, usableDisk } from './disk-support.ts';
-import { goodMountPath, mountAt } from './mount-support.ts';
+import { getNodeByName } from './computer-checks.ts';
+import { checkDiskAccessible, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
+import { checkMountPath, resolveMountPoint } from './mount-support.ts';
 
 export interface AddMountPoint {
   readonly type: 'addMountPoint';
@@ -25,18 +25,23 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Mount in a folder',
   prompt: 'mountvol <path> <volume>',
   query(world, { node, disk, path }) {
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(theDisk(world, disk).volume === null, 'disk.noVolume', { disk }),
-      () => refuseIf(theDisk(world, disk).volume?.mountedAt !== undefined, 'mount.alreadyMounted', { disk }),
-      () => goodMountPath(world, node, path, disk),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () =>
+        rejectIf(getDiskByNumber(world, disk).volume?.mountedAt !== undefined, 'mount.alreadyMounted', {
+          disk,
+        }),
+      () => checkMountPath(world, node, path, disk),
     ]);
-    return verdict.ok ? { ...verdict, warnings: sharedUse(world, node, disk) } : verdict;
+    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
   },
   execute(tx, { node, disk, path }) {
-    const { id, volume } = theDisk(tx.world, disk);
-    tx.patch('disk', id, { volume: { ...must(volume ?? undefined), mountedAt: mountAt(tx.world, path) } });
+    const { id, volume } = getDiskByNumber(tx.world, disk);
+    tx.patch('disk', id, {
+      volume: { ...assertDefined(volume ?? undefined), mountedAt: resolveMountPoint(tx.world, path) },
+    });
     tx.emit('volume.mounted', id, { disk, path: path.trim() });
-    writeToVolume(tx, theNode(tx.world, node).id, id);
+    writeToVolume(tx, getNodeByName(tx.world, node).id, id);
   },
 };

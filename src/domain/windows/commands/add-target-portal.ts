@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
 import { isValidAddress } from '../../core/addresses.ts';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { allPortals, initiatorOf, reachedPortals } from '../iscsi.ts';
-import { runningNode, theNode } from './computer-checks.ts';
+import { allPortals, initiatorOf, reachablePortals } from '../iscsi.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 /** `address` is the IP address of a storage array's iSCSI port (T-18). */
 export interface AddTargetPortal {
@@ -14,14 +14,14 @@ export interface AddTargetPortal {
 }
 
 /** The portal must be reachable, because the initiator runs target discovery immediately. */
-function portalAnswers(world: World, node: string, address: string): Refusal {
-  const { id } = theNode(world, node);
-  const isThere = allPortals(world).some(
+function checkPortalReachable(world: World, node: string, address: string): Rejection {
+  const { id } = getNodeByName(world, node);
+  const isReachable = allPortals(world).some(
     (portal) =>
       portal.address === address &&
-      reachedPortals(world, id, portal.array).some(({ port }) => port === portal.port),
+      reachablePortals(world, id, portal.array).some(({ port }) => port === portal.port),
   );
-  return refuseIf(!isThere, 'iscsi.portalUnreachable', { node, address });
+  return rejectIf(!isReachable, 'iscsi.portalUnreachable', { node, address });
 }
 
 /** Adds a target portal to a computer's iSCSI initiator, which then discovers the storage array (T-18). */
@@ -31,18 +31,18 @@ export const addTargetPortal: CommandSpec<AddTargetPortal> = {
   place: 'iSCSI Initiator ▸ Target Portals ▸ Add',
   prompt: 'iscsicli QAddTargetPortal <address>',
   query: (world, { node, address }) =>
-    judge([
-      () => runningNode(world, node),
-      () => refuseIf(!isValidAddress(address), 'address.invalid', { address }),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(!isValidAddress(address), 'address.invalid', { address }),
       () =>
-        refuseIf(initiatorOf(theNode(world, node)).portals.includes(address), 'iscsi.portalKnown', {
+        rejectIf(initiatorOf(getNodeByName(world, node)).portals.includes(address), 'iscsi.portalKnown', {
           node,
           address,
         }),
-      () => portalAnswers(world, node, address),
+      () => checkPortalReachable(world, node, address),
     ]),
   execute(tx, { node, address }) {
-    const row = theNode(tx.world, node);
+    const row = getNodeByName(tx.world, node);
     const iscsi = initiatorOf(row);
     tx.patch('node', row.id, { iscsi: { ...iscsi, portals: [...iscsi.portals, address] } });
     tx.emit('portal.added', row.id, { node: row.name, address });

@@ -1,8 +1,8 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { GroupFields } from './group-support.ts';
-import { groupCommand } from './group-support.ts';
+import type { GroupMembershipFields } from './group-membership.ts';
+import { createGroupMembershipCommand } from './group-membership.ts';
 
-export interface AddToGroup extends GroupFields {
+export interface AddToGroup extends GroupMembershipFields {
   readonly type: 'addToGroup';
 }
 
@@ -11,5 +11,5 @@ export const addToGroup: CommandSpec<AddToGroup> = {
   type: 'addToGroup',
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /add',
-  ...groupCommand(true),
+  ...createGroupMembershipCommand(true),
 };

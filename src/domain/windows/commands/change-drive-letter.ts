@@ -1,10 +1,17 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { dismountLostStores } from '../../exchange/mail-paths.ts';
+import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
 import { writeToVolume } from '../shared-volumes.ts';
-import { theNode } from './computer-checks.ts';
-import { driveLetter, freeLetter, mailUnderLetter, sharedUse, theDisk, usableDisk } from './disk-support.ts';
+import { getNodeByName } from './computer-checks.ts';
+import {
+  checkDiskAccessible,
+  checkDriveLetterAvailable,
+  concurrentAccessWarnings,
+  exchangeDriveLetterWarnings,
+  getDiskByNumber,
+  normalizeDriveLetter,
+} from './disk-support.ts';
 
 export interface ChangeDriveLetter {
   readonly type: 'changeDriveLetter';
@@ -28,20 +35,22 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths',
   prompt: 'diskpart: assign letter=<letter>',
   query(world, { node, disk, letter }) {
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(theDisk(world, disk).volume === null, 'disk.noVolume', { disk }),
-      () => freeLetter(world, letter, disk),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkDriveLetterAvailable(world, letter, disk),
     ]);
     if (!verdict.ok) return verdict;
-    const isOther = theDisk(world, disk).volume?.letter !== driveLetter(letter);
-    const lost = isOther ? mailUnderLetter(world, disk) : [];
-    return { ...verdict, warnings: [...sharedUse(world, node, disk), ...lost] };
+    const letterChanges = getDiskByNumber(world, disk).volume?.letter !== normalizeDriveLetter(letter);
+    const exchangeWarnings = letterChanges ? exchangeDriveLetterWarnings(world, disk) : [];
+    return { ...verdict, warnings: [...concurrentAccessWarnings(world, node, disk), ...exchangeWarnings] };
   },
   execute(tx, { node, disk, letter }) {
-    const { id, volume } = theDisk(tx.world, disk);
-    tx.patch('disk', id, { volume: { ...must(volume ?? undefined), letter: driveLetter(letter) } });
-    writeToVolume(tx, theNode(tx.world, node).id, id);
-    dismountLostStores(tx);
+    const { id, volume } = getDiskByNumber(tx.world, disk);
+    tx.patch('disk', id, {
+      volume: { ...assertDefined(volume ?? undefined), letter: normalizeDriveLetter(letter) },
+    });
+    writeToVolume(tx, getNodeByName(tx.world, node).id, id);
+    dismountStoresWithMissingPaths(tx);
   },
 };

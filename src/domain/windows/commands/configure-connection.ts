@@ -1,12 +1,12 @@
 import { z } from 'zod/mini';
-import { isHostOf, isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { isUsableHostAddress, isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { addressHolder } from '../address-conflicts.ts';
+import { findAddressOwner } from '../address-conflicts.ts';
 import type { BoundAddress } from '../world.ts';
-import { boundAddresses, eachOnce } from './address-support.ts';
-import { runningNode } from './computer-checks.ts';
-import { connectionOf, goodConnectionName } from './connection-names.ts';
+import { additionalAddressesSchema, checkAddressesUnique } from './address-support.ts';
+import { checkNodeRunning } from './computer-checks.ts';
+import { checkConnectionName, findConnectionByAdapter } from './connection-names.ts';
 
 export interface ConfigureConnection {
   readonly type: 'configureConnection';
@@ -26,28 +26,28 @@ export interface ConfigureConnection {
   readonly netbios: boolean;
 }
 
-const isServer = (text: string): boolean => isValidAddress(text) || text === '127.0.0.1'; // W-31
+const isValidServerAddress = (text: string): boolean => isValidAddress(text) || text === '127.0.0.1'; // W-31
 
-function goodServers({ dns, wins = [] }: ConfigureConnection): Refusal {
-  const wrongDns = dns.find((server) => !isServer(server));
-  const wrongWins = wins.find((server) => !isServer(server));
+function checkNameServers({ dns, wins = [] }: ConfigureConnection): Rejection {
+  const invalidDns = dns.find((server) => !isValidServerAddress(server));
+  const invalidWins = wins.find((server) => !isValidServerAddress(server));
   return (
-    refuseIf(wrongDns !== undefined, 'dns.invalid', { address: wrongDns ?? '' }) ??
-    refuseIf(wrongWins !== undefined, 'wins.invalid', { address: wrongWins ?? '' })
+    rejectIf(invalidDns !== undefined, 'dns.invalid', { address: invalidDns ?? '' }) ??
+    rejectIf(invalidWins !== undefined, 'wins.invalid', { address: invalidWins ?? '' })
   );
 }
 
 /** Additional addresses require a static primary address. Each must be unique and valid for its mask. */
-function goodMoreAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): Refusal {
-  const wrong = moreAddresses.find(
-    ({ address, mask }) => !isValidAddress(address) || !isHostOf(address, mask),
+function checkAdditionalAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): Rejection {
+  const invalid = moreAddresses.find(
+    ({ address, mask }) => !isValidAddress(address) || !isUsableHostAddress(address, mask),
   );
-  const wrongMask = moreAddresses.find(({ mask }) => !isValidMask(mask));
+  const invalidMask = moreAddresses.find(({ mask }) => !isValidMask(mask));
   return (
-    refuseIf(first === '' && moreAddresses.length > 0, 'address.invalid', { address: '' }) ??
-    refuseIf(wrongMask !== undefined, 'mask.invalid', { mask: wrongMask?.mask ?? '' }) ??
-    refuseIf(wrong !== undefined, 'address.invalid', { address: wrong?.address ?? '' }) ??
-    eachOnce(first, moreAddresses)
+    rejectIf(first === '' && moreAddresses.length > 0, 'address.invalid', { address: '' }) ??
+    rejectIf(invalidMask !== undefined, 'mask.invalid', { mask: invalidMask?.mask ?? '' }) ??
+    rejectIf(invalid !== undefined, 'address.invalid', { address: invalid?.address ?? '' }) ??
+    checkAddressesUnique(first, moreAddresses)
   );
 }
 
@@ -55,23 +55,23 @@ function goodMoreAddresses({ address: first, moreAddresses = [] }: ConfigureConn
  * Applies the checks of the TCP/IP property sheet. An empty address selects DHCP, although the simulation has
  * no DHCP server (W-29).
  */
-function goodNumbers(command: ConfigureConnection): Refusal {
+function checkTcpIpSettings(command: ConfigureConnection): Rejection {
   const { address, mask, gateway } = command;
   if (address === '') {
     return (
-      refuseIf(mask !== '', 'address.invalid', { address }) ??
-      refuseIf(gateway !== '', 'gateway.invalid', { gateway }) ??
-      goodServers(command)
+      rejectIf(mask !== '', 'address.invalid', { address }) ??
+      rejectIf(gateway !== '', 'gateway.invalid', { gateway }) ??
+      checkNameServers(command)
     );
   }
-  const gatewayFits =
+  const isGatewayValid =
     gateway === '' || (isValidAddress(gateway) && gateway !== address && sameSubnet(gateway, address, mask));
   return (
-    refuseIf(!isValidAddress(address), 'address.invalid', { address }) ??
-    refuseIf(!isValidMask(mask), 'mask.invalid', { mask }) ??
-    refuseIf(!isHostOf(address, mask), 'address.invalid', { address }) ??
-    refuseIf(!gatewayFits, 'gateway.invalid', { gateway }) ??
-    goodServers(command)
+    rejectIf(!isValidAddress(address), 'address.invalid', { address }) ??
+    rejectIf(!isValidMask(mask), 'mask.invalid', { mask }) ??
+    rejectIf(!isUsableHostAddress(address, mask), 'address.invalid', { address }) ??
+    rejectIf(!isGatewayValid, 'gateway.invalid', { gateway }) ??
+    checkNameServers(command)
   );
 }
 
@@ -88,7 +88,7 @@ export const configureConnection: CommandSpec<ConfigureConnection> = {
       name: z.string(),
       address: z.string(),
       mask: z.string(),
-      moreAddresses: z.optional(boundAddresses()),
+      moreAddresses: z.optional(additionalAddressesSchema()),
       gateway: z.string(),
       dns: z.array(z.string()),
       wins: z.optional(z.array(z.string())),
@@ -98,25 +98,29 @@ export const configureConnection: CommandSpec<ConfigureConnection> = {
   place: 'Network Connections ▸ connection ▸ Properties ▸ Internet Protocol (TCP/IP)',
   prompt: 'netsh interface ip set address',
   query(world, command) {
-    const nic = connectionOf(world, command);
+    const nic = findConnectionByAdapter(world, command);
     const { node, adapter, address } = command;
-    return judge([
-      () => runningNode(world, node),
-      () => refuseIf(nic === undefined, 'connection.unknown', { node, adapter }),
-      () => goodConnectionName(world, must(nic), command.name),
-      () => goodNumbers(command),
-      () => goodMoreAddresses(command),
+    return runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(nic === undefined, 'connection.unknown', { node, adapter }),
+      () => checkConnectionName(world, assertDefined(nic), command.name),
+      () => checkTcpIpSettings(command),
+      () => checkAdditionalAddresses(command),
       () => {
-        for (const wanted of [address, ...(command.moreAddresses ?? []).map((more) => more.address)]) {
-          const owner = addressHolder(world, wanted, must(nic).id);
-          if (owner !== null) return refuseIf(true, 'address.taken', { address: wanted, owner });
+        for (const requested of [address, ...(command.moreAddresses ?? []).map((more) => more.address)]) {
+          const owner = findAddressOwner(world, requested, assertDefined(nic).id);
+          if (owner !== null) return rejectIf(true, 'address.taken', { address: requested, owner });
         }
         return null;
       },
     ]);
   },
   execute(tx, command) {
-    const { wins: _wins, moreAddresses: _more, ...nic } = must(connectionOf(tx.world, command));
+    const {
+      wins: _wins,
+      moreAddresses: _more,
+      ...nic
+    } = assertDefined(findConnectionByAdapter(tx.world, command));
     const { node, name, address, mask, gateway, dns, wins = [], registerInDns, netbios } = command;
     const { moreAddresses = [] } = command;
     const settings = { name, address, mask, gateway, dns, registerInDns, netbios };

@@ -1,12 +1,18 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { writeToVolume } from '../shared-volumes.ts';
 import { volumeName } from '../volumes.ts';
-import { theNode } from './computer-checks.ts';
-import { notBeingFormatted, notClusterDisk, sharedUse, theDisk, usableDisk } from './disk-support.ts';
+import { getNodeByName } from './computer-checks.ts';
+import {
+  checkDiskAccessible,
+  checkNotBeingFormatted,
+  checkNotClusterDisk,
+  concurrentAccessWarnings,
+  getDiskByNumber,
+} from './disk-support.ts';
 
 export interface ConvertDisk {
   readonly type: 'convertDisk';
@@ -16,16 +22,16 @@ export interface ConvertDisk {
 }
 
 /** Converting to a dynamic disk preserves the volume. Converting to basic or MBR requires an empty disk. */
-function convertible(world: World, { disk, to }: ConvertDisk): Refusal {
-  const row = theDisk(world, disk);
+function checkConvertible(world: World, { disk, to }: ConvertDisk): Rejection {
+  const row = getDiskByNumber(world, disk);
   const { dynamic = false, gpt = false, volume } = row;
-  const stillThere = refuseIf(volume !== null, 'disk.stillHasVolume', {
+  const notEmptyRejection = rejectIf(volume !== null, 'disk.stillHasVolume', {
     disk,
     volume: volumeName(world, row),
   });
-  if (to === 'mbr') return refuseIf(!gpt, 'disk.alreadyMbr', { disk }) ?? stillThere;
-  if (to === 'dynamic') return refuseIf(dynamic, 'disk.alreadyDynamic', { disk });
-  return refuseIf(!dynamic, 'disk.alreadyBasic', { disk }) ?? stillThere;
+  if (to === 'mbr') return rejectIf(!gpt, 'disk.alreadyMbr', { disk }) ?? notEmptyRejection;
+  if (to === 'dynamic') return rejectIf(dynamic, 'disk.alreadyDynamic', { disk });
+  return rejectIf(!dynamic, 'disk.alreadyBasic', { disk }) ?? notEmptyRejection;
 }
 
 /**
@@ -44,19 +50,20 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
   prompt: 'diskpart: convert basic|dynamic|mbr',
   query(world, command) {
     const { node, disk, to } = command;
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(!theDisk(world, disk).initialised, 'disk.notInitialised', { disk }),
-      () => notClusterDisk(world, node, disk),
-      () => notBeingFormatted(world, disk),
-      () => convertible(world, command),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
+      () => checkNotClusterDisk(world, node, disk),
+      () => checkNotBeingFormatted(world, disk),
+      () => checkConvertible(world, command),
     ]);
     if (!verdict.ok) return verdict;
-    const useless: readonly Reason[] = to === 'dynamic' ? [{ reason: 'disk.dynamic', params: { disk } }] : [];
-    return { ...verdict, warnings: [...useless, ...sharedUse(world, node, disk)] };
+    const dynamicWarnings: readonly Reason[] =
+      to === 'dynamic' ? [{ reason: 'disk.dynamic', params: { disk } }] : [];
+    return { ...verdict, warnings: [...dynamicWarnings, ...concurrentAccessWarnings(world, node, disk)] };
   },
   execute(tx, { node, disk, to }) {
-    const before = theDisk(tx.world, disk);
+    const before = getDiskByNumber(tx.world, disk);
     const { dynamic: _dynamic, ...basic } = before;
     const { gpt: _gpt, ...mbr } = before;
     tx.put('disk', before.id, { dynamic: { ...basic, dynamic: true }, basic, mbr }[to]);
@@ -67,6 +74,6 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
         disk,
       },
     );
-    if (before.volume !== null) writeToVolume(tx, theNode(tx.world, node).id, before.id);
+    if (before.volume !== null) writeToVolume(tx, getNodeByName(tx.world, node).id, before.id);
   },
 };

@@ -1,10 +1,16 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { writeToVolume } from '../shared-volumes.ts';
 import { volumeName } from '../volumes.ts';
-import { theNode } from './computer-checks.ts';
-import { notBeingFormatted, notClusterDisk, sharedUse, theDisk, usableDisk } from './disk-support.ts';
+import { getNodeByName } from './computer-checks.ts';
+import {
+  checkDiskAccessible,
+  checkNotBeingFormatted,
+  checkNotClusterDisk,
+  concurrentAccessWarnings,
+  getDiskByNumber,
+} from './disk-support.ts';
 
 /** The target file system is always NTFS. */
 export interface ConvertFileSystem {
@@ -21,21 +27,23 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
   place: 'Command Prompt',
   prompt: 'convert <letter>: /fs:ntfs',
   query(world, { node, disk }) {
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => notClusterDisk(world, node, disk),
-      () => notBeingFormatted(world, disk),
-      () => refuseIf(theDisk(world, disk).volume === null, 'disk.noVolume', { disk }),
-      () => refuseIf(theDisk(world, disk).volume?.fileSystem === 'RAW', 'volume.unreadable', { disk }),
-      () => refuseIf(theDisk(world, disk).volume?.fileSystem === 'NTFS', 'volume.alreadyNtfs', { disk }),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => checkNotClusterDisk(world, node, disk),
+      () => checkNotBeingFormatted(world, disk),
+      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () =>
+        rejectIf(getDiskByNumber(world, disk).volume?.fileSystem === 'RAW', 'volume.unreadable', { disk }),
+      () =>
+        rejectIf(getDiskByNumber(world, disk).volume?.fileSystem === 'NTFS', 'volume.alreadyNtfs', { disk }),
     ]);
-    return verdict.ok ? { ...verdict, warnings: sharedUse(world, node, disk) } : verdict;
+    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
   },
   execute(tx, { node, disk }) {
-    const { id, volume } = theDisk(tx.world, disk);
-    const before = must(volume ?? undefined);
+    const { id, volume } = getDiskByNumber(tx.world, disk);
+    const before = assertDefined(volume ?? undefined);
     tx.patch('disk', id, { volume: { ...before, fileSystem: 'NTFS' } });
-    tx.emit('volume.converted', id, { disk, volume: volumeName(tx.world, theDisk(tx.world, disk)) });
-    writeToVolume(tx, theNode(tx.world, node).id, id);
+    tx.emit('volume.converted', id, { disk, volume: volumeName(tx.world, getDiskByNumber(tx.world, disk)) });
+    writeToVolume(tx, getNodeByName(tx.world, node).id, id);
   },
 };

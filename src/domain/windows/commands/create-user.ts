@@ -1,12 +1,12 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { AccountId } from '../../core/ids.ts';
-import { accountNamed } from '../accounts.ts';
-import type { AtDesk } from './directory-support.ts';
-import { administersDomain, deskField, goodPassword } from './directory-support.ts';
+import { findAccountByName } from '../accounts.ts';
+import type { CommandOrigin } from './directory-support.ts';
+import { checkDomainAdmin, checkPasswordPolicy, commandOriginSchemaFields } from './directory-support.ts';
 
-export interface CreateUser extends AtDesk {
+export interface CreateUser extends CommandOrigin {
   readonly type: 'createUser';
   readonly name: string;
   readonly displayName: string;
@@ -16,14 +16,14 @@ export interface CreateUser extends AtDesk {
 }
 
 /** The maximum length of a pre-Windows 2000 logon name (sAMAccountName). */
-const longestName = 20;
+const MAX_NAME_LENGTH = 20;
 
 /** A logon name cannot contain path or list separators, or end with a period. */
-function goodLogonName(name: string): Refusal {
+function checkLogonName(name: string): Rejection {
   return (
-    refuseIf(name.trim() === '', 'name.empty') ??
-    refuseIf(name.length > longestName, 'name.tooLong', { longest: longestName }) ??
-    refuseIf(/["/\\[\]:;|=,+*?<>@]/.test(name) || name.endsWith('.'), 'name.invalidCharacters', { name })
+    rejectIf(name.trim() === '', 'name.empty') ??
+    rejectIf(name.length > MAX_NAME_LENGTH, 'name.tooLong', { longest: MAX_NAME_LENGTH }) ??
+    rejectIf(/["/\\[\]:;|=,+*?<>@]/.test(name) || name.endsWith('.'), 'name.invalidCharacters', { name })
   );
 }
 
@@ -37,24 +37,24 @@ export const createUser: CommandSpec<CreateUser> = {
       password: z.string(),
       passwordNeverExpires: z.boolean(),
       mustChangePassword: z.boolean(),
-      ...deskField,
+      ...commandOriginSchemaFields,
     }),
   place: 'Active Directory Users and Computers ▸ Users ▸ New ▸ User',
   prompt: 'dsadd user',
-  query: (world, { name, password, ...at }) =>
-    judge([
-      () => administersDomain(world, at),
-      () => goodLogonName(name),
-      () => refuseIf(accountNamed(world, name) !== undefined, 'name.taken', { name }),
-      () => goodPassword(password),
+  query: (world, { name, password, ...origin }) =>
+    runChecks([
+      () => checkDomainAdmin(world, origin),
+      () => checkLogonName(name),
+      () => rejectIf(findAccountByName(world, name) !== undefined, 'name.taken', { name }),
+      () => checkPasswordPolicy(password),
     ]),
   execute(tx, { name, displayName, password, passwordNeverExpires, mustChangePassword }) {
     const id: AccountId = `acct:${name.toLowerCase()}`;
-    const shown = displayName.trim() === '' ? name : displayName;
+    const effectiveDisplayName = displayName.trim() === '' ? name : displayName;
     tx.put('account', id, {
       id,
       name,
-      displayName: shown,
+      displayName: effectiveDisplayName,
       password,
       passwordNeverExpires,
       mustChangePassword,

@@ -1,9 +1,15 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { loseVolume } from '../shared-volumes.ts';
+import { eraseVolumeContents } from '../shared-volumes.ts';
 import { volumeName } from '../volumes.ts';
-import { notBeingFormatted, notClusterDisk, sharedUse, theDisk, usableDisk } from './disk-support.ts';
+import {
+  checkDiskAccessible,
+  checkNotBeingFormatted,
+  checkNotClusterDisk,
+  concurrentAccessWarnings,
+  getDiskByNumber,
+} from './disk-support.ts';
 
 export interface DeleteVolume {
   readonly type: 'deleteVolume';
@@ -19,21 +25,21 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
   place: 'Disk Management ▸ volume ▸ Delete Partition, Delete Volume',
   prompt: 'diskpart: delete volume',
   query(world, { node, disk }) {
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => notClusterDisk(world, node, disk),
-      () => notBeingFormatted(world, disk),
-      () => refuseIf(theDisk(world, disk).volume === null, 'disk.noVolume', { disk }),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => checkNotClusterDisk(world, node, disk),
+      () => checkNotBeingFormatted(world, disk),
+      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
     ]);
     if (!verdict.ok) return verdict;
-    const volume = volumeName(world, theDisk(world, disk));
-    const lost = { reason: 'volume.dataLost', params: { disk, volume } } as const;
-    return { ...verdict, warnings: [lost, ...sharedUse(world, node, disk)] };
+    const volume = volumeName(world, getDiskByNumber(world, disk));
+    const dataLossWarning = { reason: 'volume.dataLost', params: { disk, volume } } as const;
+    return { ...verdict, warnings: [dataLossWarning, ...concurrentAccessWarnings(world, node, disk)] };
   },
   execute(tx, { disk }) {
-    const { mountedOn: _mountedOn, ...empty } = theDisk(tx.world, disk);
+    const { mountedOn: _mountedOn, ...empty } = getDiskByNumber(tx.world, disk);
     const volume = volumeName(tx.world, empty);
-    loseVolume(tx, empty.id);
+    eraseVolumeContents(tx, empty.id);
     tx.put('disk', empty.id, { ...empty, volume: null });
     tx.emit('volume.deleted', empty.id, { disk, volume });
   },

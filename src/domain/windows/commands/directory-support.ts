@@ -1,68 +1,69 @@
 import { z } from 'zod/mini';
 import { members, serviceAccount } from '../../cluster/members.ts';
-import { must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
-import { accountNamed } from '../accounts.ts';
+import { findAccountByName } from '../accounts.ts';
 import { exchangeDelegations } from '../security.ts';
 import type { Account } from '../world.ts';
-import { mustBeIn } from './logon-support.ts';
+import { checkUserInGroups } from './permission-checks.ts';
 
 /** Identifies the computer from which a command is issued. The logged-on user's permissions apply. */
-export interface AtDesk {
+export interface CommandOrigin {
   /** Defaults to the target computer. If there is none, the command runs as the domain Administrator. */
   readonly from?: string;
 }
 
 /** From the Windows Server 2003 default domain policy. */
-const leastPassword = 7;
+const MIN_PASSWORD_LENGTH = 7;
 
-export function directoryAnswers(world: World): Refusal {
+export function checkDomainControllerOn(world: World): Rejection {
   const { controller, domain } = world.directory;
-  return refuseIf(!isDeviceOn(world, controller), 'directory.unreachable', { domain });
+  return rejectIf(!isDeviceOn(world, controller), 'directory.unreachable', { domain });
 }
 
 /** Checks that the domain controller is on and that the user logged on at `from` is in Domain Admins. */
-export function administersDomain(world: World, { from }: AtDesk): Refusal {
-  return directoryAnswers(world) ?? mustBeIn(world, from, ['Domain Admins']);
+export function checkDomainAdmin(world: World, { from }: CommandOrigin): Rejection {
+  return checkDomainControllerOn(world) ?? checkUserInGroups(world, from, ['Domain Admins']);
 }
 
 /** Schema fields for {@link CommandOrigin}. */
-export const deskField = { from: z.optional(z.string().check(z.minLength(1))) };
+export const commandOriginSchemaFields = { from: z.optional(z.string().check(z.minLength(1))) };
 
-export function knownAccount(world: World, name: string): Refusal {
-  return refuseIf(accountNamed(world, name) === undefined, 'account.unknown', { account: name });
+export function checkAccountExists(world: World, name: string): Rejection {
+  return rejectIf(findAccountByName(world, name) === undefined, 'account.unknown', { account: name });
 }
 
 /** Checks a password against the domain password policy. */
-export function goodPassword(password: string): Refusal {
-  return refuseIf(password.length < leastPassword, 'password.tooShort', { least: leastPassword });
+export function checkPasswordPolicy(password: string): Rejection {
+  return rejectIf(password.length < MIN_PASSWORD_LENGTH, 'password.tooShort', { least: MIN_PASSWORD_LENGTH });
 }
 
 /** Returns the named account. Throws if it does not exist, so call this only after validation. */
-export const theAccount = (world: World, name: string): Account => must(accountNamed(world, name));
+export const getAccountByName = (world: World, name: string): Account =>
+  assertDefined(findAccountByName(world, name));
 
 /** Updates an account. Uses `put` because the built-in Administrator has no row until it is first changed. */
-export function changeAccount(tx: Tx, account: Account, fields: Partial<Account>): void {
+export function updateAccount(tx: Tx, account: Account, fields: Partial<Account>): void {
   tx.put('account', account.id, { ...account, ...fields });
 }
 
 /** If this is the Cluster service account, marks the password stored on each node as outdated (F-25). */
-export function loseServiceLogon(tx: Tx, { id }: Account): void {
+export function invalidateServicePassword(tx: Tx, { id }: Account): void {
   if (serviceAccount(tx.world)?.id !== id) return;
   for (const node of members(tx.world)) tx.patch('node', node.id, { servicePasswordStale: true });
 }
 
 /** Whether the account is the only Exchange Full Administrator (E-35). */
-export function alone(world: World, name: string): boolean {
+export function isLastExchangeFullAdmin(world: World, name: string): boolean {
   const full = exchangeDelegations(world).filter(({ role }) => role === 'fullAdministrator');
   return full.length > 0 && full.every(({ account }) => sameName(account, name));
 }
 
 /** Removes an account's roles and rights, so that a new account with the same name cannot inherit them. */
-export function forgetAccount(tx: Tx, { name }: Account): void {
+export function revokeAccountPermissions(tx: Tx, { name }: Account): void {
   const without = (list: readonly string[]) => list.filter((entry) => !sameName(entry, name));
   const { directory } = tx.world;
   const delegations = directory.exchangeDelegations?.filter(({ account }) => !sameName(account, name));

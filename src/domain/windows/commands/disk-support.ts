@@ -1,28 +1,29 @@
-import { must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { diskWithLetter, nodeNamed, rows } from '../../core/tables.ts';
+import { findDiskByLetter, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
-import { isRunning } from '../computers.ts';
+import { isWindowsRunning } from '../computers.ts';
 import { portalsOf } from '../iscsi.ts';
-import { diskResource, ownsDisk, seesDisk } from '../storage.ts';
-import { diskOfPath } from '../volumes.ts';
+import { canModifyDisk, findDiskResource, isDiskVisible } from '../storage.ts';
+import { findDiskContainingPath } from '../volumes.ts';
 import type { ComputerNode } from '../world.ts';
-import { runningNode } from './computer-checks.ts';
+import { checkNodeRunning } from './computer-checks.ts';
 
 /** Drive letters reserved on every server for the system volume and CD drive. */
-const localLetters = ['C', 'D'];
+const reservedLetters = ['C', 'D'];
 
 /** Finds a disk by its number in Disk Management. */
-export function diskNumbered(world: World, number: number): Disk | undefined {
+export function findDiskByNumber(world: World, number: number): Disk | undefined {
   return rows(world, 'disk').find((disk) => disk.number === number);
 }
 
 /** Returns the disk with this number. Throws if it does not exist, so call this only after validation. */
-export const theDisk = (world: World, number: number): Disk => must(diskNumbered(world, number));
+export const getDiskByNumber = (world: World, number: number): Disk =>
+  assertDefined(findDiskByNumber(world, number));
 
 /** Normalizes `q`, `Q` and `Q:` to `Q`. */
-export function driveLetter(text: string): string {
+export function normalizeDriveLetter(text: string): string {
   return text.trim().replace(/:$/, '').toUpperCase();
 }
 
@@ -35,67 +36,68 @@ function hasStorageAdapter(world: World, node: ComputerNode): boolean {
  * Checks that Disk Management on this computer can modify the disk. Windows must be running and the disk must
  * be visible. A cluster disk must also be mounted on this node.
  */
-export function usableDisk(world: World, nodeName: string, number: number): Refusal {
-  const blind = runningNode(world, nodeName);
-  if (blind !== null) return blind;
-  const node = must(nodeNamed(world, nodeName));
-  const disk = diskNumbered(world, number);
-  if (disk === undefined) return refuseIf(true, 'disk.unknown', { disk: number });
+export function checkDiskAccessible(world: World, nodeName: string, number: number): Rejection {
+  const rejection = checkNodeRunning(world, nodeName);
+  if (rejection !== null) return rejection;
+  const node = assertDefined(findNodeByName(world, nodeName));
+  const disk = findDiskByNumber(world, number);
+  if (disk === undefined) return rejectIf(true, 'disk.unknown', { disk: number });
   const params = { node: node.name, disk: number };
   return (
-    refuseIf(
+    rejectIf(
       !hasStorageAdapter(world, node) && portalsOf(world, disk.array).length === 0,
       'node.noStorageAdapter',
       params,
     ) ??
-    refuseIf(!seesDisk(world, node.id, disk.id), 'disk.notVisible', params) ??
-    refuseIf(!ownsDisk(world, node.id, disk.id), 'disk.heldByCluster', params)
+    rejectIf(!isDiskVisible(world, node.id, disk.id), 'disk.notVisible', params) ??
+    rejectIf(!canModifyDisk(world, node.id, disk.id), 'disk.heldByCluster', params)
   );
 }
 
 /** Rejects a cluster disk, even on its owner node, because the operation would break the resource. */
-export function notClusterDisk(world: World, node: string, disk: number): Refusal {
-  const isResource = diskResource(world, theDisk(world, disk).id) !== undefined;
-  return refuseIf(isResource, 'disk.heldByCluster', { node, disk });
+export function checkNotClusterDisk(world: World, node: string, disk: number): Rejection {
+  const isResource = findDiskResource(world, getDiskByNumber(world, disk).id) !== undefined;
+  return rejectIf(isResource, 'disk.heldByCluster', { node, disk });
 }
 
 /** Checks that no computer is formatting the disk. */
-export function notBeingFormatted(world: World, disk: number): Refusal {
+export function checkNotBeingFormatted(world: World, disk: number): Rejection {
   const job = rows(world, 'job').find(
     ({ jobKind, state, payload }) =>
       jobKind === 'formatVolume' && state === 'running' && payload.disk === disk,
   );
   const node = job === undefined ? '' : (world.entities.node[job.node]?.name ?? '');
-  return refuseIf(job !== undefined, 'job.running', { node });
+  return rejectIf(job !== undefined, 'job.running', { node });
 }
 
 /** Checks that a drive letter is valid for a shared volume and is not already in use (L-14, L-44). */
-export function freeLetter(world: World, text: string, number: number): Refusal {
-  const letter = driveLetter(text);
-  const other = diskWithLetter(world, letter);
-  const promised = rows(world, 'job').some(
+export function checkDriveLetterAvailable(world: World, text: string, number: number): Rejection {
+  const letter = normalizeDriveLetter(text);
+  const other = findDiskByLetter(world, letter);
+  const isReserved = rows(world, 'job').some(
     ({ jobKind, state, payload }) =>
       jobKind === 'formatVolume' &&
       state === 'running' &&
       payload.letter === letter &&
       payload.disk !== number,
   );
-  const taken = localLetters.includes(letter) || promised || (other !== undefined && other.number !== number);
+  const taken =
+    reservedLetters.includes(letter) || isReserved || (other !== undefined && other.number !== number);
   return (
-    refuseIf(!/^[C-Z]$/.test(letter), 'letter.invalid', { letter }) ??
-    refuseIf(taken, 'letter.taken', { letter })
+    rejectIf(!/^[C-Z]$/.test(letter), 'letter.invalid', { letter }) ??
+    rejectIf(taken, 'letter.taken', { letter })
   );
 }
 
 /** Returns a warning for each Exchange server whose database or log paths use the disk's drive letter. */
-export function mailUnderLetter(world: World, number: number): readonly Reason[] {
-  const disk = diskNumbered(world, number);
+export function exchangeDriveLetterWarnings(world: World, number: number): readonly Reason[] {
+  const disk = findDiskByNumber(world, number);
   const letter = disk?.volume?.letter ?? '';
   return rows(world, 'evs')
     .filter(({ storageGroups }) =>
       storageGroups.some(({ logPath, systemPath, stores }) =>
         [logPath, systemPath, ...stores.map(({ database }) => database)].some(
-          (path) => letter !== '' && diskOfPath(world, path)?.id === disk?.id,
+          (path) => letter !== '' && findDiskContainingPath(world, path)?.id === disk?.id,
         ),
       ),
     )
@@ -106,11 +108,11 @@ export function mailUnderLetter(world: World, number: number): readonly Reason[]
  * Returns a warning for each other running computer that can see the disk. Nothing prevents simultaneous
  * writes until a cluster manages the disk (L-41, L-56).
  */
-export function sharedUse(world: World, nodeName: string, number: number): readonly Reason[] {
-  const disk = diskNumbered(world, number);
+export function concurrentAccessWarnings(world: World, nodeName: string, number: number): readonly Reason[] {
+  const disk = findDiskByNumber(world, number);
   if (disk === undefined) return [];
   return rows(world, 'node')
-    .filter((node) => node.id !== nodeNamed(world, nodeName)?.id)
-    .filter((node) => isRunning(world, node.id) && seesDisk(world, node.id, disk.id))
+    .filter((node) => node.id !== findNodeByName(world, nodeName)?.id)
+    .filter((node) => isWindowsRunning(world, node.id) && isDiskVisible(world, node.id, disk.id))
     .map((node) => ({ reason: 'disk.inUseByOtherNode', params: { disk: number, node: node.name } }));
 }

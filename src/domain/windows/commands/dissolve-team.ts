@@ -1,13 +1,13 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { splitTeam } from '../team-building.ts';
-import { teamWith } from '../teams.ts';
+import { dissolveNicTeam } from '../nic-team-changes.ts';
+import { findTeamByPort } from '../nic-teams.ts';
 import type { Nic } from '../world.ts';
-import { runningNode } from './computer-checks.ts';
+import { checkNodeRunning } from './computer-checks.ts';
 
 /** `adapter` can be any member of the team. */
 export interface DissolveTeam {
@@ -17,8 +17,8 @@ export interface DissolveTeam {
 }
 
 function teamOf(world: World, { node, adapter }: DissolveTeam): Nic | undefined {
-  const device = world.entities.device[nodeNamed(world, node)?.device ?? 'dev:'];
-  return device === undefined ? undefined : teamWith(world, portId(device.name, adapter));
+  const device = world.entities.device[findNodeByName(world, node)?.device ?? 'dev:'];
+  return device === undefined ? undefined : findTeamByPort(world, portId(device.name, adapter));
 }
 
 /** Dissolves a NIC team. The first adapter keeps the settings, and the others are unconfigured (W-36). */
@@ -31,17 +31,17 @@ export const dissolveTeam: CommandSpec<DissolveTeam> = {
     }),
   place: 'Network Connections ▸ Advanced ▸ Network Teaming ▸ Dissolve',
   query: (world, command) =>
-    judge([
-      () => runningNode(world, command.node),
+    runChecks([
+      () => checkNodeRunning(world, command.node),
       () =>
-        refuseIf(teamOf(world, command) === undefined, 'team.none', {
+        rejectIf(teamOf(world, command) === undefined, 'team.none', {
           node: command.node,
           adapter: command.adapter,
         }),
     ]),
   execute(tx, command) {
-    const { id, name } = must(teamOf(tx.world, command));
-    splitTeam(tx, id);
+    const { id, name } = assertDefined(teamOf(tx.world, command));
+    dissolveNicTeam(tx, id);
     tx.emit('team.dissolved', id, { node: command.node, connection: name });
   },
 };

@@ -1,26 +1,26 @@
 import { z } from 'zod/mini';
 import { after } from '#kernel';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { JobId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { loseVolume, writeNewVolume } from '../shared-volumes.ts';
-import { diskResource, seesDisk } from '../storage.ts';
+import { eraseVolumeContents, writeNewVolume } from '../shared-volumes.ts';
+import { findDiskResource, isDiskVisible } from '../storage.ts';
 import { volumeName } from '../volumes.ts';
 import type { JobOf } from '../world.ts';
-import { theNode } from './computer-checks.ts';
+import { getNodeByName } from './computer-checks.ts';
 import {
-  driveLetter,
-  freeLetter,
-  notBeingFormatted,
-  notClusterDisk,
-  sharedUse,
-  theDisk,
-  usableDisk,
+  checkDiskAccessible,
+  checkDriveLetterAvailable,
+  checkNotBeingFormatted,
+  checkNotClusterDisk,
+  concurrentAccessWarnings,
+  getDiskByNumber,
+  normalizeDriveLetter,
 } from './disk-support.ts';
-import { goodMountPath, mountAt } from './mount-support.ts';
+import { checkMountPath, resolveMountPoint } from './mount-support.ts';
 
 export interface FormatVolume {
   readonly type: 'formatVolume';
@@ -34,32 +34,32 @@ export interface FormatVolume {
   readonly mountPath?: string;
 }
 
-const longestLabel = { NTFS: 32, FAT32: 11 } as const;
+const MAX_LABEL_LENGTH = { NTFS: 32, FAT32: 11 } as const;
 
-function goodLabel({ label, fileSystem }: FormatVolume): Refusal {
-  const longest = longestLabel[fileSystem];
+function checkVolumeLabel({ label, fileSystem }: FormatVolume): Rejection {
+  const longest = MAX_LABEL_LENGTH[fileSystem];
   return (
-    refuseIf(label.length > longest, 'name.tooLong', { longest }) ??
-    refuseIf(/[*?/\\|.,;:+=[\]<>"]/.test(label), 'name.invalidCharacters', { name: label })
+    rejectIf(label.length > longest, 'name.tooLong', { longest }) ??
+    rejectIf(/[*?/\\|.,;:+=[\]<>"]/.test(label), 'name.invalidCharacters', { name: label })
   );
 }
 
 /** Checks that the volume will have an available drive letter or a new or existing mount point (L-14). */
-function freePlace(world: World, { node, disk, letter, mountPath }: FormatVolume): Refusal {
-  if (letter !== '') return freeLetter(world, letter, disk);
-  if (mountPath !== undefined) return goodMountPath(world, node, mountPath, disk);
-  const stays = theDisk(world, disk).volume?.mountedAt !== undefined;
-  return stays ? null : freeLetter(world, letter, disk);
+function checkMountLocation(world: World, { node, disk, letter, mountPath }: FormatVolume): Rejection {
+  if (letter !== '') return checkDriveLetterAvailable(world, letter, disk);
+  if (mountPath !== undefined) return checkMountPath(world, node, mountPath, disk);
+  const keepsMountPoint = getDiskByNumber(world, disk).volume?.mountedAt !== undefined;
+  return keepsMountPoint ? null : checkDriveLetterAvailable(world, letter, disk);
 }
 
 /** Warns about data loss, access from other computers and file systems that a cluster cannot use. */
 function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): readonly Reason[] {
-  const { volume } = theDisk(world, disk);
-  const warnings: Reason[] = [...sharedUse(world, node, disk)];
+  const { volume } = getDiskByNumber(world, disk);
+  const warnings: Reason[] = [...concurrentAccessWarnings(world, node, disk)];
   if (volume !== null)
     warnings.push({
       reason: 'disk.alreadyFormatted',
-      params: { disk, volume: volumeName(world, theDisk(world, disk)) },
+      params: { disk, volume: volumeName(world, getDiskByNumber(world, disk)) },
     });
   if (fileSystem !== 'NTFS') warnings.push({ reason: 'volume.notNtfs', params: { disk, fileSystem } }); // L-32
   return warnings;
@@ -80,19 +80,19 @@ export const formatVolume: CommandSpec<FormatVolume> = {
   place: 'Disk Management ▸ disk ▸ New Partition, Format',
   query(world, command) {
     const { node, disk } = command;
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(!theDisk(world, disk).initialised, 'disk.notInitialised', { disk }),
-      () => notClusterDisk(world, node, disk),
-      () => notBeingFormatted(world, disk),
-      () => freePlace(world, command),
-      () => goodLabel(command),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
+      () => checkNotClusterDisk(world, node, disk),
+      () => checkNotBeingFormatted(world, disk),
+      () => checkMountLocation(world, command),
+      () => checkVolumeLabel(command),
     ]);
     if (!verdict.ok) return verdict;
     return { ok: true, warnings: warningsOf(world, command), simSeconds: world.timing.formatVolumeMs / 1000 };
   },
   execute(tx, { node: name, disk, fileSystem, label, letter, mountPath }) {
-    const node = theNode(tx.world, name);
+    const node = getNodeByName(tx.world, name);
     const id: JobId = `job:${tx.nextNumber()}`;
     const { now, timing } = tx.world;
     tx.put('job', id, {
@@ -108,7 +108,7 @@ export const formatVolume: CommandSpec<FormatVolume> = {
         disk,
         fileSystem,
         label,
-        letter: driveLetter(letter),
+        letter: normalizeDriveLetter(letter),
         ...(mountPath === undefined ? {} : { mountPath }),
       },
     });
@@ -119,22 +119,22 @@ export const formatVolume: CommandSpec<FormatVolume> = {
 
 declare module '../world.ts' {
   interface JobPayloads {
-    formatVolume: FieldsOf<FormatVolume>;
+    formatVolume: CommandPayload<FormatVolume>;
   }
 }
 
 /** Completes a format job. Returns null on success, or an error code. */
 export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string | null {
-  const fields = job.payload as FieldsOf<FormatVolume>;
+  const fields = job.payload as CommandPayload<FormatVolume>;
   const { disk: number, fileSystem, label, letter, mountPath } = fields;
-  const disk = theDisk(tx.world, number);
-  if (!seesDisk(tx.world, job.node, disk.id)) return 'diskNotFound';
-  if (diskResource(tx.world, disk.id) !== undefined) return 'diskHeldByCluster';
-  if (mountPath !== undefined && goodMountPath(tx.world, fields.node, mountPath, number) !== null)
+  const disk = getDiskByNumber(tx.world, number);
+  if (!isDiskVisible(tx.world, job.node, disk.id)) return 'diskNotFound';
+  if (findDiskResource(tx.world, disk.id) !== undefined) return 'diskHeldByCluster';
+  if (mountPath !== undefined && checkMountPath(tx.world, fields.node, mountPath, number) !== null)
     return 'mountHostGone';
-  const mountedAt = mountPath === undefined ? disk.volume?.mountedAt : mountAt(tx.world, mountPath);
+  const mountedAt = mountPath === undefined ? disk.volume?.mountedAt : resolveMountPoint(tx.world, mountPath);
   const volume = { fileSystem, label, letter, ...(mountedAt === undefined ? {} : { mountedAt }) };
-  loseVolume(tx, disk.id);
+  eraseVolumeContents(tx, disk.id);
   tx.patch('disk', disk.id, { volume });
   tx.emit('volume.formatted', disk.id, {
     disk: number,

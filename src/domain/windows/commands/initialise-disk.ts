@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { sharedUse, theDisk, usableDisk } from './disk-support.ts';
+import { checkDiskAccessible, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
 
 export interface InitialiseDisk {
   readonly type: 'initialiseDisk';
@@ -16,14 +16,14 @@ export const initialiseDisk: CommandSpec<InitialiseDisk> = {
     z.strictObject({ node: z.string().check(z.minLength(1)), disk: z.int().check(z.nonnegative()) }),
   place: 'Disk Management ▸ disk ▸ Initialize Disk',
   query(world, { node, disk }) {
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(theDisk(world, disk).initialised, 'disk.alreadyInitialised', { disk }),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => rejectIf(getDiskByNumber(world, disk).initialised, 'disk.alreadyInitialised', { disk }),
     ]);
-    return verdict.ok ? { ...verdict, warnings: sharedUse(world, node, disk) } : verdict;
+    return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;
   },
   execute(tx, { disk }) {
-    const { id } = theDisk(tx.world, disk);
+    const { id } = getDiskByNumber(tx.world, disk);
     tx.patch('disk', id, { initialised: true });
     tx.emit('disk.initialised', id, { disk });
   },

@@ -1,13 +1,13 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { startJob } from '../jobs.ts';
 import type { JobOf, ServicePack } from '../world.ts';
-import { noJob, runningNode, theNode } from './computer-checks.ts';
+import { checkNodeRunning, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
 
 export interface InstallServicePack {
   readonly type: 'installServicePack';
@@ -19,21 +19,21 @@ export interface InstallServicePack {
 const durationMs = ({ timing }: World): number => Math.trunc(timing.installWindowsMs / 2);
 
 /** Returns the service pack level, including one that is pending a restart, or 0 if there is none. */
-function levelOf(world: World, name: string): number {
-  const { servicePack, servicePackAfterRestart } = theNode(world, name);
+function servicePackLevel(world: World, name: string): number {
+  const { servicePack, servicePackAfterRestart } = getNodeByName(world, name);
   return servicePackAfterRestart ?? servicePack ?? 0;
 }
 
 /** Warns if the node owns groups. They should be moved first, because it must be restarted (E-76). */
 function warningsOf(world: World, name: string): readonly Reason[] {
-  const { id } = theNode(world, name);
+  const { id } = getNodeByName(world, name);
   const groups = rows(world, 'group').filter(({ owner }) => owner === id).length;
   return groups === 0 ? [] : [{ reason: 'servicePack.ownsGroups', params: { node: name, groups } }];
 }
 
 declare module '../world.ts' {
   interface JobPayloads {
-    installServicePack: FieldsOf<InstallServicePack>;
+    installServicePack: CommandPayload<InstallServicePack>;
   }
 }
 
@@ -58,24 +58,24 @@ export const installServicePack: CommandSpec<InstallServicePack> = {
     }),
   place: 'Windows CD ▸ Service Pack Setup',
   query(world, { node, pack }) {
-    const verdict = judge([
-      () => runningNode(world, node),
-      () => refuseIf(world.servicePacks?.includes(pack) !== true, 'servicePack.noCd', { pack }),
+    const verdict = runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(world.servicePacks?.includes(pack) !== true, 'servicePack.noCd', { pack }),
       () =>
-        refuseIf(levelOf(world, node) >= pack, 'servicePack.alreadyThere', {
+        rejectIf(servicePackLevel(world, node) >= pack, 'servicePack.alreadyThere', {
           node,
-          pack: levelOf(world, node),
+          pack: servicePackLevel(world, node),
         }),
     ]);
     if (!verdict.ok) return verdict;
     const simSeconds = durationMs(world) / 1000;
-    return noJob(world, node) ?? { ok: true, warnings: warningsOf(world, node), simSeconds };
+    return checkNoRunningJob(world, node) ?? { ok: true, warnings: warningsOf(world, node), simSeconds };
   },
   execute(tx, { node, pack }) {
     startJob(
       tx,
       'installServicePack',
-      theNode(tx.world, node).id,
+      getNodeByName(tx.world, node).id,
       durationMs(tx.world),
       ['servicePack.inspect', 'servicePack.backUp', 'servicePack.copyFiles', 'servicePack.finish'],
       { node, pack },

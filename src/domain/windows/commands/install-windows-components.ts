@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
-import { componentsToInstall, windowsComponents, withNeededComponents } from '../components.ts';
+import { componentsToInstall, windowsComponents, withComponentDependencies } from '../components.ts';
 import { startJob } from '../jobs.ts';
 import type { JobOf, WindowsComponent } from '../world.ts';
-import { noJob, runningNode, theNode } from './computer-checks.ts';
+import { checkNodeRunning, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
 
 /** Dependencies of the selected components are installed automatically (E-33). */
 export interface InstallWindowsComponents {
@@ -16,15 +16,15 @@ export interface InstallWindowsComponents {
 
 declare module '../world.ts' {
   interface JobPayloads {
-    installWindowsComponents: FieldsOf<InstallWindowsComponents>;
+    installWindowsComponents: CommandPayload<InstallWindowsComponents>;
   }
 }
 
 /** Completes the job by adding the selected components and their dependencies. */
 export function finishInstallWindowsComponents(tx: Tx, job: JobOf<'installWindowsComponents'>): null {
   const { node, components } = job.payload;
-  const { id, windowsComponents: before } = theNode(tx.world, node);
-  tx.patch('node', id, { windowsComponents: withNeededComponents([...before, ...components]) });
+  const { id, windowsComponents: before } = getNodeByName(tx.world, node);
+  tx.patch('node', id, { windowsComponents: withComponentDependencies([...before, ...components]) });
   return null;
 }
 
@@ -34,24 +34,24 @@ export const installWindowsComponents: CommandSpec<InstallWindowsComponents> = {
   schema: () => z.strictObject({ node: z.string(), components: z.array(z.enum(windowsComponents)) }),
   place: 'Control Panel ▸ Add or Remove Programs ▸ Windows Components',
   query(world, { node, components }) {
-    const verdict = judge([
-      () => runningNode(world, node),
+    const verdict = runChecks([
+      () => checkNodeRunning(world, node),
       () =>
-        refuseIf(
-          componentsToInstall(theNode(world, node), components).length === 0,
+        rejectIf(
+          componentsToInstall(getNodeByName(world, node), components).length === 0,
           'components.nothingNew',
           { node },
         ),
     ]);
     if (!verdict.ok) return verdict;
     const simSeconds = world.timing.windowsComponentsMs / 1000;
-    return noJob(world, node) ?? { ...verdict, simSeconds };
+    return checkNoRunningJob(world, node) ?? { ...verdict, simSeconds };
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(
       tx,
       'installWindowsComponents',
-      theNode(tx.world, fields.node).id,
+      getNodeByName(tx.world, fields.node).id,
       tx.world.timing.windowsComponentsMs,
       ['components.prepare', 'components.copyFiles', 'components.configure'],
       fields,

@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { deviceNamed, rows, sameName } from '../../core/tables.ts';
+import { findDeviceByName, rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { wipeComputer } from '../clean-install.ts';
 import { computerState } from '../computers.ts';
 import { windowsEditions } from '../editions.ts';
-import { wipeComputer } from '../fresh-windows.ts';
 import { startJob } from '../jobs.ts';
 import type { JobOf, JobStep, WindowsEdition } from '../world.ts';
-import { goodNetbiosName, knownNode, noJob, theNode } from './computer-checks.ts';
+import { checkNetbiosName, checkNodeExists, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
 
 /** The values entered in Windows Setup. `password` is for the local Administrator account. */
 export interface InstallWindows {
@@ -23,38 +23,38 @@ export interface InstallWindows {
 }
 
 /** Setup requires a server that has booted from CD or is running Windows, and is not a cluster member. */
-function setupCanRun(world: World, name: string): Refusal {
-  const node = theNode(world, name);
+function checkSetupCanRun(world: World, name: string): Rejection {
+  const node = getNodeByName(world, name);
   const state = computerState(world, node.id);
   return (
-    refuseIf(state !== 'setup' && state !== 'running', 'node.notRunning', { node: name }) ??
-    refuseIf(node.clusterMember, 'windows.stillMember', { node: name })
+    rejectIf(state !== 'setup' && state !== 'running', 'node.notRunning', { node: name }) ??
+    rejectIf(node.clusterMember, 'windows.stillMember', { node: name })
   );
 }
 
 /** Checks that no other computer, domain controller or cluster uses the name (L-54). */
-function freeComputerName(world: World, node: string, wanted: string): Refusal {
-  const controller = deviceNamed(world, wanted);
+function checkComputerNameAvailable(world: World, node: string, newName: string): Rejection {
+  const controller = findDeviceByName(world, newName);
   const taken =
-    rows(world, 'node').some((other) => sameName(other.name, wanted) && !sameName(other.name, node)) ||
+    rows(world, 'node').some((other) => sameName(other.name, newName) && !sameName(other.name, node)) ||
     rows(world, 'job').some(
       ({ jobKind, state, payload }) =>
-        jobKind === 'installWindows' && state === 'running' && sameName(payload.name, wanted),
+        jobKind === 'installWindows' && state === 'running' && sameName(payload.name, newName),
     ) ||
     (controller !== undefined && controller.id === world.directory.controller) ||
-    (world.cluster !== null && sameName(world.cluster.name, wanted));
-  return refuseIf(taken, 'name.taken', { name: wanted });
+    (world.cluster !== null && sameName(world.cluster.name, newName));
+  return rejectIf(taken, 'name.taken', { name: newName });
 }
 
 /** Applies the computer name rules to a workgroup name, and identifies the field in any rejection. */
-function goodWorkgroup(workgroup: string): Refusal {
-  const refusal = goodNetbiosName(workgroup);
-  return refusal === null ? null : { ...refusal, params: { ...refusal.params, field: 'workgroup' } };
+function checkWorkgroupName(workgroup: string): Rejection {
+  const rejection = checkNetbiosName(workgroup);
+  return rejection === null ? null : { ...rejection, params: { ...rejection.params, field: 'workgroup' } };
 }
 
 function warningsOf(world: World, { node, password }: InstallWindows): readonly Reason[] {
   const warnings: Reason[] = [];
-  if (theNode(world, node).edition !== 'none')
+  if (getNodeByName(world, node).edition !== 'none')
     warnings.push({ reason: 'windows.replaced', params: { node } });
   if (password === '') warnings.push({ reason: 'windows.noPassword', params: { node } });
   return warnings;
@@ -104,22 +104,22 @@ export const installWindows: CommandSpec<InstallWindows> = {
   prompt: 'winnt32.exe',
   query(world, command) {
     const { node, edition, name, workgroup } = command;
-    const verdict = judge([
-      () => knownNode(world, node),
-      () => setupCanRun(world, node),
-      () => refuseIf(world.windowsCds?.includes(edition) !== true, 'windows.noCd', { edition }),
-      () => goodNetbiosName(name),
-      () => freeComputerName(world, node, name),
-      () => goodWorkgroup(workgroup),
+    const verdict = runChecks([
+      () => checkNodeExists(world, node),
+      () => checkSetupCanRun(world, node),
+      () => rejectIf(world.windowsCds?.includes(edition) !== true, 'windows.noCd', { edition }),
+      () => checkNetbiosName(name),
+      () => checkComputerNameAvailable(world, node, name),
+      () => checkWorkgroupName(workgroup),
     ]);
     if (!verdict.ok) return verdict;
     const simSeconds = (world.timing.installWindowsMs + world.timing.bootMs) / 1000;
-    return noJob(world, node) ?? { ok: true, warnings: warningsOf(world, command), simSeconds };
+    return checkNoRunningJob(world, node) ?? { ok: true, warnings: warningsOf(world, command), simSeconds };
   },
-  execute(tx, { node: name, edition, name: wanted, workgroup }) {
-    const node = theNode(tx.world, name);
+  execute(tx, { node: name, edition, name: newName, workgroup }) {
+    const node = getNodeByName(tx.world, name);
     const wasRunning = computerState(tx.world, node.id) === 'running';
-    const payload: SetupPayload = { edition, name: wanted, workgroup };
+    const payload: SetupPayload = { edition, name: newName, workgroup };
     wipeComputer(tx, node);
     startJob(tx, 'installWindows', node.id, tx.world.timing.installWindowsMs, setupSteps, { ...payload });
     if (wasRunning) tx.ask(`computer:${node.id}`, { type: 'SETUP' });

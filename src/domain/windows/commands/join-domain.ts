@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
-import { isSkewed, skewParams } from '../clock.ts';
-import { reachesDirectory } from '../network.ts';
+import { clockSkewErrorParams, exceedsKerberosSkew } from '../clock.ts';
+import { canReachDomainController } from '../network.ts';
 import type { Directory } from '../world.ts';
-import { runningNode, theNode } from './computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 /** `domain` is the domain's DNS name or NetBIOS name. */
 export interface JoinDomain {
@@ -14,7 +14,7 @@ export interface JoinDomain {
   readonly domain: string;
 }
 
-const means = ({ domain, netbiosName }: Directory, name: string): boolean =>
+const matchesDomainName = ({ domain, netbiosName }: Directory, name: string): boolean =>
   sameName(domain, name) || sameName(netbiosName, name);
 
 /** Joins a computer to the domain, as required for cluster nodes (L-46). Takes effect after a restart. */
@@ -24,22 +24,32 @@ export const joinDomain: CommandSpec<JoinDomain> = {
   place: 'Control Panel ▸ System ▸ Computer Name ▸ Change',
   prompt: 'netdom join <node> /domain:<domain>',
   query: (world, { node, domain }) =>
-    judge([
-      () => runningNode(world, node),
+    runChecks([
+      () => checkNodeRunning(world, node),
       () =>
-        refuseIf(theNode(world, node).domain !== null, 'domain.alreadyMember', {
+        rejectIf(getNodeByName(world, node).domain !== null, 'domain.alreadyMember', {
           node,
-          domain: theNode(world, node).domain ?? '',
+          domain: getNodeByName(world, node).domain ?? '',
         }),
       () =>
-        refuseIf(theNode(world, node).domainAfterRestart !== undefined, 'domain.restartPending', { node }),
-      () => refuseIf(domain.trim() === '', 'name.empty'),
-      () => refuseIf(!reachesDirectory(world, theNode(world, node).id), 'directory.unreachable', { domain }),
-      () => refuseIf(isSkewed(theNode(world, node)), 'clock.skewed', skewParams(theNode(world, node))), // F-31
-      () => refuseIf(!means(world.directory, domain.trim()), 'domain.unknown', { domain }),
+        rejectIf(getNodeByName(world, node).domainAfterRestart !== undefined, 'domain.restartPending', {
+          node,
+        }),
+      () => rejectIf(domain.trim() === '', 'name.empty'),
+      () =>
+        rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable', {
+          domain,
+        }),
+      () =>
+        rejectIf(
+          exceedsKerberosSkew(getNodeByName(world, node)),
+          'clock.skewed',
+          clockSkewErrorParams(getNodeByName(world, node)),
+        ), // F-31
+      () => rejectIf(!matchesDomainName(world.directory, domain.trim()), 'domain.unknown', { domain }),
     ]),
   execute(tx, { node: name }) {
-    const node = theNode(tx.world, name);
+    const node = getNodeByName(tx.world, name);
     const { domain } = tx.world.directory;
     tx.patch('node', node.id, { domainAfterRestart: domain });
     tx.emit('domain.joined', node.id, { node: node.name, domain });

@@ -1,12 +1,17 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { DeviceId, NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { diskHolders } from '../storage.ts';
-import { runningNode, theNode } from './computer-checks.ts';
-import { knownTarget, putTarget, targetState, theTarget } from './iscsi-support.ts';
+import { nodesMountingDisk } from '../storage.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
+import {
+  checkTargetDiscovered,
+  findIscsiTargetState,
+  getTargetArrayId,
+  setIscsiTargetState,
+} from './iscsi-support.ts';
 
 export interface LogOffTarget {
   readonly type: 'logOffTarget';
@@ -15,11 +20,11 @@ export interface LogOffTarget {
 }
 
 /** Checks that the computer has none of the target's volumes mounted. */
-function nothingInUse(world: World, node: NodeId, array: DeviceId): Refusal {
+function checkTargetNotInUse(world: World, node: NodeId, array: DeviceId): Rejection {
   const used = rows(world, 'disk').find(
-    (disk) => disk.array === array && diskHolders(world, disk.id).includes(node),
+    (disk) => disk.array === array && nodesMountingDisk(world, disk.id).includes(node),
   );
-  return refuseIf(used !== undefined, 'iscsi.inUse', {
+  return rejectIf(used !== undefined, 'iscsi.inUse', {
     node: world.entities.node[node]?.name ?? '',
     disk: used?.number ?? 0,
   });
@@ -35,17 +40,20 @@ export const logOffTarget: CommandSpec<LogOffTarget> = {
     }),
   place: 'iSCSI Initiator ▸ Available Targets ▸ Log Off',
   query: (world, { node, target }) =>
-    judge([
-      () => runningNode(world, node),
-      () => knownTarget(world, node, target),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => checkTargetDiscovered(world, node, target),
       () =>
-        refuseIf(targetState(world, node, target)?.loggedOn !== true, 'iscsi.notLoggedOn', { node, target }),
-      () => nothingInUse(world, theNode(world, node).id, theTarget(world, target)),
+        rejectIf(findIscsiTargetState(world, node, target)?.loggedOn !== true, 'iscsi.notLoggedOn', {
+          node,
+          target,
+        }),
+      () => checkTargetNotInUse(world, getNodeByName(world, node).id, getTargetArrayId(world, target)),
     ]),
   execute(tx, { node, target }) {
-    const row = theNode(tx.world, node);
-    const state = must(targetState(tx.world, node, target));
-    putTarget(tx, row, state.array, state.persistent ? { ...state, loggedOn: false } : null);
+    const row = getNodeByName(tx.world, node);
+    const state = assertDefined(findIscsiTargetState(tx.world, node, target));
+    setIscsiTargetState(tx, row, state.array, state.persistent ? { ...state, loggedOn: false } : null);
     tx.emit('target.loggedOff', row.id, { node: row.name, target: tx.get('device', state.array).name });
   },
 };

@@ -1,7 +1,7 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { loggedOnUser } from '../security.ts';
-import { noJob, runningNode, theNode } from './computer-checks.ts';
+import { checkNodeRunning, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
 
 export interface LogOff {
   readonly type: 'logOff';
@@ -14,17 +14,17 @@ export interface LogOff {
  */
 export const logOff: CommandSpec<LogOff> = {
   type: 'logOff',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Start ▸ Log Off',
   prompt: 'logoff',
   query: (world, { node }) =>
-    judge([
-      () => runningNode(world, node),
-      () => refuseIf(loggedOnUser(theNode(world, node)) === null, 'logon.nobody', { node }),
-      () => noJob(world, node),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(loggedOnUser(getNodeByName(world, node)) === null, 'logon.nobody', { node }),
+      () => checkNoRunningJob(world, node),
     ]),
   execute(tx, { node: name }) {
-    const node = theNode(tx.world, name);
+    const node = getNodeByName(tx.world, name);
     const account = loggedOnUser(node) ?? '';
     tx.patch('node', node.id, { loggedOn: null });
     tx.emit('account.loggedOff', node.id, { node: node.name, account });

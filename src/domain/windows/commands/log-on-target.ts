@@ -1,9 +1,14 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { reachedPortals } from '../iscsi.ts';
-import { runningNode, theNode } from './computer-checks.ts';
-import { knownTarget, putTarget, targetState, theTarget } from './iscsi-support.ts';
+import { reachablePortals } from '../iscsi.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
+import {
+  checkTargetDiscovered,
+  findIscsiTargetState,
+  getTargetArrayId,
+  setIscsiTargetState,
+} from './iscsi-support.ts';
 
 /** If `persistent` is true, the connection is restored when Windows starts. */
 export interface LogOnTarget {
@@ -28,20 +33,28 @@ export const logOnTarget: CommandSpec<LogOnTarget> = {
   place: 'iSCSI Initiator ▸ Available Targets ▸ Log On',
   prompt: 'iscsicli QLoginTarget <target>',
   query: (world, { node, target }) =>
-    judge([
-      () => runningNode(world, node),
-      () => knownTarget(world, node, target),
-      () => refuseIf(targetState(world, node, target)?.loggedOn === true, 'iscsi.loggedOn', { node, target }),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => checkTargetDiscovered(world, node, target),
+      () =>
+        rejectIf(findIscsiTargetState(world, node, target)?.loggedOn === true, 'iscsi.loggedOn', {
+          node,
+          target,
+        }),
       () => {
-        const ways = reachedPortals(world, theNode(world, node).id, theTarget(world, target));
-        return refuseIf(ways.length === 0, 'iscsi.targetUnreachable', { node, target });
+        const portals = reachablePortals(
+          world,
+          getNodeByName(world, node).id,
+          getTargetArrayId(world, target),
+        );
+        return rejectIf(portals.length === 0, 'iscsi.targetUnreachable', { node, target });
       },
     ]),
   execute(tx, { node, target, persistent }) {
-    const row = theNode(tx.world, node);
-    const array = theTarget(tx.world, target);
-    const before = targetState(tx.world, node, target)?.persistent === true;
-    putTarget(tx, row, array, { array, loggedOn: true, persistent: persistent || before });
+    const row = getNodeByName(tx.world, node);
+    const array = getTargetArrayId(tx.world, target);
+    const wasPersistent = findIscsiTargetState(tx.world, node, target)?.persistent === true;
+    setIscsiTargetState(tx, row, array, { array, loggedOn: true, persistent: persistent || wasPersistent });
     tx.emit('target.loggedOn', row.id, { node: row.name, target: tx.get('device', array).name });
   },
 };

@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { accountNamed, givenPassword } from '../accounts.ts';
-import { isSkewed, skewParams } from '../clock.ts';
-import { reachesDirectory } from '../network.ts';
-import { localAdministrator, loggedOnUser, principalName } from '../security.ts';
+import { DEFAULT_ADMIN_PASSWORD, findAccountByName } from '../accounts.ts';
+import { clockSkewErrorParams, exceedsKerberosSkew } from '../clock.ts';
+import { canReachDomainController } from '../network.ts';
+import { localAdministratorName, loggedOnUser, normalizePrincipalName } from '../security.ts';
 import type { Account, ComputerNode } from '../world.ts';
-import { runningNode, theNode } from './computer-checks.ts';
-import { changeAccount, goodPassword, loseServiceLogon } from './directory-support.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
+import { checkPasswordPolicy, invalidateServicePassword, updateAccount } from './directory-support.ts';
 
 /** `account` is a domain account (`clussvc` or `CORP\clussvc`) or a local one (`NODE1\Administrator`). */
 export interface LogOn {
@@ -22,47 +22,48 @@ export interface LogOn {
   readonly newPassword?: string;
 }
 
-const isLocal = (node: ComputerNode, account: string): boolean => sameName(account, localAdministrator(node));
+const isLocal = (node: ComputerNode, account: string): boolean =>
+  sameName(account, localAdministratorName(node));
 
 /** Windows caches the credentials of previous users. Administrator is cached from the initial setup. */
-function isKnown({ knownUsers = [] }: ComputerNode, name: string): boolean {
+function hasCachedCredentials({ knownUsers = [] }: ComputerNode, name: string): boolean {
   return ['Administrator', ...knownUsers].some((user) => sameName(user, name));
 }
 
-function passwordRefusal(account: Account, { newPassword }: LogOn): Refusal {
+function checkPasswordChange(account: Account, { newPassword }: LogOn): Rejection {
   if (!account.mustChangePassword) return null;
-  if (newPassword === undefined) return refuseIf(true, 'logon.mustChangePassword', { account: account.name });
+  if (newPassword === undefined) return rejectIf(true, 'logon.mustChangePassword', { account: account.name });
   return (
-    refuseIf(newPassword === account.password, 'logon.samePassword', { account: account.name }) ??
-    goodPassword(newPassword)
+    rejectIf(newPassword === account.password, 'logon.samePassword', { account: account.name }) ??
+    checkPasswordPolicy(newPassword)
   );
 }
 
 /** Validates a domain logon. As in Windows, an unknown name and a wrong password give the same error. */
-function domainRefusal(world: World, node: ComputerNode, command: LogOn): Refusal {
-  const name = principalName(world, command.account);
-  const account = accountNamed(world, name);
-  const needsDirectory = !isKnown(node, name) || account?.mustChangePassword === true;
+function checkDomainLogon(world: World, node: ComputerNode, command: LogOn): Rejection {
+  const name = normalizePrincipalName(world, command.account);
+  const account = findAccountByName(world, name);
+  const needsDirectory = !hasCachedCredentials(node, name) || account?.mustChangePassword === true;
   return (
-    refuseIf(node.domain === null, 'node.notInDomain', { node: node.name }) ??
-    refuseIf(needsDirectory && !reachesDirectory(world, node.id), 'directory.unreachable') ??
-    refuseIf(needsDirectory && isSkewed(node), 'clock.skewed', skewParams(node)) ?? // F-31
-    refuseIf(account?.password !== command.password, 'logon.failed', { account: name }) ??
-    passwordRefusal(must(account), command)
+    rejectIf(node.domain === null, 'node.notInDomain', { node: node.name }) ??
+    rejectIf(needsDirectory && !canReachDomainController(world, node.id), 'directory.unreachable') ??
+    rejectIf(needsDirectory && exceedsKerberosSkew(node), 'clock.skewed', clockSkewErrorParams(node)) ?? // F-31
+    rejectIf(account?.password !== command.password, 'logon.failed', { account: name }) ??
+    checkPasswordChange(assertDefined(account), command)
   );
 }
 
-function logonRefusal(world: World, command: LogOn): Refusal {
-  const node = theNode(world, command.node);
-  if (!isLocal(node, command.account)) return domainRefusal(world, node, command);
-  return refuseIf(command.password !== givenPassword, 'logon.failed', { account: command.account });
+function checkLogon(world: World, command: LogOn): Rejection {
+  const node = getNodeByName(world, command.node);
+  if (!isLocal(node, command.account)) return checkDomainLogon(world, node, command);
+  return rejectIf(command.password !== DEFAULT_ADMIN_PASSWORD, 'logon.failed', { account: command.account });
 }
 
 /** Changes the password in Active Directory, which also affects a Cluster service that uses it (F-25). */
 function changePassword(tx: Tx, account: Account, newPassword: string | undefined): void {
   if (!account.mustChangePassword || newPassword === undefined) return;
-  loseServiceLogon(tx, account);
-  changeAccount(tx, account, { password: newPassword, mustChangePassword: false });
+  invalidateServicePassword(tx, account);
+  updateAccount(tx, account, { password: newPassword, mustChangePassword: false });
   tx.emit('account.passwordReset', account.id, { account: account.name });
 }
 
@@ -79,30 +80,30 @@ export const logOn: CommandSpec<LogOn> = {
   place: 'Log On to Windows',
   query(world, command) {
     const { node, account } = command;
-    return judge([
-      () => runningNode(world, node),
+    return runChecks([
+      () => checkNodeRunning(world, node),
       () =>
-        refuseIf(loggedOnUser(theNode(world, node)) !== null, 'logon.alreadyLoggedOn', {
+        rejectIf(loggedOnUser(getNodeByName(world, node)) !== null, 'logon.alreadyLoggedOn', {
           node,
-          account: loggedOnUser(theNode(world, node)) ?? '',
+          account: loggedOnUser(getNodeByName(world, node)) ?? '',
         }),
-      () => refuseIf(account.trim() === '', 'name.empty'),
-      () => logonRefusal(world, command),
+      () => rejectIf(account.trim() === '', 'name.empty'),
+      () => checkLogon(world, command),
     ]);
   },
   execute(tx, { node: name, account: typed, newPassword }) {
-    const node = theNode(tx.world, name);
+    const node = getNodeByName(tx.world, name);
     if (isLocal(node, typed)) {
-      tx.patch('node', node.id, { loggedOn: localAdministrator(node) });
-      tx.emit('account.loggedOn', node.id, { node: node.name, account: localAdministrator(node) });
+      tx.patch('node', node.id, { loggedOn: localAdministratorName(node) });
+      tx.emit('account.loggedOn', node.id, { node: node.name, account: localAdministratorName(node) });
       return;
     }
-    const account = must(accountNamed(tx.world, principalName(tx.world, typed)));
+    const account = assertDefined(findAccountByName(tx.world, normalizePrincipalName(tx.world, typed)));
     changePassword(tx, account, newPassword);
     const { knownUsers = [] } = node;
     tx.patch('node', node.id, {
       loggedOn: account.name,
-      ...(isKnown(node, account.name) ? {} : { knownUsers: [...knownUsers, account.name] }),
+      ...(hasCachedCredentials(node, account.name) ? {} : { knownUsers: [...knownUsers, account.name] }),
     });
     tx.emit('account.loggedOn', node.id, { node: node.name, account: account.name });
   },

@@ -1,11 +1,11 @@
-import { judge, must, nameOnly, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { deviceNamed } from '../../core/tables.ts';
+import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { knownButton } from '../../hardware/commands/hold-power-button.ts';
+import { checkHasPowerButton } from '../../hardware/commands/hold-power-button.ts';
 import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
-import { computerOn, computerState, isRunning } from '../computers.ts';
+import { computerState, findComputerByDevice, isWindowsRunning } from '../computers.ts';
 
 export interface PressPowerButton {
   readonly type: 'pressPowerButton';
@@ -13,35 +13,36 @@ export interface PressPowerButton {
 }
 
 /** Windows ignores a short press while it is starting, shutting down or hung. */
-function canTakePress(world: World, device: Device): Refusal {
+function checkButtonResponds(world: World, device: Device): Rejection {
   if (!isDeviceOn(world, device.id)) {
-    return refuseIf(!hasPower(world, device.id), 'device.noPower', { device: device.name });
+    return rejectIf(!hasPower(world, device.id), 'device.noPower', { device: device.name });
   }
-  const computer = computerOn(world, device.id);
+  const computer = findComputerByDevice(world, device.id);
   if (computer !== undefined && computerState(world, computer.id) === 'hung')
-    return refuseIf(true, 'device.hung', { device: device.name });
-  const deaf = computer !== undefined && !isRunning(world, computer.id);
-  return refuseIf(deaf, 'node.notRunning', { node: computer?.name ?? device.name });
+    return rejectIf(true, 'device.hung', { device: device.name });
+  const ignoresPress = computer !== undefined && !isWindowsRunning(world, computer.id);
+  return rejectIf(ignoresPress, 'node.notRunning', { node: computer?.name ?? device.name });
 }
 
 /** Briefly presses the power button to turn a device on, shut Windows down or turn a storage array off. */
 export const pressPowerButton: CommandSpec<PressPowerButton> = {
   type: 'pressPowerButton',
-  schema: () => nameOnly('device'),
+  schema: () => singleNameSchema('device'),
   place: 'Rack room ▸ power button; wiring list ▸ Press power button',
   query(world, { device: name }) {
-    const verdict = judge([
-      () => knownButton(world, name),
-      () => canTakePress(world, must(deviceNamed(world, name))),
+    const verdict = runChecks([
+      () => checkHasPowerButton(world, name),
+      () => checkButtonResponds(world, assertDefined(findDeviceByName(world, name))),
     ]);
-    const device = deviceNamed(world, name);
-    if (!verdict.ok || device === undefined || computerOn(world, device.id) === undefined) return verdict;
-    const takesMs = isDeviceOn(world, device.id) ? world.timing.shutdownMs : world.timing.bootMs;
-    return { ...verdict, simSeconds: takesMs / 1000 };
+    const device = findDeviceByName(world, name);
+    if (!verdict.ok || device === undefined || findComputerByDevice(world, device.id) === undefined)
+      return verdict;
+    const durationMs = isDeviceOn(world, device.id) ? world.timing.shutdownMs : world.timing.bootMs;
+    return { ...verdict, simSeconds: durationMs / 1000 };
   },
   execute(tx, { device: name }) {
-    const device = must(deviceNamed(tx.world, name));
-    const computer = computerOn(tx.world, device.id);
+    const device = assertDefined(findDeviceByName(tx.world, name));
+    const computer = findComputerByDevice(tx.world, device.id);
     const on = isDeviceOn(tx.world, device.id);
     if (on && computer !== undefined) tx.ask(`computer:${computer.id}`, { type: 'SHUT_DOWN' });
     else tx.patch('device', device.id, { switchedOn: !on });

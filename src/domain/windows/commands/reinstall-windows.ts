@@ -1,11 +1,11 @@
-import { judge, nameOnly } from '../../core/checks.ts';
-import type { CommandSpec, FieldsOf } from '../../core/command-spec.ts';
+import { runChecks, singleNameSchema } from '../../core/checks.ts';
+import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
-import { putFreshConnections } from '../fresh-windows.ts';
+import { createDefaultConnections } from '../clean-install.ts';
 import { startJob } from '../jobs.ts';
 import type { JobOf } from '../world.ts';
-import { theNode } from './computer-checks.ts';
-import { atSetup } from './text-setup-support.ts';
+import { getNodeByName } from './computer-checks.ts';
+import { checkReadyForTextSetup } from './text-setup-support.ts';
 
 /** Reinstalls only the operating system and restores no configuration (A-15). */
 export interface ReinstallWindows {
@@ -15,13 +15,13 @@ export interface ReinstallWindows {
 
 declare module '../world.ts' {
   interface JobPayloads {
-    reinstallWindows: FieldsOf<ReinstallWindows>;
+    reinstallWindows: CommandPayload<ReinstallWindows>;
   }
 }
 
 /** Completes the job. The computer has no domain, IP, Exchange or cluster configuration (A-15). */
 export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): null {
-  const node = theNode(tx.world, String(job.payload.node));
+  const node = getNodeByName(tx.world, String(job.payload.node));
   const { id, name, device, edition, clusterMember, nodeNumber, paused, backups, clockOffsetMs } = node;
   tx.put('node', id, {
     id,
@@ -42,7 +42,7 @@ export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): 
     ...(backups === undefined ? {} : { backups }),
     ...(clockOffsetMs === undefined ? {} : { clockOffsetMs }),
   });
-  putFreshConnections(tx, id, tx.get('device', device));
+  createDefaultConnections(tx, id, tx.get('device', device));
   tx.emit('computer.reinstalled', id, { node: name });
   tx.ask(`computer:${id}`, { type: 'SETUP_DONE' });
   return null;
@@ -51,14 +51,14 @@ export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): 
 /** Reinstalls Windows from CD with the same computer name, for recovery without an ASR set (A-15). */
 export const reinstallWindows: CommandSpec<ReinstallWindows> = {
   type: 'reinstallWindows',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Windows Setup ▸ ENTER',
   query(world, { node }) {
-    const verdict = judge([() => atSetup(world, node)]);
+    const verdict = runChecks([() => checkReadyForTextSetup(world, node)]);
     return verdict.ok ? { ...verdict, simSeconds: world.timing.reinstallWindowsMs / 1000 } : verdict;
   },
   execute(tx, { node }) {
-    const { id } = theNode(tx.world, node);
+    const { id } = getNodeByName(tx.world, node);
     startJob(
       tx,
       'reinstallWindows',

@@ -1,16 +1,21 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { nodeNamed, rows } from '../../core/tables.ts';
+import { findNodeByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { dismountLostStores } from '../../exchange/mail-paths.ts';
+import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
 import type { Disk } from '../../hardware/world.ts';
-import { diskHolders, diskResource } from '../storage.ts';
+import { findDiskResource, nodesMountingDisk } from '../storage.ts';
 import type { ComputerNode } from '../world.ts';
-import { theNode } from './computer-checks.ts';
-import { mailUnderLetter, notBeingFormatted, theDisk, usableDisk } from './disk-support.ts';
+import { getNodeByName } from './computer-checks.ts';
+import {
+  checkDiskAccessible,
+  checkNotBeingFormatted,
+  exchangeDriveLetterWarnings,
+  getDiskByNumber,
+} from './disk-support.ts';
 
 export interface RemoveDriveLetter {
   readonly type: 'removeDriveLetter';
@@ -19,30 +24,35 @@ export interface RemoveDriveLetter {
 }
 
 /** Checks that the volume is mounted with a drive letter on this computer. */
-function hasLetter(world: World, node: string, number: number): Refusal {
-  const disk = theDisk(world, number);
-  const isHere = diskHolders(world, disk.id).includes(must(nodeNamed(world, node)).id);
-  return refuseIf(!isHere || (disk.volume?.letter ?? '') === '', 'letter.none', { disk: number, node });
+function checkHasDriveLetter(world: World, node: string, number: number): Rejection {
+  const disk = getDiskByNumber(world, number);
+  const isMounted = nodesMountingDisk(world, disk.id).includes(assertDefined(findNodeByName(world, node)).id);
+  return rejectIf(!isMounted || (disk.volume?.letter ?? '') === '', 'letter.none', { disk: number, node });
 }
 
 /** Warns about programs, mount points and Exchange databases that depend on the drive letter. */
 function warningsOf(world: World, number: number): readonly Reason[] {
-  const { id, volume } = theDisk(world, number);
+  const { id, volume } = getDiskByNumber(world, number);
   const letter = volume?.letter ?? '';
-  const below = rows(world, 'disk')
+  const mountPointWarnings = rows(world, 'disk')
     .filter((disk) => disk.volume?.mountedAt?.disk === id)
     .map((disk) => ({ reason: 'letter.mountPointsBelow' as const, params: { letter, disk: disk.number } }));
-  return [{ reason: 'letter.programsRely', params: { letter } }, ...below, ...mailUnderLetter(world, number)];
+  return [
+    { reason: 'letter.programsRely', params: { letter } },
+    ...mountPointWarnings,
+    ...exchangeDriveLetterWarnings(world, number),
+  ];
 }
 
 /** Removes the letter on this computer. A nonclustered volume keeps it if another computer has it mounted. */
-function dropFrom(tx: Tx, node: ComputerNode, { id, mountedOn, volume }: Disk): void {
-  const isGuarded = diskResource(tx.world, id) !== undefined;
+function removeLetterOnNode(tx: Tx, node: ComputerNode, { id, mountedOn, volume }: Disk): void {
+  const isClusterDisk = findDiskResource(tx.world, id) !== undefined;
   const inFolder = volume?.mountedAt !== undefined;
   const others = (mountedOn ?? []).filter((other) => other !== node.id);
-  const keeps = !isGuarded && !inFolder && diskHolders(tx.world, id).some((other) => other !== node.id);
-  if (mountedOn !== undefined && !isGuarded && !inFolder) tx.patch('disk', id, { mountedOn: others });
-  if (!keeps) tx.patch('disk', id, { volume: { ...must(volume ?? undefined), letter: '' } });
+  const keepsLetter =
+    !isClusterDisk && !inFolder && nodesMountingDisk(tx.world, id).some((other) => other !== node.id);
+  if (mountedOn !== undefined && !isClusterDisk && !inFolder) tx.patch('disk', id, { mountedOn: others });
+  if (!keepsLetter) tx.patch('disk', id, { volume: { ...assertDefined(volume ?? undefined), letter: '' } });
 }
 
 /**
@@ -56,20 +66,20 @@ export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Remove',
   prompt: 'mountvol <letter>: /d',
   query(world, { node, disk }) {
-    const verdict = judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(theDisk(world, disk).volume === null, 'disk.noVolume', { disk }),
-      () => hasLetter(world, node, disk),
-      () => notBeingFormatted(world, disk),
+    const verdict = runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasDriveLetter(world, node, disk),
+      () => checkNotBeingFormatted(world, disk),
     ]);
     return verdict.ok ? { ...verdict, warnings: warningsOf(world, disk) } : verdict;
   },
   execute(tx, { node: name, disk: number }) {
-    const node = theNode(tx.world, name);
-    const disk = theDisk(tx.world, number);
+    const node = getNodeByName(tx.world, name);
+    const disk = getDiskByNumber(tx.world, number);
     const letter = disk.volume?.letter ?? '';
-    dropFrom(tx, node, disk);
+    removeLetterOnNode(tx, node, disk);
     tx.emit('volume.letterRemoved', disk.id, { disk: number, letter, node: node.name });
-    dismountLostStores(tx);
+    dismountStoresWithMissingPaths(tx);
   },
 };

@@ -1,8 +1,8 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { GroupFields } from './group-support.ts';
-import { groupCommand } from './group-support.ts';
+import type { GroupMembershipFields } from './group-membership.ts';
+import { createGroupMembershipCommand } from './group-membership.ts';
 
-export interface RemoveFromGroup extends GroupFields {
+export interface RemoveFromGroup extends GroupMembershipFields {
   readonly type: 'removeFromGroup';
 }
 
@@ -13,5 +13,5 @@ export const removeFromGroup: CommandSpec<RemoveFromGroup> = {
   type: 'removeFromGroup',
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /delete',
-  ...groupCommand(false),
+  ...createGroupMembershipCommand(false),
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { dismountLostStores } from '../../exchange/mail-paths.ts';
+import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
 import { mountPath } from '../volumes.ts';
-import { theDisk, usableDisk } from './disk-support.ts';
+import { checkDiskAccessible, getDiskByNumber } from './disk-support.ts';
 
 export interface RemoveMountPoint {
   readonly type: 'removeMountPoint';
@@ -19,16 +19,17 @@ export const removeMountPoint: CommandSpec<RemoveMountPoint> = {
   place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths ▸ Remove the path',
   prompt: 'mountvol <path> /d',
   query: (world, { node, disk }) =>
-    judge([
-      () => usableDisk(world, node, disk),
-      () => refuseIf(theDisk(world, disk).volume?.mountedAt === undefined, 'mount.notMounted', { disk }),
+    runChecks([
+      () => checkDiskAccessible(world, node, disk),
+      () =>
+        rejectIf(getDiskByNumber(world, disk).volume?.mountedAt === undefined, 'mount.notMounted', { disk }),
     ]),
   execute(tx, { disk: number }) {
-    const disk = theDisk(tx.world, number);
+    const disk = getDiskByNumber(tx.world, number);
     const path = mountPath(tx.world, disk);
-    const { mountedAt: _mountedAt, ...volume } = must(disk.volume ?? undefined);
+    const { mountedAt: _mountedAt, ...volume } = assertDefined(disk.volume ?? undefined);
     tx.patch('disk', disk.id, { volume });
     tx.emit('volume.unmounted', disk.id, { disk: number, path });
-    dismountLostStores(tx);
+    dismountStoresWithMissingPaths(tx);
   },
 };

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { runningNode, theNode } from './computer-checks.ts';
-import { knownTarget, putTarget, targetState } from './iscsi-support.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
+import { checkTargetDiscovered, findIscsiTargetState, setIscsiTargetState } from './iscsi-support.ts';
 
 export interface RemovePersistentTarget {
   readonly type: 'removePersistentTarget';
@@ -20,19 +20,19 @@ export const removePersistentTarget: CommandSpec<RemovePersistentTarget> = {
     }),
   place: 'iSCSI Initiator ▸ Persistent Targets ▸ Remove',
   query: (world, { node, target }) =>
-    judge([
-      () => runningNode(world, node),
-      () => knownTarget(world, node, target),
+    runChecks([
+      () => checkNodeRunning(world, node),
+      () => checkTargetDiscovered(world, node, target),
       () =>
-        refuseIf(targetState(world, node, target)?.persistent !== true, 'iscsi.notPersistent', {
+        rejectIf(findIscsiTargetState(world, node, target)?.persistent !== true, 'iscsi.notPersistent', {
           node,
           target,
         }),
     ]),
   execute(tx, { node, target }) {
-    const row = theNode(tx.world, node);
-    const state = must(targetState(tx.world, node, target));
-    putTarget(tx, row, state.array, state.loggedOn ? { ...state, persistent: false } : null);
+    const row = getNodeByName(tx.world, node);
+    const state = assertDefined(findIscsiTargetState(tx.world, node, target));
+    setIscsiTargetState(tx, row, state.array, state.loggedOn ? { ...state, persistent: false } : null);
     tx.emit('target.forgotten', row.id, { node: row.name, target: tx.get('device', state.array).name });
   },
 };

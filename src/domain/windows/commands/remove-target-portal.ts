@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { initiatorOf } from '../iscsi.ts';
-import { runningNode, theNode } from './computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 export interface RemoveTargetPortal {
   readonly type: 'removeTargetPortal';
@@ -17,16 +17,16 @@ export const removeTargetPortal: CommandSpec<RemoveTargetPortal> = {
   place: 'iSCSI Initiator ▸ Target Portals ▸ Remove',
   prompt: 'iscsicli RemoveTargetPortal <address> 3260',
   query: (world, { node, address }) =>
-    judge([
-      () => runningNode(world, node),
+    runChecks([
+      () => checkNodeRunning(world, node),
       () =>
-        refuseIf(!initiatorOf(theNode(world, node)).portals.includes(address), 'iscsi.portalUnknown', {
+        rejectIf(!initiatorOf(getNodeByName(world, node)).portals.includes(address), 'iscsi.portalUnknown', {
           node,
           address,
         }),
     ]),
   execute(tx, { node, address }) {
-    const row = theNode(tx.world, node);
+    const row = getNodeByName(tx.world, node);
     const iscsi = initiatorOf(row);
     const portals = iscsi.portals.filter((portal) => portal !== address);
     tx.patch('node', row.id, { iscsi: { ...iscsi, portals } });

@@ -1,8 +1,8 @@
-import { judge, nameOnly, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import { computerState } from '../computers.ts';
-import { knownNode, theNode } from './computer-checks.ts';
+import { checkNodeExists, getNodeByName } from './computer-checks.ts';
 
 export interface ReplaceSystemDisk {
   readonly type: 'replaceSystemDisk';
@@ -12,20 +12,20 @@ export interface ReplaceSystemDisk {
 /** Replaces a failed system disk with a blank one. The server must be powered off. */
 export const replaceSystemDisk: CommandSpec<ReplaceSystemDisk> = {
   type: 'replaceSystemDisk',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Wiring list ▸ Replace system disk',
   query: (world, { node }) =>
-    judge([
-      () => knownNode(world, node),
-      () => refuseIf(theNode(world, node).systemDisk !== 'dead', 'restore.diskNotDead', { node }),
+    runChecks([
+      () => checkNodeExists(world, node),
+      () => rejectIf(getNodeByName(world, node).systemDisk !== 'dead', 'restore.diskNotDead', { node }),
       () => {
-        const { id, device } = theNode(world, node);
+        const { id, device } = getNodeByName(world, node);
         const isOn = isDeviceOn(world, device) || computerState(world, id) !== 'off';
-        return refuseIf(isOn, 'restore.deviceOn', { node });
+        return rejectIf(isOn, 'restore.deviceOn', { node });
       },
     ]),
   execute(tx, { node }) {
-    const { id } = theNode(tx.world, node);
+    const { id } = getNodeByName(tx.world, node);
     tx.patch('node', id, { systemDisk: 'blank' });
     tx.emit('computer.systemDiskReplaced', id, { node });
   },

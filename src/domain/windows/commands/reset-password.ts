@@ -1,19 +1,19 @@
 import { z } from 'zod/mini';
-import { judge } from '../../core/checks.ts';
+import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { AtDesk } from './directory-support.ts';
+import type { CommandOrigin } from './directory-support.ts';
 import {
-  administersDomain,
-  changeAccount,
-  deskField,
-  goodPassword,
-  knownAccount,
-  loseServiceLogon,
-  theAccount,
+  checkAccountExists,
+  checkDomainAdmin,
+  checkPasswordPolicy,
+  commandOriginSchemaFields,
+  getAccountByName,
+  invalidateServicePassword,
+  updateAccount,
 } from './directory-support.ts';
 
 /** Changes the password only in Active Directory (F-25). */
-export interface ResetPassword extends AtDesk {
+export interface ResetPassword extends CommandOrigin {
   readonly type: 'resetPassword';
   readonly name: string;
   readonly password: string;
@@ -28,20 +28,20 @@ export const resetPassword: CommandSpec<ResetPassword> = {
       name: z.string(),
       password: z.string(),
       mustChangePassword: z.boolean(),
-      ...deskField,
+      ...commandOriginSchemaFields,
     }),
   place: 'Active Directory Users and Computers ▸ user ▸ Reset Password',
   prompt: 'dsmod user -pwd',
-  query: (world, { name, password, ...at }) =>
-    judge([
-      () => administersDomain(world, at),
-      () => knownAccount(world, name),
-      () => goodPassword(password),
+  query: (world, { name, password, ...origin }) =>
+    runChecks([
+      () => checkDomainAdmin(world, origin),
+      () => checkAccountExists(world, name),
+      () => checkPasswordPolicy(password),
     ]),
   execute(tx, { name, password, mustChangePassword }) {
-    const account = theAccount(tx.world, name);
-    if (password !== account.password) loseServiceLogon(tx, account);
-    changeAccount(tx, account, { password, mustChangePassword });
+    const account = getAccountByName(tx.world, name);
+    if (password !== account.password) invalidateServicePassword(tx, account);
+    updateAccount(tx, account, { password, mustChangePassword });
     tx.emit('account.passwordReset', account.id, { account: account.name });
   },
 };

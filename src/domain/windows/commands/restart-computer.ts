@@ -1,7 +1,7 @@
-import { nameOnly } from '../../core/checks.ts';
+import { singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { theNode } from './computer-checks.ts';
-import { canEndWindows } from './shut-down-computer.ts';
+import { getNodeByName } from './computer-checks.ts';
+import { validateShutdown } from './shut-down-computer.ts';
 
 export interface RestartComputer {
   readonly type: 'restartComputer';
@@ -11,9 +11,9 @@ export interface RestartComputer {
 /** Shuts down Windows cleanly and restarts the computer. */
 export const restartComputer: CommandSpec<RestartComputer> = {
   type: 'restartComputer',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Desktop ▸ Start ▸ Shut Down ▸ Restart',
   prompt: 'shutdown /r /m \\\\<node>',
-  query: (world, { node }) => canEndWindows(world, node, world.timing.shutdownMs + world.timing.bootMs),
-  execute: (tx, { node }) => tx.ask(`computer:${theNode(tx.world, node).id}`, { type: 'RESTART' }),
+  query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs + world.timing.bootMs),
+  execute: (tx, { node }) => tx.ask(`computer:${getNodeByName(tx.world, node).id}`, { type: 'RESTART' }),
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { kerberosSkewMs } from '../clock.ts';
-import { setClockOf } from '../clock-changes.ts';
-import { runningNode, theNode } from './computer-checks.ts';
+import { MAX_KERBEROS_SKEW_MS } from '../clock.ts';
+import { setClockOffset } from '../clock-changes.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 export interface SetClock {
   readonly type: 'setClock';
@@ -12,7 +12,7 @@ export interface SetClock {
 }
 
 /** Only the time of day can be set, so the offset cannot exceed 12 hours. */
-const furthest = 43_200;
+const MAX_OFFSET_SECONDS = 43_200;
 
 /** Sets a computer's clock to `aheadSeconds` ahead of domain time, or behind it if negative (F-31). */
 export const setClock: CommandSpec<SetClock> = {
@@ -21,14 +21,15 @@ export const setClock: CommandSpec<SetClock> = {
   place: 'Control Panel ▸ Date and Time',
   prompt: 'time <hh:mm:ss>',
   query(world, { node, aheadSeconds }) {
-    const verdict = judge([
-      () => runningNode(world, node),
-      () => refuseIf(Math.abs(aheadSeconds) > furthest, 'clock.outOfRange'),
+    const verdict = runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(Math.abs(aheadSeconds) > MAX_OFFSET_SECONDS, 'clock.outOfRange'),
     ]);
-    const tooFar = Math.abs(aheadSeconds) * 1000 > kerberosSkewMs;
+    const tooFar = Math.abs(aheadSeconds) * 1000 > MAX_KERBEROS_SKEW_MS;
     const minutes = Math.trunc(Math.abs(aheadSeconds) / 60);
     if (!verdict.ok || !tooFar) return verdict;
     return { ...verdict, warnings: [{ reason: 'clock.farOff', params: { node, minutes } }] };
   },
-  execute: (tx, { node, aheadSeconds }) => setClockOf(tx, theNode(tx.world, node).id, aheadSeconds * 1000),
+  execute: (tx, { node, aheadSeconds }) =>
+    setClockOffset(tx, getNodeByName(tx.world, node).id, aheadSeconds * 1000),
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, must, refuseIf } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { addressConflict } from '../network.ts';
-import { runningNode } from './computer-checks.ts';
-import { connectionOf } from './connection-names.ts';
+import { findConflictingNic } from '../network.ts';
+import { checkNodeRunning } from './computer-checks.ts';
+import { findConnectionByAdapter } from './connection-names.ts';
 
 export interface SetConnectionEnabled {
   readonly type: 'setConnectionEnabled';
@@ -25,22 +25,22 @@ export const setConnectionEnabled: CommandSpec<SetConnectionEnabled> = {
   place: 'Network Connections ▸ connection ▸ Disable',
   query(world, command) {
     const { node, adapter, enabled } = command;
-    const nic = connectionOf(world, command);
-    return judge([
-      () => runningNode(world, node),
-      () => refuseIf(nic === undefined, 'connection.unknown', { node, adapter }),
+    const nic = findConnectionByAdapter(world, command);
+    return runChecks([
+      () => checkNodeRunning(world, node),
+      () => rejectIf(nic === undefined, 'connection.unknown', { node, adapter }),
       () => {
-        const isSo = (must(nic).disabled !== true) === enabled;
-        return refuseIf(isSo, enabled ? 'connection.alreadyEnabled' : 'connection.alreadyDisabled');
+        const isUnchanged = (assertDefined(nic).disabled !== true) === enabled;
+        return rejectIf(isUnchanged, enabled ? 'connection.alreadyEnabled' : 'connection.alreadyDisabled');
       },
     ]);
   },
   execute(tx, command) {
-    const { disabled: _before, ...nic } = must(connectionOf(tx.world, command));
+    const { disabled: _before, ...nic } = assertDefined(findConnectionByAdapter(tx.world, command));
     const { node, enabled } = command;
     tx.put('nic', nic.id, enabled ? nic : { ...nic, disabled: true });
     tx.emit(enabled ? 'connection.enabled' : 'connection.disabled', nic.id, { node, connection: nic.name });
-    if (!enabled || addressConflict(tx.world, nic) === null) return;
+    if (!enabled || findConflictingNic(tx.world, nic) === null) return;
     const data = { node, connection: nic.name, address: nic.address };
     tx.emit('connection.addressConflict', nic.id, data, 'error'); // V-54
   },

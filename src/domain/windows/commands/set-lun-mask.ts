@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { judge, type Refusal, refuseIf } from '../../core/checks.ts';
+import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import { storagePorts } from '../storage.ts';
-import { knownNode, theNode } from './computer-checks.ts';
-import { diskNumbered, theDisk } from './disk-support.ts';
+import { checkNodeExists, getNodeByName } from './computer-checks.ts';
+import { findDiskByNumber, getDiskByNumber } from './disk-support.ts';
 
 /** `nodes` lists the servers that can see the disk. Null means all servers (T-17). */
 export interface SetLunMask {
@@ -15,14 +15,14 @@ export interface SetLunMask {
 }
 
 /** Checks that the storage array is on and supports LUN masking, which is unavailable on a SCSI bus. */
-function maskingArray(world: World, disk: number): Refusal {
-  const array = world.entities.device[theDisk(world, disk).array];
-  const tellsApart =
+function checkMaskingAvailable(world: World, disk: number): Rejection {
+  const array = world.entities.device[getDiskByNumber(world, disk).array];
+  const supportsMasking =
     array !== undefined &&
     storagePorts(world, array.id).every((port) => world.entities.port[port]?.portKind !== 'scsi');
   return (
-    refuseIf(!tellsApart, 'disk.noMasking', { disk }) ??
-    refuseIf(array !== undefined && !isDeviceOn(world, array.id), 'device.notOn', {
+    rejectIf(!supportsMasking, 'disk.noMasking', { disk }) ??
+    rejectIf(array !== undefined && !isDeviceOn(world, array.id), 'device.notOn', {
       device: array?.name ?? '',
     })
   );
@@ -38,20 +38,20 @@ export const setLunMask: CommandSpec<SetLunMask> = {
     }),
   place: 'Rack room ▸ storage array ▸ Disks ▸ Shown to',
   query: (world, { disk, nodes }) =>
-    judge([
-      () => refuseIf(diskNumbered(world, disk) === undefined, 'disk.unknown', { disk }),
-      () => maskingArray(world, disk),
-      ...(nodes ?? []).map((node) => () => knownNode(world, node)),
+    runChecks([
+      () => rejectIf(findDiskByNumber(world, disk) === undefined, 'disk.unknown', { disk }),
+      () => checkMaskingAvailable(world, disk),
+      ...(nodes ?? []).map((node) => () => checkNodeExists(world, node)),
     ]),
   execute(tx, { disk, nodes }) {
-    const { presentedTo: _before, ...row } = theDisk(tx.world, disk);
+    const { presentedTo: _before, ...row } = getDiskByNumber(tx.world, disk);
     if (nodes === null) {
       tx.put('disk', row.id, row);
       tx.emit('disk.unmasked', row.id, { disk });
       return;
     }
-    const shown = nodes.map((node) => theNode(tx.world, node));
-    tx.put('disk', row.id, { ...row, presentedTo: shown.map(({ id }) => id) });
-    tx.emit('disk.masked', row.id, { disk, nodes: shown.map(({ name }) => name).join(', ') });
+    const allowedNodes = nodes.map((node) => getNodeByName(tx.world, node));
+    tx.put('disk', row.id, { ...row, presentedTo: allowedNodes.map(({ id }) => id) });
+    tx.emit('disk.masked', row.id, { disk, nodes: allowedNodes.map(({ name }) => name).join(', ') });
   },
 };

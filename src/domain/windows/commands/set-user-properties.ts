@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
-import { judge } from '../../core/checks.ts';
+import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { AtDesk } from './directory-support.ts';
+import type { CommandOrigin } from './directory-support.ts';
 import {
-  administersDomain,
-  changeAccount,
-  deskField,
-  knownAccount,
-  theAccount,
+  checkAccountExists,
+  checkDomainAdmin,
+  commandOriginSchemaFields,
+  getAccountByName,
+  updateAccount,
 } from './directory-support.ts';
 
-export interface SetUserProperties extends AtDesk {
+export interface SetUserProperties extends CommandOrigin {
   readonly type: 'setUserProperties';
   readonly name: string;
   readonly displayName?: string;
@@ -27,15 +27,15 @@ export const setUserProperties: CommandSpec<SetUserProperties> = {
       displayName: z.optional(z.string()),
       passwordNeverExpires: z.optional(z.boolean()),
       mustChangePassword: z.optional(z.boolean()),
-      ...deskField,
+      ...commandOriginSchemaFields,
     }),
   place: 'Active Directory Users and Computers ▸ user ▸ Properties',
   prompt: 'dsmod user',
-  query: (world, { name, ...at }) =>
-    judge([() => administersDomain(world, at), () => knownAccount(world, name)]),
+  query: (world, { name, ...origin }) =>
+    runChecks([() => checkDomainAdmin(world, origin), () => checkAccountExists(world, name)]),
   execute(tx, { type: _type, from: _from, name, ...changes }) {
-    const account = theAccount(tx.world, name);
-    changeAccount(tx, account, changes);
+    const account = getAccountByName(tx.world, name);
+    updateAccount(tx, account, changes);
     tx.emit('account.changed', account.id, { account: account.name });
   },
 };

@@ -1,13 +1,13 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { UserRight } from '../principals.ts';
 import { localAdministratorsGroup, userRights } from '../principals.ts';
-import { holdersOfRight, isPrincipal, principalName } from '../security.ts';
-import { runningNode, theNode } from './computer-checks.ts';
-import { mustAdministerNode } from './logon-support.ts';
+import { isPrincipal, listUserRightHolders, normalizePrincipalName } from '../security.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
+import { checkLocalAdmin } from './permission-checks.ts';
 
 /** `account` can name a user or a group. */
 export interface SetUserRight {
@@ -22,11 +22,13 @@ export interface SetUserRight {
 function holderName(world: World, typed: string): string {
   return sameName(typed.trim(), localAdministratorsGroup)
     ? localAdministratorsGroup
-    : principalName(world, typed);
+    : normalizePrincipalName(world, typed);
 }
 
-function holds(world: World, { node, right }: SetUserRight, holder: string): boolean {
-  return holdersOfRight(world, theNode(world, node), right).some((entry) => sameName(entry, holder));
+function isRightAssigned(world: World, { node, right }: SetUserRight, holder: string): boolean {
+  return listUserRightHolders(world, getNodeByName(world, node), right).some((entry) =>
+    sameName(entry, holder),
+  );
 }
 
 /**
@@ -47,22 +49,23 @@ export const setUserRight: CommandSpec<SetUserRight> = {
   query(world, command) {
     const { node, granted } = command;
     const holder = holderName(world, command.account);
-    return judge([
-      () => runningNode(world, node),
-      () => mustAdministerNode(world, node, node),
+    return runChecks([
+      () => checkNodeRunning(world, node),
+      () => checkLocalAdmin(world, node, node),
       () =>
-        refuseIf(
+        rejectIf(
           granted && holder !== localAdministratorsGroup && !isPrincipal(world, holder),
           'account.unknown',
           { account: holder },
         ),
-      () => refuseIf(holds(world, command, holder) === granted, 'right.alreadySo', { account: holder }),
+      () =>
+        rejectIf(isRightAssigned(world, command, holder) === granted, 'right.alreadySo', { account: holder }),
     ]);
   },
   execute(tx, { node: name, right, account, granted }) {
-    const node = theNode(tx.world, name);
+    const node = getNodeByName(tx.world, name);
     const holder = holderName(tx.world, account);
-    const others = holdersOfRight(tx.world, node, right).filter((entry) => !sameName(entry, holder));
+    const others = listUserRightHolders(tx.world, node, right).filter((entry) => !sameName(entry, holder));
     const holders = granted ? [...others, holder] : others;
     tx.patch('node', node.id, { userRights: { ...node.userRights, [right]: holders } });
     const data = { node: node.name, right, account: holder };

@@ -1,10 +1,10 @@
-import { judge, nameOnly } from '../../core/checks.ts';
+import { runChecks, singleNameSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason, Verdict } from '../../core/reasons.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { runningJobs } from '../computers.ts';
-import { runningNode, theNode } from './computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 export interface ShutDownComputer {
   readonly type: 'shutDownComputer';
@@ -12,21 +12,21 @@ export interface ShutDownComputer {
 }
 
 /** Checks that Windows can be shut down, and warns if that would abort a running job. */
-export function canEndWindows(world: World, name: string, takesMs: number): Verdict {
-  const verdict = judge([() => runningNode(world, name)]);
-  const node = nodeNamed(world, name);
+export function validateShutdown(world: World, name: string, durationMs: number): Verdict {
+  const verdict = runChecks([() => checkNodeRunning(world, name)]);
+  const node = findNodeByName(world, name);
   if (!verdict.ok || node === undefined) return verdict;
   const busy = runningJobs(world, node).length > 0;
   const warnings: readonly Reason[] = busy ? [{ reason: 'job.running', params: { node: name } }] : [];
-  return { ok: true, warnings, simSeconds: takesMs / 1000 };
+  return { ok: true, warnings, simSeconds: durationMs / 1000 };
 }
 
 /** Shuts down Windows cleanly and powers off the server. */
 export const shutDownComputer: CommandSpec<ShutDownComputer> = {
   type: 'shutDownComputer',
-  schema: () => nameOnly('node'),
+  schema: () => singleNameSchema('node'),
   place: 'Desktop ▸ Start ▸ Shut Down ▸ Shut down',
   prompt: 'shutdown /s /m \\\\<node>',
-  query: (world, { node }) => canEndWindows(world, node, world.timing.shutdownMs),
-  execute: (tx, { node }) => tx.ask(`computer:${theNode(tx.world, node).id}`, { type: 'SHUT_DOWN' }),
+  query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs),
+  execute: (tx, { node }) => tx.ask(`computer:${getNodeByName(tx.world, node).id}`, { type: 'SHUT_DOWN' }),
 };

@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
-import { judge, refuseIf } from '../../core/checks.ts';
+import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { setClockOf } from '../clock-changes.ts';
-import { reachesDirectory } from '../network.ts';
-import { runningNode, theNode } from './computer-checks.ts';
+import { setClockOffset } from '../clock-changes.ts';
+import { canReachDomainController } from '../network.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 export interface SynchronizeClock {
   readonly type: 'synchronizeClock';
@@ -26,11 +26,14 @@ export const synchronizeClock: CommandSpec<SynchronizeClock> = {
   place: 'Command Prompt',
   prompt: 'w32tm /resync; net time \\\\<controller> /set',
   query: (world, { node, source }) =>
-    judge([
-      () => runningNode(world, node),
+    runChecks([
+      () => checkNodeRunning(world, node),
       () =>
-        refuseIf(source === 'domain' && theNode(world, node).domain === null, 'node.notInDomain', { node }),
-      () => refuseIf(!reachesDirectory(world, theNode(world, node).id), 'directory.unreachable'),
+        rejectIf(source === 'domain' && getNodeByName(world, node).domain === null, 'node.notInDomain', {
+          node,
+        }),
+      () =>
+        rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),
     ]),
-  execute: (tx, { node }) => setClockOf(tx, theNode(tx.world, node).id, 0),
+  execute: (tx, { node }) => setClockOffset(tx, getNodeByName(tx.world, node).id, 0),
 };

@@ -1,15 +1,15 @@
 import { z } from 'zod/mini';
-import { judge, must, type Refusal, refuseIf } from '../../core/checks.ts';
+import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { nicId, portId } from '../../core/ids.ts';
-import { nodeNamed } from '../../core/tables.ts';
+import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { nicsOf } from '../computers.ts';
-import { formTeam } from '../team-building.ts';
-import { teamWith } from '../teams.ts';
+import { createNicTeam } from '../nic-team-changes.ts';
+import { findTeamByPort } from '../nic-teams.ts';
 import type { Nic } from '../world.ts';
-import { runningNode, theNode } from './computer-checks.ts';
-import { goodConnectionName } from './connection-names.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
+import { checkConnectionName } from './connection-names.ts';
 
 /** `adapters` lists LAN port names. The team inherits the first adapter's settings (W-36). */
 export interface TeamAdapters {
@@ -20,27 +20,27 @@ export interface TeamAdapters {
 }
 
 /** Maps each adapter name to its connection, or to undefined if it has no separate connection. */
-function meant(world: World, { node, adapters }: TeamAdapters): readonly (Nic | undefined)[] {
-  const computer = nodeNamed(world, node);
+function resolveAdapters(world: World, { node, adapters }: TeamAdapters): readonly (Nic | undefined)[] {
+  const computer = findNodeByName(world, node);
   const device = computer === undefined ? undefined : world.entities.device[computer.device];
   if (computer === undefined || device === undefined) return [];
-  const own = nicsOf(world, computer);
-  return adapters.map((adapter) => own.find(({ id }) => id === nicId(portId(device.name, adapter))));
+  const nics = nicsOf(world, computer);
+  return adapters.map((adapter) => nics.find(({ id }) => id === nicId(portId(device.name, adapter))));
 }
 
 /** Checks that each adapter exists, is not already in a team and is not bound to NLB. */
-function freeAdapters(world: World, command: TeamAdapters): Refusal {
+function checkAdaptersAvailable(world: World, command: TeamAdapters): Rejection {
   const { node, adapters } = command;
-  const device = world.entities.device[theNode(world, node).device]?.name ?? '';
-  const teamed = adapters.find((adapter) => teamWith(world, portId(device, adapter)) !== undefined);
-  const found = meant(world, command);
+  const device = world.entities.device[getNodeByName(world, node).device]?.name ?? '';
+  const teamed = adapters.find((adapter) => findTeamByPort(world, portId(device, adapter)) !== undefined);
+  const found = resolveAdapters(world, command);
   const unknown = adapters[found.indexOf(undefined)];
-  const balanced = found.find((nic) => world.nlb?.hosts.some((host) => host.nic === nic?.id) === true);
+  const nlbAdapter = found.find((nic) => world.nlb?.hosts.some((host) => host.nic === nic?.id) === true);
   return (
-    refuseIf(teamed !== undefined, 'team.alreadyTeamed', { adapter: teamed ?? '' }) ??
-    refuseIf(unknown !== undefined, 'connection.unknown', { node, adapter: unknown ?? '' }) ??
-    refuseIf(new Set(found).size < 2, 'team.tooFew') ??
-    refuseIf(balanced !== undefined, 'team.balanced', { connection: balanced?.name ?? '' })
+    rejectIf(teamed !== undefined, 'team.alreadyTeamed', { adapter: teamed ?? '' }) ??
+    rejectIf(unknown !== undefined, 'connection.unknown', { node, adapter: unknown ?? '' }) ??
+    rejectIf(new Set(found).size < 2, 'team.tooFew') ??
+    rejectIf(nlbAdapter !== undefined, 'team.balanced', { connection: nlbAdapter?.name ?? '' })
   );
 }
 
@@ -55,16 +55,18 @@ export const teamAdapters: CommandSpec<TeamAdapters> = {
     }),
   place: 'Network Connections ▸ Advanced ▸ Network Teaming',
   query: (world, command) =>
-    judge([
-      () => runningNode(world, command.node),
-      () => freeAdapters(world, command),
-      () => goodConnectionName(world, must(meant(world, command)[0]), command.name),
+    runChecks([
+      () => checkNodeRunning(world, command.node),
+      () => checkAdaptersAvailable(world, command),
+      () => checkConnectionName(world, assertDefined(resolveAdapters(world, command)[0]), command.name),
     ]),
   execute(tx, command) {
-    const [first, ...others] = [...new Set(meant(tx.world, command))].map((nic) => must(nic));
-    formTeam(tx, command.name, [must(first), ...others]);
-    const node = theNode(tx.world, command.node);
+    const [first, ...others] = [...new Set(resolveAdapters(tx.world, command))].map((nic) =>
+      assertDefined(nic),
+    );
+    createNicTeam(tx, command.name, [assertDefined(first), ...others]);
+    const node = getNodeByName(tx.world, command.node);
     const data = { node: node.name, connection: command.name, adapters: command.adapters.join(', ') };
-    tx.emit('team.formed', must(first).id, data);
+    tx.emit('team.formed', assertDefined(first).id, data);
   },
 };

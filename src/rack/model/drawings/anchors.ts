@@ -1,12 +1,12 @@
-import type { ArtSide } from '../art-types.ts';
+import type { DrawingAnchors } from '../anchor-types.ts';
 import type { Drawing } from './svg.ts';
 
 /** Matches the ID of an anchor, which is an invisible shape that marks a position. */
 const ANCHOR = /^(port|led|label|slot|hit)-(.+)$/;
 
 /** Extracts the shapes whose IDs start with `port-`, `led-`, `label-`, `slot-` or `hit-`. */
-export function anchorsOf({ shapes }: Drawing): ArtSide {
-  const side: { [K in keyof ArtSide]: Record<string, ArtSide[K][string]> } = {
+export function extractAnchors({ shapes }: Drawing): DrawingAnchors {
+  const side: { [K in keyof DrawingAnchors]: Record<string, DrawingAnchors[K][string]> } = {
     ports: {},
     leds: {},
     labels: {},
@@ -19,7 +19,7 @@ export function anchorsOf({ shapes }: Drawing): ArtSide {
     const number = (name: string) => Number(attributes[name]);
     const box = { x: number('x'), y: number('y'), width: number('width'), height: number('height') };
     if (kind === 'port') {
-      const portKind = attributes['data-kind'] as ArtSide['ports'][string]['portKind'];
+      const portKind = attributes['data-kind'] as DrawingAnchors['ports'][string]['portKind'];
       side.ports[key] = {
         ...box,
         portKind,

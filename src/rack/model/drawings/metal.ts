@@ -1,14 +1,25 @@
-import { circle, type Drawn, el, horizontal, line, path, radial, rect, type Shape, vertical } from './svg.ts';
+import {
+  circle,
+  horizontalGradient,
+  line,
+  path,
+  radialGradient,
+  rect,
+  type Shape,
+  type ShapeTree,
+  svgElement,
+  verticalGradient,
+} from './svg.ts';
 
 /** Width of a 19-inch device, including its mounting ears, in mm. */
 export const DEVICE_WIDTH = 480;
 /** Height of one rack unit, in mm. */
-export const UNIT = 44;
+export const RACK_UNIT_MM = 44;
 /** Width of a mounting ear, in mm. */
-export const EAR = 15;
+export const MOUNTING_EAR_WIDTH = 15;
 
 /** The gradient colors of a metal panel. `light` is the edge highlight. */
-export interface Metal {
+export interface MetalPalette {
   readonly light: string;
   readonly top: string;
   readonly middle: string;
@@ -16,90 +27,110 @@ export interface Metal {
 }
 
 /** Used for servers and storage arrays. */
-export const GRAPHITE: Metal = { light: '#a5b3be', top: '#6d7b87', middle: '#505d68', bottom: '#39444d' };
+export const GRAPHITE: MetalPalette = {
+  light: '#a5b3be',
+  top: '#6d7b87',
+  middle: '#505d68',
+  bottom: '#39444d',
+};
 /** Used for LAN switches. */
-export const BLUE_STEEL: Metal = { light: '#9cc0e4', top: '#5580a8', middle: '#3f6488', bottom: '#2c4965' };
+export const BLUE_STEEL: MetalPalette = {
+  light: '#9cc0e4',
+  top: '#5580a8',
+  middle: '#3f6488',
+  bottom: '#2c4965',
+};
 /** Used for Fibre Channel switches. */
-export const VIOLET_STEEL: Metal = { light: '#b8abe2', top: '#6f659f', middle: '#554e7c', bottom: '#3b3659' };
+export const VIOLET_STEEL: MetalPalette = {
+  light: '#b8abe2',
+  top: '#6f659f',
+  middle: '#554e7c',
+  bottom: '#3b3659',
+};
 /** Used for power equipment. */
-export const BLACK: Metal = { light: '#838e97', top: '#48515a', middle: '#363e45', bottom: '#262c32' };
+export const BLACK: MetalPalette = { light: '#838e97', top: '#48515a', middle: '#363e45', bottom: '#262c32' };
 /** Used for hubs. */
-export const WARM_GREY: Metal = { light: '#b9bbb5', top: '#85887f', middle: '#6b6e66', bottom: '#4b4e48' };
+export const WARM_GRAY: MetalPalette = {
+  light: '#b9bbb5',
+  top: '#85887f',
+  middle: '#6b6e66',
+  bottom: '#4b4e48',
+};
 
-const knownDefs = new Map<Metal, readonly Shape[]>();
+const defsCache = new Map<MetalPalette, readonly Shape[]>();
 
 /** Returns the gradient and pattern definitions that all device drawings share. */
-export function commonDefs(metal: Metal): readonly Shape[] {
-  const known = knownDefs.get(metal);
-  if (known !== undefined) return known;
-  const defs = defsOf(metal);
-  knownDefs.set(metal, defs);
+export function getCommonSvgDefs(metal: MetalPalette): readonly Shape[] {
+  const cached = defsCache.get(metal);
+  if (cached !== undefined) return cached;
+  const defs = createDefs(metal);
+  defsCache.set(metal, defs);
   return defs;
 }
 
-function defsOf(metal: Metal): readonly Shape[] {
+function createDefs(metal: MetalPalette): readonly Shape[] {
   return [
-    vertical('face', [
+    verticalGradient('face', [
       [0, metal.light],
       [0.03, metal.top],
       [0.5, metal.middle],
       [0.94, metal.bottom],
       [1, '#0d1115'],
     ]),
-    vertical('ear', [
+    verticalGradient('ear', [
       [0, metal.light],
       [0.06, metal.top],
       [0.9, metal.bottom],
       [1, '#0b0e11'],
     ]),
-    vertical('recess', [
+    verticalGradient('recess', [
       [0, '#06080a'],
       [0.25, '#0d1216'],
       [1, '#1a2127'],
     ]),
-    vertical('module', [
+    verticalGradient('module', [
       [0, '#4a555f'],
       [0.08, '#333c44'],
       [1, '#20272d'],
     ]),
-    vertical('socket', [
+    verticalGradient('socket', [
       [0, '#020304'],
       [1, '#11161a'],
     ]),
-    vertical('shell', [
+    verticalGradient('shell', [
       [0, '#d5dde3'],
       [0.5, '#96a3ad'],
       [1, '#5c6871'],
     ]),
-    vertical('plate', [
+    verticalGradient('plate', [
       [0, '#04070a'],
       [1, '#0d1319'],
     ]),
-    vertical('gold', [
+    verticalGradient('gold', [
       [0, '#f0cf7c'],
       [1, '#a9802a'],
     ]),
-    horizontal('sheen', [
+    horizontalGradient('sheen', [
       [0, '#ffffff', 0],
       [0.3, '#ffffff', 0.07],
       [0.5, '#ffffff', 0.015],
       [0.72, '#ffffff', 0.05],
       [1, '#ffffff', 0],
     ]),
-    radial('screw', [
+    radialGradient('screw', [
       [0, '#dfe6ea'],
       [0.6, '#8f9ba4'],
       [1, '#3a444c'],
     ]),
-    radial('hub', [
+    radialGradient('hub', [
       [0, '#4b565f'],
       [1, '#151a1f'],
     ]),
-    el('pattern', { id: 'holes', width: 5, height: 4.4, patternUnits: 'userSpaceOnUse' }, [
+    svgElement('pattern', { id: 'holes', width: 5, height: 4.4, patternUnits: 'userSpaceOnUse' }, [
       circle(1.3, 1.2, 0.95, { fill: '#07090b' }),
       circle(3.8, 3.4, 0.95, { fill: '#07090b' }),
     ]),
-    el(
+    svgElement(
       'pattern',
       { id: 'slots', width: 4, height: 10, patternUnits: 'userSpaceOnUse' },
       rect(1, 0.6, 1.8, 8.8, { rx: 0.9, fill: '#07090b' }),
@@ -108,24 +139,43 @@ function defsOf(metal: Metal): readonly Shape[] {
 }
 
 /** Draws a chassis with mounting ears, screws, a highlight along the top and a shadow along the bottom. */
-export function body(units: number): readonly Drawn[] {
-  const height = units * UNIT - 1;
+export function chassis(units: number): readonly ShapeTree[] {
+  const height = units * RACK_UNIT_MM - 1;
   return [
-    rect(0, 0, EAR, height, { fill: 'url(#ear)', rx: 1 }),
-    rect(DEVICE_WIDTH - EAR, 0, EAR, height, { fill: 'url(#ear)', rx: 1 }),
-    ...[7, height - 7].flatMap((y) => [screw(EAR / 2, y), screw(DEVICE_WIDTH - EAR / 2, y)]),
-    rect(EAR, 0, DEVICE_WIDTH - 2 * EAR, height, { fill: 'url(#face)' }),
-    rect(EAR, 0, DEVICE_WIDTH - 2 * EAR, height, { fill: 'url(#sheen)' }),
-    line(EAR, 0.7, DEVICE_WIDTH - EAR, 0.7, '#ffffff', 1.1, 0.26),
-    line(EAR, height - 0.6, DEVICE_WIDTH - EAR, height - 0.6, '#000000', 1.2, 0.6),
-    line(EAR + 0.4, 1, EAR + 0.4, height - 1, '#000000', 0.8, 0.45),
-    line(EAR + 1.3, 1, EAR + 1.3, height - 1, '#ffffff', 0.6, 0.14),
-    line(DEVICE_WIDTH - EAR - 0.4, 1, DEVICE_WIDTH - EAR - 0.4, height - 1, '#000000', 0.8, 0.45),
+    rect(0, 0, MOUNTING_EAR_WIDTH, height, { fill: 'url(#ear)', rx: 1 }),
+    rect(DEVICE_WIDTH - MOUNTING_EAR_WIDTH, 0, MOUNTING_EAR_WIDTH, height, { fill: 'url(#ear)', rx: 1 }),
+    ...[7, height - 7].flatMap((y) => [
+      screw(MOUNTING_EAR_WIDTH / 2, y),
+      screw(DEVICE_WIDTH - MOUNTING_EAR_WIDTH / 2, y),
+    ]),
+    rect(MOUNTING_EAR_WIDTH, 0, DEVICE_WIDTH - 2 * MOUNTING_EAR_WIDTH, height, { fill: 'url(#face)' }),
+    rect(MOUNTING_EAR_WIDTH, 0, DEVICE_WIDTH - 2 * MOUNTING_EAR_WIDTH, height, { fill: 'url(#sheen)' }),
+    line(MOUNTING_EAR_WIDTH, 0.7, DEVICE_WIDTH - MOUNTING_EAR_WIDTH, 0.7, '#ffffff', 1.1, 0.26),
+    line(
+      MOUNTING_EAR_WIDTH,
+      height - 0.6,
+      DEVICE_WIDTH - MOUNTING_EAR_WIDTH,
+      height - 0.6,
+      '#000000',
+      1.2,
+      0.6,
+    ),
+    line(MOUNTING_EAR_WIDTH + 0.4, 1, MOUNTING_EAR_WIDTH + 0.4, height - 1, '#000000', 0.8, 0.45),
+    line(MOUNTING_EAR_WIDTH + 1.3, 1, MOUNTING_EAR_WIDTH + 1.3, height - 1, '#ffffff', 0.6, 0.14),
+    line(
+      DEVICE_WIDTH - MOUNTING_EAR_WIDTH - 0.4,
+      1,
+      DEVICE_WIDTH - MOUNTING_EAR_WIDTH - 0.4,
+      height - 1,
+      '#000000',
+      0.8,
+      0.45,
+    ),
   ];
 }
 
 /** Draws a Phillips screw. */
-export function screw(x: number, y: number, r = 3.1): Drawn {
+export function screw(x: number, y: number, r = 3.1): ShapeTree {
   return [
     circle(x, y + 0.5, r + 0.5, { fill: '#000000', 'fill-opacity': 0.45 }),
     circle(x, y, r, { fill: 'url(#screw)' }),
@@ -137,7 +187,13 @@ export function screw(x: number, y: number, r = 3.1): Drawn {
 }
 
 /** Draws a raised panel with a highlighted edge, such as a power supply, controller or card. */
-export function module(x: number, y: number, width: number, height: number, fill = 'url(#module)'): Drawn {
+export function raisedPanel(
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  fill = 'url(#module)',
+): ShapeTree {
   return [
     rect(x - 0.8, y - 0.4, width + 1.6, height + 2, { fill: '#000000', 'fill-opacity': 0.5, rx: 2 }),
     rect(x, y, width, height, { fill, rx: 1.6 }),
@@ -152,7 +208,13 @@ export function module(x: number, y: number, width: number, height: number, fill
 }
 
 /** Draws a recessed panel. */
-export function recess(x: number, y: number, width: number, height: number, fill = 'url(#recess)'): Drawn {
+export function recessedPanel(
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  fill = 'url(#recess)',
+): ShapeTree {
   return [
     rect(x, y, width, height, { fill, rx: 1.6 }),
     path(`M${x} ${y + height + 0.4}h${width}`, {
@@ -170,7 +232,7 @@ export function vents(
   width: number,
   height: number,
   pattern: 'holes' | 'slots' = 'holes',
-): Drawn {
+): ShapeTree {
   return [
     rect(x, y, width, height, { fill: '#000000', 'fill-opacity': 0.22, rx: 1.5 }),
     rect(x, y, width, height, { fill: `url(#${pattern})`, rx: 1.5 }),

@@ -1,11 +1,11 @@
-import { module, recess } from './metal.ts';
-import { circle, type Drawn, el, path, rect, round, stamp } from './svg.ts';
+import { raisedPanel, recessedPanel } from './metal.ts';
+import { circle, path, rect, reusableShape, round, type ShapeTree, svgElement } from './svg.ts';
 
 /**
  * The strip below the labels in which cables run horizontally. `y` is the position of the first cable, and
  * `room` is the space for more cables below it. Both are in mm.
  */
-export interface Lane {
+export interface CableLane {
   readonly y: number;
   readonly room: number;
 }
@@ -21,8 +21,8 @@ export function portAnchor(
   y: number,
   width: number,
   height: number,
-  lane: Lane,
-): Drawn {
+  lane: CableLane,
+): ShapeTree {
   return rect(x, y, width, height, {
     id: `port-${key}`,
     'data-kind': kind,
@@ -33,14 +33,14 @@ export function portAnchor(
 }
 
 /** Marks the position of a label. The scene draws the text later, so that it uses the bundled font. */
-export function label(key: string, cx: number, cy: number, size: number): Drawn {
+export function labelAnchor(key: string, cx: number, cy: number, size: number): ShapeTree {
   return rect(cx - 1, cy - 1, 2, 2, { id: `label-${key}`, 'data-size': size, fill: 'none' });
 }
 
 /** Draws an unlit LED. The scene adds the glow. */
-export function led(key: string, cx: number, cy: number, r = 2.6): Drawn {
+export function led(key: string, cx: number, cy: number, r = 2.6): ShapeTree {
   return [
-    stamp(`lamp-${r}`, cx, cy, () => [
+    reusableShape(`lamp-${r}`, cx, cy, () => [
       circle(0, 0, r + 1, { fill: '#000000', 'fill-opacity': 0.6 }),
       circle(0, 0, r, { fill: '#141c20' }),
       circle(-r * 0.3, -r * 0.35, r * 0.32, { fill: '#ffffff', 'fill-opacity': 0.25 }),
@@ -50,32 +50,32 @@ export function led(key: string, cx: number, cy: number, r = 2.6): Drawn {
 }
 
 /** Marks an area for dynamic text. */
-export function slot(key: string, x: number, y: number, width: number, height: number): Drawn {
+export function textAnchor(key: string, x: number, y: number, width: number, height: number): ShapeTree {
   return rect(x, y, width, height, { id: `slot-${key}`, fill: 'none' });
 }
 
 /** Marks a clickable area. The key `console` opens the server screen, and `power` is the power button. */
-export function hit(key: string, x: number, y: number, width: number, height: number): Drawn {
+export function hitArea(key: string, x: number, y: number, width: number, height: number): ShapeTree {
   return rect(x, y, width, height, { id: `hit-${key}`, fill: 'none' });
 }
 
 /** Draws an RJ-45 port with a metal shell, a latch notch and eight gold contacts. */
-export function rj45(
+export function rj45Port(
   key: string,
   x: number,
   y: number,
   width: number,
   height: number,
-  lane: Lane,
+  lane: CableLane,
   head = 0,
-): Drawn {
+): ShapeTree {
   return [
-    stamp(`rj45-${width}x${height}-${head}`, x, y, () => rj45Shape(width, height, head)),
+    reusableShape(`rj45-${width}x${height}-${head}`, x, y, () => rj45Shape(width, height, head)),
     portAnchor(key, 'rj45', x, y, width, height, lane),
   ];
 }
 
-function rj45Shape(width: number, height: number, head: number): Drawn {
+function rj45Shape(width: number, height: number, head: number): ShapeTree {
   const inner = {
     x: width * 0.12,
     y: head + (height - head) * 0.12,
@@ -102,31 +102,38 @@ function rj45Shape(width: number, height: number, head: number): Drawn {
 }
 
 /** Draws an RJ-45 port with LEDs in its top corners, which leaves space above it for the port number. */
-export function lampedRj45(
+export function rj45PortWithLeds(
   key: string,
   x: number,
   y: number,
   width: number,
   height: number,
-  lane: Lane,
-): Drawn {
+  lane: CableLane,
+): ShapeTree {
   const head = 4.2;
   return [
-    rj45(key, x, y, width, height, lane, head),
+    rj45Port(key, x, y, width, height, lane, head),
     led(`link-${key}`, x + 2.9, y + 2.4, 1.9),
     led(`act-${key}`, x + width - 2.9, y + 2.4, 1.9),
   ];
 }
 
 /** Draws a duplex LC fiber port in its cage. */
-export function fibre(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
+export function fibreChannelPort(
+  key: string,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  lane: CableLane,
+): ShapeTree {
   return [
-    stamp(`fibre-${width}x${height}`, x, y, () => fibreShape(width, height)),
+    reusableShape(`fibre-${width}x${height}`, x, y, () => fibreShape(width, height)),
     portAnchor(key, 'fc', x, y, width, height, lane),
   ];
 }
 
-function fibreShape(width: number, height: number): Drawn {
+function fibreShape(width: number, height: number): ShapeTree {
   const bore = Math.min(height * 0.5, width * 0.3);
   const bores = [0.3, 0.7].map((part) => {
     const [cx, cy] = [width * part, height * 0.52];
@@ -145,14 +152,21 @@ function fibreShape(width: number, height: number): Drawn {
 }
 
 /** Draws a D-shaped high-density SCSI port with two rows of pins. */
-export function scsi(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
+export function scsiPort(
+  key: string,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  lane: CableLane,
+): ShapeTree {
   return [
-    stamp(`scsi-${width}x${height}`, x, y, () => scsiShape(width, height)),
+    reusableShape(`scsi-${width}x${height}`, x, y, () => scsiShape(width, height)),
     portAnchor(key, 'scsi', x, y, width, height, lane),
   ];
 }
 
-function scsiShape(width: number, height: number): Drawn {
+function scsiShape(width: number, height: number): ShapeTree {
   const pins = Array.from({ length: 12 }, (_, index) =>
     [0.38, 0.62].map((row) =>
       rect(width * 0.14 + (width * 0.72 * index) / 12, height * row - 0.8, 1, 1.6, { fill: 'url(#gold)' }),
@@ -169,20 +183,31 @@ function scsiShape(width: number, height: number): Drawn {
 }
 
 /** Draws a C14 power inlet. */
-export function inlet(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
+export function powerInlet(
+  key: string,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  lane: CableLane,
+): ShapeTree {
   return [
-    stamp(`inlet-${width}x${height}`, x, y, () => inletShape(width, height)),
+    reusableShape(`inlet-${width}x${height}`, x, y, () => inletShape(width, height)),
     portAnchor(key, 'inlet', x, y, width, height, lane),
   ];
 }
 
-function inletShape(width: number, height: number): Drawn {
+function inletShape(width: number, height: number): ShapeTree {
   const cx = width / 2;
   const blade = (bx: number, by: number) =>
     rect(bx - 0.9, by, 1.8, height * 0.26, { rx: 0.5, fill: 'url(#shell)' });
   return [
     rect(0, 0, width, height, { rx: 2.2, fill: '#0a0d10', stroke: '#5a666f', 'stroke-width': 0.9 }),
-    path(bevelled(width, height, 2.6, 0.46), { fill: '#1b2127', stroke: '#000000', 'stroke-width': 0.7 }),
+    path(beveledOutline(width, height, 2.6, 0.46), {
+      fill: '#1b2127',
+      stroke: '#000000',
+      'stroke-width': 0.7,
+    }),
     blade(cx, height * 0.24),
     blade(cx - width * 0.2, height * 0.54),
     blade(cx + width * 0.2, height * 0.54),
@@ -190,14 +215,21 @@ function inletShape(width: number, height: number): Drawn {
 }
 
 /** Draws a C13 power outlet. */
-export function outlet(key: string, x: number, y: number, width: number, height: number, lane: Lane): Drawn {
+export function powerOutlet(
+  key: string,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  lane: CableLane,
+): ShapeTree {
   return [
-    stamp(`outlet-${width}x${height}`, x, y, () => outletShape(width, height)),
+    reusableShape(`outlet-${width}x${height}`, x, y, () => outletShape(width, height)),
     portAnchor(key, 'outlet', x, y, width, height, lane),
   ];
 }
 
-function outletShape(width: number, height: number): Drawn {
+function outletShape(width: number, height: number): ShapeTree {
   const cx = width / 2;
   const slit = (bx: number, by: number) => rect(bx - 1, by, 2, height * 0.24, { rx: 0.5, fill: '#000000' });
   return [
@@ -209,7 +241,11 @@ function outletShape(width: number, height: number): Drawn {
       'stroke-opacity': 0.6,
       'stroke-width': 0.7,
     }),
-    path(bevelled(width, height, 2.4, 0.48), { fill: '#15191d', stroke: '#000000', 'stroke-width': 0.6 }),
+    path(beveledOutline(width, height, 2.4, 0.48), {
+      fill: '#15191d',
+      stroke: '#000000',
+      'stroke-width': 0.6,
+    }),
     slit(cx, height * 0.22),
     slit(cx - width * 0.2, height * 0.52),
     slit(cx + width * 0.2, height * 0.52),
@@ -220,7 +256,7 @@ function outletShape(width: number, height: number): Drawn {
  * Returns the outline of a power socket with beveled top corners. `side` is the length of the vertical edges
  * as a fraction of the height.
  */
-function bevelled(width: number, height: number, frame: number, side: number): string {
+function beveledOutline(width: number, height: number, frame: number, side: number): string {
   const [up, cut] = [round(height * side), [round(width * 0.16), round(height * 0.26)]] as const;
   const top = round(width * 0.68 - 2 * frame);
   return `M${frame} ${round(height - frame)}v-${up}l${cut[0]} -${cut[1]}h${top}l${cut[0]} ${cut[1]}v${up}Z`;
@@ -231,7 +267,7 @@ function bevelled(width: number, height: number, frame: number, side: number): s
  * a button and opens the server screen when clicked. On a short plate, the LED is to the left of both text
  * lines, so that the name can span both lines when the view is zoomed out.
  */
-export function namePlate(x: number, y: number, width: number, height: number, console: boolean): Drawn {
+export function namePlate(x: number, y: number, width: number, height: number, console: boolean): ShapeTree {
   const face = [
     rect(x, y, width, height, { rx: 2, fill: 'url(#plate)', stroke: '#000000', 'stroke-width': 0.8 }),
     rect(x + 0.7, y + 0.7, width - 1.4, height - 1.4, {
@@ -242,50 +278,54 @@ export function namePlate(x: number, y: number, width: number, height: number, c
       'stroke-width': 0.8,
     }),
   ];
-  const hitBox = console ? hit('console', x, y, width, height) : [];
+  const hitBox = console ? hitArea('console', x, y, width, height) : [];
   if (height < 40) {
     return [
       ...face,
       led('status', x + 8.5, y + height / 2, 3.4),
-      slot('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
-      slot('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
-      console ? slot('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
+      textAnchor('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
+      textAnchor('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
+      console ? textAnchor('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
       hitBox,
     ];
   }
   const statusY = console ? y + height - 22 : y + height * 0.7;
   return [
     ...face,
-    slot('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
+    textAnchor('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
     led('status', x + 9.5, statusY, 3.4),
-    slot('status', x + 17, statusY - 7.5, width - 20, 15),
-    console ? slot('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
+    textAnchor('status', x + 17, statusY - 7.5, width - 20, 15),
+    console ? textAnchor('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
     hitBox,
   ];
 }
 
 /** Draws the rear of a power supply, with its fan, inlet and LED. */
-export function powerSupply(key: string, x: number, y: number, height: number, lane: Lane): Drawn {
+export function powerSupply(key: string, x: number, y: number, height: number, lane: CableLane): ShapeTree {
   const middle = y + height * 0.46;
   const isLow = height < 40;
   return [
-    module(x, y, 70, height),
-    isLow ? label(key, x + 17, y + 6.2, 8) : label(key, x + 55, y + 8.8, 10),
-    fanIn(x + 19 + (isLow ? 0 : 4), middle + (isLow ? 5.5 : 2), isLow ? 7.6 : Math.min(20, height * 0.29)),
-    inlet(key, x + 44.5, isLow ? y + 4 : middle - 8, 21, isLow ? 20 : 22, lane),
+    raisedPanel(x, y, 70, height),
+    isLow ? labelAnchor(key, x + 17, y + 6.2, 8) : labelAnchor(key, x + 55, y + 8.8, 10),
+    framedFan(
+      x + 19 + (isLow ? 0 : 4),
+      middle + (isLow ? 5.5 : 2),
+      isLow ? 7.6 : Math.min(20, height * 0.29),
+    ),
+    powerInlet(key, x + 44.5, isLow ? y + 4 : middle - 8, 21, isLow ? 20 : 22, lane),
     isLow ? led(key, x + 34.5, y + 6.2, 2.4) : led(key, x + 38, y + 8.8, 2.8),
   ];
 }
 
-function fanIn(cx: number, cy: number, r: number): Drawn {
+function framedFan(cx: number, cy: number, r: number): ShapeTree {
   // A square frame with rounded corners keeps the fan from looking pasted on.
   return [
-    recess(cx - r - 1.5, cy - r - 1.5, 2 * r + 3, 2 * r + 3),
-    stamp(`fan-${round(r)}`, cx, cy, () => fanShape(r)),
+    recessedPanel(cx - r - 1.5, cy - r - 1.5, 2 * r + 3, 2 * r + 3),
+    reusableShape(`fan-${round(r)}`, cx, cy, () => fanShape(r)),
   ];
 }
 
-function fanShape(r: number): Drawn {
+function fanShape(r: number): ShapeTree {
   const arm = round(r * 0.69);
   const blades = Array.from({ length: 7 }, (_, index) =>
     path(
@@ -309,7 +349,7 @@ function fanShape(r: number): Drawn {
     blades,
     circle(0, 0, r * 0.28, { fill: 'url(#hub)' }),
     rings,
-    el('path', {
+    svgElement('path', {
       d: `M-${arm} -${arm}L${arm} ${arm}M${arm} -${arm}L-${arm} ${arm}`,
       stroke: '#85939d',
       'stroke-opacity': 0.8,

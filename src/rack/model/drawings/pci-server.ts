@@ -1,69 +1,87 @@
-import { body, commonDefs, DEVICE_WIDTH, GRAPHITE, module, recess, UNIT, vents } from './metal.ts';
-import { fibre, type Lane, label, led, namePlate, powerSupply, rj45, scsi } from './parts.ts';
-import { circle, type Drawing, type Drawn, drawing, line, rect } from './svg.ts';
+import {
+  chassis,
+  DEVICE_WIDTH,
+  GRAPHITE,
+  getCommonSvgDefs,
+  RACK_UNIT_MM,
+  raisedPanel,
+  recessedPanel,
+  vents,
+} from './metal.ts';
+import {
+  type CableLane,
+  fibreChannelPort,
+  labelAnchor,
+  led,
+  namePlate,
+  powerSupply,
+  rj45Port,
+  scsiPort,
+} from './parts.ts';
+import { circle, createDrawing, type Drawing, line, rect, type ShapeTree } from './svg.ts';
 
-const WIDE = UNIT * 2 - 1;
-const LANE: Lane = { y: 69.5, room: 13 };
+const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
+const LANE: CableLane = { y: 69.5, room: 13 };
 const SLOT = { x: 222, pitch: 51, width: 48, y: 8, height: 56 } as const;
 
-export const PCI_SLOTS = 3;
+export const PCI_SLOT_COUNT = 3;
 
 /**
  * Draws the rear of a 2U server with two power supplies, an onboard network adapter and PCI slots. `slots`
  * contains each card's port name, or an empty string for a slot with a blanking plate.
  */
 export function pciServerRear(slots: readonly string[]): Drawing {
-  return drawing(DEVICE_WIDTH, WIDE, commonDefs(GRAPHITE), [
-    ...body(2),
+  return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
+    ...chassis(2),
     powerSupply('psu1', 22, 6, 62, LANE),
     powerSupply('psu2', 97, 6, 62, LANE),
-    recess(174, 8, 44, 56, '#2c353d'),
+    recessedPanel(174, 8, 44, 56, '#2c353d'),
     ...networkSocket('nic1', 182, 28),
-    ...Array.from({ length: PCI_SLOTS }, (_, index) =>
-      inSlot(slots[index] ?? '', SLOT.x + index * SLOT.pitch),
+    ...Array.from({ length: PCI_SLOT_COUNT }, (_, index) =>
+      slotContents(slots[index] ?? '', SLOT.x + index * SLOT.pitch),
     ),
     namePlate(382, 6, 78, 58, true),
     vents(174, 69, 200, 13),
-    line(20, UNIT * 2 - 7, DEVICE_WIDTH - 20, UNIT * 2 - 7, '#ffffff', 0.7, 0.06),
+    line(20, RACK_UNIT_MM * 2 - 7, DEVICE_WIDTH - 20, RACK_UNIT_MM * 2 - 7, '#ffffff', 0.7, 0.06),
   ]);
 }
 
-function inSlot(key: string, x: number): Drawn {
-  const plate = [module(x, SLOT.y, SLOT.width, SLOT.height), screw(x + SLOT.width - 5, SLOT.y + 5)];
-  if (key === '') return [plate, blank(x)];
+function slotContents(key: string, x: number): ShapeTree {
+  const plate = [raisedPanel(x, SLOT.y, SLOT.width, SLOT.height), screw(x + SLOT.width - 5, SLOT.y + 5)];
+  if (key === '') return [plate, blankingPlate(x)];
   if (key.startsWith('scsi')) return [plate, scsiCard(key, x)];
   if (key.startsWith('hba')) return [plate, fibreCard(key, x)];
   return [plate, networkSocket(key, x + 10, 28)];
 }
 
-function networkSocket(key: string, x: number, width: number): readonly Drawn[] {
+function networkSocket(key: string, x: number, width: number): readonly ShapeTree[] {
   return [
-    label(key, x + width / 2, 15.6, 10.4),
+    labelAnchor(key, x + width / 2, 15.6, 10.4),
     led(`link-${key}`, x + 5.5, 26.6, 2.9),
     led(`act-${key}`, x + 22.5, 26.6, 2.9),
-    rj45(key, x, 33, width, 24, LANE),
+    rj45Port(key, x, 33, width, 24, LANE),
   ];
 }
 
-function scsiCard(key: string, x: number): Drawn {
+function scsiCard(key: string, x: number): ShapeTree {
   return [
-    label(key, x + 22, 15.6, 7),
+    labelAnchor(key, x + 22, 15.6, 7),
     led(`link-${key}`, x + 24, 26.6, 2.9),
-    scsi(key, x + 3, 34, 42, 17, LANE),
+    scsiPort(key, x + 3, 34, 42, 17, LANE),
   ];
 }
 
-function fibreCard(key: string, x: number): Drawn {
+function fibreCard(key: string, x: number): ShapeTree {
   return [
-    label(key, x + 22, 15.6, 10.4),
+    labelAnchor(key, x + 22, 15.6, 10.4),
     led(`link-${key}`, x + 16, 26.6, 2.9),
     led(`act-${key}`, x + 32, 26.6, 2.9),
-    fibre(key, x + 10, 34, 28, 19, LANE),
+    fibreChannelPort(key, x + 10, 34, 28, 19, LANE),
   ];
 }
 
 /** Draws the grooved blanking plate that covers an empty slot. */
-function blank(x: number): Drawn {
+function blankingPlate(x: number): ShapeTree {
   return [
     rect(x + 7, SLOT.y + 14, SLOT.width - 14, SLOT.height - 24, {
       rx: 2,
@@ -75,6 +93,6 @@ function blank(x: number): Drawn {
   ];
 }
 
-function screw(cx: number, cy: number): Drawn {
+function screw(cx: number, cy: number): ShapeTree {
   return circle(cx, cy, 2.6, { fill: 'url(#screw)' });
 }

@@ -1,17 +1,17 @@
-import { UNIT } from './metal.ts';
+import { RACK_UNIT_MM } from './metal.ts';
 import {
   circle,
+  createDrawing,
   type Drawing,
-  type Drawn,
-  drawing,
-  el,
-  horizontal,
+  horizontalGradient,
   line,
   path,
-  radial,
+  radialGradient,
   rect,
   type Shape,
-  vertical,
+  type ShapeTree,
+  svgElement,
+  verticalGradient,
 } from './svg.ts';
 
 /** Outer width of a rack, in mm. The 480 mm device bay has a post, a channel and the frame on each side. */
@@ -23,29 +23,31 @@ const LEFT_POST = FRAME + CHANNEL;
 const RIGHT_POST = RACK_WIDTH - LEFT_POST - POST;
 
 /** Heights of the sections above and below the rack units, in mm. */
-export const RACK_TOP = 40;
-export const RACK_BASE = 26;
+export const RACK_TOP_HEIGHT = 40;
+export const RACK_BASE_HEIGHT = 26;
 
 /** Draws one empty rack unit, with the frame, side channels, mounting posts and dark interior. */
 export function rackUnit(): Drawing {
-  return drawing(RACK_WIDTH, UNIT, rackDefs(), [
-    rect(0, 0, RACK_WIDTH, UNIT, { fill: '#04060a' }),
-    inside(),
-    rect(FRAME, 0, CHANNEL, UNIT, { fill: 'url(#channel)' }),
-    rect(RACK_WIDTH - FRAME - CHANNEL, 0, CHANNEL, UNIT, { fill: 'url(#channel)' }),
+  return createDrawing(RACK_WIDTH, RACK_UNIT_MM, rackDefs(), [
+    rect(0, 0, RACK_WIDTH, RACK_UNIT_MM, { fill: '#04060a' }),
+    interior(),
+    rect(FRAME, 0, CHANNEL, RACK_UNIT_MM, { fill: 'url(#channel)' }),
+    rect(RACK_WIDTH - FRAME - CHANNEL, 0, CHANNEL, RACK_UNIT_MM, { fill: 'url(#channel)' }),
     fingers(FRAME),
     fingers(RACK_WIDTH - FRAME - CHANNEL),
     post(LEFT_POST, true),
     post(RIGHT_POST, false),
-    rect(0, 0, FRAME, UNIT, { fill: 'url(#frame)' }),
-    rect(RACK_WIDTH - FRAME, 0, FRAME, UNIT, { fill: 'url(#frame)' }),
+    rect(0, 0, FRAME, RACK_UNIT_MM, { fill: 'url(#frame)' }),
+    rect(RACK_WIDTH - FRAME, 0, FRAME, RACK_UNIT_MM, { fill: 'url(#frame)' }),
   ]);
 }
 
 /** Draws the top beam of a rack, with a name plate and brush strips for cables from the tray. */
 export function rackTop(): Drawing {
-  return drawing(RACK_WIDTH, RACK_TOP, rackDefs(), [
-    path(`M0 ${RACK_TOP}V8q0 -7 7 -7h${RACK_WIDTH - 14}q7 0 7 7V${RACK_TOP}Z`, { fill: 'url(#beam)' }),
+  return createDrawing(RACK_WIDTH, RACK_TOP_HEIGHT, rackDefs(), [
+    path(`M0 ${RACK_TOP_HEIGHT}V8q0 -7 7 -7h${RACK_WIDTH - 14}q7 0 7 7V${RACK_TOP_HEIGHT}Z`, {
+      fill: 'url(#beam)',
+    }),
     path(`M1 9q0 -7 7 -7h${RACK_WIDTH - 16}q7 0 7 7`, {
       fill: 'none',
       stroke: '#c9d8e4',
@@ -62,7 +64,7 @@ export function rackTop(): Drawing {
       'stroke-width': 0.8,
     }),
     rect(RACK_WIDTH / 2 - 108, 7, 216, 25, { id: 'slot-rack', fill: 'none' }),
-    rect(0, RACK_TOP - 3, RACK_WIDTH, 3, { fill: '#000000', 'fill-opacity': 0.45 }),
+    rect(0, RACK_TOP_HEIGHT - 3, RACK_WIDTH, 3, { fill: '#000000', 'fill-opacity': 0.45 }),
     ...[120, RACK_WIDTH - 120].map((x) => circle(x, 20, 3.4, { fill: 'url(#bolt)' })),
   ]);
 }
@@ -73,7 +75,7 @@ export function rackBase(): Drawing {
     rect(x - 5, 18, 10, 6, { fill: '#39434b' }),
     rect(x - 15, 22, 30, 4, { rx: 1.5, fill: '#20272d', stroke: '#556069', 'stroke-width': 0.6 }),
   ]);
-  return drawing(RACK_WIDTH, RACK_BASE, rackDefs(), [
+  return createDrawing(RACK_WIDTH, RACK_BASE_HEIGHT, rackDefs(), [
     feet,
     path(`M0 0h${RACK_WIDTH}v15q0 5 -5 5h${-(RACK_WIDTH - 10)}q-5 0 -5 -5Z`, { fill: 'url(#beam)' }),
     line(0, 0.8, RACK_WIDTH, 0.8, '#c9d8e4', 1.4, 0.35),
@@ -84,11 +86,11 @@ export function rackBase(): Drawing {
 
 /** Draws a fluorescent ceiling light. */
 export function ceilingLight(): Drawing {
-  return drawing(
+  return createDrawing(
     460,
     26,
     [
-      horizontal('tube', [
+      horizontalGradient('tube', [
         [0, '#8fa9bb'],
         [0.08, '#dbeaf5'],
         [0.5, '#f6fbff'],
@@ -108,11 +110,11 @@ export function ceilingLight(): Drawing {
 
 /** Draws one section of the ladder tray that carries cables between racks. */
 export function cableTray(): Drawing {
-  return drawing(
+  return createDrawing(
     80,
     24,
     [
-      vertical('rail', [
+      verticalGradient('rail', [
         [0, '#74838e'],
         [0.4, '#46525b'],
         [1, '#1c2329'],
@@ -130,50 +132,50 @@ export function cableTray(): Drawing {
 
 function rackDefs(): readonly Shape[] {
   return [
-    horizontal('frame', [
+    horizontalGradient('frame', [
       [0, '#232b32'],
       [0.12, '#9dadb9'],
       [0.3, '#6c7b87'],
       [0.75, '#4a5762'],
       [1, '#1b2228'],
     ]),
-    vertical('beam', [
+    verticalGradient('beam', [
       [0, '#97a7b3'],
       [0.15, '#6b7a86'],
       [0.8, '#434f59'],
       [1, '#262f36'],
     ]),
-    horizontal('channel', [
+    horizontalGradient('channel', [
       [0, '#12171b'],
       [0.2, '#262f37'],
       [0.8, '#2c363e'],
       [1, '#14191e'],
     ]),
-    horizontal('postLeft', [
+    horizontalGradient('postLeft', [
       [0, '#b3c1cc'],
       [0.12, '#82919d'],
       [0.7, '#5e6c77'],
       [1, '#38434b'],
     ]),
-    horizontal('postRight', [
+    horizontalGradient('postRight', [
       [0, '#38434b'],
       [0.3, '#5e6c77'],
       [0.88, '#82919d'],
       [1, '#b3c1cc'],
     ]),
-    horizontal('depth', [
+    horizontalGradient('depth', [
       [0, '#000000', 0.95],
       [0.1, '#000000', 0.3],
       [0.5, '#000000', 0],
       [0.9, '#000000', 0.3],
       [1, '#000000', 0.95],
     ]),
-    radial('bolt', [
+    radialGradient('bolt', [
       [0, '#e3ebf0'],
       [0.6, '#87939c'],
       [1, '#2b343b'],
     ]),
-    el('pattern', { id: 'mesh', width: 6, height: 5.5, patternUnits: 'userSpaceOnUse' }, [
+    svgElement('pattern', { id: 'mesh', width: 6, height: 5.5, patternUnits: 'userSpaceOnUse' }, [
       circle(1.5, 1.4, 1.15, { fill: '#141c24' }),
       circle(4.5, 4.1, 1.15, { fill: '#141c24' }),
     ]),
@@ -181,38 +183,38 @@ function rackDefs(): readonly Shape[] {
 }
 
 /** Draws the far posts and the perforated door, which are faintly visible through an empty unit. */
-function inside(): Drawn {
+function interior(): ShapeTree {
   const x = LEFT_POST + POST;
   const width = RIGHT_POST - x;
   return [
-    rect(x, 0, width, UNIT, { fill: '#070a0d' }),
-    rect(x + 46, 0, width - 92, UNIT, { fill: 'url(#mesh)', 'fill-opacity': 0.75 }),
-    rect(x + 28, 0, 14, UNIT, { fill: '#141a1f' }),
-    rect(x + width - 42, 0, 14, UNIT, { fill: '#141a1f' }),
+    rect(x, 0, width, RACK_UNIT_MM, { fill: '#070a0d' }),
+    rect(x + 46, 0, width - 92, RACK_UNIT_MM, { fill: 'url(#mesh)', 'fill-opacity': 0.75 }),
+    rect(x + 28, 0, 14, RACK_UNIT_MM, { fill: '#141a1f' }),
+    rect(x + width - 42, 0, 14, RACK_UNIT_MM, { fill: '#141a1f' }),
     [9, 22, 35].map((y) => [
       rect(x + 32, y - 2, 5, 4, { fill: '#04060a' }),
       rect(x + width - 37, y - 2, 5, 4, { fill: '#04060a' }),
     ]),
-    rect(x, 0, width, UNIT, { fill: 'url(#depth)' }),
+    rect(x, 0, width, RACK_UNIT_MM, { fill: 'url(#depth)' }),
   ];
 }
 
-function post(x: number, left: boolean): Drawn {
+function post(x: number, left: boolean): ShapeTree {
   const holeX = left ? x + POST - 10 : x + 4;
   const holes = [8, 22, 36].map((y) => [
     rect(holeX, y - 3.2, 6.4, 6.4, { rx: 0.8, fill: '#05070a' }),
     line(holeX, y + 3.6, holeX + 6.4, y + 3.6, '#ffffff', 0.7, 0.25),
   ]);
   return [
-    rect(x, 0, POST, UNIT, { fill: left ? 'url(#postLeft)' : 'url(#postRight)' }),
-    line(x, UNIT - 0.4, x + POST, UNIT - 0.4, '#0c1013', 0.9, 0.75),
+    rect(x, 0, POST, RACK_UNIT_MM, { fill: left ? 'url(#postLeft)' : 'url(#postRight)' }),
+    line(x, RACK_UNIT_MM - 0.4, x + POST, RACK_UNIT_MM - 0.4, '#0c1013', 0.9, 0.75),
     line(x, 0.4, x + POST, 0.4, '#ffffff', 0.6, 0.12),
     holes,
   ];
 }
 
 /** Draws the cable management fingers along the edges of a channel. */
-function fingers(x: number): Drawn {
+function fingers(x: number): ShapeTree {
   return [11, 33].map((y) => [
     rect(x, y - 3, 8, 6, { rx: 1.2, fill: '#323d46' }),
     rect(x, y - 3, 8, 1.2, { rx: 0.6, fill: '#63717c' }),
@@ -221,9 +223,9 @@ function fingers(x: number): Drawn {
   ]);
 }
 
-function brush(x: number, y: number): Drawn {
+function brush(x: number, y: number): ShapeTree {
   const bristles = Array.from({ length: 18 }, (_, index) =>
-    line(x + 2 + index * 2, y + 2, x + 2 + index * 2, y + RACK_TOP - 12, '#2b343b', 1),
+    line(x + 2 + index * 2, y + 2, x + 2 + index * 2, y + RACK_TOP_HEIGHT - 12, '#2b343b', 1),
   );
-  return [rect(x, y, 38, RACK_TOP - 10, { rx: 2, fill: '#06080a' }), bristles];
+  return [rect(x, y, 38, RACK_TOP_HEIGHT - 10, { rx: 2, fill: '#06080a' }), bristles];
 }

@@ -1,20 +1,29 @@
-import { body, commonDefs, DEVICE_WIDTH, GRAPHITE, module, recess, UNIT, vents } from './metal.ts';
 import {
-  fibre,
-  hit,
-  type Lane,
-  label,
-  lampedRj45,
+  chassis,
+  DEVICE_WIDTH,
+  GRAPHITE,
+  getCommonSvgDefs,
+  RACK_UNIT_MM,
+  raisedPanel,
+  recessedPanel,
+  vents,
+} from './metal.ts';
+import {
+  type CableLane,
+  fibreChannelPort,
+  hitArea,
+  labelAnchor,
   led,
   namePlate,
   powerSupply,
-  rj45,
-  scsi,
-  slot,
+  rj45Port,
+  rj45PortWithLeds,
+  scsiPort,
+  textAnchor,
 } from './parts.ts';
-import { circle, type Drawing, type Drawn, drawing, line, path, rect } from './svg.ts';
+import { circle, createDrawing, type Drawing, line, path, rect, type ShapeTree } from './svg.ts';
 
-const WIDE = UNIT * 2 - 1;
+const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
 /** Cables run in the empty strip along the bottom edge of a 2U device. */
 const LANE_2U = { y: 69.5, room: 13 };
 
@@ -24,21 +33,21 @@ export function serverRear(storage: 'fc' | 'scsi'): Drawing {
     storage === 'fc'
       ? [
           card(290, 'hba1'),
-          fibre('hba1', 297, 34, 28, 19, LANE_2U),
+          fibreChannelPort('hba1', 297, 34, 28, 19, LANE_2U),
           card(334, 'hba2'),
-          fibre('hba2', 341, 34, 28, 19, LANE_2U),
+          fibreChannelPort('hba2', 341, 34, 28, 19, LANE_2U),
         ]
       : [
-          module(290, 8, 80, 56),
-          label('scsi1', 330, 16, 10),
+          raisedPanel(290, 8, 80, 56),
+          labelAnchor('scsi1', 330, 16, 10),
           led('link-scsi1', 330, 26),
-          scsi('scsi1', 302, 34, 56, 18, LANE_2U),
+          scsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
         ];
-  return drawing(DEVICE_WIDTH, WIDE, commonDefs(GRAPHITE), [
-    ...body(2),
+  return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
+    ...chassis(2),
     powerSupply('psu1', 22, 6, 62, LANE_2U),
     powerSupply('psu2', 97, 6, 62, LANE_2U),
-    recess(174, 8, 76, 56, '#2c353d'),
+    recessedPanel(174, 8, 76, 56, '#2c353d'),
     ...adapter('nic1', 180),
     ...adapter('nic2', 216),
     ...consolePorts(256),
@@ -54,12 +63,12 @@ export function serverFront(): Drawing {
   const bays = Array.from({ length: 6 }, (_, index) =>
     driveBay(24 + (index % 3) * 82, 10 + Math.floor(index / 3) * 34, 78, 30),
   );
-  return drawing(DEVICE_WIDTH, WIDE, commonDefs(GRAPHITE), [
-    ...body(2),
+  return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
+    ...chassis(2),
     bays,
     systemDisk(24, 10, 78, 30),
     vents(274, 46, 98, 32, 'slots'),
-    recess(274, 10, 98, 28),
+    recessedPanel(274, 10, 98, 28),
     opticalDrive(278, 14, 90),
     namePlate(382, 4.5, 78, 51, true),
     powerButton(445, 70.5, 10),
@@ -72,11 +81,11 @@ export function serverFront(): Drawing {
 /** Draws the rear of a 1U server, with one power supply and two network adapters. */
 export function smallServerRear(): Drawing {
   const lane = { y: 35, room: 4 };
-  return drawing(DEVICE_WIDTH, UNIT - 1, commonDefs(GRAPHITE), [
-    ...body(1),
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(GRAPHITE), [
+    ...chassis(1),
     powerSupply('psu1', 22, 3, 29, lane),
     vents(98, 8, 74, 22),
-    recess(176, 2, 76, 30.5, '#2c353d'),
+    recessedPanel(176, 2, 76, 30.5, '#2c353d'),
     ...smallAdapter('nic1', 182, lane),
     ...smallAdapter('nic2', 218, lane),
     ...consolePorts(258, 14, 17),
@@ -87,12 +96,12 @@ export function smallServerRear(): Drawing {
 
 /** Draws the front of a 1U server. */
 export function smallServerFront(): Drawing {
-  return drawing(DEVICE_WIDTH, UNIT - 1, commonDefs(GRAPHITE), [
-    ...body(1),
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(GRAPHITE), [
+    ...chassis(1),
     driveBay(24, 7, 90, 29),
     driveBay(118, 7, 90, 29),
     systemDisk(24, 7, 90, 29),
-    recess(214, 7, 78, 29),
+    recessedPanel(214, 7, 78, 29),
     opticalDrive(217, 13, 72),
     vents(298, 9, 54, 25, 'slots'),
     powerButton(368, 22, 8),
@@ -101,23 +110,23 @@ export function smallServerFront(): Drawing {
   ]);
 }
 
-function adapter(key: string, x: number): readonly Drawn[] {
+function adapter(key: string, x: number): readonly ShapeTree[] {
   return [
-    label(key, x + 14, 15.6, 10.4),
+    labelAnchor(key, x + 14, 15.6, 10.4),
     led(`link-${key}`, x + 5.5, 26.6, 2.9),
     led(`act-${key}`, x + 22.5, 26.6, 2.9),
-    rj45(key, x, 33, 28, 24, LANE_2U),
+    rj45Port(key, x, 33, 28, 24, LANE_2U),
   ];
 }
 
-function smallAdapter(key: string, x: number, lane: Lane): readonly Drawn[] {
-  return [label(key, x + 14, 6.8, 9.2), lampedRj45(key, x + 2, 11, 24, 20, lane)];
+function smallAdapter(key: string, x: number, lane: CableLane): readonly ShapeTree[] {
+  return [labelAnchor(key, x + 14, 6.8, 9.2), rj45PortWithLeds(key, x + 2, 11, 24, 20, lane)];
 }
 
-function card(x: number, key: string): Drawn {
+function card(x: number, key: string): ShapeTree {
   return [
-    module(x, 8, 42, 56),
-    label(key, x + 21, 15.6, 10.4),
+    raisedPanel(x, 8, 42, 56),
+    labelAnchor(key, x + 21, 15.6, 10.4),
     led(`link-${key}`, x + 13, 26.6, 2.9),
     led(`act-${key}`, x + 29, 26.6, 2.9),
     vents(x + 8, 56.5, 26, 4.6),
@@ -125,7 +134,7 @@ function card(x: number, key: string): Drawn {
 }
 
 /** Draws the monitor and keyboard ports. They are decorative, because the room has a KVM switch. */
-function consolePorts(x: number, y = 18, height = 40): readonly Drawn[] {
+function consolePorts(x: number, y = 18, height = 40): readonly ShapeTree[] {
   const dsub = path(`M${x} ${y}h26l-2.4 10h-21.2Z`, {
     fill: '#2f5d9c',
     stroke: '#c6cfd6',
@@ -142,9 +151,9 @@ function consolePorts(x: number, y = 18, height = 40): readonly Drawn[] {
   return height > 30 ? [dsub, pins, usb(y + 15), usb(y + 25)] : [dsub, pins];
 }
 
-function driveBay(x: number, y: number, width: number, height: number): Drawn {
+function driveBay(x: number, y: number, width: number, height: number): ShapeTree {
   return [
-    module(x, y, width, height),
+    raisedPanel(x, y, width, height),
     vents(x + 5, y + 5, width * 0.44, height - 10),
     rect(x + width * 0.56, y + height * 0.3, width * 0.3, height * 0.4, {
       rx: 2,
@@ -159,11 +168,11 @@ function driveBay(x: number, y: number, width: number, height: number): Drawn {
 }
 
 /** Adds the LED and the clickable area for the system disk's drive bay. */
-function systemDisk(x: number, y: number, width: number, height: number): Drawn {
-  return [led('systemDisk', x + width - 6.5, y + 6.5, 2.8), hit('systemDisk', x, y, width, height)];
+function systemDisk(x: number, y: number, width: number, height: number): ShapeTree {
+  return [led('systemDisk', x + width - 6.5, y + 6.5, 2.8), hitArea('systemDisk', x, y, width, height)];
 }
 
-function opticalDrive(x: number, y: number, width: number): Drawn {
+function opticalDrive(x: number, y: number, width: number): ShapeTree {
   return [
     rect(x, y + 4, width, 12, { rx: 1.5, fill: '#1d242a', stroke: '#59656f', 'stroke-width': 0.7 }),
     line(x + 5, y + 10, x + width - 20, y + 10, '#000000', 1, 0.8),
@@ -171,7 +180,7 @@ function opticalDrive(x: number, y: number, width: number): Drawn {
   ];
 }
 
-function powerButton(cx: number, cy: number, r = 11): Drawn {
+function powerButton(cx: number, cy: number, r = 11): ShapeTree {
   return [
     circle(cx, cy + 0.8, r + 1.2, { fill: '#000000', 'fill-opacity': 0.55 }),
     circle(cx, cy, r, { fill: 'url(#hub)', stroke: '#8a98a3', 'stroke-width': 1 }),
@@ -190,12 +199,12 @@ function powerButton(cx: number, cy: number, r = 11): Drawn {
         'stroke-linecap': 'round',
       },
     ),
-    slot('power', cx - r, cy - r, 2 * r, 2 * r),
-    hit('power', cx - r - 2, cy - r - 2, 2 * r + 4, 2 * r + 4),
+    textAnchor('power', cx - r, cy - r, 2 * r, 2 * r),
+    hitArea('power', cx - r - 2, cy - r - 2, 2 * r + 4, 2 * r + 4),
   ];
 }
 
-function strip(units: number): Drawn {
-  const y = units * UNIT - 7;
+function strip(units: number): ShapeTree {
+  const y = units * RACK_UNIT_MM - 7;
   return line(20, y, DEVICE_WIDTH - 20, y, '#ffffff', 0.7, 0.06);
 }

@@ -1,32 +1,37 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '#kernel';
-import { homeOf, runLine } from '#prompt';
-import { backUpCommand, firstDestination, setRows } from '../../../../src/consoles/backup/backup-model.ts';
-import { startFolders } from '../../../../src/consoles/desktop/desktop-menu.ts';
+import { initialShellState, interpretCommandLine } from '#prompt';
 import {
-  beforeSetup,
-  floppiesOf,
-  keysOf,
-  lacksChoice,
+  backUpCommand,
+  defaultDestination,
+  listBackupSetRows,
+} from '../../../../src/consoles/backup/backup-model.ts';
+import { groupByStartMenuFolder } from '../../../../src/consoles/desktop/desktop-menu.ts';
+import {
+  initialSetupState,
+  isSelectionMissing,
+  keysByPage,
+  listAsrBackupSets,
+  listAsrSetsWithFloppy,
   pressKey,
   type SetupState,
-  setsOf,
 } from '../../../../src/consoles/text-mode-setup/setup-pages.ts';
-import { afterSetup } from '../../../support/after-setup.ts';
-import { nodeIn } from '../cluster-administrator/built.ts';
+import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
+import { getNodeByName } from '../cluster-administrator/cluster-fixtures.ts';
 
 describe('Backup', () => {
   it('opens from Accessories > System Tools and from the command prompt (A-4)', () => {
-    expect(startFolders(['backup']).map(({ folder }) => folder)).toEqual(['systemTools']);
-    const run = afterSetup();
-    expect(runLine(run.world, homeOf('NODE1'), 'ntbackup').effect).toBe('openBackup');
-    expect(runLine(run.world, homeOf('NODE1'), 'ntbackup backup c:').outcome([], run.world).exitCode).toBe(
-      87,
-    );
+    expect(groupByStartMenuFolder(['backup']).map(({ folder }) => folder)).toEqual(['systemTools']);
+    const run = createRunAfterExchangeSetup();
+    expect(interpretCommandLine(run.world, initialShellState('NODE1'), 'ntbackup').effect).toBe('openBackup');
+    expect(
+      interpretCommandLine(run.world, initialShellState('NODE1'), 'ntbackup backup c:').outcome([], run.world)
+        .exitCode,
+    ).toBe(87);
   });
 
   it('builds a command that backs up to tape or to a file', () => {
-    expect(backUpCommand('NODE1', 'asr', firstDestination)).toEqual({
+    expect(backUpCommand('NODE1', 'asr', defaultDestination)).toEqual({
       type: 'backUpNode',
       node: 'NODE1',
       kind: 'asr',
@@ -38,32 +43,32 @@ describe('Backup', () => {
   });
 
   it('lists the newest backup first and distinguishes floppy disks from ASR backup sets', () => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     for (const kind of ['asr', 'systemState', 'asr'] as const) {
       run.do({ type: 'backUpNode', node: 'NODE1', kind, media: 'Tape' });
       run.wait(minutes(26));
     }
     run.do({ type: 'writeRecoveryFloppy', node: 'NODE1' });
-    const node = nodeIn(run.world, 'NODE1');
-    expect(setRows(node).map(({ id }) => id)).toEqual(['3', '2', '1']);
-    expect(setsOf(node).map(({ number }) => number)).toEqual([3, 1]);
-    expect(floppiesOf(node).map(({ number }) => number)).toEqual([3]);
+    const node = getNodeByName(run.world, 'NODE1');
+    expect(listBackupSetRows(node).map(({ id }) => id)).toEqual(['3', '2', '1']);
+    expect(listAsrBackupSets(node).map(({ number }) => number)).toEqual([3, 1]);
+    expect(listAsrSetsWithFloppy(node).map(({ number }) => number)).toEqual([3]);
   });
 });
 
 describe('text-mode Setup', () => {
   const at = (page: SetupState['page'], more: Partial<SetupState> = {}): SetupState => ({
-    ...beforeSetup,
+    ...initialSetupState,
     page,
     ...more,
   });
 
   it('starts ASR with F2, prompts for the floppy disk and media, and goes back with F3', () => {
-    expect(pressKey(beforeSetup, 'enter')).toEqual(at('welcome'));
+    expect(pressKey(initialSetupState, 'enter')).toEqual(at('welcome'));
     expect(pressKey(at('welcome'), 'f2')).toEqual(at('floppy'));
     expect(pressKey(at('floppy'), 'enter')).toBeNull();
-    expect(lacksChoice(at('floppy'))).toBe(true);
-    expect(lacksChoice(at('floppy', { floppy: 1 }))).toBe(false);
+    expect(isSelectionMissing(at('floppy'))).toBe(true);
+    expect(isSelectionMissing(at('floppy', { floppy: 1 }))).toBe(false);
     expect(pressKey(at('floppy', { floppy: 1 }), 'enter')).toEqual(at('media', { floppy: 1 }));
     expect(pressKey(at('media', { floppy: 1 }), 'enter')).toBeNull();
     expect(pressKey(at('media', { floppy: 1, media: 1 }), 'enter')).toBe('begin');
@@ -73,8 +78,8 @@ describe('text-mode Setup', () => {
   });
 
   it("accepts only the keys listed in each page's status line", () => {
-    expect(pressKey(beforeSetup, 'f2')).toBeNull();
-    for (const [page, keys] of Object.entries(keysOf))
+    expect(pressKey(initialSetupState, 'f2')).toBeNull();
+    for (const [page, keys] of Object.entries(keysByPage))
       for (const key of keys)
         expect(pressKey(at(page as SetupState['page'], { floppy: 1, media: 1 }), key)).not.toBeNull();
   });

@@ -1,50 +1,64 @@
 import { describe, expect, it } from 'vitest';
 import type { World } from '#domain';
 import {
-  type ApplicationFields,
-  type ApplicationPage,
-  applicationDependencies,
-  applicationPages,
-  changeGroup,
-  chosenGroup,
-  newApplication,
-  partNames,
-  withNetwork,
+  type ApplicationWizardFields,
+  type ApplicationWizardPage,
+  getSelectedGroupDraft,
+  getVirtualServerResourceNames,
+  initialApplicationWizardState,
+  listApplicationDependencyOptions,
+  listApplicationWizardPages,
+  updateGroupDraft,
+  withMatchingNetwork,
 } from '../../../../src/consoles/cluster-administrator/model/application.ts';
 import {
-  applicationCommand,
-  applicationSpec,
+  applicationWizardSpec,
+  buildConfigureApplicationCommand,
 } from '../../../../src/consoles/cluster-administrator/model/application-spec.ts';
-import { type ModelItem, objectMenu } from '../../../../src/consoles/cluster-administrator/model/menu.ts';
-import { pageRefusal, reduceWizard } from '../../../../src/consoles/shared/wizard-machine.ts';
-import { clusterRun, groupIn, queryOf } from './built.ts';
+import {
+  buildContextMenu,
+  type MenuItemModel,
+} from '../../../../src/consoles/cluster-administrator/model/menu.ts';
+import { reduceWizard, validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { createBareClusterRun, createCommandQuery, getGroupByName } from './cluster-fixtures.ts';
 
-const { world } = clusterRun();
-const opened = newApplication(world, '').fields;
-const named = (name: string, fields = opened) => ({ ...fields, ...changeGroup(fields, { name }) });
+const { world } = createBareClusterRun();
+const initialFields = initialApplicationWizardState(world, '').fields;
+const named = (name: string, fields = initialFields) => ({
+  ...fields,
+  ...updateGroupDraft(fields, { name }),
+});
 /** Valid input for creating a virtual server with a Generic Service resource. */
-const filled: ApplicationFields = {
+const filled: ApplicationWizardFields = {
   ...named('PRINT'),
-  ...withNetwork(world, { address: '10.1.0.40' }),
+  ...withMatchingNetwork(world, { address: '10.1.0.40' }),
   networkName: 'PRINT',
   application: {
-    ...opened.application,
+    ...initialFields.application,
     resource: 'Spooler',
     resourceType: 'Generic Service',
     program: { serviceName: 'Spooler' },
   },
 };
 
-const refusalOn = (page: ApplicationPage, fields: Partial<ApplicationFields>, at: World = world) =>
-  pageRefusal(applicationSpec, { page, fields: { ...filled, ...fields } }, 'completing', queryOf(at))
-    ?.reason ?? null;
+const rejectionOn = (
+  page: ApplicationWizardPage,
+  fields: Partial<ApplicationWizardFields>,
+  at: World = world,
+) =>
+  validateWizardPage(
+    applicationWizardSpec,
+    { page, fields: { ...filled, ...fields } },
+    'completing',
+    createCommandQuery(at),
+  )?.reason ?? null;
 
 describe('Cluster Application wizard (U-25)', () => {
   it('shows the pages that the selected options require', () => {
     const head = ['welcome', 'server'];
     const server = ['resourceGroup', 'groupName', 'access', 'advanced'];
     const resource = ['type', 'resourceName', 'dependencies'];
-    expect(applicationPages(filled)).toEqual([
+    expect(listApplicationWizardPages(filled)).toEqual([
       ...head,
       ...server,
       'application',
@@ -53,13 +67,13 @@ describe('Cluster Application wizard (U-25)', () => {
       'registryReplication',
       'completing',
     ]);
-    expect(applicationPages({ ...filled, wantsApplication: false, server: 'existing' })).toEqual([
+    expect(listApplicationWizardPages({ ...filled, wantsApplication: false, server: 'existing' })).toEqual([
       ...head,
       'application',
       'completing',
     ]);
-    const typed = (resourceType: ApplicationFields['application']['resourceType']) =>
-      applicationPages({ ...filled, application: { ...filled.application, resourceType } });
+    const typed = (resourceType: ApplicationWizardFields['application']['resourceType']) =>
+      listApplicationWizardPages({ ...filled, application: { ...filled.application, resourceType } });
     expect(typed('Physical Disk').slice(-2)).toEqual(['disk', 'completing']);
     expect(typed('Microsoft Exchange System Attendant').slice(-4)).toEqual([
       'adminGroup',
@@ -70,14 +84,22 @@ describe('Cluster Application wizard (U-25)', () => {
   });
 
   it('accepts a valid page even if later pages are empty', () => {
-    for (const page of applicationPages(filled)) expect([page, refusalOn(page, {})]).toEqual([page, null]);
+    for (const page of listApplicationWizardPages(filled))
+      expect([page, rejectionOn(page, {})]).toEqual([page, null]);
     for (const page of ['welcome', 'server', 'resourceGroup'] as const)
-      expect(pageRefusal(applicationSpec, { page, fields: opened }, 'completing', queryOf(world))).toBeNull();
+      expect(
+        validateWizardPage(
+          applicationWizardSpec,
+          { page, fields: initialFields },
+          'completing',
+          createCommandQuery(world),
+        ),
+      ).toBeNull();
     const early = { ...named('PRINT'), networkName: '', address: '' };
-    expect(refusalOn('groupName', early)).toBeNull();
+    expect(rejectionOn('groupName', early)).toBeNull();
   });
 
-  it.each<readonly [ApplicationPage, string, Partial<ApplicationFields>]>([
+  it.each<readonly [ApplicationWizardPage, string, Partial<ApplicationWizardFields>]>([
     ['server', 'name.empty', { server: 'existing', existingServer: '' }],
     ['server', 'group.notVirtualServer', { server: 'existing', existingServer: 'Disk Group 1' }],
     ['resourceGroup', 'name.empty', { groupChoice: 'existing', existingGroup: '' }],
@@ -96,9 +118,9 @@ describe('Cluster Application wizard (U-25)', () => {
     ['access', 'address.wrongSubnet', { address: '10.9.0.1' }],
     ['advanced', 'mask.invalid', { mask: '255.0.255.0' }],
     ['advanced', 'parameter.missing', { network: '' }],
-    ['advanced', 'name.empty', { ip: { ...opened.ip, resource: ' ' } }],
-    ['advanced', 'name.taken', { name: { ...opened.name, resource: 'Cluster Name' } }],
-    ['advanced', 'number.outOfRange', { ...changeGroup(filled, { failoverPeriodHours: 2000 }) }],
+    ['advanced', 'name.empty', { ip: { ...initialFields.ip, resource: ' ' } }],
+    ['advanced', 'name.taken', { name: { ...initialFields.name, resource: 'Cluster Name' } }],
+    ['advanced', 'number.outOfRange', { ...updateGroupDraft(filled, { failoverPeriodHours: 2000 }) }],
     [
       'application',
       'application.nothingToDo',
@@ -133,93 +155,99 @@ describe('Cluster Application wizard (U-25)', () => {
       },
     ],
   ])('stops on %s: %s', (page, reason, fields) => {
-    const pages = applicationPages({ ...filled, ...fields });
-    expect(refusalOn(page, fields)).toBe(reason);
+    const pages = listApplicationWizardPages({ ...filled, ...fields });
+    expect(rejectionOn(page, fields)).toBe(reason);
     const before = pages[pages.indexOf(page) - 1] ?? 'welcome';
-    expect(refusalOn(before, fields)).toBeNull();
+    expect(rejectionOn(before, fields)).toBeNull();
   });
 
   it("retains each group's settings when the selected group changes", () => {
-    const typed = reduceWizard(newApplication(world, ''), {
+    const typed = reduceWizard(initialApplicationWizardState(world, ''), {
       type: 'change',
-      fields: changeGroup(opened, { name: 'PRINT', failoverThreshold: 2 }),
+      fields: updateGroupDraft(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
     });
     const other = { ...typed.fields, groupChoice: 'existing', existingGroup: 'Disk Group 1' } as const;
-    expect(chosenGroup(other)).toMatchObject({ name: 'Disk Group 1', failoverThreshold: 10 });
-    const renamed = { ...other, ...changeGroup(other, { name: 'POST' }) };
-    expect(chosenGroup({ ...renamed, groupChoice: 'new' })).toMatchObject({
+    expect(getSelectedGroupDraft(other)).toMatchObject({ name: 'Disk Group 1', failoverThreshold: 10 });
+    const renamed = { ...other, ...updateGroupDraft(other, { name: 'POST' }) };
+    expect(getSelectedGroupDraft({ ...renamed, groupChoice: 'new' })).toMatchObject({
       name: 'PRINT',
       failoverThreshold: 2,
     });
-    expect(chosenGroup(renamed).name).toBe('POST');
+    expect(getSelectedGroupDraft(renamed).name).toBe('POST');
   });
 
   it('derives default resource names from the group and offers the resources as dependencies (R-21)', () => {
-    expect(partNames(filled)).toEqual({ ip: 'PRINT IP Address', name: 'PRINT Network Name' });
+    expect(getVirtualServerResourceNames(filled)).toEqual({
+      ip: 'PRINT IP Address',
+      name: 'PRINT Network Name',
+    });
     const own = { ...filled, ip: { ...filled.ip, resource: 'IP (PRINT)' } };
-    expect(partNames(own).ip).toBe('IP (PRINT)');
-    expect(applicationDependencies(world, own)).toEqual(['IP (PRINT)', 'PRINT Network Name']);
+    expect(getVirtualServerResourceNames(own).ip).toBe('IP (PRINT)');
+    expect(listApplicationDependencyOptions(world, own)).toEqual(['IP (PRINT)', 'PRINT Network Name']);
     const used = { ...named('PRINT', { ...filled, groupChoice: 'existing', existingGroup: 'Disk Group 1' }) };
-    expect(applicationDependencies(world, used)).toEqual([
+    expect(listApplicationDependencyOptions(world, used)).toEqual([
       'Disk S:',
       'PRINT IP Address',
       'PRINT Network Name',
     ]);
     const existing = { ...filled, server: 'existing', existingServer: 'Cluster Group' } as const;
-    expect(applicationDependencies(world, existing)).toContain('Cluster Name');
+    expect(listApplicationDependencyOptions(world, existing)).toContain('Cluster Name');
   });
 
   it('selects the network from the address, and the subnet mask from the network', () => {
-    expect(withNetwork(world, { address: '10.1.0.40' })).toEqual({
+    expect(withMatchingNetwork(world, { address: '10.1.0.40' })).toEqual({
       address: '10.1.0.40',
       network: 'Public',
       mask: '255.255.0.0',
     });
-    expect(withNetwork(world, { address: '10.1.' })).toEqual({ address: '10.1.' });
-    expect(withNetwork(world, { network: 'Private' })).toEqual({ network: 'Private', mask: '255.255.255.0' });
-    expect(withNetwork(world, { enableNetbios: false })).toEqual({ enableNetbios: false });
+    expect(withMatchingNetwork(world, { address: '10.1.' })).toEqual({ address: '10.1.' });
+    expect(withMatchingNetwork(world, { network: 'Private' })).toEqual({
+      network: 'Private',
+      mask: '255.255.255.0',
+    });
+    expect(withMatchingNetwork(world, { enableNetbios: false })).toEqual({ enableNetbios: false });
   });
 
   it('builds a single command that includes only the changed group settings', () => {
     const changed = {
       ...filled,
-      ...changeGroup(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
+      ...updateGroupDraft(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
     };
-    expect(applicationCommand(filled).virtualServer?.policy).toEqual({});
-    const command = applicationCommand(changed);
+    expect(buildConfigureApplicationCommand(filled).virtualServer?.policy).toEqual({});
+    const command = buildConfigureApplicationCommand(changed);
     expect(command.virtualServer?.policy).toEqual({
       failback: { kind: 'immediate' },
       preferredOwners: ['NODE1'],
     });
-    const run = clusterRun();
+    const run = createBareClusterRun();
     run.do(command);
-    expect(groupIn(run.world, 'PRINT')).toMatchObject({
+    expect(getGroupByName(run.world, 'PRINT')).toMatchObject({
       failback: { kind: 'immediate' },
       failoverThreshold: 10,
     });
   });
 
   it('preselects an existing virtual server or group when opened from its menu (U-8 to U-10)', () => {
-    expect(newApplication(world, 'Cluster Group').fields).toMatchObject({
+    expect(initialApplicationWizardState(world, 'Cluster Group').fields).toMatchObject({
       server: 'existing',
       existingServer: 'Cluster Group',
       groupChoice: 'new',
     });
-    expect(newApplication(world, 'Disk Group 1').fields).toMatchObject({
+    expect(initialApplicationWizardState(world, 'Disk Group 1').fields).toMatchObject({
       server: 'new',
       existingServer: 'Cluster Group',
       groupChoice: 'existing',
       existingGroup: 'Disk Group 1',
     });
-    const group = (items: readonly ModelItem[]) =>
+    const group = (items: readonly MenuItemModel[]) =>
       items.flatMap((item) =>
         item.kind === 'action' && item.action.kind === 'configureApplication' ? [item.action.group] : [],
       );
-    const menu = (object: Parameters<typeof objectMenu>[1]) =>
-      group(objectMenu(world, object, queryOf(world)));
+    const menu = (object: Parameters<typeof buildContextMenu>[1]) =>
+      group(buildContextMenu(world, object, createCommandQuery(world)));
     expect(menu({ kind: 'cluster' })).toEqual(['']);
     expect(menu({ kind: 'groups' })).toEqual(['']);
-    expect(menu({ kind: 'group', id: groupIn(world, 'Disk Group 1').id })).toEqual(['Disk Group 1']);
+    expect(menu({ kind: 'group', id: getGroupByName(world, 'Disk Group 1').id })).toEqual(['Disk Group 1']);
     expect(menu({ kind: 'resources' })).toEqual([]);
   });
 });

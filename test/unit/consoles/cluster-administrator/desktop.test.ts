@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { minutes, seconds } from '#kernel';
 import type { ConsoleId } from '#levels';
-import { startFolders } from '../../../../src/consoles/desktop/desktop-menu.ts';
-import { screenState } from '../../../../src/consoles/desktop/screen-state.ts';
-import { looksDifferent } from '../../../../src/consoles/shared/use-world.ts';
-import { wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { groupByStartMenuFolder } from '../../../../src/consoles/desktop/desktop-menu.ts';
+import { getScreenState } from '../../../../src/consoles/desktop/screen-state.ts';
+import { hasVisibleChanges } from '../../../../src/consoles/shared/use-world.ts';
+import { wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
-import { readyRun } from './built.ts';
+import { createPreClusterRun } from './cluster-fixtures.ts';
 
 describe('server screen', () => {
   it('reflects power, startup and shutdown', () => {
-    const run = new Run(twoNodeRoom());
-    const state = () => screenState(run.world, 'NODE1');
+    const run = new EngineHarness(twoNodeRoom());
+    const state = () => getScreenState(run.world, 'NODE1');
     expect(state()).toBe('noPower');
-    for (const command of wiring) run.try(command);
+    for (const command of wiringCommands) run.try(command);
     expect(state()).toBe('off');
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(seconds(1));
@@ -23,13 +23,13 @@ describe('server screen', () => {
     expect(state()).toBe('running');
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
     expect(state()).toBe('shuttingDown');
-    expect(screenState(run.world, 'NODE9')).toBe('noSuchComputer');
+    expect(getScreenState(run.world, 'NODE9')).toBe('noSuchComputer');
   });
 });
 
 describe('Start menu', () => {
   const outline = (tools: readonly ConsoleId[]) =>
-    startFolders(tools).map(({ folder, ids }) => [folder, ids]);
+    groupByStartMenuFolder(tools).map(({ folder, ids }) => [folder, ids]);
 
   it("groups the level's consoles into folders", () => {
     expect(
@@ -56,21 +56,21 @@ describe('Start menu', () => {
 
 describe('console re-rendering', () => {
   it('is skipped if only the time has changed', () => {
-    const run = readyRun();
+    const run = createPreClusterRun();
     run.wait(minutes(1));
     const before = run.world;
     run.wait(seconds(30));
     expect(run.world.now).toBeGreaterThan(before.now);
-    expect(looksDifferent(before, run.world)).toBe(false);
+    expect(hasVisibleChanges(before, run.world)).toBe(false);
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
-    expect(looksDifferent(before, run.world)).toBe(true);
+    expect(hasVisibleChanges(before, run.world)).toBe(true);
   });
 
   it('is required while a job is in progress', () => {
-    const run = readyRun();
+    const run = createPreClusterRun();
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 2, fileSystem: 'NTFS', label: 'New', letter: 'S' });
     const before = run.world;
     run.wait(seconds(1));
-    expect(looksDifferent(before, { ...before, now: run.world.now })).toBe(true);
+    expect(hasVisibleChanges(before, { ...before, now: run.world.now })).toBe(true);
   });
 });

@@ -3,56 +3,63 @@ import type { World } from '#domain';
 import { minutes } from '#kernel';
 import type { ClusterObject } from '../../../../src/consoles/cluster-administrator/model/cluster-object.ts';
 import {
+  buildContextMenu,
+  buildFileMenu,
   dependentsOf,
-  dropAction,
-  fileMenu,
-  type ModelItem,
-  objectMenu,
+  getDropAction,
+  type MenuItemModel,
 } from '../../../../src/consoles/cluster-administrator/model/menu.ts';
 import { renameCommand } from '../../../../src/consoles/cluster-administrator/model/rename.ts';
-import { clusterRun, groupIn, nodeIn, queryOf, resourceIn } from './built.ts';
+import {
+  createBareClusterRun,
+  createCommandQuery,
+  getGroupByName,
+  getNodeByName,
+  getResourceByName,
+} from './cluster-fixtures.ts';
 
 /** Returns the IDs of enabled actions. Submenu items are prefixed with their path. */
-function available(items: readonly ModelItem[], path = ''): string[] {
+function enabledActionIds(items: readonly MenuItemModel[], path = ''): string[] {
   return items.flatMap((item) => {
     if (item.kind === 'line') return [];
-    if (item.kind === 'submenu') return available(item.items, `${path}${item.id}/`);
+    if (item.kind === 'submenu') return enabledActionIds(item.items, `${path}${item.id}/`);
     return item.verdict.ok ? [path + item.id] : [];
   });
 }
 
-const menu = (world: World, object: ClusterObject) => objectMenu(world, object, queryOf(world));
+const menu = (world: World, object: ClusterObject) =>
+  buildContextMenu(world, object, createCommandQuery(world));
 
 describe('menu command availability (U-16)', () => {
-  const run = clusterRun();
+  const run = createBareClusterRun();
   const { world } = run;
 
   it('enables only the commands that apply to an online resource', () => {
-    const disk: ClusterObject = { kind: 'resource', id: resourceIn(world, 'Disk S:').id };
-    const ids = available(menu(world, disk));
+    const disk: ClusterObject = { kind: 'resource', id: getResourceByName(world, 'Disk S:').id };
+    const ids = enabledActionIds(menu(world, disk));
     expect(ids).toContain('takeOffline');
     expect(ids).toContain('initiateFailure');
     expect(ids).not.toContain('bringOnline');
-    expect(ids).toContain(`changeGroup/group:${groupIn(world, 'Cluster Group').id}`);
+    expect(ids).toContain(`changeGroup/group:${getGroupByName(world, 'Cluster Group').id}`);
   });
 
   it('enables Pause Node for a node that is Up and Resume Node for a paused node', () => {
-    const node: ClusterObject = { kind: 'node', id: nodeIn(world, 'NODE2').id };
-    expect(available(menu(world, node))).toEqual(['pauseNode', 'stopService', 'properties']);
-    const paused = clusterRun();
+    const node: ClusterObject = { kind: 'node', id: getNodeByName(world, 'NODE2').id };
+    expect(enabledActionIds(menu(world, node))).toEqual(['pauseNode', 'stopService', 'properties']);
+    const paused = createBareClusterRun();
     paused.do({ type: 'pauseNode', node: 'NODE2' });
-    expect(available(menu(paused.world, node))).toEqual(['resumeNode', 'stopService', 'properties']);
+    expect(enabledActionIds(menu(paused.world, node))).toEqual(['resumeNode', 'stopService', 'properties']);
     paused.do({ type: 'stopClusterService', node: 'NODE2' });
     paused.wait(minutes(1));
-    const stopped = available(menu(paused.world, node));
+    const stopped = enabledActionIds(menu(paused.world, node));
     expect(stopped).toContain('startService');
     expect(stopped).toContain('evictNode');
     expect(stopped).not.toContain('stopService');
   });
 
   it('excludes the current owner and paused nodes from Move Group', () => {
-    const group: ClusterObject = { kind: 'group', id: groupIn(world, 'Disk Group 1').id };
-    expect(available(menu(world, group))).toEqual([
+    const group: ClusterObject = { kind: 'group', id: getGroupByName(world, 'Disk Group 1').id };
+    expect(enabledActionIds(menu(world, group))).toEqual([
       'takeOffline',
       'moveGroup/move:',
       'moveGroup/move:NODE2',
@@ -61,13 +68,15 @@ describe('menu command availability (U-16)', () => {
       'rename',
       'properties',
     ]);
-    const paused = clusterRun();
+    const paused = createBareClusterRun();
     paused.do({ type: 'pauseNode', node: 'NODE2' });
-    expect(available(menu(paused.world, group)).filter((id) => id.startsWith('moveGroup'))).toEqual([]);
+    expect(enabledActionIds(menu(paused.world, group)).filter((id) => id.startsWith('moveGroup'))).toEqual(
+      [],
+    );
   });
 
   it('explains why a command is disabled', () => {
-    const group: ClusterObject = { kind: 'group', id: groupIn(world, 'Cluster Group').id };
+    const group: ClusterObject = { kind: 'group', id: getGroupByName(world, 'Cluster Group').id };
     const remove = menu(world, group).find((item) => item.kind === 'action' && item.id === 'delete');
     expect(remove?.kind === 'action' && !remove.verdict.ok ? remove.verdict.reason : null).toBe(
       'group.isClusterGroup',
@@ -77,19 +86,19 @@ describe('menu command availability (U-16)', () => {
 
 describe('File menu', () => {
   it('includes New and Configure Application for every selection, without duplicates', () => {
-    const { world } = clusterRun();
+    const { world } = createBareClusterRun();
     const objects: readonly ClusterObject[] = [
       { kind: 'cluster' },
       { kind: 'resources' },
-      { kind: 'node', id: nodeIn(world, 'NODE2').id },
-      { kind: 'group', id: groupIn(world, 'Disk Group 1').id },
+      { kind: 'node', id: getNodeByName(world, 'NODE2').id },
+      { kind: 'group', id: getGroupByName(world, 'Disk Group 1').id },
       { kind: 'interfaces' },
     ];
     for (const object of objects) {
-      const items = fileMenu(world, object, queryOf(world));
-      const ids = available(items);
-      const making = ['new/newGroup', 'new/newResource', 'new/newNode', 'configureApplication'];
-      expect(ids.slice(0, 4)).toEqual(making);
+      const items = buildFileMenu(world, object, createCommandQuery(world));
+      const ids = enabledActionIds(items);
+      const creationIds = ['new/newGroup', 'new/newResource', 'new/newNode', 'configureApplication'];
+      expect(ids.slice(0, 4)).toEqual(creationIds);
       expect(new Set(ids).size).toBe(ids.length);
       const lines = items.map(({ kind }) => (kind === 'line' ? '-' : 'x')).join('');
       expect(lines).not.toMatch(/--|-$/);
@@ -98,10 +107,10 @@ describe('File menu', () => {
 });
 
 describe('confirmation prompt', () => {
-  const { world } = clusterRun();
+  const { world } = createBareClusterRun();
 
   it('lists the dependent resources that will also go offline (R-23)', () => {
-    const address = resourceIn(world, 'Cluster IP Address');
+    const address = getResourceByName(world, 'Cluster IP Address');
     expect(dependentsOf(world, address).map((row) => row.name)).toEqual(['Cluster Name']);
     const item = menu(world, { kind: 'resource', id: address.id }).find(
       (each) => each.kind === 'action' && each.id === 'takeOffline',
@@ -115,7 +124,7 @@ describe('confirmation prompt', () => {
   });
 
   it('is skipped if no other resource is affected', () => {
-    const item = menu(world, { kind: 'resource', id: resourceIn(world, 'Disk S:').id }).find(
+    const item = menu(world, { kind: 'resource', id: getResourceByName(world, 'Disk S:').id }).find(
       (each) => each.kind === 'action' && each.id === 'takeOffline',
     );
     expect(
@@ -125,24 +134,24 @@ describe('confirmation prompt', () => {
 });
 
 describe('dragging and renaming', () => {
-  const { world } = clusterRun();
-  const group: ClusterObject = { kind: 'group', id: groupIn(world, 'Disk Group 1').id };
+  const { world } = createBareClusterRun();
+  const group: ClusterObject = { kind: 'group', id: getGroupByName(world, 'Disk Group 1').id };
 
   it('moves a group that is dropped on a node', () => {
-    const node: ClusterObject = { kind: 'node', id: nodeIn(world, 'NODE2').id };
-    expect(dropAction(world, group, node)?.command).toEqual({
+    const node: ClusterObject = { kind: 'node', id: getNodeByName(world, 'NODE2').id };
+    expect(getDropAction(world, group, node)?.command).toEqual({
       type: 'moveGroup',
       group: 'Disk Group 1',
       to: 'NODE2',
     });
-    expect(dropAction(world, group, { kind: 'groups' })).toBeNull();
-    expect(dropAction(world, node, node)).toBeNull();
+    expect(getDropAction(world, group, { kind: 'groups' })).toBeNull();
+    expect(getDropAction(world, node, node)).toBeNull();
   });
 
   it('prompts to change the group of a resource that is dropped on another group', () => {
-    const disk = resourceIn(world, 'Disk S:');
-    const target: ClusterObject = { kind: 'group', id: groupIn(world, 'Cluster Group').id };
-    const dropped = dropAction(world, { kind: 'resource', id: disk.id }, target);
+    const disk = getResourceByName(world, 'Disk S:');
+    const target: ClusterObject = { kind: 'group', id: getGroupByName(world, 'Cluster Group').id };
+    const dropped = getDropAction(world, { kind: 'resource', id: disk.id }, target);
     expect(dropped?.command).toEqual({
       type: 'changeResourceGroup',
       resource: 'Disk S:',
@@ -157,6 +166,6 @@ describe('dragging and renaming', () => {
       group: 'Disk Group 1',
       name: 'EVS1',
     });
-    expect(renameCommand(world, { kind: 'node', id: nodeIn(world, 'NODE1').id }, 'X')).toBeNull();
+    expect(renameCommand(world, { kind: 'node', id: getNodeByName(world, 'NODE1').id }, 'X')).toBeNull();
   });
 });

@@ -2,22 +2,22 @@ import { describe, expect, it } from 'vitest';
 import { createWorld } from '#domain';
 import { minutes, seconds } from '#kernel';
 import {
-  connect,
-  connectionProblem,
-  knownTargets,
+  connectToCluster,
+  findConnectionProblem,
+  listConnectionTargets,
 } from '../../../../src/consoles/cluster-administrator/model/connection.ts';
 import { clusterInterfaces } from '../../../../src/consoles/cluster-administrator/model/interfaces.ts';
-import { clusterList } from '../../../../src/consoles/cluster-administrator/model/list.ts';
+import { buildDetailsList } from '../../../../src/consoles/cluster-administrator/model/list.ts';
 import {
-  childShowing,
-  clusterTree,
+  buildClusterTree,
+  findChildRow,
   findRow,
   type TreeRow,
 } from '../../../../src/consoles/cluster-administrator/model/tree.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
-import { clusterRun, groupIn, nodeIn } from './built.ts';
+import { createBareClusterRun, getGroupByName, getNodeByName } from './cluster-fixtures.ts';
 
-const run = clusterRun();
+const run = createBareClusterRun();
 const world = run.world;
 
 function outline(row: TreeRow): unknown[] {
@@ -27,7 +27,7 @@ function outline(row: TreeRow): unknown[] {
 
 describe('console tree (U-1 to U-6)', () => {
   it("shows groups, resources, configuration and each node's active groups", () => {
-    const root = clusterTree(world);
+    const root = buildClusterTree(world);
     if (root === null) throw new Error('There is no tree.');
     const nodeFolders = (groups: string[]) => [
       ['folder.activeGroups', ...(groups.length > 0 ? [groups.map((group) => [group])] : [])],
@@ -50,26 +50,26 @@ describe('console tree (U-1 to U-6)', () => {
   });
 
   it('uses a separate key for a group that is listed under its owner node', () => {
-    const root = clusterTree(world);
-    const group = groupIn(world, 'Cluster Group');
-    const under = root === null ? null : findRow(root, `${nodeIn(world, 'NODE1').id}/${group.id}`);
+    const root = buildClusterTree(world);
+    const group = getGroupByName(world, 'Cluster Group');
+    const under = root === null ? null : findRow(root, `${getNodeByName(world, 'NODE1').id}/${group.id}`);
     expect(under?.object).toEqual({ kind: 'group', id: group.id });
     const groups = root === null ? null : findRow(root, 'groups');
-    expect(groups === null ? null : childShowing(groups, { kind: 'group', id: group.id })?.key).toBe(
+    expect(groups === null ? null : findChildRow(groups, { kind: 'group', id: group.id })?.key).toBe(
       group.id,
     );
   });
 
   it('is empty without a cluster', () => {
     const bare = createWorld(twoNodeRoom(), 1);
-    expect(clusterTree(bare)).toBeNull();
-    expect(clusterList(bare, { kind: 'groups' }).rows).toEqual([]);
+    expect(buildClusterTree(bare)).toBeNull();
+    expect(buildDetailsList(bare, { kind: 'groups' }).rows).toEqual([]);
   });
 });
 
 describe('details pane', () => {
   it('shows the state, owner and type of each resource in a group', () => {
-    const list = clusterList(world, { kind: 'group', id: groupIn(world, 'Cluster Group').id });
+    const list = buildDetailsList(world, { kind: 'group', id: getGroupByName(world, 'Cluster Group').id });
     expect(list.columns).toEqual(['name', 'state', 'owner', 'resourceType', 'description']);
     expect(
       list.rows.map((row) => [row.cells.name, row.cells.state, row.cells.owner, row.cells.resourceType]),
@@ -89,7 +89,7 @@ describe('details pane', () => {
       ['NODE1', 'Private', '10.10.10.11'],
       ['NODE2', 'Private', '10.10.10.12'],
     ]);
-    const own = clusterList(world, { kind: 'nodeInterfaces', node: nodeIn(world, 'NODE2').id });
+    const own = buildDetailsList(world, { kind: 'nodeInterfaces', node: getNodeByName(world, 'NODE2').id });
     expect(own.rows.map((row) => row.cells.name)).toEqual([
       { text: 'Public - NODE2' },
       { text: 'Private - NODE2' },
@@ -97,13 +97,16 @@ describe('details pane', () => {
   });
 
   it('marks a failed node as down and its interfaces as unavailable (U-7)', () => {
-    const later = clusterRun();
+    const later = createBareClusterRun();
     later.do({ type: 'holdPowerButton', device: 'NODE2' });
     later.wait(minutes(1));
-    const root = clusterTree(later.world);
+    const root = buildClusterTree(later.world);
     const row = root?.children.find((child) => 'text' in child.label && child.label.text === 'NODE2');
     expect(row?.state).toEqual({ key: 'down', badge: 'error' });
-    const own = clusterList(later.world, { kind: 'nodeInterfaces', node: nodeIn(later.world, 'NODE2').id });
+    const own = buildDetailsList(later.world, {
+      kind: 'nodeInterfaces',
+      node: getNodeByName(later.world, 'NODE2').id,
+    });
     expect(own.rows.map((each) => each.cells.state)).toEqual([
       { state: 'unavailable' },
       { state: 'unavailable' },
@@ -112,50 +115,59 @@ describe('details pane', () => {
 });
 
 describe('cluster connection', () => {
-  const from = nodeIn(world, 'NODE2');
+  const from = getNodeByName(world, 'NODE2');
 
   it('accepts a period, a node name or the cluster name, ignoring case', () => {
-    expect(connect(world, from, '.')).toEqual({ ok: true, connection: { kind: 'node', node: from.id } });
-    expect(connect(world, from, ' node1 ')).toEqual({
+    expect(connectToCluster(world, from, '.')).toEqual({
       ok: true,
-      connection: { kind: 'node', node: nodeIn(world, 'NODE1').id },
+      connection: { kind: 'node', node: from.id },
     });
-    expect(connect(world, from, 'mailclus')).toEqual({ ok: true, connection: { kind: 'cluster' } });
-    expect(connect(world, from, 'OTHER')).toEqual({ ok: false, problem: 'noSuchCluster' });
-    expect(knownTargets(world)).toEqual(['.', 'MAILCLUS', 'NODE1', 'NODE2']);
+    expect(connectToCluster(world, from, ' node1 ')).toEqual({
+      ok: true,
+      connection: { kind: 'node', node: getNodeByName(world, 'NODE1').id },
+    });
+    expect(connectToCluster(world, from, 'mailclus')).toEqual({ ok: true, connection: { kind: 'cluster' } });
+    expect(connectToCluster(world, from, 'OTHER')).toEqual({ ok: false, problem: 'noSuchCluster' });
+    expect(listConnectionTargets(world)).toEqual(['.', 'MAILCLUS', 'NODE1', 'NODE2']);
   });
 
   it('uses the old name after a rename until Cluster Name is brought online again (R-28)', () => {
-    const renamed = clusterRun();
+    const renamed = createBareClusterRun();
     renamed.do({ type: 'renameCluster', name: 'POST' });
-    expect(connect(renamed.world, from, 'POST')).toEqual({ ok: false, problem: 'noSuchCluster' });
-    expect(connect(renamed.world, from, 'mailclus')).toMatchObject({ ok: true });
+    expect(connectToCluster(renamed.world, from, 'POST')).toEqual({ ok: false, problem: 'noSuchCluster' });
+    expect(connectToCluster(renamed.world, from, 'mailclus')).toMatchObject({ ok: true });
     renamed.do({ type: 'offlineResource', resource: 'Cluster Name' });
     renamed.wait(seconds(20));
     const connection = { kind: 'cluster' } as const;
-    expect(connectionProblem(renamed.world, from, connection)).toBe('unreachable');
+    expect(findConnectionProblem(renamed.world, from, connection)).toBe('unreachable');
     renamed.do({ type: 'onlineResource', resource: 'Cluster Name' });
     renamed.wait(seconds(20));
-    expect(connectionProblem(renamed.world, from, connection)).toBeNull();
-    expect(knownTargets(renamed.world)).toContain('POST');
+    expect(findConnectionProblem(renamed.world, from, connection)).toBeNull();
+    expect(listConnectionTargets(renamed.world)).toContain('POST');
   });
 
   it('is lost when the target node fails, but can be reopened by cluster name', () => {
-    const later = clusterRun();
-    const toNode1 = { kind: 'node', node: nodeIn(later.world, 'NODE1').id } as const;
-    expect(connectionProblem(later.world, nodeIn(later.world, 'NODE2'), toNode1)).toBeNull();
+    const later = createBareClusterRun();
+    const toNode1 = { kind: 'node', node: getNodeByName(later.world, 'NODE1').id } as const;
+    expect(findConnectionProblem(later.world, getNodeByName(later.world, 'NODE2'), toNode1)).toBeNull();
     later.do({ type: 'holdPowerButton', device: 'NODE1' });
     later.wait(seconds(1));
-    expect(connectionProblem(later.world, nodeIn(later.world, 'NODE2'), toNode1)).toBe('unreachable');
+    expect(findConnectionProblem(later.world, getNodeByName(later.world, 'NODE2'), toNode1)).toBe(
+      'unreachable',
+    );
     later.wait(minutes(2));
-    expect(connectionProblem(later.world, nodeIn(later.world, 'NODE2'), { kind: 'cluster' })).toBeNull();
+    expect(
+      findConnectionProblem(later.world, getNodeByName(later.world, 'NODE2'), { kind: 'cluster' }),
+    ).toBeNull();
   });
 
   it('is lost when the Cluster service stops on a running node', () => {
-    const later = clusterRun();
+    const later = createBareClusterRun();
     later.do({ type: 'stopClusterService', node: 'NODE2' });
     later.wait(minutes(1));
     const local = { kind: 'node', node: from.id } as const;
-    expect(connectionProblem(later.world, nodeIn(later.world, 'NODE2'), local)).toBe('serviceNotRunning');
+    expect(findConnectionProblem(later.world, getNodeByName(later.world, 'NODE2'), local)).toBe(
+      'serviceNotRunning',
+    );
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
-  analyseConfiguration,
-  analysisBlocks,
-  mayBeMade,
+  analyzeConfiguration,
+  canCreateResourceOfType,
+  hasAnalysisErrors,
   proposedQuorum,
   type ReasonCode,
   type ReasonParams,
@@ -10,44 +10,47 @@ import {
 } from '#domain';
 import { minutes } from '#kernel';
 import {
-  addNodesRefusal,
-  addTyped,
-  emptyAddNodes,
-  typedRefusal,
+  addTypedComputer,
+  initialAddNodesFields,
+  validateAddNodesPage,
+  validateTypedComputer,
 } from '../../../../src/consoles/cluster-administrator/model/add-nodes.ts';
 import {
-  findingCount,
-  runningTasks,
-  worstOf,
+  countFindings,
+  getWorstStatus,
+  revealAnalysisTasks,
 } from '../../../../src/consoles/cluster-administrator/model/analysis-tasks.ts';
-import { jobProgress, newestJob } from '../../../../src/consoles/cluster-administrator/model/job-progress.ts';
 import {
+  findLatestJobId,
+  getJobProgress,
+} from '../../../../src/consoles/cluster-administrator/model/job-progress.ts';
+import {
+  buildCreateClusterCommand,
+  initialClusterWizardState,
   type NewClusterFields,
   type NewClusterPage,
-  newCluster,
-  newClusterCommand,
-  newClusterSpec,
+  newClusterWizardSpec,
 } from '../../../../src/consoles/cluster-administrator/model/new-cluster.ts';
 import {
-  emptyNewGroup,
-  newGroupCommand,
-  newGroupSpec,
+  buildCreateGroupCommand,
+  initialGroupWizardState,
+  newGroupWizardSpec,
 } from '../../../../src/consoles/cluster-administrator/model/new-group.ts';
 import {
   availableDependencies,
+  buildCreateResourceCommand,
+  initialResourceWizardState,
   type NewResourceFields,
   type NewResourcePage,
-  newResource,
-  newResourceCommand,
   newResourcePages,
-  newResourceSpec,
-  withFollowUps,
+  newResourceWizardSpec,
+  withDependentFields,
 } from '../../../../src/consoles/cluster-administrator/model/new-resource.ts';
-import { pageRefusal, reduceWizard } from '../../../../src/consoles/shared/wizard-machine.ts';
-import { clusterRun, queryOf, readyRun } from './built.ts';
+import { reduceWizard, validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { createBareClusterRun, createCommandQuery, createPreClusterRun } from './cluster-fixtures.ts';
 
-const ready = readyRun();
-const cluster = clusterRun();
+const ready = createPreClusterRun();
+const cluster = createBareClusterRun();
 
 const filled: NewClusterFields = {
   domain: 'corp.example',
@@ -62,7 +65,7 @@ const filled: NewClusterFields = {
 
 describe('wizard state', () => {
   it('retains input when the page changes', () => {
-    const typed = reduceWizard(newCluster(ready.world, 'NODE1'), {
+    const typed = reduceWizard(initialClusterWizardState(ready.world, 'NODE1'), {
       type: 'change',
       fields: { cluster: 'MAIL' },
     });
@@ -72,40 +75,44 @@ describe('wizard state', () => {
 });
 
 describe('New Server Cluster (U-21)', () => {
-  const refusalOn = (page: NewClusterPage, fields: Partial<NewClusterFields>, world: World = ready.world) =>
-    pageRefusal(newClusterSpec, { page, fields: { ...filled, ...fields } }, 'proposed', queryOf(world))
-      ?.reason ?? null;
+  const rejectionOn = (page: NewClusterPage, fields: Partial<NewClusterFields>, world: World = ready.world) =>
+    validateWizardPage(
+      newClusterWizardSpec,
+      { page, fields: { ...filled, ...fields } },
+      'proposed',
+      createCommandQuery(world),
+    )?.reason ?? null;
 
   it('accepts every page with valid input', () => {
     for (const page of ['name', 'computer', 'analyzing', 'address', 'account', 'proposed'] as const) {
-      expect(refusalOn(page, {})).toBeNull();
+      expect(rejectionOn(page, {})).toBeNull();
     }
   });
 
   it('ignores errors that belong to a later page', () => {
     const blank = { address: '', account: '', password: '' };
-    expect(refusalOn('name', blank)).toBeNull();
-    expect(refusalOn('analyzing', blank)).toBeNull();
-    expect(refusalOn('address', blank)).toBe('address.invalid');
-    expect(refusalOn('address', { account: '', password: '' })).toBeNull();
+    expect(rejectionOn('name', blank)).toBeNull();
+    expect(rejectionOn('analyzing', blank)).toBeNull();
+    expect(rejectionOn('address', blank)).toBe('address.invalid');
+    expect(rejectionOn('address', { account: '', password: '' })).toBeNull();
   });
 
   it('reports each error on the page where it can be corrected', () => {
-    expect(refusalOn('name', { cluster: '' })).toBe('name.empty');
-    expect(refusalOn('name', { cluster: 'NODE2' })).toBe('cluster.nameTaken');
-    expect(refusalOn('computer', { node: 'NODE9' })).toBe('node.unknown');
-    expect(refusalOn('address', { address: '10.9.0.1' })).toBe('address.wrongSubnet');
-    expect(refusalOn('account', { password: 'wrong' })).toBe('account.wrongPassword');
-    expect(refusalOn('computer', {}, cluster.world)).toBe('cluster.exists');
+    expect(rejectionOn('name', { cluster: '' })).toBe('name.empty');
+    expect(rejectionOn('name', { cluster: 'NODE2' })).toBe('cluster.nameTaken');
+    expect(rejectionOn('computer', { node: 'NODE9' })).toBe('node.unknown');
+    expect(rejectionOn('address', { address: '10.9.0.1' })).toBe('address.wrongSubnet');
+    expect(rejectionOn('account', { password: 'wrong' })).toBe('account.wrongPassword');
+    expect(rejectionOn('computer', {}, cluster.world)).toBe('cluster.exists');
   });
 
   it('builds a command that creates the cluster and reports its progress', () => {
-    const run = readyRun();
-    run.do(newClusterCommand(filled));
-    const id = newestJob(run.world, 'createCluster', 'NODE1');
-    const begun = jobProgress(run.world, id);
-    expect(begun?.state).toBe('running');
-    expect(begun?.steps.map((step) => step.status)).toEqual([
+    const run = createPreClusterRun();
+    run.do(buildCreateClusterCommand(filled));
+    const id = findLatestJobId(run.world, 'createCluster', 'NODE1');
+    const started = getJobProgress(run.world, id);
+    expect(started?.state).toBe('running');
+    expect(started?.steps.map((step) => step.status)).toEqual([
       'running',
       'waiting',
       'waiting',
@@ -113,7 +120,7 @@ describe('New Server Cluster (U-21)', () => {
       'waiting',
     ]);
     run.wait(minutes(5));
-    const ended = jobProgress(run.world, id);
+    const ended = getJobProgress(run.world, id);
     expect(ended).toMatchObject({ state: 'done', share: 1 });
     expect(ended?.steps.every((step) => step.status === 'ok')).toBe(true);
     expect(run.world.cluster?.name).toBe('MAILCLUS');
@@ -122,9 +129,9 @@ describe('New Server Cluster (U-21)', () => {
 
 describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
   /** Creates a cluster with these options and returns the names of its groups and quorum resource. */
-  const made = (fields: Partial<NewClusterFields>) => {
-    const run = readyRun();
-    run.do(newClusterCommand({ ...filled, ...fields }));
+  const createClusterWith = (fields: Partial<NewClusterFields>) => {
+    const run = createPreClusterRun();
+    run.do(buildCreateClusterCommand({ ...filled, ...fields }));
     run.wait(minutes(5));
     const { cluster: built, entities } = run.world;
     const quorum = built?.quorumResource ? entities.resource[built.quorumResource] : undefined;
@@ -136,20 +143,23 @@ describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
   const allGroups = ['Cluster Group', 'Disk Group 1'];
 
   it('uses the selected quorum disk or quorum type', () => {
-    expect(made({})).toEqual({ quorum: 'Disk Q:', groups: allGroups });
-    expect(made({ quorumDisk: 'S' })).toEqual({ quorum: 'Disk S:', groups: allGroups });
-    expect(made({ quorumDisk: 'Local Quorum' }).quorum).toBe('Local Quorum');
-    expect(made({ quorumDisk: 'Majority Node Set' }).quorum).toBe('Majority Node Set');
+    expect(createClusterWith({})).toEqual({ quorum: 'Disk Q:', groups: allGroups });
+    expect(createClusterWith({ quorumDisk: 'S' })).toEqual({ quorum: 'Disk S:', groups: allGroups });
+    expect(createClusterWith({ quorumDisk: 'Local Quorum' }).quorum).toBe('Local Quorum');
+    expect(createClusterWith({ quorumDisk: 'Majority Node Set' }).quorum).toBe('Majority Node Set');
   });
 
   it('ignores storage in a minimum configuration, except for a selected quorum disk', () => {
-    expect(made({ minimum: true })).toEqual({ quorum: 'Local Quorum', groups: ['Cluster Group'] });
-    expect(made({ minimum: true, quorumDisk: 'Q' })).toEqual({
+    expect(createClusterWith({ minimum: true })).toEqual({
+      quorum: 'Local Quorum',
+      groups: ['Cluster Group'],
+    });
+    expect(createClusterWith({ minimum: true, quorumDisk: 'Q' })).toEqual({
       quorum: 'Disk Q:',
       groups: ['Cluster Group'],
     });
     const storage = (fields: Partial<NewClusterFields>) =>
-      analyseConfiguration(ready.world, { kind: 'create', nodes: ['NODE1'], ...filled, ...fields })
+      analyzeConfiguration(ready.world, { kind: 'create', nodes: ['NODE1'], ...filled, ...fields })
         .find(({ code }) => code === 'storage')
         ?.children.map(({ code }) => code);
     expect(storage({ minimum: true })).toEqual(['storage.notChecked']);
@@ -163,18 +173,18 @@ describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
     expect(proposed({})).toBe('Q');
     expect(proposed({ minimum: true })).toBe('Local Quorum');
     expect(proposed({ quorumDisk: 'Majority Node Set' })).toBe('Majority Node Set');
-    const run = readyRun();
+    const run = createPreClusterRun();
     run.do({ type: 'disconnectCable', port: 'NODE1/hba1' });
     expect(proposed({}, run.world)).toBe('Local Quorum');
   });
 });
 
 describe('Analyzing Configuration', () => {
-  const tasks = analyseConfiguration(ready.world, { kind: 'create', nodes: ['NODE1'], ...filled });
+  const tasks = analyzeConfiguration(ready.world, { kind: 'create', nodes: ['NODE1'], ...filled });
 
   it('reveals findings one at a time', () => {
-    const total = findingCount(tasks);
-    const statuses = (done: number) => runningTasks(tasks, done).map((task) => task.status);
+    const total = countFindings(tasks);
+    const statuses = (done: number) => revealAnalysisTasks(tasks, done).map((task) => task.status);
     expect(total).toBeGreaterThan(8);
     expect(statuses(0)[0]).toBe('running');
     expect(
@@ -186,51 +196,65 @@ describe('Analyzing Configuration', () => {
   });
 
   it('warns that a second server is accessing the shared disks (L-41)', () => {
-    expect(worstOf(tasks)).toBe('warning');
-    expect(analysisBlocks(tasks)).toBe(false);
+    expect(getWorstStatus(tasks)).toBe('warning');
+    expect(hasAnalysisErrors(tasks)).toBe(false);
   });
 });
 
 describe('Add Nodes (U-22)', () => {
-  const run = readyRun();
-  run.do(newClusterCommand(filled));
+  const run = createPreClusterRun();
+  run.do(buildCreateClusterCommand(filled));
   run.wait(minutes(5));
-  const query = queryOf(run.world);
+  const query = createCommandQuery(run.world);
 
   it('adds a computer to the list only if it can join the cluster', () => {
-    expect(typedRefusal(emptyAddNodes, query)?.reason).toBe('name.empty');
-    expect(typedRefusal({ ...emptyAddNodes, typed: 'NODE1' }, query)?.reason).toBe('node.alreadyMember');
-    expect(typedRefusal({ ...emptyAddNodes, typed: 'NODE9' }, query)?.reason).toBe('node.unknown');
-    expect(typedRefusal({ ...emptyAddNodes, typed: 'node2' }, query)).toBeNull();
+    expect(validateTypedComputer(initialAddNodesFields, query)?.reason).toBe('name.empty');
+    expect(validateTypedComputer({ ...initialAddNodesFields, typed: 'NODE1' }, query)?.reason).toBe(
+      'node.alreadyMember',
+    );
+    expect(validateTypedComputer({ ...initialAddNodesFields, typed: 'NODE9' }, query)?.reason).toBe(
+      'node.unknown',
+    );
+    expect(validateTypedComputer({ ...initialAddNodesFields, typed: 'node2' }, query)).toBeNull();
   });
 
   it('requires the password only on the account page', () => {
-    const fields = addTyped({ ...emptyAddNodes, typed: 'node2' });
+    const fields = addTypedComputer({ ...initialAddNodesFields, typed: 'node2' });
     expect(fields.nodes).toEqual(['NODE2']);
-    expect(addNodesRefusal('computers', emptyAddNodes, query)?.reason).toBe('name.notInList');
-    expect(addNodesRefusal('analyzing', fields, query)).toBeNull();
-    expect(addNodesRefusal('account', fields, query)?.reason).toBe('password.missing');
-    expect(addNodesRefusal('account', { ...fields, password: 'Str0ng!pass' }, query)).toBeNull();
+    expect(validateAddNodesPage('computers', initialAddNodesFields, query)?.reason).toBe('name.notInList');
+    expect(validateAddNodesPage('analyzing', fields, query)).toBeNull();
+    expect(validateAddNodesPage('account', fields, query)?.reason).toBe('password.missing');
+    expect(validateAddNodesPage('account', { ...fields, password: 'Str0ng!pass' }, query)).toBeNull();
   });
 });
 
 describe('New Group (U-23)', () => {
   it('rejects a duplicate name on the first page', () => {
-    const state = { page: 'group' as const, fields: { ...emptyNewGroup.fields, group: 'Cluster Group' } };
-    expect(pageRefusal(newGroupSpec, state, 'owners', queryOf(cluster.world))?.reason).toBe('name.taken');
+    const state = {
+      page: 'group' as const,
+      fields: { ...initialGroupWizardState.fields, group: 'Cluster Group' },
+    };
+    expect(
+      validateWizardPage(newGroupWizardSpec, state, 'owners', createCommandQuery(cluster.world))?.reason,
+    ).toBe('name.taken');
     const fine = { ...state, fields: { ...state.fields, group: ' EVS1 ' } };
-    expect(pageRefusal(newGroupSpec, fine, 'owners', queryOf(cluster.world))).toBeNull();
-    expect(newGroupCommand(fine.fields).group).toBe('EVS1');
+    expect(
+      validateWizardPage(newGroupWizardSpec, fine, 'owners', createCommandQuery(cluster.world)),
+    ).toBeNull();
+    expect(buildCreateGroupCommand(fine.fields).group).toBe('EVS1');
   });
 });
 
 describe('New Resource (U-24, U-26)', () => {
   const { world } = cluster;
-  const start = newResource(world, 'Disk Group 1').fields;
-  const refusalOn = (page: NewResourcePage, fields: Partial<NewResourceFields>) => {
+  const start = initialResourceWizardState(world, 'Disk Group 1').fields;
+  const rejectionOn = (page: NewResourcePage, fields: Partial<NewResourceFields>) => {
     const all = { ...start, resource: 'New', ...fields };
     const last = newResourcePages(all).at(-1) ?? 'dependencies';
-    return pageRefusal(newResourceSpec, { page, fields: all }, last, queryOf(world))?.reason ?? null;
+    return (
+      validateWizardPage(newResourceWizardSpec, { page, fields: all }, last, createCommandQuery(world))
+        ?.reason ?? null
+    );
   };
 
   it('shows the pages for the selected resource type', () => {
@@ -263,38 +287,40 @@ describe('New Resource (U-24, U-26)', () => {
   });
 
   it('defaults to a resource type that allows another instance (R-57)', () => {
-    const run = clusterRun();
+    const run = createBareClusterRun();
     const single = 'Distributed Transaction Coordinator';
-    expect(mayBeMade(run.world, single)).toBe(true);
+    expect(canCreateResourceOfType(run.world, single)).toBe(true);
     const parts = { ...start, group: 'Cluster Group', resource: 'MSDTC', resourceType: single } as const;
-    run.do({ ...newResourceCommand(parts), incomplete: true });
-    expect(mayBeMade(run.world, single)).toBe(false);
-    expect(mayBeMade(run.world, 'Microsoft Exchange Message Transfer Agent')).toBe(false);
-    const opened = newResource(run.world, 'Cluster Group');
+    run.do({ ...buildCreateResourceCommand(parts), incomplete: true });
+    expect(canCreateResourceOfType(run.world, single)).toBe(false);
+    expect(canCreateResourceOfType(run.world, 'Microsoft Exchange Message Transfer Agent')).toBe(false);
+    const opened = initialResourceWizardState(run.world, 'Cluster Group');
     expect(opened.fields.resourceType).toBe('DHCP Service');
     const named = { ...opened, fields: { ...opened.fields, resource: 'New' } };
-    expect(pageRefusal(newResourceSpec, named, 'dependencies', queryOf(run.world))).toBeNull();
+    expect(
+      validateWizardPage(newResourceWizardSpec, named, 'dependencies', createCommandQuery(run.world)),
+    ).toBeNull();
   });
 
   it('validates dependencies and parameters on their respective pages', () => {
     const name = { resourceType: 'Network Name' } as const;
-    expect(refusalOn('resource', name)).toBeNull();
-    expect(refusalOn('dependencies', name)).toBe('resource.dependencyMissing');
+    expect(rejectionOn('resource', name)).toBeNull();
+    expect(rejectionOn('dependencies', name)).toBe('resource.dependencyMissing');
     const ip = { resourceType: 'IP Address' } as const;
-    expect(refusalOn('dependencies', ip)).toBeNull();
-    expect(refusalOn('tcpip', { ...ip, address: '10.9.0.1' })).toBe('address.wrongSubnet');
-    expect(refusalOn('tcpip', { ...ip, address: '10.1.0.21' })).toBeNull();
-    expect(refusalOn('resource', { ...ip, resource: 'Cluster Name' })).toBe('name.taken');
+    expect(rejectionOn('dependencies', ip)).toBeNull();
+    expect(rejectionOn('tcpip', { ...ip, address: '10.9.0.1' })).toBe('address.wrongSubnet');
+    expect(rejectionOn('tcpip', { ...ip, address: '10.1.0.21' })).toBeNull();
+    expect(rejectionOn('resource', { ...ip, resource: 'Cluster Name' })).toBe('name.taken');
   });
 
   it("distinguishes a Network Name resource's name from its network name", () => {
     const name = { resourceType: 'Network Name' } as const;
-    expect(refusalOn('resource', { ...name, resource: 'Cluster Name' })).toBe('name.taken');
-    expect(refusalOn('resource', { ...name, resource: 'A*' })).toBe('name.invalidCharacters');
-    expect(refusalOn('resource', { ...name, resource: 'x'.repeat(101) })).toBe('name.tooLong');
+    expect(rejectionOn('resource', { ...name, resource: 'Cluster Name' })).toBe('name.taken');
+    expect(rejectionOn('resource', { ...name, resource: 'A*' })).toBe('name.invalidCharacters');
+    expect(rejectionOn('resource', { ...name, resource: 'x'.repeat(101) })).toBe('name.tooLong');
     const typed = { ...start, ...name, resource: 'New' };
     const pageOf = (reason: ReasonCode, params: ReasonParams) =>
-      newResourceSpec.pageOf(reason, typed, params);
+      newResourceWizardSpec.findErrorPage(reason, typed, params);
     expect(pageOf('name.taken', { name: 'MAILCLUS' })).toBe('networkName');
     expect(pageOf('name.tooLong', { longest: 15 })).toBe('networkName');
     expect(pageOf('name.taken', { name: 'New' })).toBe('resource');
@@ -319,8 +345,8 @@ describe('New Resource (U-24, U-26)', () => {
     ['valid input', 'fileShare', { program: { shareName: 'Public', sharePath: 'C:\\A' } }, null],
   ])('validates the file share page: %s', (_, page, fields, reason) => {
     const share = { resourceType: 'File Share', ...fields } as const;
-    expect(refusalOn('dependencies', share)).toBeNull();
-    expect(refusalOn(page, share)).toBe(reason);
+    expect(rejectionOn('dependencies', share)).toBeNull();
+    expect(rejectionOn(page, share)).toBe(reason);
   });
 
   it('includes registry checkpoints only for generic resource types (R-59)', () => {
@@ -329,33 +355,33 @@ describe('New Resource (U-24, U-26)', () => {
       program: { commandLine: 'app.exe', currentDirectory: 'C:\\App' },
       checkpoints: ['Software\\Gone'],
     } as const;
-    expect(refusalOn('dependencies', app)).toBeNull();
-    expect(refusalOn('registryReplication', app)).toBe('registry.keyUnknown');
-    expect(newResourceCommand({ ...start, ...app }).checkpoints).toEqual(['Software\\Gone']);
-    expect(newResourceCommand({ ...start, ...app, resourceType: 'File Share' })).not.toHaveProperty(
+    expect(rejectionOn('dependencies', app)).toBeNull();
+    expect(rejectionOn('registryReplication', app)).toBe('registry.keyUnknown');
+    expect(buildCreateResourceCommand({ ...start, ...app }).checkpoints).toEqual(['Software\\Gone']);
+    expect(buildCreateResourceCommand({ ...start, ...app, resourceType: 'File Share' })).not.toHaveProperty(
       'checkpoints',
     );
   });
 
   it('clears dependencies when the group changes and suggests a data directory on the selected disk', () => {
     expect(availableDependencies(world, 'Disk Group 1')).toEqual(['Disk S:']);
-    const withDisk = { ...start, ...withFollowUps(world, start, { dependsOn: ['Disk S:'] }) };
+    const withDisk = { ...start, ...withDependentFields(world, start, { dependsOn: ['Disk S:'] }) };
     expect(withDisk.dataDirectory).toBe('S:\\Exchsrvr');
-    expect(withFollowUps(world, withDisk, { group: 'Cluster Group' })).toMatchObject({ dependsOn: [] });
+    expect(withDependentFields(world, withDisk, { group: 'Cluster Group' })).toMatchObject({ dependsOn: [] });
     const own = { ...withDisk, dataDirectory: 'S:\\Mail' };
-    expect(withFollowUps(world, own, { dependsOn: [] })).not.toHaveProperty('dataDirectory');
+    expect(withDependentFields(world, own, { dependsOn: [] })).not.toHaveProperty('dataDirectory');
   });
 
   it('sends only the parameters for the selected resource type', () => {
     const fields = { ...start, resource: 'IP', resourceType: 'IP Address', address: '10.1.0.21' } as const;
-    expect(newResourceCommand(fields).parameters).toEqual({
+    expect(buildCreateResourceCommand(fields).parameters).toEqual({
       address: '10.1.0.21',
       mask: '255.255.0.0',
       network: 'Public',
       enableNetbios: true,
     });
-    const run = clusterRun();
-    run.do(newResourceCommand(fields));
+    const run = createBareClusterRun();
+    run.do(buildCreateResourceCommand(fields));
     expect(Object.values(run.world.entities.resource).some((row) => row.name === 'IP')).toBe(true);
   });
 });

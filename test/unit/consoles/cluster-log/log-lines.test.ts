@@ -1,65 +1,65 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { clusterLogMeaning, describeClusterLogLine } from '#content';
+import { describeClusterLogLine, explainClusterLogLine } from '#content';
 import { type ClusterLogKey, clusterLog, type World } from '#domain';
-import { english } from '#i18n/english';
+import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
 import { coreFacts as titles } from '../../../../src/cli/coverage/fact-catalog.ts';
-import { filtered, isFiltering, noFilter } from '../../../../src/consoles/cluster-log/log-lines.ts';
-import { lineText } from '../../../../src/consoles/shared/cluster-log-line.ts';
-import { findIn } from '../../../../src/consoles/shared/find-in.ts';
-import { clusterLogCatalogue } from '../../../../src/domain/records/cluster-log-catalogue.ts';
-import { builtRun } from '../../../support/building.ts';
+import { filterLogLines, isFilterActive, noFilter } from '../../../../src/consoles/cluster-log/log-lines.ts';
+import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
+import { findNextMatch } from '../../../../src/consoles/shared/find-next-match.ts';
+import { clusterLogCatalog } from '../../../../src/domain/records/cluster-log-catalog.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
 
 let world: World;
 beforeAll(() => {
-  const run = builtRun(5);
+  const run = createClusterRun(5);
   run.do({ type: 'holdPowerButton', device: 'NODE1' });
   run.wait(minutes(5));
   world = run.world;
 }, 120_000);
 
 const lines = () => clusterLog(world, 'NODE2').lines;
-const textOf = (line: ReturnType<typeof lines>[number]) => describeClusterLogLine(line, english);
+const textOf = (line: ReturnType<typeof lines>[number]) => describeClusterLogLine(line, translateEnglish);
 
 describe('cluster.log lines', () => {
   it('use the format of the real file', () => {
     const [first] = lines();
     if (first === undefined) throw new Error('The log is empty.');
-    expect(lineText(first, 9 * 3_600_000)).toMatch(
+    expect(formatClusterLogLine(first, 9 * 3_600_000)).toMatch(
       /^[0-9a-f]{8}\.[0-9a-f]{8}::2005\/03\/07-\d\d:\d\d:\d\d\.\d{3} INFO \[INIT\] /,
     );
     const challenge = lines().find((line) => line.type === 'quorum.challenged.challenger');
     if (challenge === undefined) throw new Error('The log contains no quorum challenge.');
-    expect(lineText(challenge, 0)).toContain(' INFO Physical Disk <Disk Q:>: ');
+    expect(formatClusterLogLine(challenge, 0)).toContain(' INFO Physical Disk <Disk Q:>: ');
   });
 
   it('all have a message with no unresolved placeholders', () => {
     for (const line of lines()) expect(textOf(line)).not.toMatch(/\{\{|cluster-log:|^$/);
     const state = lines().find((line) => line.params.resource === 'Disk S:' && line.params.toCode === 2);
     expect(state && textOf(state)).toBe('Disk S: state OnlinePending (129) -> Online (2).');
-    for (const entry of Object.values(clusterLogCatalogue).flat())
-      expect(english(`cluster-log:line.${entry.text}`, {})).not.toContain('cluster-log');
+    for (const entry of Object.values(clusterLogCatalog).flat())
+      expect(translateEnglish(`cluster-log:line.${entry.text}`, {})).not.toContain('cluster-log');
   });
 
   it('explain why a resource failed', () => {
     const params = { resource: 'Disk S:', group: 'EVS1', node: 'NODE1', reason: 'diskNotFound' };
-    expect(describeClusterLogLine({ type: 'resource.failed', params }, english)).toBe(
+    expect(describeClusterLogLine({ type: 'resource.failed', params }, translateEnglish)).toBe(
       'Failed: This node cannot access the disk.',
     );
     const unknown = { ...params, reason: 'new one' };
-    expect(describeClusterLogLine({ type: 'resource.failed', params: unknown }, english)).toContain(
+    expect(describeClusterLogLine({ type: 'resource.failed', params: unknown }, translateEnglish)).toContain(
       'new one',
     );
   });
 });
 
 describe('log line explanation', () => {
-  const keys = Object.values(clusterLogCatalogue)
+  const keys = Object.values(clusterLogCatalog)
     .flat()
     .map(({ text }) => text as ClusterLogKey);
 
   it('is unique for each line type and cites a known fact', () => {
-    const sentences = keys.map((key) => clusterLogMeaning(key, english));
+    const sentences = keys.map((key) => explainClusterLogLine(key, translateEnglish));
     for (const { text, id } of sentences) {
       expect(text).toMatch(/^[A-Z].*\.$/);
       // Troubleshooting facts (prefix F) are not among the core facts that require test coverage.
@@ -69,7 +69,7 @@ describe('log line explanation', () => {
   });
 
   it('adds detail that the line does not contain', () => {
-    const missed = clusterLogMeaning('network.communicationLost', english);
+    const missed = explainClusterLogLine('network.communicationLost', translateEnglish);
     expect(missed.id).toBe('W-5');
     expect(missed.text).toContain('six');
   });
@@ -77,31 +77,36 @@ describe('log line explanation', () => {
 
 describe('find', () => {
   it('searches in both directions, ignores case and stops at the last match', () => {
-    const first = findIn(lines(), null, { wanted: 'REGROUP stage', direction: 'next' }, textOf);
-    const second = findIn(lines(), first?.id ?? null, { wanted: 'regroup stage', direction: 'next' }, textOf);
+    const first = findNextMatch(lines(), null, { wanted: 'REGROUP stage', direction: 'next' }, textOf);
+    const second = findNextMatch(
+      lines(),
+      first?.id ?? null,
+      { wanted: 'regroup stage', direction: 'next' },
+      textOf,
+    );
     expect(first?.type).toBe('regroup.stage.activate');
     expect(second?.type).toBe('regroup.stage.closing');
     expect(
-      findIn(lines(), second?.id ?? null, { wanted: 'regroup stage', direction: 'previous' }, textOf),
+      findNextMatch(lines(), second?.id ?? null, { wanted: 'regroup stage', direction: 'previous' }, textOf),
     ).toEqual(first);
-    const last = findIn(lines(), null, { wanted: 'regroup stage', direction: 'previous' }, textOf);
+    const last = findNextMatch(lines(), null, { wanted: 'regroup stage', direction: 'previous' }, textOf);
     expect(last?.type).toBe('regroup.stage.stabilized');
     expect(
-      findIn(lines(), last?.id ?? null, { wanted: 'regroup stage', direction: 'next' }, textOf),
+      findNextMatch(lines(), last?.id ?? null, { wanted: 'regroup stage', direction: 'next' }, textOf),
     ).toBeNull();
-    expect(findIn(lines(), null, { wanted: '  ', direction: 'next' }, textOf)).toBeNull();
+    expect(findNextMatch(lines(), null, { wanted: '  ', direction: 'next' }, textOf)).toBeNull();
   });
 });
 
 describe('filter', () => {
   it('hides other components and informational lines', () => {
-    expect(isFiltering(noFilter)).toBe(false);
-    expect(filtered(lines(), noFilter)).toEqual(lines());
-    const regroup = filtered(lines(), { component: 'RGP', problemsOnly: false });
+    expect(isFilterActive(noFilter)).toBe(false);
+    expect(filterLogLines(lines(), noFilter)).toEqual(lines());
+    const regroup = filterLogLines(lines(), { component: 'RGP', problemsOnly: false });
     expect(new Set(regroup.map(({ component }) => component))).toEqual(new Set(['RGP']));
-    const bad = filtered(lines(), { component: null, problemsOnly: true });
+    const bad = filterLogLines(lines(), { component: null, problemsOnly: true });
     expect(bad.length).toBeGreaterThan(0);
     expect(bad.some(({ level }) => level === 'INFO')).toBe(false);
-    expect(filtered(lines(), { component: 'RGP', problemsOnly: true })).toEqual([]);
+    expect(filterLogLines(lines(), { component: 'RGP', problemsOnly: true })).toEqual([]);
   });
 });

@@ -1,37 +1,47 @@
 import { describe, expect, test } from 'vitest';
 import { type Command, clusterLog } from '#domain';
 import { seconds } from '#kernel';
-import { complete, edited, emptyLine, recall } from '../../../../src/consoles/command-prompt/line-editor.ts';
 import {
-  abandon,
-  breakWait,
+  createLineState,
+  cycleCompletion,
+  emptyLine,
+  navigateHistory,
+} from '../../../../src/consoles/command-prompt/line-editor.ts';
+import {
+  cancelInputLine,
+  createTerminal,
   endWait,
-  isDue,
-  newTerminal,
+  interruptWait,
+  isWaitOver,
   type PromptSession,
-  typeLines,
+  runTerminalLines,
 } from '../../../../src/consoles/command-prompt/terminal.ts';
-import { lineText } from '../../../../src/consoles/shared/cluster-log-line.ts';
-import { builtRun } from '../../../support/building.ts';
+import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
 
 /** Returns a prompt session for a fully configured cluster and records the submitted commands. */
-function room() {
-  const run = builtRun();
-  const given: Command[] = [];
+function createPromptFixture() {
+  const run = createClusterRun();
+  const submitted: Command[] = [];
   const session: PromptSession = {
     frame: () => ({ world: run.world, events: [], jump: false }),
     submit: (command) => {
-      given.push(command);
+      submitted.push(command);
       return run.try(command);
     },
   };
-  return { run, session, given };
+  return { run, session, given: submitted };
 }
 
 describe('Command Prompt window', () => {
   test('runs commands and records the history and exit code', () => {
-    const { session, given } = room();
-    const { terminal } = typeLines(session, newTerminal('NODE1'), ['cluster group Nobody', 'ver', 'ver', '']);
+    const { session, given: submitted } = createPromptFixture();
+    const { terminal } = runTerminalLines(session, createTerminal('NODE1'), [
+      'cluster group Nobody',
+      'ver',
+      'ver',
+      '',
+    ]);
     expect(terminal.history).toEqual(['cluster group Nobody', 'ver']);
     expect(terminal.entries.map(({ kind }) => kind)).toEqual([
       'greeting',
@@ -43,29 +53,33 @@ describe('Command Prompt window', () => {
       'output',
       'typed',
     ]);
-    expect(typeLines(session, newTerminal('NODE1'), ['cluster group Nobody']).terminal.place.errorLevel).toBe(
-      5013,
-    );
-    expect(given).toEqual([]);
+    expect(
+      runTerminalLines(session, createTerminal('NODE1'), ['cluster group Nobody']).terminal.place.errorLevel,
+    ).toBe(5013);
+    expect(submitted).toEqual([]);
   });
 
   test('prints cluster.log in the same format as the log viewer (Q-12)', () => {
-    const { run, session } = room();
-    const { terminal } = typeLines(session, newTerminal('NODE1'), ['type %windir%\\cluster\\cluster.log']);
+    const { run, session } = createPromptFixture();
+    const { terminal } = runTerminalLines(session, createTerminal('NODE1'), [
+      'type %windir%\\cluster\\cluster.log',
+    ]);
     const last = terminal.entries.at(-1);
-    const expected = clusterLog(run.world, 'NODE1').lines.map((line) => lineText(line, run.world.startsAtMs));
+    const expected = clusterLog(run.world, 'NODE1').lines.map((line) =>
+      formatClusterLogLine(line, run.world.startsAtMs),
+    );
     expect(last).toMatchObject({ kind: 'output', output: [{ kind: 'raw', text: expected.join('\n') }] });
   });
 
   test('waits for a move to finish before running the remaining pasted lines', () => {
-    const { run, session, given } = room();
-    const turn = typeLines(session, newTerminal('NODE1'), [
+    const { run, session, given: submitted } = createPromptFixture();
+    const turn = runTerminalLines(session, createTerminal('NODE1'), [
       'cluster group EVS1 /moveto:NODE2 /wait',
       'hostname',
     ]);
-    expect(given).toHaveLength(1);
+    expect(submitted).toHaveLength(1);
     expect(turn.waiting?.rest).toEqual(['hostname']);
-    while (turn.waiting !== null && !isDue(turn.waiting, run.world)) run.wait(seconds(1));
+    while (turn.waiting !== null && !isWaitOver(turn.waiting, run.world)) run.wait(seconds(1));
     if (turn.waiting === null) throw new Error('Expected the command to wait.');
     const after = endWait(session, turn.terminal, turn.waiting);
     expect(after.waiting).toBeNull();
@@ -73,38 +87,44 @@ describe('Command Prompt window', () => {
   });
 
   test('does not wait longer than 20 s for a move without /wait (C-8)', () => {
-    const { run, session } = room();
-    const { waiting } = typeLines(session, newTerminal('NODE1'), ['cluster group EVS1 /moveto:NODE2']);
+    const { run, session } = createPromptFixture();
+    const { waiting } = runTerminalLines(session, createTerminal('NODE1'), [
+      'cluster group EVS1 /moveto:NODE2',
+    ]);
     if (waiting === null) throw new Error('Expected the command to wait.');
     expect(waiting.untilMs).toBe(run.world.now + seconds(20));
     run.wait(seconds(20));
-    expect(isDue(waiting, run.world)).toBe(true);
+    expect(isWaitOver(waiting, run.world)).toBe(true);
   });
 
   test('returns to the prompt after Ctrl+C while the move continues', () => {
-    const { run, session } = room();
-    const turn = typeLines(session, newTerminal('NODE1'), [
+    const { run, session } = createPromptFixture();
+    const turn = runTerminalLines(session, createTerminal('NODE1'), [
       'cluster group EVS1 /moveto:NODE2 /wait',
       'hostname',
     ]);
     if (turn.waiting === null) throw new Error('Expected the command to wait.');
-    const broken = breakWait(turn.terminal, turn.waiting);
-    expect(broken.waiting).toBeNull();
-    expect(broken.terminal.history).not.toContain('hostname');
-    expect(isDue(turn.waiting, run.world)).toBe(false);
-    expect(abandon(broken.terminal, 'half a').entries.at(-1)).toMatchObject({ line: 'half a^C' });
+    const interrupted = interruptWait(turn.terminal, turn.waiting);
+    expect(interrupted.waiting).toBeNull();
+    expect(interrupted.terminal.history).not.toContain('hostname');
+    expect(isWaitOver(turn.waiting, run.world)).toBe(false);
+    expect(cancelInputLine(interrupted.terminal, 'half a').entries.at(-1)).toMatchObject({
+      line: 'half a^C',
+    });
   });
 
   test('clears on cls and closes on exit', () => {
-    const { session } = room();
-    expect(typeLines(session, newTerminal('NODE1'), ['ver', 'cls']).terminal.entries).toEqual([]);
-    expect(typeLines(session, newTerminal('NODE1'), ['exit', 'ver'])).toMatchObject({ isOver: true });
+    const { session } = createPromptFixture();
+    expect(runTerminalLines(session, createTerminal('NODE1'), ['ver', 'cls']).terminal.entries).toEqual([]);
+    expect(runTerminalLines(session, createTerminal('NODE1'), ['exit', 'ver'])).toMatchObject({
+      isOver: true,
+    });
   });
 
   test('limits the scrollback and history', () => {
-    const { session } = room();
+    const { session } = createPromptFixture();
     const lines = Array.from({ length: 300 }, (_, index) => `echo ${index}`);
-    const { terminal } = typeLines(session, newTerminal('NODE1'), lines);
+    const { terminal } = runTerminalLines(session, createTerminal('NODE1'), lines);
     expect(terminal.entries).toHaveLength(400);
     expect(terminal.history).toHaveLength(50);
   });
@@ -114,25 +134,25 @@ describe('line editor', () => {
   const history = ['first', 'second'];
 
   test('navigates the history and restores the unfinished input', () => {
-    const up = recall(edited('new'), history, 'up');
+    const up = navigateHistory(createLineState('new'), history, 'up');
     expect(up.text).toBe('second');
-    const top = recall(recall(up, history, 'up'), history, 'up');
+    const top = navigateHistory(navigateHistory(up, history, 'up'), history, 'up');
     expect(top.text).toBe('first');
-    const down = recall(recall(top, history, 'down'), history, 'down');
+    const down = navigateHistory(navigateHistory(top, history, 'down'), history, 'down');
     expect(down.text).toBe('new');
-    expect(recall(down, history, 'down').text).toBe('new');
-    expect(recall(emptyLine, [], 'up')).toBe(emptyLine);
+    expect(navigateHistory(down, history, 'down').text).toBe('new');
+    expect(navigateHistory(emptyLine, [], 'up')).toBe(emptyLine);
   });
 
   test('cycles through Tab completions and leaves the input unchanged if none match', () => {
-    const { world } = builtRun();
-    const once = complete(edited('cluster node n'), world);
-    const twice = complete(once, world);
-    expect([once.text, twice.text, complete(twice, world).text]).toEqual([
+    const { world } = createClusterRun();
+    const once = cycleCompletion(createLineState('cluster node n'), world);
+    const twice = cycleCompletion(once, world);
+    expect([once.text, twice.text, cycleCompletion(twice, world).text]).toEqual([
       'cluster node NODE1',
       'cluster node NODE2',
       'cluster node NODE1',
     ]);
-    expect(complete(edited('xyz q'), world).text).toBe('xyz q');
+    expect(cycleCompletion(createLineState('xyz q'), world).text).toBe('xyz q');
   });
 });

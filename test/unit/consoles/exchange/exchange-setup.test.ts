@@ -1,18 +1,18 @@
 import { describe, expect, it } from 'vitest';
-import { allowed, type Job, nodeNamed, refused, type World } from '#domain';
+import { allowedVerdict, findNodeByName, type Job, rejectedVerdict, type World } from '#domain';
 import { ms } from '#kernel';
 import {
-  prerequisiteOf,
+  findPrerequisiteByReason,
+  listPrerequisitesForAction,
   prerequisiteResults,
   prerequisites,
-  prerequisitesOf,
 } from '../../../../src/consoles/exchange-setup/prerequisites.ts';
 import {
   actionLabel,
-  afterSetup,
-  chosenLabel,
   emptySetupForm,
-  isInstalling,
+  getInstallLabelKey,
+  getNextStepMessageKey,
+  isInstallAction,
   type SetupAction,
   setAction,
   setComponent,
@@ -20,15 +20,15 @@ import {
   setupCommand,
 } from '../../../../src/consoles/exchange-setup/setup-form.ts';
 import {
-  newSetup,
+  createSetupWizardSpec,
+  defaultSetupWizardState,
+  getVisiblePage,
   type SetupPage,
-  setupWizard,
-  shownPage,
 } from '../../../../src/consoles/exchange-setup/setup-wizard-model.ts';
-import { newestRun, runProgress } from '../../../../src/consoles/shared/run-progress.ts';
-import { pageRefusal } from '../../../../src/consoles/shared/wizard-machine.ts';
-import { builtRun } from '../../../support/building.ts';
-import { Room } from '../windows/room.ts';
+import { findLatestJob, getSetupProgress } from '../../../../src/consoles/shared/setup-progress.ts';
+import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
 
 describe('component selection', () => {
   it('installs both components for Typical and the selected ones for Custom', () => {
@@ -61,44 +61,46 @@ describe('Setup actions', () => {
       node: 'NODE1',
     });
     const offered = setupActions(undefined);
-    expect(offered.filter((action) => isInstalling(setAction(emptySetupForm, action)))).toEqual([
+    expect(offered.filter((action) => isInstallAction(setAction(emptySetupForm, action)))).toEqual([
       'typical',
       'custom',
     ]);
   });
 
   it('include Remove if Exchange is installed, and Upgrade for Exchange 2000 (E-71, E-77)', () => {
-    const computer = nodeNamed(builtRun().world, 'NODE1');
+    const computer = findNodeByName(createClusterRun().world, 'NODE1');
     if (computer === undefined) throw new Error('no NODE1');
     expect(setupActions({ ...computer, exchange: null })).not.toContain('remove');
     expect(setupActions(computer)).toContain('remove');
     expect(actionLabel('typical', computer)).toBe('typical');
     const old = { path: 'C:\\Exchsrvr', components: [], version: '2000' } as const;
     expect(actionLabel('typical', { ...computer, exchange: old })).toBe('upgrade');
-    expect(chosenLabel({ ...computer, exchange: old })).toBe('upgrade');
-    expect(chosenLabel({ ...computer, exchange: null })).toBe('install');
-    const onNode = refused('exchange.evsOnNode', { evs: 'EVS1', node: 'NODE1' });
-    expect(prerequisiteResults(onNode, prerequisitesOf('remove'))).toContainEqual(
+    expect(getInstallLabelKey({ ...computer, exchange: old })).toBe('upgrade');
+    expect(getInstallLabelKey({ ...computer, exchange: null })).toBe('install');
+    const onNode = rejectedVerdict('exchange.evsOnNode', { evs: 'EVS1', node: 'NODE1' });
+    expect(prerequisiteResults(onNode, listPrerequisitesForAction('remove'))).toContainEqual(
       expect.objectContaining({ id: 'virtualServers', status: 'error' }),
     );
   });
 
   it('finish by explaining whether to create or upgrade virtual servers in Cluster Administrator (E-77)', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     const [evs] = Object.values(world.entities.evs);
     if (evs === undefined) throw new Error('no virtual server');
-    const having = (servers: World['entities']['evs']): World => ({
+    const worldWithServers = (servers: World['entities']['evs']): World => ({
       ...world,
       entities: { ...world.entities, evs: servers },
     });
-    expect(afterSetup(having({}))).toBe('completionNext');
-    expect(afterSetup(having({ [evs.id]: { ...evs, version: '2000' } }))).toBe('completionUpgrade');
-    expect(afterSetup(world)).toBe('completionCarries');
+    expect(getNextStepMessageKey(worldWithServers({}))).toBe('completionNext');
+    expect(getNextStepMessageKey(worldWithServers({ [evs.id]: { ...evs, version: '2000' } }))).toBe(
+      'completionUpgrade',
+    );
+    expect(getNextStepMessageKey(world)).toBe('completionCarries');
   });
 
   it('check only the Active Directory prerequisites for ForestPrep and DomainPrep', () => {
     const shown = (action: SetupAction) =>
-      prerequisiteResults(allowed, prerequisitesOf(action)).map(({ id }) => id);
+      prerequisiteResults(allowedVerdict, listPrerequisitesForAction(action)).map(({ id }) => id);
     expect(shown('forestPrep')).toEqual(['computer', 'directory', 'permissions', 'oneAtATime']);
     expect(shown('domainPrep')).toEqual([
       'computer',
@@ -108,7 +110,7 @@ describe('Setup actions', () => {
       'oneAtATime',
     ]);
     const again = { ok: true, warnings: [{ reason: 'exchange.alreadyPrepared', params: {} }] } as const;
-    expect(prerequisiteResults(again, prerequisitesOf('forestPrep'))).toContainEqual({
+    expect(prerequisiteResults(again, listPrerequisitesForAction('forestPrep'))).toContainEqual({
       id: 'preparation',
       status: 'warning',
       reason: 'exchange.alreadyPrepared',
@@ -132,7 +134,7 @@ describe('prerequisites', () => {
   });
 
   it('show a rejection on the corresponding check and mark the others as not checked', () => {
-    const results = prerequisiteResults(refused('exchange.noMsdtc'));
+    const results = prerequisiteResults(rejectedVerdict('exchange.noMsdtc'));
     expect(results.find((result) => result.id === 'msdtc')).toMatchObject({
       status: 'error',
       reason: 'exchange.noMsdtc',
@@ -141,44 +143,46 @@ describe('prerequisites', () => {
   });
 
   it('show an unrecognized rejection as a separate entry', () => {
-    const results = prerequisiteResults(refused('run.ended'));
+    const results = prerequisiteResults(rejectedVerdict('run.ended'));
     expect(results[0]).toMatchObject({ id: 'other', status: 'error', reason: 'run.ended' });
   });
 
   it('cover the rejections that the engine returns for an unprepared server', () => {
-    const room = new Room().boot();
+    const room = new RackRoomFixture().boot();
     const reasonOf = (node: string) => {
       const verdict = room.query(setupCommand(emptySetupForm, node));
       return verdict.ok ? null : verdict.reason;
     };
     expect(reasonOf('NODE2')).toBe('exchange.noPrerequisites');
     expect(reasonOf('NODE1')).toBe('directory.unreachable');
-    room.address('NODE1', '10.1.0.21');
+    room.setPublicAddress('NODE1', '10.1.0.21');
     const outside = reasonOf('NODE1');
-    expect(outside === null ? 'none' : prerequisiteOf(outside)).toBe('clusterService');
+    expect(outside === null ? 'none' : findPrerequisiteByReason(outside)).toBe('clusterService');
   });
 });
 
 describe('wizard pages', () => {
   it('report each error where it can be corrected', () => {
-    const spec = setupWizard('NODE1');
-    const refusalOn = (page: SetupPage, reason: Parameters<typeof refused>[0]) =>
-      pageRefusal(spec, { page, fields: newSetup.fields }, 'checks', () => refused(reason))?.reason ?? null;
-    expect(refusalOn('welcome', 'exchange.alreadyInstalled')).toBeNull();
-    expect(refusalOn('components', 'exchange.alreadyInstalled')).toBe('exchange.alreadyInstalled');
-    expect(refusalOn('components', 'exchange.domainNotPrepared')).toBeNull();
-    expect(refusalOn('welcome', 'exchange.noMsdtc')).toBeNull();
-    expect(refusalOn('components', 'exchange.pathNotLocal')).toBe('exchange.pathNotLocal');
-    expect(refusalOn('components', 'exchange.noMsdtc')).toBeNull();
-    expect(refusalOn('checks', 'exchange.noMsdtc')).toBe('exchange.noMsdtc');
-    expect(refusalOn('summary', 'exchange.otherNodeInstalling')).toBe('exchange.otherNodeInstalling');
+    const spec = createSetupWizardSpec('NODE1');
+    const rejectionOn = (page: SetupPage, reason: Parameters<typeof rejectedVerdict>[0]) =>
+      validateWizardPage(spec, { page, fields: defaultSetupWizardState.fields }, 'checks', () =>
+        rejectedVerdict(reason),
+      )?.reason ?? null;
+    expect(rejectionOn('welcome', 'exchange.alreadyInstalled')).toBeNull();
+    expect(rejectionOn('components', 'exchange.alreadyInstalled')).toBe('exchange.alreadyInstalled');
+    expect(rejectionOn('components', 'exchange.domainNotPrepared')).toBeNull();
+    expect(rejectionOn('welcome', 'exchange.noMsdtc')).toBeNull();
+    expect(rejectionOn('components', 'exchange.pathNotLocal')).toBe('exchange.pathNotLocal');
+    expect(rejectionOn('components', 'exchange.noMsdtc')).toBeNull();
+    expect(rejectionOn('checks', 'exchange.noMsdtc')).toBe('exchange.noMsdtc');
+    expect(rejectionOn('summary', 'exchange.otherNodeInstalling')).toBe('exchange.otherNodeInstalling');
   });
 
   it('show progress while Setup is running, and then the completion page', () => {
-    expect(shownPage('welcome', true)).toBe('progress');
-    expect(shownPage('progress', true)).toBe('progress');
-    expect(shownPage('progress', false)).toBe('completion');
-    expect(shownPage('components', false)).toBe('components');
+    expect(getVisiblePage('welcome', true)).toBe('progress');
+    expect(getVisiblePage('progress', true)).toBe('progress');
+    expect(getVisiblePage('progress', false)).toBe('completion');
+    expect(getVisiblePage('components', false)).toBe('components');
   });
 });
 
@@ -199,25 +203,25 @@ describe('Setup progress', () => {
   };
 
   it('derives the current step, completed fraction and remaining time from the job', () => {
-    const progress = runProgress(job, 2500);
+    const progress = getSetupProgress(job, 2500);
     expect(progress.steps.map((step) => step.status)).toEqual(['done', 'running', 'waiting']);
     expect(progress.fraction).toBeCloseTo(0.375);
     expect(progress.remainingMs).toBe(2500);
   });
 
   it('is 100% for a finished job, regardless of the time', () => {
-    const progress = runProgress({ ...job, state: 'done' }, 9_000);
+    const progress = getSetupProgress({ ...job, state: 'done' }, 9_000);
     expect(progress.steps.every((step) => step.status === 'done')).toBe(true);
     expect(progress.fraction).toBe(1);
   });
 
   it('uses the most recent job on this computer', () => {
-    const room = new Room();
-    expect(newestRun(room.world, room.node('NODE1'), ['installExchange'])).toBeNull();
+    const room = new RackRoomFixture();
+    expect(findLatestJob(room.world, room.node('NODE1'), ['installExchange'])).toBeNull();
     const other: Job = { ...job, id: 'job:2', node: 'node:NODE2' };
     const newer: Job = { ...job, id: 'job:3' };
     const jobs = { 'job:1': job, 'job:2': other, 'job:3': newer };
     const world = { ...room.world, entities: { ...room.world.entities, job: jobs } };
-    expect(newestRun(world, room.node('NODE1'), ['installExchange'])?.id).toBe('job:3');
+    expect(findLatestJob(world, room.node('NODE1'), ['installExchange'])?.id).toBe('job:3');
   });
 });

@@ -1,59 +1,69 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Command, evsNamed, type World } from '#domain';
-import { initI18n, loadTexts, t } from '#i18n';
+import { type Command, findEvsByName, type World } from '#domain';
+import { initI18n, loadTranslations, t } from '#i18n';
 import { createSession, type Session } from '#session';
 import { installedConsoles } from '../../../../src/consoles/desktop/desktop-menu.ts';
+import {
+  createManagerLabels,
+  type ManagerLabels,
+} from '../../../../src/consoles/exchange-system-manager/manager-labels.ts';
 import { detailColumn, managerRows } from '../../../../src/consoles/exchange-system-manager/manager-list.ts';
 import {
+  type ManagerDialogRequest,
   managerMenu,
-  type OpenDialog,
 } from '../../../../src/consoles/exchange-system-manager/manager-menu.ts';
-import { type Texts, textsOf } from '../../../../src/consoles/exchange-system-manager/manager-texts.ts';
-import { managerTree, openAtFirst } from '../../../../src/consoles/exchange-system-manager/manager-tree.ts';
 import {
-  type MovePage,
-  moveCommand,
-  moveWizard,
-  newMove,
-  targetsOn,
+  getInitiallyExpandedIds,
+  managerTree,
+} from '../../../../src/consoles/exchange-system-manager/manager-tree.ts';
+import {
+  buildMoveMailboxesCommand,
+  initialMoveWizardState,
+  listMoveTargets,
+  type MailboxMovePage,
+  mailboxMoveWizardSpec,
 } from '../../../../src/consoles/exchange-system-manager/move-form.ts';
-import { idOf, placeOf, placeWithId } from '../../../../src/consoles/exchange-system-manager/places.ts';
 import {
-  newGroupCommand,
-  newStoreCommand,
+  buildCreateMailboxStoreCommand,
+  buildCreateStorageGroupCommand,
   streamingPath,
 } from '../../../../src/consoles/exchange-system-manager/store-forms.ts';
-import { pageRefusal } from '../../../../src/consoles/shared/wizard-machine.ts';
-import { levelCalled } from '../../../levels/support.ts';
-import { builtRun } from '../../../support/building.ts';
+import {
+  createTreeLocation,
+  parseTreeNodeId,
+  toTreeNodeId,
+} from '../../../../src/consoles/exchange-system-manager/tree-location.ts';
+import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { getBuiltInLevel } from '../../../levels/support.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
 
-let begun: Session | null = null;
+let baseSession: Session | null = null;
 
 /** Returns level 12 in its starting state: EVS1 has 320 mailboxes and EVS2 has 60. */
-function opened(): Session {
-  if (begun === null) {
-    const level = levelCalled('12-room-for-everyone');
-    begun = createSession({ level, seed: 7 });
+function forkBaseSession(): Session {
+  if (baseSession === null) {
+    const level = getBuiltInLevel('12-room-for-everyone');
+    baseSession = createSession({ level, seed: 7 });
   }
-  return begun.fork(begun.frame().world.now);
+  return baseSession.fork(baseSession.frame().world.now);
 }
 
-type Words = Parameters<typeof textsOf>[0];
-const words = ((key: string, values?: object) =>
-  t(`consoles-esm:${key}` as never, values as never)) as unknown as Words;
-let texts: Texts;
+type TranslateFunction = Parameters<typeof createManagerLabels>[0];
+const translate = ((key: string, values?: object) =>
+  t(`consoles-esm:${key}` as never, values as never)) as unknown as TranslateFunction;
+let texts: ManagerLabels;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTexts('game', 'consoles');
-  texts = textsOf(words);
+  await loadTranslations('game', 'consoles');
+  texts = createManagerLabels(translate);
 });
 
 const node = 'NODE2';
 const group = (server: string) => ({ server, storageGroup: 'First Storage Group' });
 const store = (server: string) => ({ ...group(server), store: `Mailbox Store (${server})` });
 const evsOf = (world: World, name: string) => {
-  const evs = evsNamed(world, name);
+  const evs = findEvsByName(world, name);
   if (evs === undefined) throw new Error(`There is no ${name}.`);
   return evs;
 };
@@ -64,7 +74,7 @@ const outline = (nodes: ReturnType<typeof managerTree>): readonly Branch[] =>
 
 describe('console tree', () => {
   it('lists virtual servers but not nodes (E-5)', () => {
-    const { world } = opened().frame();
+    const { world } = forkBaseSession().frame();
     const server = (name: string): Branch => [
       name,
       [
@@ -88,7 +98,7 @@ describe('console tree', () => {
   });
 
   it('shows administrative groups when that option is enabled', () => {
-    const [root] = managerTree(opened().frame().world, true, texts);
+    const [root] = managerTree(forkBaseSession().frame().world, true, texts);
     const [groups] = root?.children ?? [];
     expect(groups?.label).toBe('Administrative Groups');
     expect(groups?.children?.map(({ label }) => label)).toEqual(['First Administrative Group']);
@@ -99,7 +109,7 @@ describe('console tree', () => {
   });
 
   it('flags unhealthy objects and initially expands down to the storage groups', () => {
-    const session = opened();
+    const session = forkBaseSession();
     session.submit({ type: 'dismountStore', node, ...store('EVS1') });
     const tree = managerTree(session.frame().world, false, texts);
     const servers = tree[0]?.children?.[0]?.children ?? [];
@@ -108,26 +118,26 @@ describe('console tree', () => {
       state: 'offline',
       stateText: 'Dismounted',
     });
-    const open = openAtFirst(tree).map((id) => placeWithId(id).kind);
+    const open = getInitiallyExpandedIds(tree).map((id) => parseTreeNodeId(id).kind);
     expect(open).toContain('storageGroup');
     expect(open).not.toContain('store');
   });
 
   it('resolves a tree location from its ID', () => {
-    const place = placeOf('mailboxes', store('EVS1'));
-    expect(placeWithId(idOf(place))).toEqual(place);
-    expect(placeWithId('nonsense')).toEqual(placeOf('root'));
+    const place = createTreeLocation('mailboxes', store('EVS1'));
+    expect(parseTreeNodeId(toTreeNodeId(place))).toEqual(place);
+    expect(parseTreeNodeId('nonsense')).toEqual(createTreeLocation('root'));
   });
 });
 
 describe('details pane', () => {
-  const rowsAt = (world: World, place: ReturnType<typeof placeOf>) =>
+  const rowsAt = (world: World, place: ReturnType<typeof createTreeLocation>) =>
     managerRows(world, place, managerTree(world, false, texts), texts, '(All Unassigned)').map(
       ({ name, state, detail }) => [name, state, detail],
     );
 
   it('shows the state and details of servers, protocols and stores', () => {
-    const session = opened();
+    const session = forkBaseSession();
     session.submit({
       type: 'setProtocolProperties',
       node,
@@ -136,44 +146,46 @@ describe('details pane', () => {
       unassigned: true,
     });
     const { world } = session.frame();
-    expect(rowsAt(world, placeOf('servers'))).toEqual([
+    expect(rowsAt(world, createTreeLocation('servers'))).toEqual([
       ['EVS1', 'Available', '320'],
       ['EVS2', 'Critical', '60'],
     ]);
-    expect(rowsAt(world, placeOf('status'))[1]).toEqual([
+    expect(rowsAt(world, createTreeLocation('status'))[1]).toEqual([
       'EVS2',
       'Critical',
       'Microsoft Exchange MTA Stacks',
     ]);
     const inFolder = (protocol: 'http' | 'smtp') =>
-      rowsAt(world, placeOf('protocolFolder', { server: 'EVS2', protocol }));
+      rowsAt(world, createTreeLocation('protocolFolder', { server: 'EVS2', protocol }));
     expect(inFolder('http')).toEqual([['Exchange Virtual Server', 'Available', '10.1.0.32']]);
     expect(inFolder('smtp')).toEqual([['Default SMTP Virtual Server', 'Available', '(All Unassigned)']]);
-    expect(rowsAt(world, placeOf('storageGroup', group('EVS1')))).toEqual([
+    expect(rowsAt(world, createTreeLocation('storageGroup', group('EVS1')))).toEqual([
       ['Mailbox Store (EVS1)', 'Mounted', '320'],
       ['Public Folder Store (EVS1)', 'Mounted', ''],
     ]);
-    expect(rowsAt(world, placeOf('server', { server: 'EVS1' }))[1]).toEqual([
+    expect(rowsAt(world, createTreeLocation('server', { server: 'EVS1' }))[1]).toEqual([
       'First Storage Group',
       '',
       'S:\\Exchsrvr\\MDBDATA',
     ]);
-    expect(rowsAt(world, placeOf('recipientServices'))).toEqual([['Recipient Update Service', '', 'EVS1']]);
-    expect(rowsAt(world, placeOf('members', { routingGroup: 'First Routing Group' }))).toEqual([
+    expect(rowsAt(world, createTreeLocation('recipientServices'))).toEqual([
+      ['Recipient Update Service', '', 'EVS1'],
+    ]);
+    expect(rowsAt(world, createTreeLocation('members', { routingGroup: 'First Routing Group' }))).toEqual([
       ['EVS1', 'Master', ''],
       ['EVS2', 'Member', ''],
     ]);
-    expect(detailColumn(placeOf('tools'))).toBe('none');
+    expect(detailColumn(createTreeLocation('tools'))).toBe('none');
   });
 });
 
 describe('menus', () => {
-  const menu = (session: Session, place: ReturnType<typeof placeOf>) => {
-    const opens: OpenDialog[] = [];
+  const menu = (session: Session, place: ReturnType<typeof createTreeLocation>) => {
+    const openedDialogs: ManagerDialogRequest[] = [];
     const commands = {
       query: (command: Command) => session.query(command),
       submit: (command: Command) => session.submit(command),
-      submitAndTell: (command: Command) => session.submit(command),
+      submitAndWarn: (command: Command) => session.submit(command),
     };
     const { world } = session.frame();
     const entries = managerMenu({
@@ -181,15 +193,15 @@ describe('menus', () => {
       world,
       node,
       commands,
-      t: words,
-      open: (dialog) => opens.push(dialog),
+      t: translate,
+      open: (dialog) => openedDialogs.push(dialog),
     });
-    return { opens, items: entries.flatMap((entry) => ('label' in entry ? [entry] : [])) };
+    return { opens: openedDialogs, items: entries.flatMap((entry) => ('label' in entry ? [entry] : [])) };
   };
 
   it('enable either Mount Store or Dismount Store and explain why the other is disabled', () => {
-    const session = opened();
-    const { items, opens } = menu(session, placeOf('store', store('EVS1')));
+    const session = forkBaseSession();
+    const { items, opens: openedDialogs } = menu(session, createTreeLocation('store', store('EVS1')));
     expect(items.map(({ label, isDisabled }) => [label, isDisabled])).toEqual([
       ['Mount Store', true],
       ['Dismount Store', false],
@@ -198,12 +210,13 @@ describe('menus', () => {
     ]);
     expect(items[0]?.reason).toContain('is already mounted');
     items[1]?.onAction?.();
-    expect(opens).toEqual([{ kind: 'dismount', place: placeOf('store', store('EVS1')) }]);
+    expect(openedDialogs).toEqual([{ kind: 'dismount', place: createTreeLocation('store', store('EVS1')) }]);
   });
 
   it('enable Set as Master for other members, and Move All Replicas for stores with replicas (E-68)', () => {
-    const session = opened();
-    const member = (server: string) => placeOf('member', { routingGroup: 'First Routing Group', server });
+    const session = forkBaseSession();
+    const member = (server: string) =>
+      createTreeLocation('member', { routingGroup: 'First Routing Group', server });
     expect(menu(session, member('EVS1')).items[0]).toMatchObject({
       label: 'Set as Master',
       isDisabled: true,
@@ -213,7 +226,7 @@ describe('menus', () => {
     const replicasOf = (server: string) =>
       menu(
         session,
-        placeOf('store', { ...group(server), store: `Public Folder Store (${server})` }),
+        createTreeLocation('store', { ...group(server), store: `Public Folder Store (${server})` }),
       ).items.find(({ id }) => id === 'replicas');
     expect(replicasOf('EVS1')).toMatchObject({ label: 'Move All Replicas...', isDisabled: false });
     expect(replicasOf('EVS2')).toMatchObject({
@@ -223,47 +236,52 @@ describe('menus', () => {
   });
 
   it('disable New Storage Group at the limit of four (L-5), and Exchange Tasks if there are no mailboxes', () => {
-    const session = opened();
+    const session = forkBaseSession();
     for (const name of ['Two', 'Three', 'Four'])
       session.submit(
-        newGroupCommand(session.frame().world, evsOf(session.frame().world, 'EVS1'), node, name),
+        buildCreateStorageGroupCommand(
+          session.frame().world,
+          evsOf(session.frame().world, 'EVS1'),
+          node,
+          name,
+        ),
       );
-    const [first] = menu(session, placeOf('server', { server: 'EVS1' })).items;
+    const [first] = menu(session, createTreeLocation('server', { server: 'EVS1' })).items;
     expect(first?.children?.[0]).toMatchObject({ label: 'Storage Group...', isDisabled: true });
-    const other = menu(session, placeOf('server', { server: 'EVS2' })).items[0];
+    const other = menu(session, createTreeLocation('server', { server: 'EVS2' })).items[0];
     expect(other?.children?.[0]).toMatchObject({ isDisabled: false });
-    const empty = placeOf('mailboxes', { ...group('EVS1'), store: 'Public Folder Store (EVS1)' });
+    const empty = createTreeLocation('mailboxes', { ...group('EVS1'), store: 'Public Folder Store (EVS1)' });
     expect(menu(session, empty).items[0]).toMatchObject({ label: 'Exchange Tasks...', isDisabled: true });
   });
 });
 
 describe('dialog defaults', () => {
   it('use valid paths under the data directory', () => {
-    const session = opened();
+    const session = forkBaseSession();
     const { world } = session.frame();
     const evs = evsOf(world, 'EVS2');
-    const command = newGroupCommand(world, evs, node);
+    const command = buildCreateStorageGroupCommand(world, evs, node);
     expect(command).toMatchObject({
       storageGroup: 'Storage Group 2',
       logPath: 'T:\\Exchsrvr\\Storage Group 2',
     });
     expect(session.submit(command).ok).toBe(true);
-    const made = evsOf(session.frame().world, 'EVS2');
-    const [, second] = made.storageGroups;
+    const updated = evsOf(session.frame().world, 'EVS2');
+    const [, second] = updated.storageGroups;
     if (second === undefined) throw new Error('There is no second storage group.');
-    const inside = newStoreCommand(made, second, node, 'A/B: "all"');
+    const inside = buildCreateMailboxStoreCommand(updated, second, node, 'A/B: "all"');
     expect(inside.database).toBe('T:\\Exchsrvr\\Storage Group 2\\AB all.edb');
-    expect(session.query(newStoreCommand(made, second, node)).ok).toBe(true);
+    expect(session.query(buildCreateMailboxStoreCommand(updated, second, node)).ok).toBe(true);
     expect(streamingPath('T:\\x\\Sales.EDB')).toBe('T:\\x\\Sales.stm');
   });
 });
 
 describe('Exchange Task Wizard', () => {
   it('defaults to moving all mailboxes to the other server', () => {
-    const session = opened();
+    const session = forkBaseSession();
     const { world } = session.frame();
-    const { fields } = newMove(world, node, placeOf('mailboxes', store('EVS1')));
-    expect(moveCommand(fields)).toEqual({
+    const { fields } = initialMoveWizardState(world, node, createTreeLocation('mailboxes', store('EVS1')));
+    expect(buildMoveMailboxesCommand(fields)).toEqual({
       type: 'moveMailboxes',
       node,
       ...store('EVS1'),
@@ -273,16 +291,20 @@ describe('Exchange Task Wizard', () => {
       mailboxes: 320,
       skipCorrupt: 0,
     });
-    expect(targetsOn(world, 'EVS1', fields.place)).toEqual([]);
-    expect(session.query(moveCommand(fields)).ok).toBe(true);
+    expect(listMoveTargets(world, 'EVS1', fields.place)).toEqual([]);
+    expect(session.query(buildMoveMailboxesCommand(fields)).ok).toBe(true);
   });
 
   it('reports each error on the page where it can be corrected', () => {
-    const session = opened();
-    const { fields } = newMove(session.frame().world, node, placeOf('mailboxes', store('EVS1')));
-    const at = (page: MovePage, patch: Partial<typeof fields>) =>
-      pageRefusal(
-        moveWizard,
+    const session = forkBaseSession();
+    const { fields } = initialMoveWizardState(
+      session.frame().world,
+      node,
+      createTreeLocation('mailboxes', store('EVS1')),
+    );
+    const at = (page: MailboxMovePage, patch: Partial<typeof fields>) =>
+      validateWizardPage(
+        mailboxMoveWizardSpec,
         { page, fields: { ...fields, ...patch } },
         'schedule',
         session.query.bind(session),
@@ -301,7 +323,7 @@ describe('Exchange Task Wizard', () => {
 describe('Start menu', () => {
   it('lists System Manager only on servers where it is installed', () => {
     const tools = ['services', 'exchange-system-manager'] as const;
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     const bare = { ...world.entities.node['node:NODE2'], exchange: null };
     const without = {
       ...world,

@@ -1,18 +1,22 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, queryCommand, type World } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { entryOf, installedServices } from '../../../../src/consoles/services/service-catalogue.ts';
-import { serviceControl } from '../../../../src/consoles/services/service-controls.ts';
+import { getServiceEntry, installedServices } from '../../../../src/consoles/services/service-catalog.ts';
+import { checkServiceAction } from '../../../../src/consoles/services/service-controls.ts';
 import {
   type ServiceRow,
   serviceRows,
   startCommand,
 } from '../../../../src/consoles/services/service-rows.ts';
-import { builtRun } from '../../../support/building.ts';
-import { clusterRun, nodeIn, readyRun } from '../cluster-administrator/built.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import {
+  createBareClusterRun,
+  createPreClusterRun,
+  getNodeByName,
+} from '../cluster-administrator/cluster-fixtures.ts';
 
 function rowOf(world: World, node: string, id: ServiceRow['id']): ServiceRow {
-  const row = serviceRows(world, nodeIn(world, node)).find((candidate) => candidate.id === id);
+  const row = serviceRows(world, getNodeByName(world, node)).find((candidate) => candidate.id === id);
   if (row === undefined) throw new Error(`${node} has no ${id}.`);
   return row;
 }
@@ -21,7 +25,7 @@ const queryIn = (world: World) => (command: Command) => queryCommand(world, comm
 
 describe('service list', () => {
   it('shows the Cluster service as disabled until the server joins a cluster', () => {
-    const { world } = readyRun();
+    const { world } = createPreClusterRun();
     expect(rowOf(world, 'NODE1', 'cluster')).toMatchObject({
       status: 'stopped',
       startType: 'disabled',
@@ -30,7 +34,7 @@ describe('service list', () => {
   });
 
   it('shows the Cluster service running under the account specified in the wizard', () => {
-    const { world } = clusterRun();
+    const { world } = createBareClusterRun();
     expect(rowOf(world, 'NODE1', 'cluster')).toMatchObject({
       status: 'started',
       startType: 'automatic',
@@ -39,7 +43,7 @@ describe('service list', () => {
   });
 
   it('updates when the Cluster service stops and starts', () => {
-    const run = clusterRun();
+    const run = createBareClusterRun();
     const status = () => rowOf(run.world, 'NODE2', 'cluster').status;
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     expect(status()).toBe('stopping');
@@ -53,19 +57,19 @@ describe('service list', () => {
   });
 
   it('includes Exchange and IIS services only if their components are installed', () => {
-    const { world } = readyRun();
-    const node = nodeIn(world, 'NODE1');
-    expect(installedServices(node).filter((id) => entryOf(id).needs === 'exchange')).toEqual([]);
+    const { world } = createPreClusterRun();
+    const node = getNodeByName(world, 'NODE1');
+    expect(installedServices(node).filter((id) => getServiceEntry(id).needs === 'exchange')).toEqual([]);
     expect(installedServices(node)).toContain('smtp');
     expect(installedServices({ ...node, windowsComponents: [] })).not.toContain('smtp');
-    const news = installedServices({ ...node, windowsComponents: ['nntp'] });
-    expect(news).toEqual(expect.arrayContaining(['iisAdmin', 'nntp']));
-    expect(news).not.toContain('web');
+    const nntpServices = installedServices({ ...node, windowsComponents: ['nntp'] });
+    expect(nntpServices).toEqual(expect.arrayContaining(['iisAdmin', 'nntp']));
+    expect(nntpServices).not.toContain('web');
     expect(installedServices({ ...node, edition: 'standard' })).not.toContain('cluster');
   });
 
   it('allows a per-node startup type for POP3 and IMAP4 only (E-23)', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     const pop = (node: string) => rowOf(run.world, node, 'exchangePop');
     expect(pop('NODE1')).toMatchObject({
       startType: 'disabled',
@@ -75,10 +79,12 @@ describe('service list', () => {
     run.do({ type: 'setServiceStartType', node: 'NODE1', service: 'POP3Svc', startType: 'manual' });
     expect(pop('NODE1')).toMatchObject({ startType: 'manual', untouchable: 'clustered' });
     expect(pop('NODE2').startType).toBe('disabled');
-    const settable = serviceRows(run.world, nodeIn(run.world, 'NODE1')).flatMap((row) => row.settable ?? []);
+    const settable = serviceRows(run.world, getNodeByName(run.world, 'NODE1')).flatMap(
+      (row) => row.settable ?? [],
+    );
     expect(settable.toSorted()).toEqual(['IMAP4Svc', 'POP3Svc']);
     expect(
-      queryCommand(readyRun().world, {
+      queryCommand(createPreClusterRun().world, {
         type: 'setServiceStartType',
         node: 'NODE1',
         service: 'POP3Svc',
@@ -88,7 +94,7 @@ describe('service list', () => {
   });
 
   it('shows Exchange services as started on the node that hosts their resources', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     const both = (id: ServiceRow['id']) =>
       ['NODE1', 'NODE2'].map((node) => rowOf(run.world, node, id).status);
     for (const id of [
@@ -111,7 +117,7 @@ describe('service list', () => {
   });
 
   it('includes service dependencies', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     expect(rowOf(world, 'NODE1', 'exchangeAttendant').neededBy).toEqual(['exchangeStore', 'exchangeMta']);
     expect(rowOf(world, 'NODE1', 'cluster').dependsOn).toContain('netlogon');
   });
@@ -119,13 +125,13 @@ describe('service list', () => {
 
 describe('Start and Stop', () => {
   it('send the same commands as the node menu and are disabled if the engine would reject them', () => {
-    const { world } = clusterRun();
+    const { world } = createBareClusterRun();
     const row = rowOf(world, 'NODE1', 'cluster');
-    expect(serviceControl(row, 'stop', 'NODE1', '', queryIn(world))).toEqual({
+    expect(checkServiceAction(row, 'stop', 'NODE1', '', queryIn(world))).toEqual({
       isOpen: true,
       command: { type: 'stopClusterService', node: 'NODE1' },
     });
-    expect(serviceControl(row, 'start', 'NODE1', '', queryIn(world))).toMatchObject({
+    expect(checkServiceAction(row, 'start', 'NODE1', '', queryIn(world))).toMatchObject({
       isOpen: false,
       verdict: { reason: 'node.serviceRunning' },
     });
@@ -142,9 +148,9 @@ describe('Start and Stop', () => {
   });
 
   it('explain why a service cannot be started or stopped', () => {
-    const { world } = builtRun();
-    const reason = (id: ServiceRow['id'], deed: 'start' | 'stop', node = 'NODE1') =>
-      serviceControl(rowOf(world, node, id), deed, node, '', queryIn(world));
+    const { world } = createClusterRun();
+    const reason = (id: ServiceRow['id'], action: 'start' | 'stop', node = 'NODE1') =>
+      checkServiceAction(rowOf(world, node, id), action, node, '', queryIn(world));
     expect(reason('exchangeStore', 'stop')).toEqual({ isOpen: false, key: 'untouchable.clustered' });
     expect(reason('exchangeStore', 'start')).toEqual({ isOpen: false, key: 'reason.alreadyStarted' });
     expect(reason('exchangeStore', 'start', 'NODE2')).toEqual({

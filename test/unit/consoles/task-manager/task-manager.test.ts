@@ -2,26 +2,26 @@ import { describe, expect, it } from 'vitest';
 import { runningProcesses } from '#domain';
 import { minutes, ms, seconds } from '#kernel';
 import { createSession, runScript } from '#session';
-import { unendable } from '../../../../src/consoles/task-manager/end-process.ts';
+import { getEndProcessDisabledReason } from '../../../../src/consoles/task-manager/end-process.ts';
 import {
-  GRAPH_EDGE,
   GRAPH_HEIGHT,
+  GRAPH_PADDING,
   GRAPH_WIDTH,
+  getPercentAxisMax,
   graphPath,
-  highestShown,
-  scaleFor,
+  maxVisibleValue,
 } from '../../../../src/consoles/task-manager/graph-shape.ts';
 import {
+  appendSample,
+  getLoadHistory,
   HISTORY_SPAN_MS,
   type LoadSample,
-  loadHistory,
-  pointsOf,
-  sampleOf,
-  withSample,
+  takeLoadSample,
+  toGraphPoints,
 } from '../../../../src/consoles/task-manager/load-history.ts';
-import { levelOne } from '../../../levels/support.ts';
-import { builtRun } from '../../../support/building.ts';
-import { nodeIn } from '../cluster-administrator/built.ts';
+import { getFirstLevel } from '../../../levels/support.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import { getNodeByName } from '../cluster-administrator/cluster-fixtures.ts';
 
 const sample = (at: number, cpuPercent: number, network: Record<string, number> = {}): LoadSample => ({
   at,
@@ -33,13 +33,13 @@ const sample = (at: number, cpuPercent: number, network: Record<string, number> 
 describe('load history', () => {
   it('adds a sample only if a value changed', () => {
     const first = [sample(0, 2)];
-    expect(withSample(first, sample(10, 2))).toBe(first);
-    expect(withSample(first, sample(10, 3))).toHaveLength(2);
-    expect(withSample(first, sample(10, 2, { nic1: 1 }))).toHaveLength(2);
+    expect(appendSample(first, sample(10, 2))).toBe(first);
+    expect(appendSample(first, sample(10, 3))).toHaveLength(2);
+    expect(appendSample(first, sample(10, 2, { nic1: 1 }))).toHaveLength(2);
   });
 
   it('keeps only the last sample for each timestamp', () => {
-    const history = withSample(withSample([sample(0, 2)], sample(10, 3)), sample(10, 4));
+    const history = appendSample(appendSample([sample(0, 2)], sample(10, 3)), sample(10, 4));
     expect(history.map(({ at, cpuPercent }) => [at, cpuPercent])).toEqual([
       [0, 2],
       [10, 4],
@@ -48,38 +48,38 @@ describe('load history', () => {
 
   it('keeps the visible samples and the one immediately before them', () => {
     const history = [sample(0, 1), sample(10, 2), sample(20, 3)];
-    const kept = withSample(history, sample(HISTORY_SPAN_MS + 15, 4));
-    expect(kept.map(({ at }) => at)).toEqual([10, 20, HISTORY_SPAN_MS + 15]);
+    const trimmed = appendSample(history, sample(HISTORY_SPAN_MS + 15, 4));
+    expect(trimmed.map(({ at }) => at)).toEqual([10, 20, HISTORY_SPAN_MS + 15]);
   });
 
   it('tracks the session and resets when Windows stops', () => {
-    const level = levelOne();
+    const level = getFirstLevel();
     const session = createSession({ level, seed: 7 });
-    expect(loadHistory(session, 'NODE1')).toEqual([]);
+    expect(getLoadHistory(session, 'NODE1')).toEqual([]);
     runScript(session, level.reference, level.horizonMs);
     const struck = session.frame().world.events.find(({ type }) => type === 'fault.struck');
     if (struck === undefined) throw new Error('The reference has no fault.');
     const before = session.fork(ms(struck.at - 1));
-    for (const node of ['NODE1', 'NODE2']) expect(loadHistory(before, node)).toHaveLength(1);
+    for (const node of ['NODE1', 'NODE2']) expect(getLoadHistory(before, node)).toHaveLength(1);
     for (let second = 1; second <= 180; second += 1) {
       before.advanceTo(ms(struck.at + seconds(second)));
     }
-    const cpu = pointsOf(loadHistory(before, 'NODE2'), ({ cpuPercent }) => cpuPercent);
+    const cpu = toGraphPoints(getLoadHistory(before, 'NODE2'), ({ cpuPercent }) => cpuPercent);
     const values = cpu.map(({ value }) => value);
     expect(Math.max(...values)).toBeGreaterThan(values[0] ?? 0);
     expect(values.at(-1)).toBeGreaterThan(values[0] ?? 0);
-    expect(loadHistory(before, 'NODE1')).toEqual([]);
+    expect(getLoadHistory(before, 'NODE1')).toEqual([]);
   });
 });
 
 describe('load sample', () => {
   it('reports the current load, or null if Windows is not running', () => {
-    const run = builtRun();
-    expect(sampleOf(run.world, 'NODE1')).toMatchObject({ at: run.world.now, cpuPercent: 12 });
-    expect(sampleOf(run.world, 'NODE9')).toBeNull();
+    const run = createClusterRun();
+    expect(takeLoadSample(run.world, 'NODE1')).toMatchObject({ at: run.world.now, cpuPercent: 12 });
+    expect(takeLoadSample(run.world, 'NODE9')).toBeNull();
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
     run.wait(seconds(1));
-    expect(sampleOf(run.world, 'NODE1')).toBeNull();
+    expect(takeLoadSample(run.world, 'NODE1')).toBeNull();
   });
 });
 
@@ -92,12 +92,12 @@ describe('graph line', () => {
       { at: 500, value: 50 },
     ];
     expect(graphPath(points, frame)).toBe(
-      `M0 ${GRAPH_HEIGHT - GRAPH_EDGE}H${GRAPH_WIDTH / 2}V${GRAPH_HEIGHT / 2}H${GRAPH_WIDTH}`,
+      `M0 ${GRAPH_HEIGHT - GRAPH_PADDING}H${GRAPH_WIDTH / 2}V${GRAPH_HEIGHT / 2}H${GRAPH_WIDTH}`,
     );
   });
 
   it('starts at the first sample', () => {
-    expect(graphPath([{ at: 900, value: 100 }], frame)).toBe(`M270 ${GRAPH_EDGE}H${GRAPH_WIDTH}`);
+    expect(graphPath([{ at: 900, value: 100 }], frame)).toBe(`M270 ${GRAPH_PADDING}H${GRAPH_WIDTH}`);
     expect(graphPath([], frame)).toBe('');
   });
 
@@ -108,30 +108,30 @@ describe('graph line', () => {
       { at: 3000, value: 30 },
     ];
     expect(graphPath(points, { ...frame, now: 2000 })).toBe(`M0 78.8H${GRAPH_WIDTH}`);
-    expect(highestShown(points, { now: 2000, spanMs: 1000 })).toBe(20);
-    expect(highestShown(points, { now: 4000, spanMs: 1000 })).toBe(30);
+    expect(maxVisibleValue(points, { now: 2000, spanMs: 1000 })).toBe(20);
+    expect(maxVisibleValue(points, { now: 4000, spanMs: 1000 })).toBe(30);
   });
 
   it('is clamped to the graph area', () => {
-    expect(graphPath([{ at: 0, value: 500 }], frame)).toBe(`M0 ${GRAPH_EDGE}H${GRAPH_WIDTH}`);
+    expect(graphPath([{ at: 0, value: 500 }], frame)).toBe(`M0 ${GRAPH_PADDING}H${GRAPH_WIDTH}`);
   });
 
   it('uses a scale that fits the highest value', () => {
-    expect([0, 0.01, 1, 10.01, 49, 100].map(scaleFor)).toEqual([1, 1, 5, 25, 50, 100]);
+    expect([0, 0.01, 1, 10.01, 49, 100].map(getPercentAxisMax)).toEqual([1, 1, 5, 25, 50, 100]);
   });
 });
 
 describe('End Process', () => {
   it('is enabled only for Task Manager itself and gives a reason for every other process', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.wait(minutes(1));
-    const why = Object.fromEntries(
-      runningProcesses(run.world, nodeIn(run.world, 'NODE1')).map((process) => [
+    const reasons = Object.fromEntries(
+      runningProcesses(run.world, getNodeByName(run.world, 'NODE1')).map((process) => [
         process.image,
-        unendable(process),
+        getEndProcessDisabledReason(process),
       ]),
     );
-    expect(why).toMatchObject({
+    expect(reasons).toMatchObject({
       'System Idle Process': 'core',
       'lsass.exe': 'core',
       'explorer.exe': 'windows',

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { windowsComponents } from '#domain';
 import {
-  changedChoice,
+  buildInstallComponentsCommand,
   componentGroups,
-  componentsCommand,
   hasAllComponents,
+  toggleComponent,
 } from '../../../../src/consoles/windows-components/component-choice.ts';
-import { Room } from '../windows/room.ts';
+import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
 
 describe('Windows component selection', () => {
   it('offers each component once', () => {
@@ -15,16 +15,16 @@ describe('Windows component selection', () => {
   });
 
   it('selects required components and clears dependent ones automatically', () => {
-    expect(changedChoice(['smtp'], 'aspNet', true)).toEqual(['dotNet', 'aspNet', 'www', 'smtp']);
-    expect(changedChoice(['dotNet', 'aspNet', 'www', 'smtp'], 'www', false)).toEqual(['dotNet', 'smtp']);
-    expect(changedChoice(['smtp', 'nntp'], 'smtp', false)).toEqual(['nntp']);
+    expect(toggleComponent(['smtp'], 'aspNet', true)).toEqual(['dotNet', 'aspNet', 'www', 'smtp']);
+    expect(toggleComponent(['dotNet', 'aspNet', 'www', 'smtp'], 'www', false)).toEqual(['dotNet', 'smtp']);
+    expect(toggleComponent(['smtp', 'nntp'], 'smtp', false)).toEqual(['nntp']);
   });
 
   it('detects when all components are installed', () => {
-    const room = new Room();
+    const room = new RackRoomFixture();
     expect(hasAllComponents(room.node('NODE1'))).toBe(true);
     expect(hasAllComponents(room.node('NODE2'))).toBe(false);
-    expect(componentsCommand('NODE2', ['smtp'])).toEqual({
+    expect(buildInstallComponentsCommand('NODE2', ['smtp'])).toEqual({
       type: 'installWindowsComponents',
       node: 'NODE2',
       components: ['smtp'],

@@ -1,25 +1,35 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { type Command, holdersOfRight, localAdministrators } from '#domain';
-import { initI18n, loadTexts } from '#i18n';
-import { administratorsCommand } from '../../../../src/consoles/computer-management/local-groups.ts';
-import { emptyLogon, logonCommand, notedPassword } from '../../../../src/consoles/desktop/logon-form.ts';
-import { isLoggedOn } from '../../../../src/consoles/desktop/screen-state.ts';
-import { rightCommand, rightRows } from '../../../../src/consoles/local-security-policy/user-rights.ts';
-import { memberChanges } from '../../../../src/consoles/shared/member-changes.ts';
-import { domainPrincipals, typedPrincipal } from '../../../../src/consoles/shared/principals.ts';
+import { type Command, listUserRightHolders, localAdministrators } from '#domain';
+import { initI18n, loadTranslations } from '#i18n';
+import { localAdminMembershipCommand } from '../../../../src/consoles/computer-management/local-groups.ts';
 import {
-  delegationChanges,
+  getAdministratorPassword,
+  initialLogonForm,
+  logonCommand,
+} from '../../../../src/consoles/desktop/logon-form.ts';
+import { isLoggedOn } from '../../../../src/consoles/desktop/screen-state.ts';
+import {
+  listUserRightRows,
+  userRightCommand,
+} from '../../../../src/consoles/local-security-policy/user-rights.ts';
+import { buildMembershipCommands } from '../../../../src/consoles/shared/member-changes.ts';
+import { domainPrincipals, parsePrincipal } from '../../../../src/consoles/shared/principals.ts';
+import {
+  buildDelegationCommands,
   withoutRole,
   withRole,
 } from '../../../../src/consoles/users-and-computers/delegation.ts';
-import { groupName, membershipCommand } from '../../../../src/consoles/users-and-computers/memberships.ts';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import {
+  membershipCommand,
+  normalizeGroupName,
+} from '../../../../src/consoles/users-and-computers/memberships.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
-let run: Run;
+let run: EngineHarness;
 
 beforeEach(() => {
-  run = builtRun();
+  run = createClusterRun();
 });
 
 const node = () => {
@@ -27,7 +37,7 @@ const node = () => {
   if (row === undefined) throw new Error('There is no NODE2.');
   return row;
 };
-const all = (commands: readonly Command[]) => {
+const executeAll = (commands: readonly Command[]) => {
   for (const command of commands) run.do(command);
 };
 
@@ -36,7 +46,10 @@ describe('Log On to Windows', () => {
     expect(isLoggedOn(run.world, 'NODE2')).toBe(true);
     run.do({ type: 'logOff', node: 'NODE2' });
     expect(isLoggedOn(run.world, 'NODE2')).toBe(false);
-    const form = { ...emptyLogon(run.world, 'NODE2'), password: notedPassword(run.world, 'NODE2') };
+    const form = {
+      ...initialLogonForm(run.world, 'NODE2'),
+      password: getAdministratorPassword(run.world, 'NODE2'),
+    };
     run.do(logonCommand('NODE2', form));
     expect(node().loggedOn).toBe('Administrator');
   });
@@ -55,25 +68,27 @@ describe('Log On to Windows', () => {
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTexts('game');
+  await loadTranslations('game');
 });
 
 describe('member lists', () => {
   it('send additions before removals', () => {
-    const changes = memberChanges(['a', 'b'], ['b', 'c'], administratorsCommand('NODE2'));
+    const changes = buildMembershipCommands(['a', 'b'], ['b', 'c'], localAdminMembershipCommand('NODE2'));
     expect(changes).toEqual([
       { type: 'addToGroup', group: 'Administrators', account: 'c', node: 'NODE2' },
       { type: 'removeFromGroup', group: 'Administrators', account: 'a', node: 'NODE2' },
     ]);
-    expect(memberChanges(['a'], ['a'], administratorsCommand('NODE2'))).toEqual([]);
+    expect(buildMembershipCommands(['a'], ['a'], localAdminMembershipCommand('NODE2'))).toEqual([]);
   });
 
   it("update the local Administrators group and an account's group memberships", () => {
     const before = localAdministrators(run.world, node());
     const after = [...before.filter((name) => name !== 'clussvc'), 'Schema Admins'];
-    all(memberChanges(before, after, administratorsCommand('NODE2')));
+    executeAll(buildMembershipCommands(before, after, localAdminMembershipCommand('NODE2')));
     expect(localAdministrators(run.world, node())).toEqual(after);
-    all(memberChanges([], [groupName(' schema admins')], membershipCommand('clussvc')));
+    executeAll(
+      buildMembershipCommands([], [normalizeGroupName(' schema admins')], membershipCommand('clussvc')),
+    );
     expect(run.world.entities.account['acct:clussvc']?.groups).toEqual(['Schema Admins']);
     expect(run.try(membershipCommand('clussvc')('Print Operators', true))).toMatchObject({ ok: false });
     expect(domainPrincipals(run.world)).toEqual([
@@ -86,15 +101,15 @@ describe('member lists', () => {
   });
 
   it('show and update the holders of each user right', () => {
-    const row = (id: string) => rightRows(run.world, node()).find((each) => each.id === id);
+    const row = (id: string) => listUserRightRows(run.world, node()).find((each) => each.id === id);
     expect(row('backUpFiles')?.holders).toBe('Administrators,CORP\\clussvc');
     expect(row('debugPrograms')?.holders).toBe('Administrators');
-    const before = holdersOfRight(run.world, node(), 'actAsSystem');
+    const before = listUserRightHolders(run.world, node(), 'actAsSystem');
     const after = [
-      typedPrincipal(run.world, 'administrators'),
-      typedPrincipal(run.world, 'CORP\\ADMINISTRATOR'),
+      parsePrincipal(run.world, 'administrators'),
+      parsePrincipal(run.world, 'CORP\\ADMINISTRATOR'),
     ];
-    all(memberChanges(before, after, rightCommand('NODE2', 'actAsSystem')));
+    executeAll(buildMembershipCommands(before, after, userRightCommand('NODE2', 'actAsSystem')));
     expect(row('actAsSystem')?.holders).toBe('Administrators,CORP\\Administrator');
   });
 });
@@ -105,26 +120,25 @@ describe('Exchange Administration Delegation Wizard', () => {
   it('changes, adds and removes entries, and sends a command for each change', () => {
     const list = withRole(withRole(start, 'clussvc', 'viewOnly'), 'CLUSSVC', 'administrator');
     expect(list).toHaveLength(2);
-    expect(delegationChanges(start, list)).toEqual([
+    expect(buildDelegationCommands(start, list)).toEqual([
       { type: 'delegateExchange', account: 'CLUSSVC', role: 'administrator' },
     ]);
-    expect(delegationChanges(start, start)).toEqual([]);
+    expect(buildDelegationCommands(start, start)).toEqual([]);
     expect(withoutRole(list, 'clussvc')).toEqual(start);
   });
 
   it('adds the new Full Administrator before removing the old one', () => {
     const list = withRole(withoutRole(start, 'Administrator'), 'clussvc', 'fullAdministrator');
-    const changes = delegationChanges(start, list);
+    const changes = buildDelegationCommands(start, list);
     expect(changes.map((command) => 'role' in command && command.role)).toEqual([
       'fullAdministrator',
       'none',
     ]);
-    all(changes);
+    executeAll(changes);
     expect(run.world.directory.exchangeDelegations).toEqual(list);
     const lower = withRole(withRole(list, 'clussvc', 'viewOnly'), 'Administrator', 'fullAdministrator');
-    expect(delegationChanges(list, lower).map((command) => 'account' in command && command.account)).toEqual([
-      'Administrator',
-      'clussvc',
-    ]);
+    expect(
+      buildDelegationCommands(list, lower).map((command) => 'account' in command && command.account),
+    ).toEqual(['Administrator', 'clussvc']);
   });
 });

@@ -2,18 +2,18 @@ import { describe, expect, it } from 'vitest';
 import type { WindowsEvent } from '#domain/selectors';
 import { ms } from '#kernel';
 import {
-  daysOf,
   type FilterForm,
-  filterOf,
-  formOf,
-  isFiltering,
-  matches,
+  filterToForm,
+  formToFilter,
+  isFilterActive,
+  listEventDays,
+  listEventSources,
+  matchesFilter,
   noFilter,
-  problemsOf,
-  sourcesOf,
+  validateFilterForm,
 } from '../../../../src/consoles/event-viewer/event-filter.ts';
-import { neighbour } from '../../../../src/consoles/event-viewer/event-rows.ts';
-import { findIn } from '../../../../src/consoles/shared/find-in.ts';
+import { findAdjacentEvent } from '../../../../src/consoles/event-viewer/event-rows.ts';
+import { findNextMatch } from '../../../../src/consoles/shared/find-next-match.ts';
 
 const HOUR = 3_600_000;
 const NINE = 9 * HOUR;
@@ -40,30 +40,30 @@ const events: readonly WindowsEvent[] = [
 ];
 
 const ids = (form: FilterForm) =>
-  events.filter((one) => matches(filterOf(form, NINE), one)).map((one) => one.id);
-const open = formOf(noFilter, events, NINE);
+  events.filter((one) => matchesFilter(formToFilter(form, NINE), one)).map((one) => one.id);
+const initialForm = filterToForm(noFilter, events, NINE);
 
 describe('Event Viewer filter', () => {
   it("matches all events by default and suggests the log's time range", () => {
-    expect(ids(open)).toHaveLength(events.length);
-    expect(open.from).toEqual({ isSet: false, day: 0, time: '09:00:00' });
-    expect(open.to).toEqual({ isSet: false, day: 1, time: '01:00:00' });
-    expect(isFiltering(filterOf(open, NINE))).toBe(false);
+    expect(ids(initialForm)).toHaveLength(events.length);
+    expect(initialForm.from).toEqual({ isSet: false, day: 0, time: '09:00:00' });
+    expect(initialForm.to).toEqual({ isSet: false, day: 1, time: '01:00:00' });
+    expect(isFilterActive(formToFilter(initialForm, NINE))).toBe(false);
   });
 
   it('filters by type, source and event ID', () => {
-    expect(ids({ ...open, levels: ['warning', 'information'] })).toEqual(['1.6005', '2.1123']);
-    expect(ids({ ...open, source: 'EventLog' })).toEqual(['1.6005']);
-    expect(ids({ ...open, eventId: ' 1069 ' })).toEqual(['3.1069', '4.1069']);
-    expect(ids({ ...open, eventId: '1069', source: 'EventLog' })).toEqual([]);
+    expect(ids({ ...initialForm, levels: ['warning', 'information'] })).toEqual(['1.6005', '2.1123']);
+    expect(ids({ ...initialForm, source: 'EventLog' })).toEqual(['1.6005']);
+    expect(ids({ ...initialForm, eventId: ' 1069 ' })).toEqual(['3.1069', '4.1069']);
+    expect(ids({ ...initialForm, eventId: '1069', source: 'EventLog' })).toEqual([]);
   });
 
   it('filters by date and time, including the entire first and last second', () => {
     const ten = { isSet: true, day: 0, time: '10:00:00' };
-    expect(ids({ ...open, from: ten })).toEqual(['2.1123', '3.1069', '4.1069']);
-    expect(ids({ ...open, to: ten })).toEqual(['1.6005', '2.1123', '3.1069']);
-    expect(ids({ ...open, from: ten, to: ten })).toEqual(['2.1123', '3.1069']);
-    expect(ids({ ...open, from: { isSet: true, day: 1, time: '0:30' } })).toEqual(['4.1069']);
+    expect(ids({ ...initialForm, from: ten })).toEqual(['2.1123', '3.1069', '4.1069']);
+    expect(ids({ ...initialForm, to: ten })).toEqual(['1.6005', '2.1123', '3.1069']);
+    expect(ids({ ...initialForm, from: ten, to: ten })).toEqual(['2.1123', '3.1069']);
+    expect(ids({ ...initialForm, from: { isSet: true, day: 1, time: '0:30' } })).toEqual(['4.1069']);
   });
 
   it('restores the entered values when reopened', () => {
@@ -74,30 +74,35 @@ describe('Event Viewer filter', () => {
       from: { isSet: true, day: 0, time: '10:00:00' },
       to: { isSet: true, day: 1, time: '01:00:00' },
     };
-    expect(formOf(filterOf(form, NINE), events, NINE)).toEqual(form);
+    expect(filterToForm(formToFilter(form, NINE), events, NINE)).toEqual(form);
   });
 
   it('reports invalid fields', () => {
-    expect(problemsOf(open, NINE)).toEqual([]);
-    expect(problemsOf({ ...open, levels: [], eventId: 'x' }, NINE)).toEqual(['levels', 'eventId']);
+    expect(validateFilterForm(initialForm, NINE)).toEqual([]);
+    expect(validateFilterForm({ ...initialForm, levels: [], eventId: 'x' }, NINE)).toEqual([
+      'levels',
+      'eventId',
+    ]);
     for (const time of ['24:00', '9', '10:60', 'noon'])
-      expect(problemsOf({ ...open, from: { isSet: true, day: 0, time } }, NINE), time).toEqual(['from']);
+      expect(validateFilterForm({ ...initialForm, from: { isSet: true, day: 0, time } }, NINE), time).toEqual(
+        ['from'],
+      );
     const late = { isSet: true, day: 1, time: '00:00' };
     const early = { isSet: true, day: 0, time: '10:00' };
-    expect(problemsOf({ ...open, from: late, to: early }, NINE)).toEqual(['order']);
+    expect(validateFilterForm({ ...initialForm, from: late, to: early }, NINE)).toEqual(['order']);
   });
 
   it('offers the sources and days that occur in the log', () => {
-    expect(sourcesOf(events)).toEqual(['ClusSvc', 'EventLog']);
-    expect(daysOf(events, NINE)).toEqual([0, 1]);
-    expect(daysOf([], NINE)).toEqual([]);
+    expect(listEventSources(events)).toEqual(['ClusSvc', 'EventLog']);
+    expect(listEventDays(events, NINE)).toEqual([0, 1]);
+    expect(listEventDays([], NINE)).toEqual([]);
   });
 });
 
 describe('event log search', () => {
   const textOf = (one: WindowsEvent) => `${one.source} ${one.eventId}`;
-  const find = (from: string | null, wanted: string, direction: 'previous' | 'next') =>
-    findIn(events, from, { wanted, direction }, textOf)?.id ?? null;
+  const find = (from: string | null, searchText: string, direction: 'previous' | 'next') =>
+    findNextMatch(events, from, { wanted: searchText, direction }, textOf)?.id ?? null;
 
   it('moves between matches and stops at either end', () => {
     expect(find(null, 'clussvc', 'next')).toBe('2.1123');
@@ -110,6 +115,6 @@ describe('event log search', () => {
 
   it('finds nothing for a blank query', () => {
     expect(find(null, '  ', 'next')).toBeNull();
-    expect(neighbour(events, '4.1069', 'next')).toBeNull();
+    expect(findAdjacentEvent(events, '4.1069', 'next')).toBeNull();
   });
 });

@@ -1,23 +1,26 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, defaultPortRule, type NlbCluster, type NlbHost, nlbHostNamed } from '#domain';
+import { type Command, defaultPortRule, findNlbHostByName, type NlbCluster, type NlbHost } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';
 import {
+  buildControlPortsCommand,
+  buildHostRuleCommand,
   commonRules,
+  getRuleReadOnlyReason,
   hostRules,
-  portsCommand,
-  shareBarred,
-  shareCommand,
-} from '../../../../src/consoles/nlb-manager/host-share.ts';
-import { hostCommand, newNlb } from '../../../../src/consoles/nlb-manager/nlb-form.ts';
-import { nlbLog } from '../../../../src/consoles/nlb-manager/nlb-log.tsx';
-import { clusterEntries } from '../../../../src/consoles/nlb-manager/nlb-menu.ts';
-import { levelCalled } from '../../../levels/support.ts';
+} from '../../../../src/consoles/nlb-manager/host-port-rules.ts';
+import {
+  buildAddNlbHostCommand,
+  initialNlbWizardState,
+} from '../../../../src/consoles/nlb-manager/nlb-form.ts';
+import { buildNlbLogRows } from '../../../../src/consoles/nlb-manager/nlb-log.tsx';
+import { buildClusterMenu } from '../../../../src/consoles/nlb-manager/nlb-menu.ts';
+import { getBuiltInLevel } from '../../../levels/support.ts';
 
 const web = { ...defaultPortRule, from: 80, to: 80, protocol: 'tcp' } as const;
 const secure = { ...web, from: 443, to: 443, filtering: 'single' } as const;
-const names = { ...web, from: 53, to: 53, protocol: 'udp' } as const;
+const dns = { ...web, from: 53, to: 53, protocol: 'udp' } as const;
 const closed = { ...web, from: 25, to: 25, filtering: 'disabled' } as const;
 const host = (node: string, priority: number) => ({
   node,
@@ -27,31 +30,31 @@ const host = (node: string, priority: number) => ({
 });
 
 /** Returns level 20 with both servers in an NLB cluster that has four port rules. */
-function balanced(): Session {
-  const level = levelCalled('20-glass-doors');
+function createNlbSession(): Session {
+  const level = getBuiltInLevel('20-glass-doors');
   const session = createSession({ level, seed: 3 });
   session.advanceTo(ms(minutes(1)));
   const address = level.reference[0]?.command;
-  if (address !== undefined) give(session, address);
-  give(session, {
+  if (address !== undefined) submitAccepted(session, address);
+  submitAccepted(session, {
     type: 'createNlbCluster',
     name: 'mail.corp.example',
     address: '10.1.0.50',
     mask: '255.255.0.0',
     mode: 'unicast',
-    rules: [web, secure, names, closed],
+    rules: [web, secure, dns, closed],
     ...host('WEB1', 1),
   });
-  give(session, { type: 'addNlbHost', ...host('WEB2', 2) });
+  submitAccepted(session, { type: 'addNlbHost', ...host('WEB2', 2) });
   return session;
 }
 
-const give = (session: Session, command: Command) =>
+const submitAccepted = (session: Session, command: Command) =>
   expect(session.submit(command)).toMatchObject({ ok: true });
 
 function webTwo(session: Session): { readonly nlb: NlbCluster; readonly host: NlbHost } {
   const { world } = session.frame();
-  const found = nlbHostNamed(world, 'WEB2');
+  const found = findNlbHostByName(world, 'WEB2');
   if (world.nlb === undefined || found === undefined) throw new Error('WEB2 is not an NLB host.');
   return { nlb: world.nlb, host: found };
 }
@@ -65,81 +68,83 @@ function rulesOf(session: Session) {
 
 describe('host port rules in Network Load Balancing Manager', () => {
   test('default to Equal load and the host priority (B-14)', () => {
-    const { first, second } = rulesOf(balanced());
+    const { first, second } = rulesOf(createNlbSession());
     expect(first.share).toEqual({ load: null, handlingPriority: 2 });
     expect(second.share).toEqual({ load: null, handlingPriority: 2 });
-    expect(shareCommand('WEB2', first, first.share)).toBeNull();
+    expect(buildHostRuleCommand('WEB2', first, first.share)).toBeNull();
   });
 
   test('send only changed values and then display them', () => {
-    const session = balanced();
+    const session = createNlbSession();
     const { first, second } = rulesOf(session);
-    const load = shareCommand('WEB2', first, { ...first.share, load: 20 });
-    const priority = shareCommand('WEB2', second, { ...second.share, handlingPriority: 1 });
+    const load = buildHostRuleCommand('WEB2', first, { ...first.share, load: 20 });
+    const priority = buildHostRuleCommand('WEB2', second, { ...second.share, handlingPriority: 1 });
     expect([load, priority]).toEqual([
       { type: 'setNlbHostPort', node: 'WEB2', port: 80, load: 20 },
       { type: 'setNlbHostPort', node: 'WEB2', port: 443, handlingPriority: 1 },
     ]);
-    for (const command of [load, priority]) if (command !== null) give(session, command);
+    for (const command of [load, priority]) if (command !== null) submitAccepted(session, command);
     const after = rulesOf(session);
     expect([after.first.share.load, after.second.share.handlingPriority]).toEqual([20, 1]);
-    const back = shareCommand('WEB2', after.first, { ...after.first.share, load: null });
+    const back = buildHostRuleCommand('WEB2', after.first, { ...after.first.share, load: null });
     expect(back).toEqual({ type: 'setNlbHostPort', node: 'WEB2', port: 80, load: null });
-    if (back !== null) give(session, back);
+    if (back !== null) submitAccepted(session, back);
     expect(rulesOf(session).first.share.load).toBeNull();
   });
 
   test('explain why a rule has no editable per-host settings (B-9)', () => {
-    const session = balanced();
+    const session = createNlbSession();
     const { first, second, others, own } = rulesOf(session);
-    expect([first, second, ...others].map((row) => shareBarred(own, row))).toEqual([
+    expect([first, second, ...others].map((row) => getRuleReadOnlyReason(own, row))).toEqual([
       null,
       null,
       'udpRule',
       'ruleDisabled',
     ]);
-    give(session, { type: 'setNlbPortRules', node: 'WEB2', rules: [secure, web] });
+    submitAccepted(session, { type: 'setNlbPortRules', node: 'WEB2', rules: [secure, web] });
     const after = rulesOf(session);
     expect(after.first.rule).toEqual(secure);
-    expect(shareBarred(after.own, after.first)).toBe('ownRules');
+    expect(getRuleReadOnlyReason(after.own, after.first)).toBe('ownRules');
   });
 
   test('can be drained, disabled and enabled, individually or together (B-26)', () => {
-    const session = balanced();
+    const session = createNlbSession();
     const ports = () => {
       const { first, second } = rulesOf(session);
       return [first.ports, second.ports];
     };
-    give(session, portsCommand('WEB2', 'drain', rulesOf(session).first));
+    submitAccepted(session, buildControlPortsCommand('WEB2', 'drain', rulesOf(session).first));
     expect(ports()).toEqual(['draining', 'enabled']);
-    give(session, portsCommand('WEB2', 'disable', null));
+    submitAccepted(session, buildControlPortsCommand('WEB2', 'disable', null));
     expect(ports()).toEqual(['disabled', 'disabled']);
-    give(session, portsCommand('WEB2', 'enable', null));
+    submitAccepted(session, buildControlPortsCommand('WEB2', 'enable', null));
     expect(ports()).toEqual(['enabled', 'enabled']);
   });
 });
 
 test('Host Parameters retains the suspended state if the check box is selected (B-19)', () => {
-  const { fields } = newNlb(balanced().frame().world, 'connect');
-  expect(hostCommand(fields)).not.toHaveProperty('retainSuspended');
-  expect(hostCommand({ ...fields, retainSuspended: true })).toMatchObject({ retainSuspended: true });
+  const { fields } = initialNlbWizardState(createNlbSession().frame().world, 'connect');
+  expect(buildAddNlbHostCommand(fields)).not.toHaveProperty('retainSuspended');
+  expect(buildAddNlbHostCommand({ ...fields, retainSuspended: true })).toMatchObject({
+    retainSuspended: true,
+  });
 });
 
 describe('NLB cluster', () => {
   test('applies a control command to every host that accepts it (B-24, B-25)', () => {
-    const session = balanced();
-    const asked: string[] = [];
+    const session = createNlbSession();
+    const queriedHosts: string[] = [];
     const query = (command: Command) => session.query(command);
     const submit = (command: Command) => session.submit(command);
     const control = (action: string): boolean => {
-      const menu = clusterEntries({
+      const menu = buildClusterMenu({
         world: session.frame().world,
-        commands: { query, submit, submitAndTell: submit },
+        commands: { query, submit, submitAndWarn: submit },
         t: (key) => key,
-        begin: () => undefined,
+        openDialog: () => undefined,
         isShown: true,
         removeFromView: () => undefined,
-        ask: (nodes) => asked.push(...nodes),
+        queryHosts: (nodes) => queriedHosts.push(...nodes),
       });
       const all = menu.flatMap((entry) => (isSeparator(entry) ? [] : (entry.children ?? [])));
       const chosen = all.find(({ id }) => id === action);
@@ -148,7 +153,7 @@ describe('NLB cluster', () => {
       return true;
     };
     const states = () => session.frame().world.nlb?.hosts.map(({ state }) => state);
-    give(session, { type: 'controlNlbHost', node: 'WEB1', action: 'suspend' });
+    submitAccepted(session, { type: 'controlNlbHost', node: 'WEB1', action: 'suspend' });
     expect(control('stop')).toBe(true);
     expect(states()).toEqual(['suspended', 'stopped']);
     expect(control('stop')).toBe(false);
@@ -156,37 +161,39 @@ describe('NLB cluster', () => {
     expect(control('start')).toBe(true);
     expect(states()).toEqual(['started', 'started']);
     expect(control('query')).toBe(true);
-    expect(asked).toEqual(['WEB1', 'WEB2']);
+    expect(queriedHosts).toEqual(['WEB1', 'WEB2']);
   });
 
   test("shows a port rule's state as mixed if the hosts differ (B-26)", () => {
-    const session = balanced();
+    const session = createNlbSession();
     const states = () => {
       const { nlb } = webTwo(session);
       return commonRules(nlb, nlb.hosts).map(({ ports }) => ports);
     };
-    give(session, portsCommand('WEB2', 'drain', rulesOf(session).first));
+    submitAccepted(session, buildControlPortsCommand('WEB2', 'drain', rulesOf(session).first));
     expect(states().slice(0, 2)).toEqual(['mixed', 'enabled']);
-    give(session, portsCommand('WEB1', 'drain', rulesOf(session).first));
+    submitAccepted(session, buildControlPortsCommand('WEB1', 'drain', rulesOf(session).first));
     expect(states().slice(0, 2)).toEqual(['draining', 'enabled']);
   });
 
   test('supports additional addresses, and logs the removal of each host when deleted', () => {
-    const session = balanced();
+    const session = createNlbSession();
     const more = { address: '10.1.0.60', mask: '255.255.0.0' };
     const twice: Command = { type: 'setNlbAddresses', moreAddresses: [more, more] };
     expect(session.query(twice)).toMatchObject({ reason: 'address.twice' });
-    give(session, { type: 'setNlbAddresses', moreAddresses: [more] });
+    submitAccepted(session, { type: 'setNlbAddresses', moreAddresses: [more] });
     expect(webTwo(session).nlb.moreAddresses).toEqual([more]);
-    give(session, { type: 'setNlbAddresses', moreAddresses: [] });
+    submitAccepted(session, { type: 'setNlbAddresses', moreAddresses: [] });
     expect(webTwo(session).nlb).not.toHaveProperty('moreAddresses');
-    give(session, { type: 'deleteNlbCluster' });
+    submitAccepted(session, { type: 'deleteNlbCluster' });
     const { world } = session.frame();
     expect(world.nlb).toBeUndefined();
     expect(session.query({ type: 'deleteNlbCluster' })).toMatchObject({ reason: 'nlb.none' });
     const answer = { at: world.now, node: 'WEB1', status: 'converged' } as const;
-    const told = nlbLog(world, [answer]).map(({ about }) => ('type' in about ? about.type : about));
-    expect(told.slice(0, 3)).toEqual([answer, 'nlb.hostRemoved', 'nlb.hostRemoved']);
-    expect(told.at(-1)).toBe('nlb.created');
+    const logEntries = buildNlbLogRows(world, [answer]).map(({ about }) =>
+      'type' in about ? about.type : about,
+    );
+    expect(logEntries.slice(0, 3)).toEqual([answer, 'nlb.hostRemoved', 'nlb.hostRemoved']);
+    expect(logEntries.at(-1)).toBe('nlb.created');
   });
 });

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import type { ComputerNode, Verdict } from '#domain';
 import {
-  changeRefusal,
-  identityOf,
-  joinCommand,
+  buildJoinDomainCommand,
+  getChangeDisabledReason,
+  getComputerIdentity,
 } from '../../../../src/consoles/system-properties/computer-name.ts';
-import { Room } from './room.ts';
+import { RackRoomFixture } from './rack-room-fixture.ts';
 
-const node = new Room().boot().node('NODE1');
-const identity = (fields: Partial<ComputerNode>) => identityOf({ ...node, ...fields });
+const node = new RackRoomFixture().boot().node('NODE1');
+const identity = (fields: Partial<ComputerNode>) => getComputerIdentity({ ...node, ...fields });
 
 describe('System Properties', () => {
   it('shows the full computer name and its domain or workgroup (L-46)', () => {
@@ -26,14 +26,14 @@ describe('System Properties', () => {
   });
 
   it('disables Change only if every domain name would be rejected', () => {
-    const refused = (reason: 'domain.alreadyMember' | 'directory.unreachable'): Verdict => ({
+    const rejection = (reason: 'domain.alreadyMember' | 'directory.unreachable'): Verdict => ({
       ok: false,
       reason,
       params: {},
     });
-    expect(changeRefusal(refused('domain.alreadyMember'))?.reason).toBe('domain.alreadyMember');
-    expect(changeRefusal(refused('directory.unreachable'))).toBeNull();
-    expect(changeRefusal({ ok: true, warnings: [] })).toBeNull();
-    expect(joinCommand('NODE1', ' corp.example ').domain).toBe('corp.example');
+    expect(getChangeDisabledReason(rejection('domain.alreadyMember'))?.reason).toBe('domain.alreadyMember');
+    expect(getChangeDisabledReason(rejection('directory.unreachable'))).toBeNull();
+    expect(getChangeDisabledReason({ ok: true, warnings: [] })).toBeNull();
+    expect(buildJoinDomainCommand('NODE1', ' corp.example ').domain).toBe('corp.example');
   });
 });

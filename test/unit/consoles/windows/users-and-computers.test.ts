@@ -1,16 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { pageRefusal } from '../../../../src/consoles/shared/wizard-machine.ts';
-import { objectsIn } from '../../../../src/consoles/users-and-computers/directory-tree.ts';
+import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { listDirectoryObjects } from '../../../../src/consoles/users-and-computers/directory-tree.ts';
 import {
   changeUserForm,
   createUserCommand,
   emptyUserForm,
-  nameProblem,
-  passwordProblem,
   type UserForm,
+  validatePasswordPage,
+  validateUserNames,
 } from '../../../../src/consoles/users-and-computers/user-form.ts';
-import { type UserPage, userWizard } from '../../../../src/consoles/users-and-computers/user-wizard-model.ts';
-import { Room } from './room.ts';
+import {
+  newUserWizardSpec,
+  type UserPage,
+} from '../../../../src/consoles/users-and-computers/user-wizard-model.ts';
+import { RackRoomFixture } from './rack-room-fixture.ts';
 
 const filled: UserForm = {
   ...emptyUserForm,
@@ -26,16 +29,16 @@ const filled: UserForm = {
 
 describe('Active Directory object list', () => {
   it('shows domain controllers, member computers, groups and accounts in sorted order', () => {
-    const room = new Room().boot();
-    const names = (container: Parameters<typeof objectsIn>[1]) =>
-      objectsIn(room.world, container).map((object) => object.name);
+    const room = new RackRoomFixture().boot();
+    const names = (container: Parameters<typeof listDirectoryObjects>[1]) =>
+      listDirectoryObjects(room.world, container).map((object) => object.name);
     expect(names('domainControllers')).toEqual(['DC1']);
     expect(names('computers')).toEqual(['NODE1', 'NODE2']);
     expect(names('builtin')).toContain('Administrators');
     expect(names('users')).toContain('Exchange Domain Servers');
-    room.give(createUserCommand(filled));
+    room.execute(createUserCommand(filled));
     expect(names('users').slice(0, 2)).toEqual(['Administrator', 'Cluster Service']);
-    expect(objectsIn(room.world, 'users')[1]?.account).not.toBeNull();
+    expect(listDirectoryObjects(room.world, 'users')[1]?.account).not.toBeNull();
   });
 });
 
@@ -54,25 +57,25 @@ describe('New User wizard', () => {
   });
 
   it('reports missing and conflicting values', () => {
-    expect(nameProblem(emptyUserForm)).toBe('fullNameMissing');
-    expect(nameProblem({ ...filled, logonName: ' ' })).toBe('logonNameMissing');
-    expect(nameProblem(filled)).toBeNull();
-    expect(passwordProblem({ ...filled, confirmation: 'x' })).toBe('passwordsDiffer');
-    expect(passwordProblem({ ...filled, mustChangePassword: true })).toBe('mustChangeAndNeverExpires');
-    expect(passwordProblem(filled)).toBeNull();
+    expect(validateUserNames(emptyUserForm)).toBe('fullNameMissing');
+    expect(validateUserNames({ ...filled, logonName: ' ' })).toBe('logonNameMissing');
+    expect(validateUserNames(filled)).toBeNull();
+    expect(validatePasswordPage({ ...filled, confirmation: 'x' })).toBe('passwordsDiffer');
+    expect(validatePasswordPage({ ...filled, mustChangePassword: true })).toBe('mustChangeAndNeverExpires');
+    expect(validatePasswordPage(filled)).toBeNull();
   });
 
   it('shows each engine rejection on the relevant page', () => {
-    const room = new Room().boot();
-    const refusalOn = (page: UserPage, patch: Partial<UserForm>) =>
-      pageRefusal(userWizard, { page, fields: { ...filled, ...patch } }, 'password', room.query)?.reason ??
-      null;
-    expect(refusalOn('names', { password: '' })).toBeNull();
-    expect(refusalOn('names', { logonName: 'a/b' })).toBe('name.invalidCharacters');
-    expect(refusalOn('password', { password: 'short' })).toBe('password.tooShort');
-    expect(refusalOn('summary', {})).toBeNull();
-    room.give(createUserCommand(filled));
-    expect(refusalOn('names', {})).toBe('name.taken');
+    const room = new RackRoomFixture().boot();
+    const rejectionOn = (page: UserPage, patch: Partial<UserForm>) =>
+      validateWizardPage(newUserWizardSpec, { page, fields: { ...filled, ...patch } }, 'password', room.query)
+        ?.reason ?? null;
+    expect(rejectionOn('names', { password: '' })).toBeNull();
+    expect(rejectionOn('names', { logonName: 'a/b' })).toBe('name.invalidCharacters');
+    expect(rejectionOn('password', { password: 'short' })).toBe('password.tooShort');
+    expect(rejectionOn('summary', {})).toBeNull();
+    room.execute(createUserCommand(filled));
+    expect(rejectionOn('names', {})).toBe('name.taken');
     expect(room.world.entities.account['acct:svc-cluster']).toMatchObject({
       displayName: 'Cluster Service',
       passwordNeverExpires: true,

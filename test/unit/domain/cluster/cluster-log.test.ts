@@ -1,41 +1,41 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
-  CLUSTER_LOG_LINES,
   type ClusterLogLine,
   clusterLog,
-  nodeNamed,
+  findNodeByName,
+  MAX_CLUSTER_LOG_LINES,
   runningProcesses,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 const linesOf = (world: World, node: string) => clusterLog(world, node).lines;
 const typesOf = (lines: readonly ClusterLogLine[]) => lines.map((line) => line.type as string);
 
 /** Cuts power to the node that owns every group, then waits for the failover. */
-function powerCut(): Run {
-  const run = builtRun(5);
+function powerCut(): EngineHarness {
+  const run = createClusterRun(5);
   run.do({ type: 'holdPowerButton', device: 'NODE1' });
   run.wait(minutes(5));
   return run;
 }
 
 describe('cluster.log', () => {
-  let run: Run;
+  let run: EngineHarness;
   let cutAt = 0;
 
   beforeAll(() => {
-    cutAt = builtRun(5).world.now;
+    cutAt = createClusterRun(5).world.now;
     run = powerCut();
   }, 120_000);
 
   const sinceCut = (node: string) => linesOf(run.world, node).filter((line) => line.at >= cutAt);
 
   it('is empty for an unknown computer and until the Cluster service first runs (Q-12)', () => {
-    const { world } = new Run(twoNodeRoom(), 5);
+    const { world } = new EngineHarness(twoNodeRoom(), 5);
     expect(clusterLog(world, 'NODE1')).toEqual({ lines: [], overwritten: 0 });
     expect(clusterLog(run.world, 'NODE9').lines).toEqual([]);
     const formed = run.world.events.find(({ type }) => type === 'cluster.created')?.at ?? 0;
@@ -49,8 +49,8 @@ describe('cluster.log', () => {
   });
 
   it('records lost heartbeats, regroup, arbitration and failover in order on the surviving node', () => {
-    const told = typesOf(sinceCut('NODE2'));
-    const wanted = [
+    const logged = typesOf(sinceCut('NODE2'));
+    const expected = [
       'network.communicationLost',
       'regroup.stage.activate',
       'quorum.challenged.challenger',
@@ -65,9 +65,9 @@ describe('cluster.log', () => {
       'resource.starting',
       'group.online',
     ];
-    const places = wanted.map((type) => told.indexOf(type));
-    expect(places).not.toContain(-1);
-    expect(places).toEqual(places.toSorted((a, b) => a - b));
+    const indexes = expected.map((type) => logged.indexOf(type));
+    expect(indexes).not.toContain(-1);
+    expect(indexes).toEqual(indexes.toSorted((a, b) => a - b));
   });
 
   it('stops without a final entry on the node that loses power', () => {
@@ -85,10 +85,10 @@ describe('cluster.log', () => {
   });
 
   it('uses a new Cluster service process ID after a restart', () => {
-    const again = powerCut();
-    again.do({ type: 'pressPowerButton', device: 'NODE1' });
-    again.wait(minutes(9));
-    const lines = linesOf(again.world, 'NODE1');
+    const restarted = powerCut();
+    restarted.do({ type: 'pressPowerButton', device: 'NODE1' });
+    restarted.wait(minutes(9));
+    const lines = linesOf(restarted.world, 'NODE1');
     const service = (line: ClusterLogLine) => line.resource === undefined;
     const first = lines.filter((line) => line.at < cutAt && service(line)).map((line) => line.process);
     const second = lines.filter((line) => line.at > cutAt && service(line)).map((line) => line.process);
@@ -105,34 +105,34 @@ describe('cluster.log', () => {
   });
 
   it('uses the process IDs that Task Manager shows', () => {
-    const again = powerCut();
+    const restarted = powerCut();
     const pidsOf = (image: string) => {
-      const node = nodeNamed(again.world, 'NODE1');
+      const node = findNodeByName(restarted.world, 'NODE1');
       if (node === undefined) throw new Error('no node');
-      return runningProcesses(again.world, node)
+      return runningProcesses(restarted.world, node)
         .filter((process) => process.image === image)
         .map(({ pid }) => pid);
     };
     expect(pidsOf('clussvc.exe')).toEqual([]);
-    again.do({ type: 'pressPowerButton', device: 'NODE1' });
-    again.wait(minutes(9));
-    again.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE1' });
-    again.wait(minutes(3));
+    restarted.do({ type: 'pressPowerButton', device: 'NODE1' });
+    restarted.wait(minutes(9));
+    restarted.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE1' });
+    restarted.wait(minutes(3));
     const last = (isOfResource: boolean) =>
-      linesOf(again.world, 'NODE1').findLast((line) => (line.resource !== undefined) === isOfResource);
+      linesOf(restarted.world, 'NODE1').findLast((line) => (line.resource !== undefined) === isOfResource);
     expect(pidsOf('clussvc.exe')).toEqual([last(false)?.process]);
     const smtp = 'SMTP Virtual Server Instance - (EVS1)';
-    again.do({ type: 'injectFault', fault: 'crash', target: { kind: 'resource', resource: smtp } });
-    again.wait(minutes(3));
+    restarted.do({ type: 'injectFault', fault: 'crash', target: { kind: 'resource', resource: smtp } });
+    restarted.wait(minutes(3));
     const before = pidsOf('resrcmon.exe');
     expect(before).toEqual([last(true)?.process]);
-    again.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
-    again.wait(minutes(3));
-    again.do({ type: 'injectFault', fault: 'monitorCrash', target: { kind: 'node', node: 'NODE1' } });
-    again.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE1' });
-    again.wait(minutes(3));
-    again.do({ type: 'injectFault', fault: 'serviceCrash', target: { kind: 'node', node: 'NODE1' } });
-    again.wait(minutes(9));
+    restarted.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+    restarted.wait(minutes(3));
+    restarted.do({ type: 'injectFault', fault: 'monitorCrash', target: { kind: 'node', node: 'NODE1' } });
+    restarted.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE1' });
+    restarted.wait(minutes(3));
+    restarted.do({ type: 'injectFault', fault: 'serviceCrash', target: { kind: 'node', node: 'NODE1' } });
+    restarted.wait(minutes(9));
     expect(pidsOf('clussvc.exe')).toEqual([last(false)?.process]);
     expect(pidsOf('resrcmon.exe')).not.toEqual(before);
   });
@@ -157,7 +157,7 @@ describe('cluster.log', () => {
   });
 
   it('records a clean service stop on both nodes', () => {
-    const stopping = builtRun(5);
+    const stopping = createClusterRun(5);
     stopping.do({ type: 'stopClusterService', node: 'NODE2' });
     stopping.wait(minutes(3));
     expect(typesOf(linesOf(stopping.world, 'NODE2')).at(-1)).toBe('service.stopped.here');
@@ -165,7 +165,7 @@ describe('cluster.log', () => {
   });
 
   it('records why a resource failed, but writes nothing when the service crashes', () => {
-    const failing = builtRun(5);
+    const failing = createClusterRun(5);
     failing.do({ type: 'failResource', resource: 'Disk S:' });
     failing.wait(minutes(1));
     const failed = linesOf(failing.world, 'NODE1').find((line) => line.type === 'resource.failed');
@@ -183,17 +183,17 @@ describe('cluster.log', () => {
   });
 
   it('records nothing while the service is hung, until the watchdog restarts it (N-34, N-36)', () => {
-    const hanging = builtRun(5);
+    const hanging = createClusterRun(5);
     const { now } = hanging.world;
     hanging.do({ type: 'injectFault', fault: 'serviceHang', target: { kind: 'node', node: 'NODE2' } });
     hanging.do({ type: 'disconnectCable', port: 'NODE2/nic2' }); // the hung service cannot log this
     hanging.wait(minutes(10));
-    const told = linesOf(hanging.world, 'NODE2').filter((line) => line.at >= now);
-    expect(typesOf(told)[0]).toBe('node.stateChanged.starting');
+    const logged = linesOf(hanging.world, 'NODE2').filter((line) => line.at >= now);
+    expect(typesOf(logged)[0]).toBe('node.stateChanged.starting');
   });
 
   it('records a partition on both the quorum owner and the node that loses arbitration (Q-17, W-25)', () => {
-    const split = builtRun(5);
+    const split = createClusterRun(5);
     const { now } = split.world;
     for (const port of ['NODE2/nic1', 'NODE2/nic2'] as const) split.do({ type: 'disconnectCable', port });
     split.wait(minutes(1));
@@ -215,7 +215,7 @@ describe('cluster.log', () => {
     const { world } = run;
     const one = world.events.find(({ type }) => type === 'group.online');
     if (one === undefined) throw new Error('no group came online');
-    const many = Array.from({ length: CLUSTER_LOG_LINES + 10 }, (_, index) => ({
+    const many = Array.from({ length: MAX_CLUSTER_LOG_LINES + 10 }, (_, index) => ({
       ...one,
       id: 100_000 + index,
       at: world.now,
@@ -223,8 +223,8 @@ describe('cluster.log', () => {
     }));
     const before = linesOf(world, 'NODE2').length;
     const full = clusterLog({ ...world, events: [...world.events, ...many] as World['events'] }, 'NODE2');
-    expect(full.lines).toHaveLength(CLUSTER_LOG_LINES);
+    expect(full.lines).toHaveLength(MAX_CLUSTER_LOG_LINES);
     expect(full.overwritten).toBe(before + 10);
-    expect(full.lines.at(-1)?.id).toBe(`${100_000 + CLUSTER_LOG_LINES + 9}.0`);
+    expect(full.lines.at(-1)?.id).toBe(`${100_000 + MAX_CLUSTER_LOG_LINES + 9}.0`);
   });
 });

@@ -2,19 +2,19 @@ import { describe, expect, it } from 'vitest';
 import {
   type Command,
   type CommandOf,
-  groupNamed,
+  findGroupByName,
+  findResourceByName,
   isVirtualServer,
   type NewVirtualServerFields,
   queryCommand,
-  resourceNamed,
   resourceState,
   resourcesOf,
   rows,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
-import { afterSetup } from '../../../support/after-setup.ts';
-import type { Run } from '../../../support/run.ts';
+import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 const part = (resource: string) => ({ resource, description: '', possibleOwners: [] });
 const newServer: NewVirtualServerFields = {
@@ -48,7 +48,7 @@ const wizard = (fields: Partial<CommandOf<'configureApplication'>> = {}): Comman
 /**
  * Describes the cluster by name. IDs depend on the command history, which differs when the wizard is used.
  */
-function inNames(world: World) {
+function snapshotByName(world: World) {
   const node = (id: string) => rows(world, 'node').find((row) => row.id === id)?.name ?? '';
   const resource = (id: string) => rows(world, 'resource').find((row) => row.id === id)?.name ?? '';
   return rows(world, 'group').map(({ id: _id, owner, preferredOwners, ...group }) => ({
@@ -66,8 +66,8 @@ function inNames(world: World) {
   }));
 }
 
-function runWith(commands: readonly Command[]): Run {
-  const run = afterSetup();
+function runWith(commands: readonly Command[]): EngineHarness {
+  const run = createRunAfterExchangeSetup();
   for (const command of commands) run.do(command);
   return run;
 }
@@ -79,7 +79,7 @@ const address = {
   ...newServer.ipAddress,
 } as const;
 const name = { type: 'createResource', separateMonitor: false, ...newServer.networkName } as const;
-const singles = (group: string): readonly Command[] => [
+const individualCommands = (group: string): readonly Command[] => [
   { ...address, group, resourceType: 'IP Address', dependsOn: [] },
   { ...name, group, resourceType: 'Network Name', dependsOn: ['PRINT IP Address'] },
   {
@@ -93,7 +93,7 @@ const singles = (group: string): readonly Command[] => [
 
 describe('configureApplication (U-25, A-53)', () => {
   it('produces the same cluster as New Group and New Resource (E-25 to E-27)', () => {
-    const oneByOne = runWith([
+    const manual = runWith([
       { type: 'createGroup', group: 'PRINT', description: 'Print', preferredOwners: ['NODE2', 'NODE1'] },
       {
         type: 'setGroupProperties',
@@ -101,43 +101,43 @@ describe('configureApplication (U-25, A-53)', () => {
         failoverThreshold: 3,
         failback: { kind: 'window', from: 22, to: 4 },
       },
-      ...singles('PRINT'),
+      ...individualCommands('PRINT'),
     ]);
     const policy = {
       preferredOwners: ['NODE2', 'NODE1'],
       failoverThreshold: 3,
       failback: { kind: 'window', from: 22, to: 4 },
     } as const;
-    const atOnce = runWith([
+    const viaWizard = runWith([
       wizard({
         virtualServer: { ...newServer, policy: { ...policy, preferredOwners: ['NODE2', 'NODE1'] } },
       }),
     ]);
-    expect(inNames(atOnce.world)).toEqual(inNames(oneByOne.world));
-    for (const run of [atOnce, oneByOne]) {
+    expect(snapshotByName(viaWizard.world)).toEqual(snapshotByName(manual.world));
+    for (const run of [viaWizard, manual]) {
       run.do({ type: 'onlineGroup', group: 'PRINT' });
       run.wait(minutes(2));
     }
-    expect(inNames(atOnce.world)).toEqual(inNames(oneByOne.world));
-    const spoolerRow = resourceNamed(atOnce.world, 'Spooler');
-    expect(spoolerRow && resourceState(atOnce.world, spoolerRow.id)).toBe('Online');
+    expect(snapshotByName(viaWizard.world)).toEqual(snapshotByName(manual.world));
+    const spoolerRow = findResourceByName(viaWizard.world, 'Spooler');
+    expect(spoolerRow && resourceState(viaWizard.world, spoolerRow.id)).toBe('Online');
   });
 
   it('reuses and renames an existing group, keeping its disk (E-28)', () => {
-    const oneByOne = runWith([
+    const manual = runWith([
       { type: 'renameGroup', group: 'Disk Group 1', name: 'PRINT' },
       { type: 'setGroupProperties', group: 'PRINT', description: 'Print', failoverPeriodHours: 2 },
-      ...singles('PRINT'),
+      ...individualCommands('PRINT'),
     ]);
     const virtualServer = { ...newServer, existingGroup: 'disk group 1', policy: { failoverPeriodHours: 2 } };
-    const atOnce = runWith([wizard({ virtualServer })]);
-    expect(inNames(atOnce.world)).toEqual(inNames(oneByOne.world));
-    expect(groupNamed(atOnce.world, 'Disk Group 1')).toBeUndefined();
+    const viaWizard = runWith([wizard({ virtualServer })]);
+    expect(snapshotByName(viaWizard.world)).toEqual(snapshotByName(manual.world));
+    expect(findGroupByName(viaWizard.world, 'Disk Group 1')).toBeUndefined();
   });
 
   it('adds an application to a virtual server', () => {
     const run = runWith([wizard({ application: null })]);
-    const group = groupNamed(run.world, 'PRINT');
+    const group = findGroupByName(run.world, 'PRINT');
     expect(group && isVirtualServer(run.world, group)).toBe(true);
     run.do(wizard({ virtualServer: null }));
     expect(group && resourcesOf(run.world, group).map((row) => row.name)).toEqual([
@@ -234,7 +234,7 @@ describe('configureApplication (U-25, A-53)', () => {
       undefined,
     ],
   ])('rejects %s and changes nothing', (_what, command, reason, partOf) => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     const before = run.world.entities;
     const verdict = run.try(command);
     expect(verdict).toMatchObject({ ok: false, reason });
@@ -243,7 +243,7 @@ describe('configureApplication (U-25, A-53)', () => {
   });
 
   it('can be queried without side effects', () => {
-    const { world } = afterSetup();
+    const { world } = createRunAfterExchangeSetup();
     const before = JSON.stringify(world);
     expect(queryCommand(world, wizard())).toEqual({ ok: true, warnings: [] });
     expect(JSON.stringify(world)).toBe(before);

@@ -2,19 +2,19 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import {
   type DomainEventType,
   drainUntil,
-  groupNamed,
-  mailState,
+  findGroupByName,
+  mailServiceState,
   nodeState,
   quorumOwner,
   usersWithoutMail,
   type World,
 } from '#domain';
 import { minutes, ms, seconds } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-const fromBuilt = () => builtRun(5);
+const fromBuilt = () => createClusterRun(5);
 const built = fromBuilt().world;
 
 /** Returns the times of all events of a type, in milliseconds after `since`. */
@@ -24,10 +24,10 @@ function times(world: World, since: number, type: DomainEventType): number[] {
     .map((event) => event.at - since);
 }
 
-const ownerOf = (world: World, group: string): string | undefined => groupNamed(world, group)?.owner;
+const ownerOf = (world: World, group: string): string | undefined => findGroupByName(world, group)?.owner;
 
 describe('power loss on the node that owns every group (F-7)', () => {
-  let run: Run;
+  let run: EngineHarness;
   const since = (): number => built.now;
 
   beforeAll(() => {
@@ -50,7 +50,7 @@ describe('power loss on the node that owns every group (F-7)', () => {
   });
 
   test('the failed node is Up until the regroup marks it Down (event 1135, V-38)', () => {
-    const before = drainUntil(new Run(twoNodeRoom(), 5).world, ms(0));
+    const before = drainUntil(new EngineHarness(twoNodeRoom(), 5).world, ms(0));
     expect(nodeState(before, 'node:NODE1')).toBe('Down');
     const early = fromBuilt();
     early.do({ type: 'holdPowerButton', device: 'NODE1' });
@@ -65,7 +65,7 @@ describe('power loss on the node that owns every group (F-7)', () => {
       'node:NODE2',
       'node:NODE2',
     ]);
-    expect(mailState(run.world, 'evs:EVS1')).toBe('up');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
     expect(usersWithoutMail(run.world)).toBe(0);
   });
 
@@ -85,7 +85,7 @@ describe('power loss on the node that owns every group (F-7)', () => {
 });
 
 describe('loss of all communication between the nodes', () => {
-  const cutAll = (run: Run, node: string): void => {
+  const cutAll = (run: EngineHarness, node: string): void => {
     run.do({ type: 'disconnectCable', port: `${node}/nic2` });
     run.do({ type: 'disconnectCable', port: `${node}/nic1` });
   };
@@ -97,7 +97,7 @@ describe('loss of all communication between the nodes', () => {
     run.wait(seconds(30));
     expect(times(run.world, since, 'node.quorumLost')).toEqual([14_200]);
     expect(quorumOwner(run.world)).toBe('node:NODE1');
-    expect(mailState(run.world, 'evs:EVS1')).toBe('up');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
     expect(nodeState(run.world, 'node:NODE2')).toBe('Down');
   });
 
@@ -117,7 +117,7 @@ describe('loss of all communication between the nodes', () => {
     run.wait(minutes(4));
     expect(quorumOwner(run.world)).toBe('node:NODE2');
     expect(ownerOf(run.world, 'EVS1')).toBe('node:NODE2');
-    expect(mailState(run.world, 'evs:EVS1')).toBe('up');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
   });
 });
 
@@ -127,12 +127,12 @@ describe('a hung store', () => {
   test('affects users immediately, long before a failure is detected (F-10, E-42)', () => {
     const run = fromBuilt();
     run.do({ type: 'injectFault', fault: 'hangs', target: store });
-    expect(mailState(run.world, 'evs:EVS1')).toBe('down');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('down');
     run.wait(minutes(2));
     expect(times(run.world, 0, 'resource.failed')).toEqual([]);
     expect(usersWithoutMail(run.world)).toBeGreaterThan(0);
     run.do({ type: 'healFault', fault: 'hangs', target: store });
-    expect(mailState(run.world, 'evs:EVS1')).toBe('up');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
     expect(usersWithoutMail(run.world)).toBe(0);
   });
 });
@@ -155,7 +155,7 @@ describe('failure of a single network', () => {
     run.do({ type: 'disconnectCable', port: 'NODE2/nic2' });
     run.wait(seconds(30));
     expect(nodeState(run.world, 'node:NODE2')).toBe('Down');
-    expect(mailState(run.world, 'evs:EVS1')).toBe('up');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
   });
 
   test("losing the owner's public link causes a failover after three IP Address restarts (F-3, W-18, W-20)", () => {
@@ -169,7 +169,7 @@ describe('failure of a single network', () => {
     expect(failures).toHaveLength(4); // R-30: three restarts, then a failover on the fourth failure
     expect(failures[0]?.at).toBeLessThanOrEqual(since + 5_000); // R-31
     expect(ownerOf(run.world, 'EVS1')).toBe('node:NODE2');
-    expect(mailState(run.world, 'evs:EVS1')).toBe('up');
+    expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
   });
 
   test('losing the public switch affects all users until it is restored, but moves no groups (F-5, W-19)', () => {

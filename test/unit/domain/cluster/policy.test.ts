@@ -1,28 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import {
   type Command,
-  groupNamed,
+  findGroupByName,
+  findResourceByName,
   groupState,
   nodeState,
   type ReasonCode,
-  resourceNamed,
   resourceState,
   type World,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
-const fromBuilt = () => builtRun(11);
+const fromBuilt = () => createClusterRun(11);
 
-const owner = (world: World, group: string): string | undefined => groupNamed(world, group)?.owner;
+const owner = (world: World, group: string): string | undefined => findGroupByName(world, group)?.owner;
 const state = (world: World, resource: string): string => {
-  const row = resourceNamed(world, resource);
+  const row = findResourceByName(world, resource);
   return row === undefined ? 'gone' : resourceState(world, row.id);
 };
 const smtp = 'SMTP Virtual Server Instance - (EVS1)';
 
-function failTimes(run: Run, count: number): void {
+function failTimes(run: EngineHarness, count: number): void {
   for (let i = 0; i < count; i++) {
     run.waitUntil((world) => state(world, smtp) === 'Online', minutes(2));
     run.do({ type: 'failResource', resource: smtp });
@@ -38,7 +38,7 @@ describe('restart policy', () => {
     failTimes(run, 1);
     run.wait(minutes(4));
     expect(owner(run.world, 'EVS1')).toBe('node:NODE2');
-    expect(groupNamed(run.world, 'EVS1')?.failovers).toHaveLength(1); // P-10
+    expect(findGroupByName(run.world, 'EVS1')?.failovers).toHaveLength(1); // P-10
   });
 
   test('does not count failures outside the restart period (R-49)', () => {
@@ -76,7 +76,7 @@ describe('restart policy', () => {
     run.do({ type: 'setGroupProperties', group: 'EVS1', failoverThreshold: 0 });
     failTimes(run, 1);
     run.wait(minutes(4));
-    const group = groupNamed(run.world, 'EVS1');
+    const group = findGroupByName(run.world, 'EVS1');
     expect(owner(run.world, 'EVS1')).toBe('node:NODE1');
     expect(group === undefined ? '' : groupState(run.world, group)).toBe('Failed');
     expect(state(run.world, 'SA (EVS1)')).toBe('Offline');

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, type CommandOf, resourceNamed, resourceState, windowsEvents } from '#domain';
+import { type Command, type CommandOf, findResourceByName, resourceState, windowsEvents } from '#domain';
 import { minutes } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 type NewResource = CommandOf<'createResource'>;
 
-const plain = { description: '', separateMonitor: false, possibleOwners: [], dependsOn: [] };
+const defaults = { description: '', separateMonitor: false, possibleOwners: [], dependsOn: [] };
 
 const share = (resource: string, parameters: NewResource['parameters'], rest: Partial<NewResource> = {}) =>
   ({
@@ -14,21 +14,21 @@ const share = (resource: string, parameters: NewResource['parameters'], rest: Pa
     resource,
     resourceType: 'File Share',
     group: 'EVS1',
-    ...plain,
+    ...defaults,
     parameters,
     ...rest,
   }) satisfies Command;
 
-function online(run: Run, command: NewResource): string {
+function online(run: EngineHarness, command: NewResource): string {
   run.do(command);
   run.do({ type: 'setResourceProperties', resource: command.resource, restartAction: 'doNotRestart' });
   run.do({ type: 'onlineResource', resource: command.resource });
   run.wait(minutes(2));
-  const row = resourceNamed(run.world, command.resource);
+  const row = findResourceByName(run.world, command.resource);
   return row === undefined ? '' : resourceState(run.world, row.id);
 }
 
-const logged = (run: Run, resource: string): readonly number[] =>
+const logged = (run: EngineHarness, resource: string): readonly number[] =>
   ['NODE1', 'NODE2'].flatMap((node) =>
     windowsEvents(run.world, node)
       .filter(({ params }) => params['resource'] === resource)
@@ -36,7 +36,7 @@ const logged = (run: Run, resource: string): readonly number[] =>
   );
 
 describe('File Share, Print Spooler and generic resource parameters', () => {
-  const refusals: readonly (readonly [string, NewResource, object])[] = [
+  const rejections: readonly (readonly [string, NewResource, object])[] = [
     ['a share without a name', share('X', { sharePath: 'S:\\X' }), { reason: 'parameter.missing' }],
     ['a share without a path', share('X', { shareName: 'X' }), { reason: 'parameter.missing' }],
     ['an incomplete path', share('X', { shareName: 'X', sharePath: 'S:' }), { reason: 'parameter.noPath' }],
@@ -66,19 +66,19 @@ describe('File Share, Print Spooler and generic resource parameters', () => {
       { reason: 'parameter.missing', params: { parameter: 'scriptFilePath' } },
     ],
   ];
-  it.each(refusals)('rejects %s', (_, command, verdict) => {
-    expect(builtRun(7).try(command)).toMatchObject({ ok: false, ...verdict });
+  it.each(rejections)('rejects %s', (_, command, verdict) => {
+    expect(createClusterRun(7).try(command)).toMatchObject({ ok: false, ...verdict });
   });
 
   it('brings a share online if its folder is on a local volume or a shared disk that the node owns', () => {
-    const run = builtRun(7);
+    const run = createClusterRun(7);
     const onDisk = { shareName: 'Public', sharePath: 'S:\\Public' };
     expect(online(run, share('On Disk', onDisk, { dependsOn: ['Disk S:'] }))).toBe('Online');
     expect(online(run, share('On C', { shareName: 'Tools', sharePath: 'C:\\Tools' }))).toBe('Online');
   });
 
   it('fails the resource if its folder is missing, and logs event 1053 for a share (V-20)', () => {
-    const run = builtRun(7);
+    const run = createClusterRun(7);
     expect(online(run, share('Nowhere', { shareName: 'X', sharePath: 'X:\\Public' }))).toBe('Failed');
     expect(logged(run, 'Nowhere')).toEqual(expect.arrayContaining([1053, 1069]));
     const tool = { commandLine: 'x.exe', currentDirectory: 'X:\\' };
@@ -87,14 +87,14 @@ describe('File Share, Print Spooler and generic resource parameters', () => {
   });
 
   it('requires share names to be unique on a node', () => {
-    const run = builtRun(7);
+    const run = createClusterRun(7);
     expect(online(run, share('One', { shareName: 'Public', sharePath: 'C:\\One' }))).toBe('Online');
     expect(online(run, share('Two', { shareName: 'PUBLIC', sharePath: 'C:\\Two' }))).toBe('Failed');
     expect(logged(run, 'Two')).toContain(1053);
   });
 
   it('allows required parameters to be set by later commands, but not cleared (C-4)', () => {
-    const run = builtRun(7);
+    const run = createClusterRun(7);
     run.do(share('Later', {}, { incomplete: true }));
     const set = (parameters: NewResource['parameters']): Command => ({
       type: 'setResourceProperties',
@@ -108,7 +108,7 @@ describe('File Share, Print Spooler and generic resource parameters', () => {
     run.do(set({ maxUsers: null }));
     run.do({ type: 'onlineResource', resource: 'Later' });
     run.wait(minutes(1));
-    expect(resourceState(run.world, resourceNamed(run.world, 'Later')?.id ?? 'res:')).toBe('Online');
+    expect(resourceState(run.world, findResourceByName(run.world, 'Later')?.id ?? 'res:')).toBe('Online');
     expect(run.try(set({ remark: 'For all' }))).toMatchObject({ reason: 'resource.notOffline' });
   });
 });

@@ -1,38 +1,38 @@
 import { describe, expect, it } from 'vitest';
-import { nodeNamed, registryOf, resourceNamed, resourceState, windowsEvents } from '#domain';
+import { findNodeByName, findResourceByName, registryOf, resourceState, windowsEvents } from '#domain';
 import { hashOf, minutes } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 const key = 'Software\\Vendor\\App';
 const resource = 'IP (EVS1)';
 
-function set(run: Run, node: string, name: string, data: string, below = ''): void {
-  run.do({ type: 'setRegistryValue', node, key: `${key}${below}`, name, valueType: 'REG_SZ', data });
+function set(run: EngineHarness, node: string, name: string, data: string, subkey = ''): void {
+  run.do({ type: 'setRegistryValue', node, key: `${key}${subkey}`, name, valueType: 'REG_SZ', data });
 }
 
-function valuesOn(run: Run, name: string): Readonly<Record<string, string>> {
-  const node = nodeNamed(run.world, name);
+function valuesOn(run: EngineHarness, name: string): Readonly<Record<string, string>> {
+  const node = findNodeByName(run.world, name);
   const values = node === undefined ? [] : registryOf(node);
   return Object.fromEntries(values.map((value) => [`${value.key}|${value.name}`, value.data]));
 }
 
-const copies = (run: Run) => run.world.cluster?.checkpointCopies ?? [];
+const copies = (run: EngineHarness) => run.world.cluster?.checkpointCopies ?? [];
 
-function state(run: Run): string {
-  const row = resourceNamed(run.world, resource);
+function state(run: EngineHarness): string {
+  const row = findResourceByName(run.world, resource);
   return row === undefined ? '' : resourceState(run.world, row.id);
 }
 
-function moveTo(run: Run, to: string): void {
+function moveTo(run: EngineHarness, to: string): void {
   run.do({ type: 'moveGroup', group: 'EVS1', to });
   run.wait(minutes(5));
   expect(state(run)).toBe('Online');
 }
 
 /** Returns a run in which IP (EVS1) is online on NODE1 and has a checkpoint for the key. */
-function checkpointed(): Run {
-  const run = builtRun(7);
+function checkpointed(): EngineHarness {
+  const run = createClusterRun(7);
   set(run, 'NODE1', 'Port', '8080');
   set(run, 'NODE1', 'Log', 'D:\\Log', '\\Paths');
   run.do({ type: 'addRegistryCheckpoint', resource, key });
@@ -41,10 +41,10 @@ function checkpointed(): Run {
 
 describe('registry checkpoints (R-59)', () => {
   it('add no fields to a world that does not use them', () => {
-    const { world } = builtRun(7);
+    const { world } = createClusterRun(7);
     expect(world.cluster).not.toHaveProperty('checkpointCopies');
-    expect(nodeNamed(world, 'NODE1')).not.toHaveProperty('registry');
-    expect(resourceNamed(world, resource)).not.toHaveProperty('checkpoints');
+    expect(findNodeByName(world, 'NODE1')).not.toHaveProperty('registry');
+    expect(findResourceByName(world, resource)).not.toHaveProperty('checkpoints');
   });
 
   it("capture the owner's values as soon as they are added", () => {
@@ -82,7 +82,7 @@ describe('registry checkpoints (R-59)', () => {
       { resource: 'App', key },
       { resource: 'App', key: `${key}\\Paths` },
     ]);
-    expect(resourceNamed(run.world, 'App')?.checkpoints).toEqual([key, `${key}\\Paths`]);
+    expect(findResourceByName(run.world, 'App')?.checkpoints).toEqual([key, `${key}\\Paths`]);
     expect(copies(run)).toHaveLength(3);
   });
 
@@ -138,7 +138,7 @@ describe('registry checkpoints (R-59)', () => {
   });
 
   it('restore an empty key as an empty key', () => {
-    const run = builtRun(7);
+    const run = createClusterRun(7);
     const service = 'SYSTEM\\CurrentControlSet\\Services';
     run.do({ type: 'addRegistryCheckpoint', resource, key: service });
     run.do({
@@ -154,10 +154,10 @@ describe('registry checkpoints (R-59)', () => {
   });
 
   it('produce the same hash whether time advances in one step or many', () => {
-    const hashes = [1, 60].map((pieces) => {
+    const hashes = [1, 60].map((steps) => {
       const run = checkpointed();
       run.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
-      for (let piece = 0; piece < pieces; piece += 1) run.wait(minutes(6) / pieces);
+      for (let step = 0; step < steps; step += 1) run.wait(minutes(6) / steps);
       return hashOf(run.world);
     });
     expect(hashes[0]).toBe(hashes[1]);

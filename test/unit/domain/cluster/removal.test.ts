@@ -1,21 +1,21 @@
 import { describe, expect, it, test } from 'vitest';
 import {
   type Command,
+  canModifyDisk,
   clusterNetworkName,
-  diskHolders,
+  findNodeByName,
+  findResourceByName,
   lostUserMs,
   members,
-  nodeNamed,
-  ownsDisk,
+  nodesMountingDisk,
   queryCommand,
-  resourceNamed,
   resourceState,
   usersWithoutMail,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { buildEvs, builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
-import { type } from '../../prompt/support.ts';
+import { buildEvs, createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
+import { typeLine } from '../../prompt/support.ts';
 
 const evict = (node: string): Command => ({ type: 'evictNode', node });
 
@@ -31,8 +31,8 @@ const newCluster = {
 } as const satisfies Command;
 
 /** Returns a run with one remaining node, which hosts the virtual server. */
-function lastNode(): Run {
-  const run = builtRun();
+function lastNode(): EngineHarness {
+  const run = createClusterRun();
   run.do({ type: 'stopClusterService', node: 'NODE2' });
   run.wait(minutes(2));
   run.do(evict('NODE2'));
@@ -50,7 +50,7 @@ describe('evicting the last node (N-32)', () => {
         { reason: 'exchange.leftBehind', params: { node: 'NODE1' } },
       ],
     });
-    const typed = type(run, 'cluster node NODE1 /evict');
+    const typed = typeLine(run, 'cluster node NODE1 /evict');
     expect(typed.exitCode).toBe(0);
     expect(typed.text).toMatch(/is the last node/);
     expect(run.world.events.filter(({ type }) => type === 'cluster.removed')).toHaveLength(1);
@@ -62,8 +62,8 @@ describe('evicting the last node (N-32)', () => {
     const disks = Object.values(run.world.entities.disk);
     expect(disks.map(({ volume }) => volume?.letter)).toEqual(['Q', 'S']);
     for (const { id } of disks) {
-      expect(diskHolders(run.world, id)).toEqual(['node:NODE1']);
-      expect(ownsDisk(run.world, 'node:NODE1', id)).toBe(true);
+      expect(nodesMountingDisk(run.world, id)).toEqual(['node:NODE1']);
+      expect(canModifyDisk(run.world, 'node:NODE1', id)).toBe(true);
     }
     run.do({ type: 'changeDriveLetter', node: 'NODE1', disk: 2, letter: 'T' });
     run.wait(minutes(30));
@@ -75,10 +75,10 @@ describe('evicting the last node (N-32)', () => {
     run.do(evict('NODE1'));
     run.do(newCluster);
     run.wait(minutes(5));
-    expect(nodeNamed(run.world, 'NODE2')).toMatchObject({ clusterMember: true, nodeNumber: 1 });
+    expect(findNodeByName(run.world, 'NODE2')).toMatchObject({ clusterMember: true, nodeNumber: 1 });
     run.do({ type: 'addNode', node: 'NODE1', password: 'Str0ng!pass' });
     run.wait(minutes(5));
-    expect(nodeNamed(run.world, 'NODE1')).toMatchObject({ clusterMember: true, nodeNumber: 2 });
+    expect(findNodeByName(run.world, 'NODE1')).toMatchObject({ clusterMember: true, nodeNumber: 2 });
   });
 
   it('causes an outage until a virtual server with the same name is created (N-33)', () => {
@@ -109,8 +109,8 @@ describe('evicting the last node (N-32)', () => {
 });
 
 describe('renaming the cluster (R-28)', () => {
-  const nameOf = (run: Run) => clusterNetworkName(run.world);
-  const restart = (run: Run) => {
+  const nameOf = (run: EngineHarness) => clusterNetworkName(run.world);
+  const restart = (run: EngineHarness) => {
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
     run.wait(seconds(10));
     run.do({ type: 'onlineResource', resource: 'Cluster Name' });
@@ -118,21 +118,21 @@ describe('renaming the cluster (R-28)', () => {
   };
 
   it('takes effect on the network after the Cluster Name resource is restarted', () => {
-    const run = builtRun();
-    const typed = type(run, 'cluster /rename:POST');
+    const run = createClusterRun();
+    const typed = typeLine(run, 'cluster /rename:POST');
     expect(typed.text).toMatch(/properties were saved/);
     expect([run.world.cluster?.name, nameOf(run)]).toEqual(['POST', 'MAILCLUS']);
     run.do({ type: 'renameCluster', name: 'MAIL2' });
     expect(nameOf(run)).toBe('MAILCLUS');
     restart(run);
-    expect(resourceState(run.world, resourceNamed(run.world, 'Cluster Name')?.id ?? 'res:none')).toBe(
+    expect(resourceState(run.world, findResourceByName(run.world, 'Cluster Name')?.id ?? 'res:none')).toBe(
       'Online',
     );
     expect(nameOf(run)).toBe('MAIL2');
   });
 
   it('takes effect immediately, with no warning, if Cluster Name is offline', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
     run.wait(seconds(10));
     expect(run.try({ type: 'renameCluster', name: 'POST' })).toMatchObject({ ok: true, warnings: [] });
@@ -140,7 +140,7 @@ describe('renaming the cluster (R-28)', () => {
   });
 
   it('has no effect if the old name is restored before the resource is restarted', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.do({ type: 'renameCluster', name: 'POST' });
     run.do({ type: 'renameCluster', name: 'MAILCLUS' });
     expect(nameOf(run)).toBe('MAILCLUS');
@@ -149,7 +149,7 @@ describe('renaming the cluster (R-28)', () => {
   });
 
   it("also works through the Cluster Name resource's parameters (G-10)", () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
     run.wait(seconds(10));
     run.do({

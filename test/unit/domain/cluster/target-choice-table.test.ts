@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
-import { chooseTarget, type TargetAnswer } from '../../../../src/domain/cluster/groups/target-choice.ts';
-import { type TargetQuestion, targetsByTheBook } from '../../../support/target-by-the-book.ts';
+import {
+  selectTargetNodes,
+  type TargetSelectionResult,
+} from '../../../../src/domain/cluster/groups/target-choice.ts';
+import {
+  expectedFailoverTargets,
+  type FailoverTargetInput,
+} from '../../../support/expected-failover-targets.ts';
 
 const SITUATIONS = ['nodeFailure', 'resourceFailure', 'bestPossible'] as const;
 
@@ -24,7 +30,7 @@ function orderedSubsets<T>(all: readonly T[]): readonly (readonly T[])[] {
  * node. With five, it applies only to available nodes, because the smaller cases show that the others have no
  * effect.
  */
-function* questions(count: number): Generator<TargetQuestion> {
+function* generateInputs(count: number): Generator<FailoverTargetInput> {
   const cluster = ['A', 'B', 'C', 'D', 'E'].slice(0, count);
   for (const current of cluster)
     for (const available of subsets(cluster.filter((node) => node !== current)))
@@ -35,18 +41,18 @@ function* questions(count: number): Generator<TargetQuestion> {
 }
 
 type NodeName = `node:${string}`;
-const named = (nodes: readonly string[]): readonly NodeName[] =>
+const toNodeIds = (nodes: readonly string[]): readonly NodeName[] =>
   nodes.map((node): NodeName => `node:${node}`);
 
-function asked(question: TargetQuestion): TargetAnswer {
-  const { cluster, preferred, available, repelling } = question;
-  return chooseTarget({
-    situation: question.situation,
-    current: `node:${question.current}`,
-    nodes: named(cluster),
-    preferred: named(preferred),
-    available: named(available),
-    repelling: named(repelling),
+function selectTarget(input: FailoverTargetInput): TargetSelectionResult {
+  const { cluster, preferred, available, repelling } = input;
+  return selectTargetNodes({
+    situation: input.situation,
+    current: `node:${input.current}`,
+    nodes: toNodeIds(cluster),
+    preferred: toNodeIds(preferred),
+    available: toNodeIds(available),
+    repelling: toNodeIds(repelling),
   });
 }
 
@@ -54,7 +60,7 @@ function asked(question: TargetQuestion): TargetAnswer {
  * Formats the candidate nodes as a string: `BD` for a random choice between B and D, or an empty string if
  * the group does not move.
  */
-function chosen(answer: TargetAnswer): string {
+function formatTargets(answer: TargetSelectionResult): string {
   if (answer.kind === 'none') return '';
   const nodes = answer.kind === 'node' ? [answer.node] : answer.nodes;
   return nodes
@@ -72,15 +78,15 @@ describe('failover target selection', () => {
   ])(
     'with %i nodes, matches an independent implementation of P-13, P-14, P-15, P-16, P-17, P-18, P-20, P-21 and P-22',
     (count, size) => {
-      const wrong: unknown[] = [];
+      const mismatches: unknown[] = [];
       let total = 0;
-      for (const question of questions(count)) {
+      for (const input of generateInputs(count)) {
         total++;
-        const was = chosen(asked(question));
-        const wanted = [...targetsByTheBook(question)].sort().join('');
-        if (was !== wanted && wrong.length < 5) wrong.push({ ...question, was, wanted });
+        const was = formatTargets(selectTarget(input));
+        const wanted = [...expectedFailoverTargets(input)].sort().join('');
+        if (was !== wanted && mismatches.length < 5) mismatches.push({ ...input, was, wanted });
       }
-      expect(wrong).toEqual([]);
+      expect(mismatches).toEqual([]);
       expect(total).toBe(size);
     },
   );

@@ -1,21 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { chooseTarget, type TargetQuestion } from '../../../../src/domain/cluster/groups/target-choice.ts';
+import {
+  selectTargetNodes,
+  type TargetSelectionInput,
+} from '../../../../src/domain/cluster/groups/target-choice.ts';
 
 const nodes = ['A', 'B', 'C', 'D', 'E', 'F'].map((name) => `node:${name}` as const);
 const ids = (names: string): `node:${string}`[] => [...names].map((name) => `node:${name}` as const);
 
-function ask(change: Partial<TargetQuestion>): string {
-  const current = change.current ?? 'node:A';
-  const question: TargetQuestion = {
+function selectTargets(overrides: Partial<TargetSelectionInput>): string {
+  const current = overrides.current ?? 'node:A';
+  const input: TargetSelectionInput = {
     situation: 'resourceFailure',
     current,
     preferred: [],
     nodes,
     available: nodes.filter((node) => node !== current),
     repelling: [],
-    ...change,
+    ...overrides,
   };
-  const answer = chooseTarget(question);
+  const answer = selectTargetNodes(input);
   if (answer.kind === 'none') return 'none';
   return (answer.kind === 'node' ? [answer.node] : answer.nodes).map((node) => node.slice(5)).join('');
 }
@@ -31,7 +34,7 @@ describe('failover target selection', () => {
     (current, expected) => {
       for (const situation of ['nodeFailure', 'resourceFailure'] as const) {
         expect(
-          ask({
+          selectTargets({
             situation,
             current,
             preferred: ids('ACE'),
@@ -43,29 +46,39 @@ describe('failover target selection', () => {
   );
 
   test('picks the next node ID, wrapping around, after a resource failure with no preferred owners (P-15)', () => {
-    expect(ask({ current: 'node:F' })).toBe('A');
-    expect(ask({ current: 'node:B', available: ids('AEF') })).toBe('E');
+    expect(selectTargets({ current: 'node:F' })).toBe('A');
+    expect(selectTargets({ current: 'node:B', available: ids('AEF') })).toBe('E');
   });
 
   test('picks a random node after a node failure with no preferred owners (P-16)', () => {
-    expect(ask({ situation: 'nodeFailure' })).toBe('BCDEF');
+    expect(selectTargets({ situation: 'nodeFailure' })).toBe('BCDEF');
   });
 
   test('Best Possible picks the first available preferred owner, or a random node if there is none (P-17, P-18)', () => {
     expect(
-      ask({ situation: 'bestPossible', current: 'node:E', preferred: ids('ACE'), available: ids('BCD') }),
+      selectTargets({
+        situation: 'bestPossible',
+        current: 'node:E',
+        preferred: ids('ACE'),
+        available: ids('BCD'),
+      }),
     ).toBe('C');
     expect(
-      ask({ situation: 'bestPossible', current: 'node:E', preferred: ids('AC'), available: ids('BD') }),
+      selectTargets({
+        situation: 'bestPossible',
+        current: 'node:E',
+        preferred: ids('AC'),
+        available: ids('BD'),
+      }),
     ).toBe('BD');
   });
 
   test('skips nodes with an anti-affinity conflict unless every node has one (P-21)', () => {
-    expect(ask({ available: ids('BCD'), repelling: ids('B') })).toBe('C');
-    expect(ask({ available: ids('BCD'), repelling: ids('BCD') })).toBe('B');
+    expect(selectTargets({ available: ids('BCD'), repelling: ids('B') })).toBe('C');
+    expect(selectTargets({ available: ids('BCD'), repelling: ids('BCD') })).toBe('B');
   });
 
   test('returns no target if no node is available (P-22)', () => {
-    expect(ask({ available: [] })).toBe('none');
+    expect(selectTargets({ available: [] })).toBe('none');
   });
 });

@@ -1,18 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodeNamed, progressOf, usersWithoutMail, type World } from '#domain';
+import { type Command, findNodeByName, getConditionProgress, usersWithoutMail, type World } from '#domain';
 import { hours, minutes } from '#kernel';
-import { monthly, oneLicence, withJob } from '../../../support/one-licence.ts';
-import { Run } from '../../../support/run.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
+import {
+  createGoExchangeSession,
+  jobSetupCommands,
+  monthlyJob,
+} from '../../../support/goexchange-session.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-const start: Command = { type: 'runMaintenanceJob', ...monthly };
-const daily = { type: 'planMaintenanceJob', ...monthly, beginsAt: '22:00', every: 'day' } as const;
+const start: Command = { type: 'runMaintenanceJob', ...monthlyJob };
+const daily = { type: 'planMaintenanceJob', ...monthlyJob, beginsAt: '22:00', every: 'day' } as const;
 const revoke: Command = { type: 'revokeGoExchangeLicence', node: 'NODE1' };
 const moveTo = (to: string): Command => ({ type: 'moveGroup', group: 'EVS1', to });
-const runsOf = ({ world }: Run, node = 'NODE1') => nodeNamed(world, node)?.goexchange?.runs ?? [];
-const resultsOf = (run: Run, node?: string) => runsOf(run, node).map(({ result }) => result);
+const runsOf = ({ world }: EngineHarness, node = 'NODE1') =>
+  findNodeByName(world, node)?.goexchange?.runs ?? [];
+const resultsOf = (run: EngineHarness, node?: string) => runsOf(run, node).map(({ result }) => result);
 
-function play(run: Run, ...steps: readonly (Command | number)[]): Run {
+function play(run: EngineHarness, ...steps: readonly (Command | number)[]): EngineHarness {
   for (const step of steps)
     if (typeof step === 'number') run.wait(step);
     else run.do(step);
@@ -20,23 +25,23 @@ function play(run: Run, ...steps: readonly (Command | number)[]): Run {
 }
 
 /** Sets up level 39 with a job on NODE1, but without the level's fault or time limit. */
-function room(other: Partial<World> = {}): Run {
-  const { world } = oneLicence().frame();
-  const run = new Run(twoNodeRoom());
+function room(overrides: Partial<World> = {}): EngineHarness {
+  const { world } = createGoExchangeSession().frame();
+  const run = new EngineHarness(twoNodeRoom());
   run.world = {
     ...world,
     entities: { ...world.entities, fault: {} },
     queue: world.queue.filter(({ to }) => to !== 'goal'),
-    ...other,
+    ...overrides,
   };
-  return play(run, ...withJob);
+  return play(run, ...jobSetupCommands);
 }
 
 describe('a GOexchange maintenance run', () => {
   it('sends advance notice, starts on schedule and produces a report (GX-24, GX-25, GX-29, GX-31, GX-39)', () => {
     const run = play(room(), daily, hours(6));
-    const told = run.world.events.filter(({ type, at }) => type.startsWith('goexchange.') && at > 0);
-    expect(told.map(({ type, at }) => `${type} ${at / 60_000}`)).toEqual([
+    const events = run.world.events.filter(({ type, at }) => type.startsWith('goexchange.') && at > 0);
+    expect(events.map(({ type, at }) => `${type} ${at / 60_000}`)).toEqual([
       'goexchange.announced 105',
       'goexchange.started 120',
       'goexchange.completed 302',
@@ -62,22 +67,22 @@ describe('a GOexchange maintenance run', () => {
   });
 
   it('can damage a store if error correction is interrupted, and repairs it if rerun to completion (GX-48)', () => {
-    const torn = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
+    const interrupted = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
       play(room({ seed }), start, minutes(20), moveTo('NODE2'), minutes(10)),
     );
-    expect(new Set(torn.map(({ world }) => usersWithoutMail(world)))).toEqual(new Set([0, 200]));
-    for (const run of torn.filter(({ world }) => usersWithoutMail(world) > 0)) {
+    expect(new Set(interrupted.map(({ world }) => usersWithoutMail(world)))).toEqual(new Set([0, 200]));
+    for (const run of interrupted.filter(({ world }) => usersWithoutMail(world) > 0)) {
       const store = { server: 'EVS1', storageGroup: 'First Storage Group', store: 'Mailbox Store (EVS1)' };
       expect(run.try({ type: 'mountStore', node: 'NODE1', ...store })).toMatchObject({
         reason: 'store.damaged',
       });
-      const mend = { node: 'NODE1', job: 'Mend' };
+      const repairJob = { node: 'NODE1', job: 'Mend' };
       play(
         run,
         moveTo('NODE1'),
         minutes(10),
-        { type: 'createMaintenanceJob', ...mend, script: 'errorCorrection' },
-        { type: 'runMaintenanceJob', ...mend },
+        { type: 'createMaintenanceJob', ...repairJob, script: 'errorCorrection' },
+        { type: 'runMaintenanceJob', ...repairJob },
         hours(1),
       );
       expect(usersWithoutMail(run.world)).toBe(0);
@@ -88,10 +93,10 @@ describe('a GOexchange maintenance run', () => {
 describe('a GOexchange schedule', () => {
   it('meets an objective only if it recurs and the job would complete (X-7)', () => {
     const met = (...steps: readonly (Command | number)[]) =>
-      progressOf(play(room(), ...steps).world, { kind: 'maintenancePlanned', evs: 'EVS1' }).done;
+      getConditionProgress(play(room(), ...steps).world, { kind: 'maintenancePlanned', evs: 'EVS1' }).done;
     expect(met({ ...daily, endsAt: '01:02' })).toBe(1);
     expect(met({ ...daily, endsAt: '01:01' })).toBe(0);
-    expect(met({ type: 'planMaintenanceJob', ...monthly, beginsAt: '22:00' })).toBe(0);
+    expect(met({ type: 'planMaintenanceJob', ...monthlyJob, beginsAt: '22:00' })).toBe(0);
     expect(met(daily, moveTo('NODE2'), minutes(10))).toBe(0);
   });
 
@@ -101,7 +106,7 @@ describe('a GOexchange schedule', () => {
     ]);
     expect(runsOf(play(room(), daily, start, hours(12)))).toMatchObject([{ startedAt: 0 }]);
     for (const type of ['unplanMaintenanceJob', 'deleteMaintenanceJob'] as const)
-      expect(runsOf(play(room(), daily, { type, ...monthly }, hours(12)))).toEqual([]);
+      expect(runsOf(play(room(), daily, { type, ...monthlyJob }, hours(12)))).toEqual([]);
     expect(room().try({ ...daily, endsAt: '25:00' })).toMatchObject({ reason: 'time.invalid' });
   });
 
@@ -143,12 +148,12 @@ describe('a GOexchange license', () => {
   });
 
   it('can be transferred only from a retired server (GX-45, GX-51)', () => {
-    const there = (command: Command) => ({ ...command, node: 'NODE2' });
+    const onNode2 = (command: Command) => ({ ...command, node: 'NODE2' });
     const run = play(
       room(),
       { type: 'uninstallGoExchange', node: 'NODE1' },
-      ...withJob.map(there),
-      there(start),
+      ...jobSetupCommands.map(onNode2),
+      onNode2(start),
     );
     expect(run.try(revoke)).toMatchObject({ reason: 'goexchange.notRetired' });
     play(
@@ -158,7 +163,7 @@ describe('a GOexchange license', () => {
       { type: 'evictNode', node: 'NODE1' },
       revoke,
     );
-    play(run, { type: 'licenseGoExchange', node: 'NODE2', evs: 'EVS1' }, there(start), hours(4));
+    play(run, { type: 'licenseGoExchange', node: 'NODE2', evs: 'EVS1' }, onNode2(start), hours(4));
     expect(resultsOf(run, 'NODE2')).toEqual(['noLicence', 'completed']);
   });
 });

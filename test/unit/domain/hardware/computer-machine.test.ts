@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type ChartState, pathOf, startChart, stepChart } from '#kernel';
+import { type ChartState, startChart, stepChart, toStatePath } from '#kernel';
 import { computerMachine } from '../../../../src/domain/windows/computer-machine.ts';
 
 const timer = (name: string, state: string) => `xstate.after.${name}.computer.${state}`;
@@ -10,7 +10,7 @@ function play(
   ...events: { type: string; deviceOn?: boolean; bootable?: boolean }[]
 ) {
   let state: ChartState = startChart(computerMachine, input).state;
-  const path = [pathOf(state.value)];
+  const path = [toStatePath(state.value)];
   const actions: string[] = [];
   const delays: string[] = [];
   for (const { type, deviceOn = true, bootable = true } of events) {
@@ -18,7 +18,7 @@ function play(
       type: string;
     });
     state = step.state;
-    path.push(pathOf(state.value));
+    path.push(toStatePath(state.value));
     for (const effect of step.effects) {
       if (effect.kind === 'action') {
         const { unexpectedShutdown } = effect.params;
@@ -73,8 +73,8 @@ describe('computer state machine', () => {
   it.each(['running', 'starting', 'shuttingDown'])(
     'turns off on power loss while %s and reports an unexpected shutdown at the next boot',
     (from) => {
-      const way = { running: [], starting: [], shuttingDown: [{ type: 'SHUT_DOWN' }] }[from] ?? [];
-      const begin = from === 'starting' ? [{ type: 'POWER_ON' }] : [...boot, ...way];
+      const extraEvents = { running: [], starting: [], shuttingDown: [{ type: 'SHUT_DOWN' }] }[from] ?? [];
+      const begin = from === 'starting' ? [{ type: 'POWER_ON' }] : [...boot, ...extraEvents];
       const { path, actions } = play(undefined, ...begin, { type: 'POWER_LOST' }, ...boot, {
         type: 'POWER_LOST',
       });

@@ -8,25 +8,26 @@ import {
   runningJobs,
   type World,
 } from '#domain';
-import { lanes, ms } from '#kernel';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { ms, queuePriorities } from '#kernel';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function room(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function room(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
 const state = (world: World) => computerState(world, 'node:NODE1');
-const told = (run: Run, type: DomainEventType) => run.world.events.filter((event) => event.type === type);
+const eventsOfType = (run: EngineHarness, type: DomainEventType) =>
+  run.world.events.filter((event) => event.type === type);
 
-function hang(run: Run): void {
+function hang(run: EngineHarness): void {
   const item = {
     at: run.world.now,
-    lane: lanes.injection,
+    lane: queuePriorities.injection,
     seq: run.world.seq,
     to: 'computer:node:NODE1',
     event: { type: 'HANG' },
@@ -40,8 +41,8 @@ function hang(run: Run): void {
 
 describe('a server', () => {
   it('boots when the power button is pressed, bringing its links up before Windows starts', () => {
-    const run = new Run(twoNodeRoom());
-    for (const command of wiring) run.do(command);
+    const run = new EngineHarness(twoNodeRoom());
+    for (const command of wiringCommands) run.do(command);
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     expect(state(run.world)).toBe('starting');
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('starting');
@@ -52,7 +53,7 @@ describe('a server', () => {
     expect(state(run.world)).toBe('starting');
     run.wait(1);
     expect(state(run.world)).toBe('running');
-    expect(told(run, 'link.up').map((event) => event.at)).not.toContain(run.world.now);
+    expect(eventsOfType(run, 'link.up').map((event) => event.at)).not.toContain(run.world.now);
   });
 
   it('shuts down cleanly and turns off when the power button is pressed', () => {
@@ -65,8 +66,8 @@ describe('a server', () => {
     run.wait(run.world.timing.shutdownMs);
     expect(state(run.world)).toBe('off');
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
-    expect(told(run, 'computer.shutDown')).toHaveLength(1);
-    expect(told(run, 'computer.died')).toHaveLength(0);
+    expect(eventsOfType(run, 'computer.shutDown')).toHaveLength(1);
+    expect(eventsOfType(run, 'computer.died')).toHaveLength(0);
   });
 
   it('survives losing one power feed but not both, and stays off when power returns', () => {
@@ -76,13 +77,16 @@ describe('a server', () => {
     run.do({ type: 'disconnectCable', port: 'NODE1/psu2' });
     expect(state(run.world)).toBe('off');
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('noPower');
-    expect(told(run, 'computer.died')).toHaveLength(1);
+    expect(eventsOfType(run, 'computer.died')).toHaveLength(1);
     run.do({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out3' });
     run.wait(600_000);
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(run.world.timing.bootMs);
-    expect(told(run, 'computer.started').at(-1)?.data).toEqual({ node: 'NODE1', unexpectedShutdown: true });
+    expect(eventsOfType(run, 'computer.started').at(-1)?.data).toEqual({
+      node: 'NODE1',
+      unexpectedShutdown: true,
+    });
   });
 
   it('stays hung until the power button is held', () => {
@@ -107,7 +111,7 @@ describe('a server', () => {
     expect(state(run.world)).toBe('starting');
     run.wait(run.world.timing.bootMs);
     expect(state(run.world)).toBe('running');
-    expect(told(run, 'device.poweredOff')).toHaveLength(0);
+    expect(eventsOfType(run, 'device.poweredOff')).toHaveLength(0);
   });
 
   it('fails its running jobs when it loses power', () => {
@@ -120,7 +124,7 @@ describe('a server', () => {
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
     expect(node && runningJobs(run.world, node)).toHaveLength(0);
     run.wait(600_000);
-    expect(told(run, 'job.failed')).toHaveLength(1);
+    expect(eventsOfType(run, 'job.failed')).toHaveLength(1);
     expect(run.world.entities.disk['disk:1']?.volume).toBeNull();
   });
 

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
-  blindReason,
   type Command,
-  missingParts,
+  diskUnreachableReason,
+  isDiskVisible,
+  listMissingHardware,
   type PortId,
-  seesDisk,
   storagePathCount,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
-import { Run } from '../../../support/run.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
-import { type as typeLine } from '../../prompt/support.ts';
+import { typeLine } from '../../prompt/support.ts';
 
 const cable = (cableKind: 'lan' | 'crossover' | 'power', from: PortId, to: PortId): Command => ({
   type: 'connectCable',
@@ -39,7 +39,7 @@ const logOn = (node: string, persistent = true): Command => ({
   target: 'STORE',
   persistent,
 });
-const reasonOf = (run: Run, command: Command) => {
+const reasonOf = (run: EngineHarness, command: Command) => {
   const verdict = run.try(command);
   return verdict.ok ? 'ok' : verdict.reason;
 };
@@ -48,8 +48,8 @@ const reasonOf = (run: Run, command: Command) => {
  * Connects an iSCSI array and each server's second adapter to one switch, turns everything on and assigns
  * addresses.
  */
-function lan(): Run {
-  const run = new Run(roomWithShelf());
+function lan(): EngineHarness {
+  const run = new EngineHarness(roomWithShelf());
   run.do({ type: 'placeDevice', model: 'storage-array-iscsi', name: 'STORE', rack: 'A', unit: 26 });
   run.do({ type: 'placeDevice', model: 'lan-switch-16', name: 'SW', rack: 'A', unit: 20 });
   run.do(cable('power', 'STORE/psu1', 'PDU-A/out2'));
@@ -66,19 +66,21 @@ function lan(): Run {
   return run;
 }
 
-const sight = ({ world }: { readonly world: World }) =>
-  (['node:NODE1', 'node:NODE2'] as const).map((node) => blindReason(world, node, 'disk:3') ?? 'seen');
+const diskVisibility = ({ world }: { readonly world: World }) =>
+  (['node:NODE1', 'node:NODE2'] as const).map(
+    (node) => diskUnreachableReason(world, node, 'disk:3') ?? 'seen',
+  );
 
 describe('an iSCSI array (T-18)', () => {
   it('is visible only to servers whose initiator is logged on', () => {
     const run = lan();
-    expect(sight(run)).toEqual(['notLoggedOn', 'notLoggedOn']);
+    expect(diskVisibility(run)).toEqual(['notLoggedOn', 'notLoggedOn']);
     expect(reasonOf(run, logOn('NODE1'))).toBe('iscsi.targetUnknown');
     run.do(add('NODE1'));
-    expect(sight(run)).toEqual(['notLoggedOn', 'notLoggedOn']);
+    expect(diskVisibility(run)).toEqual(['notLoggedOn', 'notLoggedOn']);
     run.do(logOn('NODE1'));
-    expect(sight(run)).toEqual(['seen', 'notLoggedOn']);
-    expect(seesDisk(run.world, 'node:NODE1', 'disk:3')).toBe(true);
+    expect(diskVisibility(run)).toEqual(['seen', 'notLoggedOn']);
+    expect(isDiskVisible(run.world, 'node:NODE1', 'disk:3')).toBe(true);
     run.do({ type: 'initialiseDisk', node: 'NODE1', disk: 3 });
     expect(reasonOf(run, { type: 'initialiseDisk', node: 'NODE2', disk: 3 })).toBe('disk.notVisible');
   });
@@ -88,15 +90,15 @@ describe('an iSCSI array (T-18)', () => {
     run.do(add('NODE1'));
     run.do(logOn('NODE1'));
     run.do(address('NODE1', 'nic2', '192.168.140.1'));
-    expect(sight(run)[0]).toBe('noPath');
+    expect(diskVisibility(run)[0]).toBe('noPath');
     expect(reasonOf(run, add('NODE1', '192.168.131.101'))).toBe('iscsi.portalUnreachable');
     run.do(address('NODE1', 'nic2', '192.168.130.1'));
-    expect(sight(run)[0]).toBe('seen');
+    expect(diskVisibility(run)[0]).toBe('seen');
     run.do({ type: 'disconnectCable', port: 'NODE1/nic2' });
-    expect(sight(run)).toEqual(['noPath', 'notLoggedOn']);
+    expect(diskVisibility(run)).toEqual(['noPath', 'notLoggedOn']);
     run.do(cable('lan', 'NODE1/nic2', 'SW/2'));
     run.do({ type: 'disconnectCable', port: 'STORE/a0' });
-    expect(sight(run)).toEqual(['noPath', 'noPath']);
+    expect(diskVisibility(run)).toEqual(['noPath', 'noPath']);
   });
 
   it('supports direct connections from its ports to servers', () => {
@@ -107,7 +109,7 @@ describe('an iSCSI array (T-18)', () => {
     expect(reasonOf(run, add('NODE2'))).toBe('iscsi.portalUnreachable');
     run.do(add('NODE2', '192.168.131.101'));
     run.do(logOn('NODE2'));
-    expect(sight(run)[1]).toBe('seen');
+    expect(diskVisibility(run)[1]).toBe('seen');
   });
 
   it('requires a reachable port and a separate network connection for each storage path', () => {
@@ -127,13 +129,13 @@ describe('an iSCSI array (T-18)', () => {
     });
     expect(storagePathCount(run.world, 'node:NODE1', 'disk:3')).toBe(2);
     run.do({ type: 'disconnectCable', port: 'STORE/a0' });
-    expect(sight(run)[0]).toBe('seen');
+    expect(diskVisibility(run)[0]).toBe('seen');
   });
 
   it('removes the need for a storage adapter in a server', () => {
     const run = lan();
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 21 });
-    expect(missingParts(run.world)).toEqual([{ part: 'networkAdapter', device: 'NEW' }]);
+    expect(listMissingHardware(run.world)).toEqual([{ part: 'networkAdapter', device: 'NEW' }]);
   });
 
   it("is dropped from the initiator's targets when it is removed from the rack", () => {
@@ -147,7 +149,7 @@ describe('an iSCSI array (T-18)', () => {
 });
 
 describe('the iSCSI initiator (T-18)', () => {
-  const restart = (run: Run) => {
+  const restart = (run: EngineHarness) => {
     run.do({ type: 'restartComputer', node: 'NODE1' });
     run.wait(minutes(6));
   };
@@ -157,14 +159,14 @@ describe('the iSCSI initiator (T-18)', () => {
     run.do(add('NODE1'));
     run.do(logOn('NODE1', false));
     restart(run);
-    expect(sight(run)[0]).toBe('notLoggedOn');
+    expect(diskVisibility(run)[0]).toBe('notLoggedOn');
     run.do(logOn('NODE1', true));
     restart(run);
-    expect(sight(run)[0]).toBe('seen');
+    expect(diskVisibility(run)[0]).toBe('seen');
     run.do({ type: 'removePersistentTarget', node: 'NODE1', target: 'STORE' });
-    expect(sight(run)[0]).toBe('seen');
+    expect(diskVisibility(run)[0]).toBe('seen');
     restart(run);
-    expect(sight(run)[0]).toBe('notLoggedOn');
+    expect(diskVisibility(run)[0]).toBe('notLoggedOn');
   });
 
   it('rejects logoff while disks are in use, and keeps a target persistent after logoff', () => {
@@ -179,9 +181,9 @@ describe('the iSCSI initiator (T-18)', () => {
     expect(reasonOf(run, off)).toBe('iscsi.inUse');
     run.do({ type: 'deleteVolume', node: 'NODE1', disk: 3 });
     run.do(off);
-    expect(sight(run)[0]).toBe('notLoggedOn');
+    expect(diskVisibility(run)[0]).toBe('notLoggedOn');
     restart(run);
-    expect(sight(run)[0]).toBe('seen');
+    expect(diskVisibility(run)[0]).toBe('seen');
   });
 
   it('rejects invalid, duplicate, unknown or unreachable portals and targets', () => {
@@ -207,11 +209,11 @@ describe('the iSCSI initiator (T-18)', () => {
     expect(typeLine(run, 'iscsicli ListTargetPortals').text).toContain(portal);
     expect(typeLine(run, 'iscsicli ListTargets').text).toContain('iqn.2003-01.com.example:store');
     typeLine(run, 'iscsicli QLoginTarget iqn.2003-01.com.example:store');
-    expect(sight(run)[0]).toBe('seen');
+    expect(diskVisibility(run)[0]).toBe('seen');
     const [session = ''] = /[0-9a-f]{16}-[0-9a-f]{16}/.exec(typeLine(run, 'iscsicli SessionList').text) ?? [];
     expect(typeLine(run, 'iscsicli LogoutTarget 1').exitCode).toBe(87);
     expect(typeLine(run, `iscsicli LogoutTarget ${session}`).exitCode).toBe(0);
-    expect(sight(run)[0]).toBe('notLoggedOn');
+    expect(diskVisibility(run)[0]).toBe('notLoggedOn');
     expect(typeLine(run, 'iscsicli ListPersistentTargets').text).not.toContain('iqn');
   });
 });
@@ -244,6 +246,6 @@ describe('an iSCSI port address (T-18)', () => {
     run.do(add('NODE1'));
     run.do(logOn('NODE1'));
     run.do(set('STORE/a0', '192.168.140.9'));
-    expect(sight(run)[0]).toBe('noPath');
+    expect(diskVisibility(run)[0]).toBe('noPath');
   });
 });

@@ -1,18 +1,25 @@
 import { describe, expect, it } from 'vitest';
-import { type CableKind, lanSegment, lineState, type PortId, portLink, segmentHasUplink } from '#domain';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  type CableKind,
+  cableStatusAtPort,
+  lanSegment,
+  type PortId,
+  portLinkState,
+  segmentHasUplink,
+} from '#domain';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { breakPort, changeDevice, twoNodeRoom } from '../../../support/worlds.ts';
 
 const cable = (cableKind: CableKind, from: PortId, to: PortId) =>
   ({ type: 'connectCable', cableKind, from, to }) as const;
 
 /** Cables and turns on both nodes, but omits the heartbeat cable. */
-function room(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring)
+function room(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands)
     if (command.type === 'connectCable' && command.cableKind !== 'crossover') run.do(command);
-  switchOn(run);
+  powerOnDevices(run);
   return run;
 }
 
@@ -20,33 +27,37 @@ describe('a LAN link', () => {
   it('requires a crossover cable between two adapters', () => {
     const run = room();
     run.do(cable('lan', 'NODE1/nic2', 'NODE2/nic2'));
-    expect(portLink(run.world, 'NODE1/nic2')).toBe('down');
+    expect(portLinkState(run.world, 'NODE1/nic2')).toBe('down');
     run.do({ type: 'disconnectCable', port: 'NODE1/nic2' });
-    expect(portLink(run.world, 'NODE1/nic2')).toBe('none');
+    expect(portLinkState(run.world, 'NODE1/nic2')).toBe('none');
     run.do(cable('crossover', 'NODE1/nic2', 'NODE2/nic2'));
-    expect(portLink(run.world, 'NODE2/nic2')).toBe('up');
+    expect(portLinkState(run.world, 'NODE2/nic2')).toBe('up');
   });
 
   it('requires both ends to be turned on and healthy', () => {
     const run = room();
-    expect(portLink(run.world, 'NODE1/nic1')).toBe('up');
-    expect(portLink(breakPort(run.world, 'LAN-SW1/5'), 'NODE1/nic1')).toBe('down');
-    expect(portLink(changeDevice(run.world, 'dev:LAN-SW1', { broken: true }), 'NODE1/nic1')).toBe('down');
+    expect(portLinkState(run.world, 'NODE1/nic1')).toBe('up');
+    expect(portLinkState(breakPort(run.world, 'LAN-SW1/5'), 'NODE1/nic1')).toBe('down');
+    expect(portLinkState(changeDevice(run.world, 'dev:LAN-SW1', { broken: true }), 'NODE1/nic1')).toBe(
+      'down',
+    );
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
-    expect(portLink(run.world, 'LAN-SW1/5')).toBe('down');
+    expect(portLinkState(run.world, 'LAN-SW1/5')).toBe('down');
   });
 
   it('distinguishes a failure from a device that is off or has no power', () => {
     const run = room();
-    expect(lineState(run.world, 'NODE1/nic1')).toBe('up');
-    expect(lineState(run.world, 'NODE1/nic2')).toBe('none');
-    expect(lineState(breakPort(run.world, 'LAN-SW1/5'), 'NODE1/nic1')).toBe('down');
-    expect(lineState(changeDevice(run.world, 'dev:LAN-SW1', { broken: true }), 'NODE1/nic1')).toBe('down');
+    expect(cableStatusAtPort(run.world, 'NODE1/nic1')).toBe('up');
+    expect(cableStatusAtPort(run.world, 'NODE1/nic2')).toBe('none');
+    expect(cableStatusAtPort(breakPort(run.world, 'LAN-SW1/5'), 'NODE1/nic1')).toBe('down');
+    expect(cableStatusAtPort(changeDevice(run.world, 'dev:LAN-SW1', { broken: true }), 'NODE1/nic1')).toBe(
+      'down',
+    );
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
-    expect(lineState(run.world, 'NODE1/nic1')).toBe('off');
-    expect(lineState(run.world, 'LAN-SW1/5')).toBe('off');
+    expect(cableStatusAtPort(run.world, 'NODE1/nic1')).toBe('off');
+    expect(cableStatusAtPort(run.world, 'LAN-SW1/5')).toBe('off');
     for (const port of ['NODE1/psu1', 'NODE1/psu2'] as const) run.do({ type: 'disconnectCable', port });
-    expect(lineState(run.world, 'LAN-SW1/5')).toBe('noPower');
+    expect(cableStatusAtPort(run.world, 'LAN-SW1/5')).toBe('noPower');
   });
 
   it('emits one event per end when it goes down or comes up', () => {
@@ -54,8 +65,8 @@ describe('a LAN link', () => {
     const before = run.world.events.length;
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
     run.do(cable('lan', 'NODE1/nic1', 'LAN-SW1/9'));
-    const told = run.world.events.slice(before).filter((event) => event.type.startsWith('link.'));
-    expect(told.map((event) => `${event.type} ${event.subject}`)).toEqual([
+    const linkEvents = run.world.events.slice(before).filter((event) => event.type.startsWith('link.'));
+    expect(linkEvents.map((event) => `${event.type} ${event.subject}`)).toEqual([
       'link.down LAN-SW1/5',
       'link.down NODE1/nic1',
       'link.up LAN-SW1/9',

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, type DomainEvent, hasStoragePath, type PortId, serversOnLoop } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
 
 const plug = (from: PortId, to: PortId, cableKind: 'fc' | 'power' = 'fc'): Command => ({
@@ -20,25 +20,25 @@ const place = (name: string, unit: number): Command => ({
 });
 
 /** Connects both nodes and the array to one hub and turns everything on. */
-function loop(): Run {
-  const run = new Run(roomWithShelf());
-  for (const command of wiring)
+function loop(): EngineHarness {
+  const run = new EngineHarness(roomWithShelf());
+  for (const command of wiringCommands)
     if (command.type !== 'connectCable' || command.cableKind !== 'fc') run.do(command);
   run.do(place('HUB', 20));
   run.do(plug('HUB/psu1', 'PDU-A/out7', 'power'));
   for (const [index, end] of (['NODE1/hba1', 'NODE2/hba1', 'ARRAY1/a0'] as const).entries())
     run.do(plug(end, `HUB/${index + 1}`));
-  switchOn(run);
+  powerOnDevices(run);
   run.wait(minutes(1));
   return run;
 }
 
-const toldOf = (run: Run, type: DomainEvent['type']) =>
+const deviceEvents = (run: EngineHarness, type: DomainEvent['type']) =>
   run.world.events.flatMap((event) =>
     event.type === type && 'device' in event.data ? [[event.at, event.data.device]] : [],
   );
-const since = (run: Run, from: number, type: DomainEvent['type']) =>
-  toldOf(run, type).filter(([at]) => Number(at) >= from);
+const since = (run: EngineHarness, from: number, type: DomainEvent['type']) =>
+  deviceEvents(run, type).filter(([at]) => Number(at) >= from);
 
 describe('a Fibre Channel arbitrated loop (T-16)', () => {
   it('connects all servers on the hub to the array and does not support zoning', () => {

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Command,
-  freePlaces,
-  missingParts,
+  findNodeByName,
+  listFreeRackPositions,
+  listMissingHardware,
   nicsOf,
-  nodeNamed,
   type PortId,
   rows,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
-import { partMakers } from '../../../properties/part-candidates.ts';
-import { Run } from '../../../support/run.ts';
+import { partCommandGenerators } from '../../../properties/part-candidates.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { fullShelf, roomWithShelf } from '../../../support/shelf.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
@@ -22,27 +22,27 @@ const place = (model: string, name: string, unit = 16): Command => ({
   rack: 'A',
   unit,
 });
-const cardInto = (slot: number, card: string): Command => ({ type: 'fitCard', device: 'NEW', slot, card });
+const installCard = (slot: number, card: string): Command => ({ type: 'fitCard', device: 'NEW', slot, card });
 const cable = (cableKind: 'power' | 'lan', from: PortId, to: PortId): Command => ({
   type: 'connectCable',
   cableKind,
   from,
   to,
 });
-const reasonOf = (run: Run, command: Command) => {
+const reasonOf = (run: EngineHarness, command: Command) => {
   const verdict = run.try(command);
   return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : verdict.reason;
 };
-const leftOf = (world: World, model: string) =>
+const remainingCount = (world: World, model: string) =>
   world.shelf?.devices.find((each) => each.model === model)?.left;
 const nicIds = (world: World) => rows(world, 'nic').map(({ id }) => id as string);
 
 describe('devices from the parts shelf', () => {
   it('are turned off and not joined to a domain when installed (L-60)', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
-    expect(leftOf(run.world, 'server-2u-pci')).toBe(1);
-    expect(nodeNamed(run.world, 'NEW')).toMatchObject({
+    expect(remainingCount(run.world, 'server-2u-pci')).toBe(1);
+    expect(findNodeByName(run.world, 'NEW')).toMatchObject({
       domain: null,
       edition: 'enterprise',
       clusterMember: false,
@@ -51,12 +51,12 @@ describe('devices from the parts shelf', () => {
     run.do({ type: 'pressPowerButton', device: 'NEW' });
     run.wait(minutes(3));
     expect(run.world.charts['computer:node:NEW']?.value).toBe('running');
-    expect(reasonOf(run, cardInto(1, 'network'))).toBe('device.stillOn');
+    expect(reasonOf(run, installCard(1, 'network'))).toBe('device.stillOn');
     expect(reasonOf(run, { type: 'removeDevice', device: 'NEW' })).toBe('device.stillOn');
   });
 
   it('are rejected if they do not fit or are out of stock', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     expect(reasonOf(run, place('server-2u', 'NEW'))).toBe('part.unknown');
     expect(reasonOf(run, place('server-2u-pci', 'no good'))).toBe('name.invalidCharacters');
     expect(reasonOf(run, place('server-2u-pci', 'node1'))).toBe('name.taken');
@@ -65,24 +65,24 @@ describe('devices from the parts shelf', () => {
     expect(reasonOf(run, place('ups-2u', 'NEW', 5))).toBe('rack.occupied');
     run.do(place('ups-2u', 'NEW', 29));
     expect(reasonOf(run, place('ups-2u', 'MORE', 27))).toBe('part.noneLeft');
-    expect(reasonOf(new Run(twoNodeRoom()), place('ups-2u', 'NEW'))).toBe('part.unknown');
+    expect(reasonOf(new EngineHarness(twoNodeRoom()), place('ups-2u', 'NEW'))).toBe('part.unknown');
   });
 
   it('trigger a warning if they are not listed as cluster-compatible (L-49)', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     expect(reasonOf(run, place('storage-array-basic', 'PLAIN', 20))).toEqual(['part.listedAlone']);
-    expect(reasonOf(run, cardInto(1, 'scsi-raid'))).toEqual(['part.notListed']);
-    expect(reasonOf(run, cardInto(2, 'scsi'))).toEqual([]);
+    expect(reasonOf(run, installCard(1, 'scsi-raid'))).toEqual(['part.notListed']);
+    expect(reasonOf(run, installCard(2, 'scsi'))).toEqual([]);
   });
 
   it('return to the shelf with their cards and leave no state behind', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     const before = run.world;
     run.do(place('server-2u-pci', 'NEW'));
     run.do(place('storage-array', 'STORE', 20));
     expect(rows(run.world, 'disk').map(({ number }) => number)).toEqual([1, 2, 3]);
-    run.do(cardInto(1, 'network'));
+    run.do(installCard(1, 'network'));
     run.do(cable('lan', 'NEW/nic2', 'LAN-SW1/9'));
     expect(reasonOf(run, { type: 'removeDevice', device: 'NEW' })).toBe('device.stillPlugged');
     expect(reasonOf(run, { type: 'removeDevice', device: 'NODE1' })).toBe('device.notFromShelf');
@@ -97,20 +97,20 @@ describe('devices from the parts shelf', () => {
 
 describe('cards from the parts shelf', () => {
   it('add a port and, for network cards, a Windows connection (L-50, L-51)', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
     for (const [slot, card] of [
       [3, 'network'],
       [1, 'hba'],
       [2, 'network'],
     ] as const)
-      run.do(cardInto(slot, card));
+      run.do(installCard(slot, card));
     expect(run.world.entities.device['dev:NEW']?.ports.slice(-3)).toEqual([
       'NEW/nic2',
       'NEW/hba1',
       'NEW/nic3',
     ]);
-    const node = nodeNamed(run.world, 'NEW');
+    const node = findNodeByName(run.world, 'NEW');
     expect(node === undefined ? [] : nicsOf(run.world, node).map(({ name }) => name)).toEqual([
       'Local Area Connection',
       'Local Area Connection 2',
@@ -123,9 +123,9 @@ describe('cards from the parts shelf', () => {
   });
 
   it('are appended to the binding order when installed and dropped from it when removed (W-37)', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
-    run.do(cardInto(1, 'network'));
+    run.do(installCard(1, 'network'));
     run.do(cable('power', 'NEW/psu1', 'PDU-A/out8'));
     const press: Command = { type: 'pressPowerButton', device: 'NEW' };
     run.do(press);
@@ -133,17 +133,17 @@ describe('cards from the parts shelf', () => {
     run.do({ type: 'setBindingOrder', node: 'NEW', adapters: ['nic2', 'nic1'] });
     run.do(press);
     run.wait(minutes(3));
-    run.do(cardInto(2, 'network'));
-    const order = () => nodeNamed(run.world, 'NEW')?.bindingOrder;
+    run.do(installCard(2, 'network'));
+    const order = () => findNodeByName(run.world, 'NEW')?.bindingOrder;
     expect(order()).toEqual(['nic:NEW/nic2', 'nic:NEW/nic1', 'nic:NEW/nic3']);
     run.do({ type: 'removeCard', device: 'NEW', slot: 1 });
     expect(order()).toEqual(['nic:NEW/nic1', 'nic:NEW/nic3']);
   });
 
   it('cannot be removed while a cable is connected', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     run.do(place('server-2u-pci', 'NEW'));
-    run.do(cardInto(1, 'network'));
+    run.do(installCard(1, 'network'));
     run.do(cable('lan', 'NEW/nic2', 'LAN-SW1/9'));
     expect(reasonOf(run, { type: 'removeCard', device: 'NEW', slot: 1 })).toBe('device.stillPlugged');
   });
@@ -152,31 +152,31 @@ describe('cards from the parts shelf', () => {
 describe('missing cluster hardware', () => {
   it('includes server adapters and the storage array (L-50 to L-52)', () => {
     const setup = roomWithShelf();
-    const run = new Run({
+    const run = new EngineHarness({
       ...setup,
       devices: setup.devices.filter(({ name }) => name !== 'ARRAY1'),
       disks: [],
     });
-    expect(missingParts(run.world)).toEqual([{ part: 'array', device: '' }]);
+    expect(listMissingHardware(run.world)).toEqual([{ part: 'array', device: '' }]);
     run.do(place('server-2u-pci', 'NEW'));
     run.do(place('storage-array-scsi', 'STORE', 20));
-    expect(missingParts(run.world)).toEqual([
+    expect(listMissingHardware(run.world)).toEqual([
       { part: 'networkAdapter', device: 'NEW' },
       { part: 'storageAdapter', device: 'NEW' },
     ]);
-    run.do(cardInto(1, 'network'));
-    run.do(cardInto(2, 'scsi'));
-    expect(missingParts(run.world)).toEqual([]);
+    run.do(installCard(1, 'network'));
+    run.do(installCard(2, 'scsi'));
+    expect(listMissingHardware(run.world)).toEqual([]);
   });
 });
 
 describe('free rack positions', () => {
   it('are exactly those that placeDevice accepts', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     const array = fullShelf.devices.find(({ model }) => model === 'storage-array');
-    const free = freePlaces(run.world, array ?? { heightUnits: 3 }).map(({ unit }) => unit);
+    const free = listFreeRackPositions(run.world, array ?? { heightUnits: 3 }).map(({ unit }) => unit);
     const accepted = Array.from({ length: 32 }, (_, unit) => unit).filter((unit) => {
-      const verdict = new Run(roomWithShelf()).try(place('storage-array', 'NEW', unit));
+      const verdict = new EngineHarness(roomWithShelf()).try(place('storage-array', 'NEW', unit));
       return verdict.ok;
     });
     expect(free.toReversed()).toEqual(accepted);
@@ -186,12 +186,12 @@ describe('free rack positions', () => {
 describe('randomly installing and removing parts', () => {
   it('leaves no dangling references', () => {
     for (let seed = 1; seed <= 12; seed += 1) {
-      const run = new Run(roomWithShelf(), seed);
+      const run = new EngineHarness(roomWithShelf(), seed);
       let pick = seed * 7_919;
       for (let step = 0; step < 120; step += 1) {
         pick = (pick * 48_271) % 2_147_483_647;
-        const makers = Object.values(partMakers);
-        const commands = makers[pick % makers.length]?.(run.world, Math.trunc(pick / 13)) ?? [];
+        const generators = Object.values(partCommandGenerators);
+        const commands = generators[pick % generators.length]?.(run.world, Math.trunc(pick / 13)) ?? [];
         const command = commands[Math.trunc(pick / 101) % Math.max(1, commands.length)];
         if (command !== undefined) run.try(command);
       }

@@ -5,11 +5,11 @@ import {
   hasPower,
   isDeviceOn,
   type PortId,
-  portLink,
+  portLinkState,
   powerFeeds,
   type World,
 } from '#domain';
-import { Run } from '../../../support/run.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { changeDevice, twoNodeRoom } from '../../../support/worlds.ts';
 
 const power = (from: PortId, to: PortId) => ({ type: 'connectCable', cableKind: 'power', from, to }) as const;
@@ -20,7 +20,7 @@ function withBrokenDevice(world: World, id: DeviceId): World {
 
 describe('power', () => {
   it('initially reaches only the prewired devices', () => {
-    const { world } = new Run(twoNodeRoom());
+    const { world } = new EngineHarness(twoNodeRoom());
     expect(hasPower(world, 'dev:LAN-SW1')).toBe(true);
     expect(isDeviceOn(world, 'dev:DC1')).toBe(true);
     expect(hasPower(world, 'dev:PDU-A')).toBe(true);
@@ -29,7 +29,7 @@ describe('power', () => {
   });
 
   it('counts each live feed once', () => {
-    const run = new Run(twoNodeRoom());
+    const run = new EngineHarness(twoNodeRoom());
     run.do(power('NODE1/psu1', 'PDU-A/out2'));
     expect(powerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
     run.do(power('NODE1/psu2', 'PDU-A/out3'));
@@ -41,14 +41,14 @@ describe('power', () => {
   });
 
   it('shows connected ports as live and is cut off by a failed power strip', () => {
-    const run = new Run(twoNodeRoom());
+    const run = new EngineHarness(twoNodeRoom());
     run.do(power('NODE1/psu1', 'PDU-A/out2'));
-    expect(portLink(run.world, 'NODE1/psu1')).toBe('up');
-    expect(portLink(run.world, 'NODE1/psu2')).toBe('none');
+    expect(portLinkState(run.world, 'NODE1/psu1')).toBe('up');
+    expect(portLinkState(run.world, 'NODE1/psu2')).toBe('none');
     const broken = withBrokenDevice(run.world, 'dev:PDU-A');
     expect(hasPower(broken, 'dev:NODE1')).toBe(false);
     expect(hasPower(broken, 'dev:LAN-SW1')).toBe(false);
-    expect(portLink(broken, 'NODE1/psu1')).toBe('down');
+    expect(portLinkState(broken, 'NODE1/psu1')).toBe('down');
     expect(deviceStatus(broken, 'dev:PDU-A')).toBe('broken');
   });
 
@@ -57,7 +57,7 @@ describe('power', () => {
     const strip = { ...setup.devices[5], uplink: false } as (typeof setup.devices)[number];
     const inlet = { name: 'in', portKind: 'inlet', label: 'IN' } as const;
     const chained = ['STRIP1', 'STRIP2'].map((name) => ({ ...strip, name, ports: [...strip.ports, inlet] }));
-    const run = new Run({ ...setup, devices: [...setup.devices, ...chained] });
+    const run = new EngineHarness({ ...setup, devices: [...setup.devices, ...chained] });
     run.do(power('STRIP1/in', 'STRIP2/out1'));
     run.do(power('STRIP2/in', 'STRIP1/out1'));
     run.do(power('NODE1/psu1', 'STRIP1/out2'));
@@ -70,7 +70,7 @@ describe('power', () => {
 
 describe('the power button', () => {
   it('is rejected unless the device is a server or array that has power', () => {
-    const run = new Run(twoNodeRoom());
+    const run = new EngineHarness(twoNodeRoom());
     const press = (device: string) => run.try({ type: 'pressPowerButton', device });
     expect(press('NODE1')).toMatchObject({ ok: false, reason: 'device.noPower' });
     expect(press('LAN-SW1')).toMatchObject({ ok: false, reason: 'device.noButton' });
@@ -81,7 +81,7 @@ describe('the power button', () => {
   });
 
   it('toggles an array, which restarts automatically when power returns', () => {
-    const run = new Run(twoNodeRoom());
+    const run = new EngineHarness(twoNodeRoom());
     run.do(power('ARRAY1/psu1', 'PDU-A/out2'));
     run.do({ type: 'pressPowerButton', device: 'ARRAY1' });
     expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('on');
@@ -91,9 +91,14 @@ describe('the power button', () => {
     expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('on');
     run.do({ type: 'pressPowerButton', device: 'ARRAY1' });
     expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('off');
-    const heard = run.world.events
+    const eventTypes = run.world.events
       .filter((event) => event.type.startsWith('device.'))
       .map((event) => event.type);
-    expect(heard).toEqual(['device.poweredOn', 'device.poweredOff', 'device.poweredOn', 'device.poweredOff']);
+    expect(eventTypes).toEqual([
+      'device.poweredOn',
+      'device.poweredOff',
+      'device.poweredOn',
+      'device.poweredOff',
+    ]);
   });
 });

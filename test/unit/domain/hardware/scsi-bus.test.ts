@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { blindReason, type Command, type PortId, portLink, scsiSetting } from '#domain';
+import { type Command, diskUnreachableReason, type PortId, portLinkState, scsiSetting } from '#domain';
 import { minutes } from '#kernel';
-import { Run } from '../../../support/run.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
 
 const cable = (cableKind: 'scsi' | 'power', from: PortId, to: PortId): Command => ({
@@ -11,14 +11,18 @@ const cable = (cableKind: 'scsi' | 'power', from: PortId, to: PortId): Command =
   to,
 });
 const id = (port: PortId, value: number): Command => ({ type: 'setScsiId', port, id: value });
-const end = (port: PortId, terminated: boolean): Command => ({ type: 'setTermination', port, terminated });
+const setTermination = (port: PortId, terminated: boolean): Command => ({
+  type: 'setTermination',
+  port,
+  terminated,
+});
 
 /**
  * Connects two servers' SCSI controllers to an array's two ports. All devices are off and have factory
  * settings.
  */
-function bus(): Run {
-  const run = new Run(roomWithShelf());
+function bus(): EngineHarness {
+  const run = new EngineHarness(roomWithShelf());
   run.do({ type: 'placeDevice', model: 'storage-array-scsi', name: 'STORE', rack: 'A', unit: 20 });
   for (const [index, name] of ['S1', 'S2'].entries()) {
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name, rack: 'A', unit: 26 + 2 * index });
@@ -30,28 +34,28 @@ function bus(): Run {
   return run;
 }
 
-function on(run: Run): Run {
+function powerOn(run: EngineHarness): EngineHarness {
   for (const device of ['STORE', 'S1', 'S2']) run.do({ type: 'pressPowerButton', device });
   run.wait(minutes(3));
   return run;
 }
 
-const blind = (run: Run) =>
-  (['node:S1', 'node:S2'] as const).map((node) => blindReason(run.world, node, 'disk:3'));
+const diskProblems = (run: EngineHarness) =>
+  (['node:S1', 'node:S2'] as const).map((node) => diskUnreachableReason(run.world, node, 'disk:3'));
 
 describe('a parallel SCSI bus (T-15)', () => {
   it('works when the IDs are unique and both ends are terminated', () => {
     const run = bus();
     run.do(id('S2/scsi1', 6));
-    run.do(end('STORE/a0', false));
-    expect(blind(on(run))).toEqual([null, null]);
-    expect(portLink(run.world, 'S1/scsi1')).toBe('up');
+    run.do(setTermination('STORE/a0', false));
+    expect(diskProblems(powerOn(run))).toEqual([null, null]);
+    expect(portLinkState(run.world, 'S1/scsi1')).toBe('up');
   });
 
   it('shows no disks with factory settings, because the array terminates the middle of the bus', () => {
-    const run = on(bus());
-    expect(blind(run)).toEqual(['termination', 'termination']);
-    expect(portLink(run.world, 'S1/scsi1')).toBe('down');
+    const run = powerOn(bus());
+    expect(diskProblems(run)).toEqual(['termination', 'termination']);
+    expect(portLinkState(run.world, 'S1/scsi1')).toBe('down');
     expect(scsiSetting(run.world, 'S1/scsi1')).toMatchObject({
       id: 7,
       terminated: true,
@@ -63,33 +67,33 @@ describe('a parallel SCSI bus (T-15)', () => {
 
   it('shows no disks if a controller shares its ID with another controller or the array', () => {
     const same = bus();
-    same.do(end('STORE/b0', false));
-    expect(blind(on(same))).toEqual(['scsiId', 'scsiId']);
+    same.do(setTermination('STORE/b0', false));
+    expect(diskProblems(powerOn(same))).toEqual(['scsiId', 'scsiId']);
     const asArray = bus();
-    asArray.do(end('STORE/b0', false));
+    asArray.do(setTermination('STORE/b0', false));
     asArray.do(id('S2/scsi1', 0));
-    expect(blind(on(asArray))).toEqual(['scsiId', 'scsiId']);
+    expect(diskProblems(powerOn(asArray))).toEqual(['scsiId', 'scsiId']);
     const moved = bus();
-    moved.do(end('STORE/b0', false));
+    moved.do(setTermination('STORE/b0', false));
     moved.do(id('S2/scsi1', 0));
     moved.do(id('STORE/b0', 1));
-    expect(blind(on(moved))).toEqual([null, null]);
+    expect(diskProblems(powerOn(moved))).toEqual([null, null]);
   });
 
   it('ignores powered-off devices for ID conflicts, but not for termination', () => {
     const run = bus();
-    run.do(end('STORE/a0', false));
+    run.do(setTermination('STORE/a0', false));
     for (const device of ['STORE', 'S1']) run.do({ type: 'pressPowerButton', device });
-    expect(blind(run)[0]).toBeNull();
-    run.do(end('S2/scsi1', false));
-    expect(blind(run)[0]).toBe('termination');
+    expect(diskProblems(run)[0]).toBeNull();
+    run.do(setTermination('S2/scsi1', false));
+    expect(diskProblems(run)[0]).toBe('termination');
   });
 
   it('is terminated by the array when only one server is connected', () => {
     const run = bus();
     run.do({ type: 'disconnectCable', port: 'STORE/b0' });
-    on(run);
-    expect(blind(run)).toEqual([null, 'noPath']);
+    powerOn(run);
+    expect(diskProblems(run)).toEqual([null, 'noPath']);
   });
 
   it('accepts only valid IDs, and can be configured only while the device is off', () => {
@@ -101,9 +105,9 @@ describe('a parallel SCSI bus (T-15)', () => {
     expect(reasonOf(id('S1/scsi1', 16))).toBe('scsi.idInvalid');
     expect(reasonOf(id('S1/scsi1', -1))).toBe('scsi.idInvalid');
     expect(reasonOf(id('S1/nic1', 5))).toBe('port.notScsi');
-    expect(reasonOf(end('S1/scsi9', true))).toBe('port.unknown');
-    on(run);
+    expect(reasonOf(setTermination('S1/scsi9', true))).toBe('port.unknown');
+    powerOn(run);
     expect(reasonOf(id('S1/scsi1', 5))).toBe('device.stillOn');
-    expect(reasonOf(end('STORE/a0', false))).toBe('device.stillOn');
+    expect(reasonOf(setTermination('STORE/a0', false))).toBe('device.stillOn');
   });
 });

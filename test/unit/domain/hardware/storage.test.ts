@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { diskHolders, hasStoragePath, type PortId, storagePathCount, visibleDisks } from '#domain';
-import { prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { hasStoragePath, nodesMountingDisk, type PortId, storagePathCount, visibleDisks } from '#domain';
+import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { breakPort, changeDevice, twoNodeRoom } from '../../../support/worlds.ts';
 
 const fc = (from: PortId, to: PortId) => ({ type: 'connectCable', cableKind: 'fc', from, to }) as const;
 
-function room(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function room(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
@@ -51,10 +51,10 @@ describe('storage paths', () => {
     const base = setup.devices[0];
     if (base === undefined) throw new Error('no device');
     const fabric = { ...base, name: 'FC1', deviceKind: 'fcSwitch', ports, uplink: false } as const;
-    const run = new Run({ ...setup, devices: [...setup.devices, fabric] });
-    for (const command of wiring)
+    const run = new EngineHarness({ ...setup, devices: [...setup.devices, fabric] });
+    for (const command of wiringCommands)
       if (command.type === 'connectCable' && command.cableKind !== 'fc') run.do(command);
-    switchOn(run);
+    powerOnDevices(run);
     run.do(fc('NODE1/hba1', 'FC1/1'));
     expect(hasStoragePath(run.world, 'node:NODE1', 'disk:1')).toBe(false);
     run.do(fc('ARRAY1/a0', 'FC1/2'));
@@ -65,13 +65,13 @@ describe('storage paths', () => {
 describe('an unclustered disk', () => {
   it('is mounted by the server that accesses it (L-41, L-57)', () => {
     const run = room();
-    expect(diskHolders(run.world, 'disk:1')).toEqual([]);
+    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual([]);
     prepareWindows(run);
-    expect(diskHolders(run.world, 'disk:1')).toEqual(['node:NODE1']);
+    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual(['node:NODE1']);
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
     run.wait(120_000);
-    expect(diskHolders(run.world, 'disk:1')).toEqual([]);
+    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual([]);
     run.do({ type: 'changeDriveLetter', node: 'NODE2', disk: 1, letter: 'Q' });
-    expect(diskHolders(run.world, 'disk:1')).toEqual(['node:NODE2']);
+    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual(['node:NODE2']);
   });
 });

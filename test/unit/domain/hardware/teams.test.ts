@@ -1,8 +1,16 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nicLinked, nicsOf, nicWorks, nodeNamed, type PortId, windowsEvents } from '#domain';
+import {
+  type Command,
+  findNodeByName,
+  isNicOperational,
+  nicHasLink,
+  nicsOf,
+  type PortId,
+  windowsEvents,
+} from '#domain';
 import { minutes } from '#kernel';
-import { prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
 
 const team = (...adapters: string[]): Command => ({
@@ -12,43 +20,43 @@ const team = (...adapters: string[]): Command => ({
   adapters,
 });
 const dissolve = (adapter: string): Command => ({ type: 'dissolveTeam', node: 'NODE1', adapter });
-const pull = (port: PortId): Command => ({ type: 'disconnectCable', port });
-const reasonOf = (run: Run, command: Command) => {
+const unplug = (port: PortId): Command => ({ type: 'disconnectCable', port });
+const reasonOf = (run: EngineHarness, command: Command) => {
   const verdict = run.try(command);
   return verdict.ok ? 'ok' : verdict.reason;
 };
 
 /** Sets up two nodes, with both NODE1 adapters configured and connected to the public switch. */
-function room(): Run {
-  const run = new Run(roomWithShelf());
-  for (const command of wiring)
+function room(): EngineHarness {
+  const run = new EngineHarness(roomWithShelf());
+  for (const command of wiringCommands)
     if (command.type !== 'connectCable' || command.cableKind !== 'crossover') run.do(command);
   run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic2', to: 'LAN-SW1/9' });
-  switchOn(run);
+  powerOnDevices(run);
   prepareWindows(run);
   return run;
 }
 
-const own = (run: Run) => {
-  const node = nodeNamed(run.world, 'NODE1');
+const node1Adapters = (run: EngineHarness) => {
+  const node = findNodeByName(run.world, 'NODE1');
   return node === undefined ? [] : nicsOf(run.world, node);
 };
-const told = (run: Run) =>
+const linkEventTypes = (run: EngineHarness) =>
   run.world.events.filter(({ type }) => /^(team|link)\./.test(type)).map(({ type }) => type);
 
 describe('a network adapter team (W-36)', () => {
   it("appears as one connection with the first adapter's settings", () => {
     const run = room();
     run.do(team('nic2', 'nic1'));
-    expect(own(run)).toMatchObject([
+    expect(node1Adapters(run)).toMatchObject([
       { name: 'Team', address: '10.10.10.11', team: ['NODE1/nic2', 'NODE1/nic1'] },
     ]);
     run.do(dissolve('nic1'));
-    expect(own(run).map(({ name, address }) => [name, address])).toEqual([
+    expect(node1Adapters(run).map(({ name, address }) => [name, address])).toEqual([
       ['Team', '10.10.10.11'],
       ['Local Area Connection', ''],
     ]);
-    expect(own(run)[0]).not.toHaveProperty('team');
+    expect(node1Adapters(run)[0]).not.toHaveProperty('team');
   });
 
   it("inherits the first adapter's WINS servers and returns them when it is dissolved", () => {
@@ -58,9 +66,9 @@ describe('a network adapter team (W-36)', () => {
     const names = { dns: ['10.1.0.10'], wins, registerInDns: true, netbios: true };
     run.do({ type: 'configureConnection', node: 'NODE1', adapter: 'nic1', ...public1, ...names });
     run.do(team('nic1', 'nic2'));
-    expect(own(run)).toMatchObject([{ name: 'Team', wins }]);
+    expect(node1Adapters(run)).toMatchObject([{ name: 'Team', wins }]);
     run.do(dissolve('nic2'));
-    expect(own(run).map((nic) => nic.wins)).toEqual([wins, undefined]);
+    expect(node1Adapters(run).map((nic) => nic.wins)).toEqual([wins, undefined]);
   });
 
   it('stays connected, with no Windows disconnection event, while any port has a link', () => {
@@ -68,19 +76,19 @@ describe('a network adapter team (W-36)', () => {
     run.do(team('nic1', 'nic2'));
     const lost = () => windowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 4202).length;
     const before = lost();
-    const works = () => own(run).map((nic) => nicWorks(run.world, nic));
-    run.do(pull('NODE1/nic1'));
+    const works = () => node1Adapters(run).map((nic) => isNicOperational(run.world, nic));
+    run.do(unplug('NODE1/nic1'));
     expect(works()).toEqual([true]);
-    expect(told(run)).toContain('team.linkDown');
+    expect(linkEventTypes(run)).toContain('team.linkDown');
     expect(lost()).toBe(before);
-    run.do(pull('NODE1/nic2'));
-    expect(own(run).map((nic) => nicLinked(run.world, nic))).toEqual([false]);
+    run.do(unplug('NODE1/nic2'));
+    expect(node1Adapters(run).map((nic) => nicHasLink(run.world, nic))).toEqual([false]);
     expect(lost()).toBe(before + 1);
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic2', to: 'LAN-SW1/9' });
     expect(works()).toEqual([true]);
-    expect(told(run)).not.toContain('team.linkUp');
+    expect(linkEventTypes(run)).not.toContain('team.linkUp');
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/5' });
-    expect(told(run)).toContain('team.linkUp');
+    expect(linkEventTypes(run)).toContain('team.linkUp');
   });
 
   it('emits a single link event when its server loses power', () => {
@@ -116,12 +124,15 @@ describe('a network adapter team (W-36)', () => {
     run.wait(minutes(5));
     run.do({ type: 'reinstallWindows', node: 'NODE1' });
     run.wait(minutes(60));
-    expect(own(run).map(({ name }) => name)).toEqual(['Local Area Connection', 'Local Area Connection 2']);
-    expect(own(run).every((nic) => nic.team === undefined)).toBe(true);
+    expect(node1Adapters(run).map(({ name }) => name)).toEqual([
+      'Local Area Connection',
+      'Local Area Connection 2',
+    ]);
+    expect(node1Adapters(run).every((nic) => nic.team === undefined)).toBe(true);
   });
 
   it('drops an adapter when its card is removed', () => {
-    const run = new Run(roomWithShelf());
+    const run = new EngineHarness(roomWithShelf());
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 26 });
     run.do({ type: 'fitCard', device: 'NEW', slot: 1, card: 'network' });
     run.do({ type: 'connectCable', cableKind: 'power', from: 'NEW/psu1', to: 'PDU-A/out5' });
@@ -130,7 +141,7 @@ describe('a network adapter team (W-36)', () => {
     run.do({ type: 'teamAdapters', node: 'NEW', adapters: ['nic2', 'nic1'], name: 'Team' });
     run.do({ type: 'holdPowerButton', device: 'NEW' });
     run.do({ type: 'removeCard', device: 'NEW', slot: 1 });
-    const node = nodeNamed(run.world, 'NEW');
+    const node = findNodeByName(run.world, 'NEW');
     const left = node === undefined ? [] : nicsOf(run.world, node);
     expect(left.map((nic) => [nic.port, nic.team])).toEqual([['NEW/nic1', undefined]]);
   });

@@ -1,12 +1,19 @@
 import { describe, expect, it } from 'vitest';
-import { type CableKind, cableFor, cablesInto, type PortId, plugFits, plugTargets } from '#domain';
-import { Run } from '../../../support/run.ts';
+import {
+  type CableKind,
+  checkCableFits,
+  compatibleCableKinds,
+  listPlugTargets,
+  type PortId,
+  recommendCableKind,
+} from '#domain';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 const fits = (from: PortId, to: PortId, cableKind: CableKind) =>
-  plugFits(new Run(twoNodeRoom()).world, from, to, cableKind);
+  checkCableFits(new EngineHarness(twoNodeRoom()).world, from, to, cableKind);
 
-describe('plugFits', () => {
+describe('checkCableFits', () => {
   it.each([
     ['NODE1/nic1', 'LAN-SW1/2', 'lan'],
     ['NODE1/nic1', 'LAN-SW1/2', 'crossover'],
@@ -35,48 +42,51 @@ describe('plugFits', () => {
 });
 
 describe('automatic cable selection', () => {
-  const { world } = new Run(twoNodeRoom());
+  const { world } = new EngineHarness(twoNodeRoom());
 
   it('picks a crossover cable between adapters, a patch cable for a switch, and the matching type otherwise', () => {
-    expect(cableFor(world, 'NODE1/nic2', 'NODE2/nic2')).toBe('crossover');
-    expect(cableFor(world, 'NODE1/nic1', 'DC1/nic2')).toBe('crossover');
-    expect(cableFor(world, 'NODE1/nic1', 'LAN-SW1/2')).toBe('lan');
-    expect(cableFor(world, 'NODE1/hba1', 'ARRAY1/b1')).toBe('fc');
-    expect(cableFor(world, 'NODE1/psu1', 'UPS-A/out3')).toBe('power');
+    expect(recommendCableKind(world, 'NODE1/nic2', 'NODE2/nic2')).toBe('crossover');
+    expect(recommendCableKind(world, 'NODE1/nic1', 'DC1/nic2')).toBe('crossover');
+    expect(recommendCableKind(world, 'NODE1/nic1', 'LAN-SW1/2')).toBe('lan');
+    expect(recommendCableKind(world, 'NODE1/hba1', 'ARRAY1/b1')).toBe('fc');
+    expect(recommendCableKind(world, 'NODE1/psu1', 'UPS-A/out3')).toBe('power');
   });
 
   it('matches the first port if no cable fits both, so that the engine can explain the rejection', () => {
-    expect(cableFor(world, 'NODE1/psu1', 'NODE2/psu1')).toBe('power');
-    expect(cableFor(world, 'NODE1/hba1', 'NODE2/nic1')).toBe('fc');
-    expect(plugFits(world, 'NODE1/hba1', 'NODE2/nic1', 'fc')).toMatchObject({ reason: 'plug.doesNotFit' });
+    expect(recommendCableKind(world, 'NODE1/psu1', 'NODE2/psu1')).toBe('power');
+    expect(recommendCableKind(world, 'NODE1/hba1', 'NODE2/nic1')).toBe('fc');
+    expect(checkCableFits(world, 'NODE1/hba1', 'NODE2/nic1', 'fc')).toMatchObject({
+      reason: 'plug.doesNotFit',
+    });
   });
 
   it('lists the cable types that fit a port', () => {
-    expect(cablesInto('rj45')).toEqual(['lan', 'crossover']);
-    expect(cablesInto('outlet')).toEqual(['power']);
+    expect(compatibleCableKinds('rj45')).toEqual(['lan', 'crossover']);
+    expect(compatibleCableKinds('outlet')).toEqual(['power']);
   });
 
-  const open = (from: PortId, cable: CableKind | 'auto', lifted?: string) =>
-    plugTargets(world, from, cable, lifted).flatMap(({ port, verdict }) => (verdict.ok ? [port] : []));
+  const validTargets = (from: PortId, cable: CableKind | 'auto', lifted?: string) =>
+    listPlugTargets(world, from, cable, lifted).flatMap(({ port, verdict }) => (verdict.ok ? [port] : []));
 
   it('offers only valid destination ports', () => {
-    const offered = open('NODE1/psu1', 'auto');
+    const offered = validTargets('NODE1/psu1', 'auto');
     expect(offered).toContain('PDU-A/out2');
     expect(offered).not.toContain('PDU-A/out1'); // occupied by the switch
     expect(offered.every((port) => port.startsWith('PDU-A/out') || port.startsWith('UPS-A/out'))).toBe(true);
-    const direct = open('NODE1/nic2', 'auto');
+    const direct = validTargets('NODE1/nic2', 'auto');
     expect(direct).toEqual(expect.arrayContaining(['NODE2/nic1', 'NODE2/nic2', 'DC1/nic2', 'LAN-SW1/16']));
     expect(direct.filter((port) => port.startsWith('NODE1/'))).toEqual([]);
-    expect(open('NODE1/nic2', 'fc')).toEqual([]);
+    expect(validTargets('NODE1/nic2', 'fc')).toEqual([]);
   });
 });
 
 describe('a cable end that is being moved', () => {
   it('can return to its original port, and checking this does not change the world', () => {
-    const run = new Run(twoNodeRoom());
+    const run = new EngineHarness(twoNodeRoom());
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/2' });
     const answer = (lifted?: string) =>
-      plugTargets(run.world, 'NODE1/nic1', 'lan', lifted).find(({ port }) => port === 'LAN-SW1/2')?.verdict;
+      listPlugTargets(run.world, 'NODE1/nic1', 'lan', lifted).find(({ port }) => port === 'LAN-SW1/2')
+        ?.verdict;
     expect(answer()).toMatchObject({ reason: 'port.occupied' });
     const cable = Object.values(run.world.entities.cable).find(({ to }) => to === 'LAN-SW1/2');
     expect(answer(cable?.id)).toEqual({ ok: true, warnings: [] });
@@ -86,7 +96,7 @@ describe('a cable end that is being moved', () => {
 
 describe('cable commands', () => {
   it('connect a cable, reject an occupied port and disconnect from either end', () => {
-    const run = new Run(twoNodeRoom());
+    const run = new EngineHarness(twoNodeRoom());
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/2' });
     expect(
       run.try({ type: 'connectCable', cableKind: 'lan', from: 'NODE2/nic1', to: 'LAN-SW1/2' }),

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { blindReason, type Command, type NodeId, type PortId, serversOnLoop } from '#domain';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { type Command, diskUnreachableReason, type NodeId, type PortId, serversOnLoop } from '#domain';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
 
 const fc = (from: PortId, to: PortId): Command => ({ type: 'connectCable', cableKind: 'fc', from, to });
@@ -12,9 +12,9 @@ const zones = (...all: (readonly string[])[]): Command => ({
 });
 
 /** Connects both nodes (ports 1 and 2) and two arrays (ports 3 and 4) to one Fibre Channel switch. */
-function fabric(): Run {
-  const run = new Run(roomWithShelf());
-  for (const command of wiring)
+function fabric(): EngineHarness {
+  const run = new EngineHarness(roomWithShelf());
+  for (const command of wiringCommands)
     if (command.type !== 'connectCable' || command.cableKind !== 'fc') run.do(command);
   run.do({ type: 'placeDevice', model: 'fc-switch-8', name: 'SAN', rack: 'A', unit: 20 });
   run.do({ type: 'placeDevice', model: 'storage-array', name: 'STORE', rack: 'A', unit: 26 });
@@ -26,33 +26,35 @@ function fabric(): Run {
   const ends: readonly PortId[] = ['NODE1/hba1', 'NODE2/hba1', 'ARRAY1/a0', 'STORE/a0'];
   for (const [index, end] of ends.entries()) run.do(fc(end, `SAN/${index + 1}`));
   run.do({ type: 'pressPowerButton', device: 'STORE' });
-  switchOn(run);
+  powerOnDevices(run);
   return run;
 }
 
 /** Returns whether each node can see disk 1 (in ARRAY1) and disk 3 (in STORE), or why it cannot. */
-const sight = (run: Run) =>
+const diskVisibility = (run: EngineHarness) =>
   (['node:NODE1', 'node:NODE2'] as const).map((node: NodeId) =>
-    (['disk:1', 'disk:3'] as const).map((disk) => blindReason(run.world, node, disk) ?? 'seen').join(' '),
+    (['disk:1', 'disk:3'] as const)
+      .map((disk) => diskUnreachableReason(run.world, node, disk) ?? 'seen')
+      .join(' '),
   );
-const reasonOf = (run: Run, command: Command) => {
+const reasonOf = (run: EngineHarness, command: Command) => {
   const verdict = run.try(command);
   return verdict.ok ? 'ok' : verdict.reason;
 };
 
 describe('Fibre Channel zoning (T-17)', () => {
   it('is off by default, so every node sees every disk', () => {
-    expect(sight(fabric())).toEqual(['seen seen', 'seen seen']);
+    expect(diskVisibility(fabric())).toEqual(['seen seen', 'seen seen']);
   });
 
   it('connects ports that share a zone and is not transitive', () => {
     const run = fabric();
     run.do(zones(['1', '3'], ['1', '4'], ['2', '4']));
-    expect(sight(run)).toEqual(['seen seen', 'zoned seen']);
+    expect(diskVisibility(run)).toEqual(['seen seen', 'zoned seen']);
     run.do(zones(['1', '3'], ['2', '4'], ['3', '4']));
-    expect(sight(run)).toEqual(['seen zoned', 'zoned seen']);
+    expect(diskVisibility(run)).toEqual(['seen zoned', 'zoned seen']);
     run.do(zones());
-    expect(sight(run)).toEqual(['seen seen', 'seen seen']);
+    expect(diskVisibility(run)).toEqual(['seen seen', 'seen seen']);
   });
 
   it('rejects unsupported devices, duplicate zone names and unknown ports', () => {
@@ -80,11 +82,11 @@ describe('LUN masking (T-17)', () => {
   it('presents a disk only to the listed nodes until the mask is removed', () => {
     const run = fabric();
     run.do(mask(1, ['NODE2']));
-    expect(sight(run)).toEqual(['masked seen', 'seen seen']);
+    expect(diskVisibility(run)).toEqual(['masked seen', 'seen seen']);
     run.do(mask(1, []));
-    expect(sight(run)).toEqual(['masked seen', 'masked seen']);
+    expect(diskVisibility(run)).toEqual(['masked seen', 'masked seen']);
     run.do(mask(1, null));
-    expect(sight(run)).toEqual(['seen seen', 'seen seen']);
+    expect(diskVisibility(run)).toEqual(['seen seen', 'seen seen']);
     expect(run.world.entities.disk['disk:1']).not.toHaveProperty('presentedTo');
   });
 

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import { describeCommand } from '#content';
 import type { Command } from '#domain';
-import { technicianCalls, usersWithoutMail } from '#domain/selectors';
-import { english } from '#i18n/english';
+import { listTechnicianCallOptions, usersWithoutMail } from '#domain/selectors';
+import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { createSession, type Session } from '#session';
-import { levelCalled } from '../../../levels/support.ts';
+import { getBuiltInLevel } from '../../../levels/support.ts';
 
-const begin = () => createSession({ level: levelCalled('06-somebody-elses-cluster'), seed: 1 });
+const startSession = () => createSession({ level: getBuiltInLevel('06-somebody-elses-cluster'), seed: 1 });
 const address = { kind: 'resource', resource: 'EVS1 IP Address' } as const;
 const call = (resource = 'EVS1 IP Address'): Command => ({
   type: 'callTechnician',
   fault: 'duplicateAddress',
   target: { kind: 'resource', resource },
 });
-const told = (session: Session) =>
+const technicianEvents = (session: Session) =>
   session
     .frame()
     .world.events.flatMap(({ type, at }) =>
@@ -23,7 +23,7 @@ const told = (session: Session) =>
 
 describe('a technician', () => {
   it('repairs the reported fault on arrival', () => {
-    const session = begin();
+    const session = startSession();
     session.submit({ type: 'injectFault', fault: 'duplicateAddress', target: address }, 'instructor');
     session.submit({ type: 'offlineGroup', group: 'EVS1' });
     session.advanceTo(minutes(3));
@@ -32,14 +32,14 @@ describe('a technician', () => {
     expect(usersWithoutMail(session.frame().world)).toBeGreaterThan(0);
     expect(session.submit(call()).ok).toBe(true);
     session.advanceTo(minutes(21));
-    expect(told(session)).toEqual(['technician.called 10', 'technician.mended 20']);
+    expect(technicianEvents(session)).toEqual(['technician.called 10', 'technician.mended 20']);
     session.submit({ type: 'onlineGroup', group: 'EVS1' });
     session.advanceTo(minutes(25));
     expect(usersWithoutMail(session.frame().world)).toBe(0);
   });
 
   it('counts as repair time from the moment of the call, which has a readable description', () => {
-    const session = begin();
+    const session = startSession();
     const full = { fault: 'logDriveFull', target: { kind: 'evs', evs: 'EVS1' } } as const;
     session.submit({ type: 'injectFault', ...full }, 'instructor');
     session.advanceTo(minutes(3));
@@ -50,31 +50,33 @@ describe('a technician', () => {
       fromMs: minutes(3),
       toMs: minutes(13),
     });
-    expect(describeCommand({ type: 'callTechnician', ...full }, english)).toMatch(/log drive.* → EVS1$/);
+    expect(describeCommand({ type: 'callTechnician', ...full }, translateEnglish)).toMatch(
+      /log drive.* → EVS1$/,
+    );
   });
 
   it('finds nothing after a false alarm and cannot take another call in the meantime', () => {
-    const session = begin();
+    const session = startSession();
     session.submit(call('Cluster IP Address'));
     expect(session.submit(call())).toMatchObject({ reason: 'technician.busy' });
     session.advanceTo(minutes(10));
-    expect(told(session)).toEqual(['technician.called 0', 'technician.foundNothing 10']);
+    expect(technicianEvents(session)).toEqual(['technician.called 0', 'technician.foundNothing 10']);
     expect(session.submit(call()).ok).toBe(true);
   });
 
   it('cannot be called for a fault that the trainee can fix', () => {
     const port = { kind: 'port', port: 'NODE1/nic1' } as const;
-    expect(begin().submit({ type: 'callTechnician', fault: 'cable', target: port })).toMatchObject({
+    expect(startSession().submit({ type: 'callTechnician', fault: 'cable', target: port })).toMatchObject({
       reason: 'fault.mendedByHand',
     });
   });
 
   it('can be called for any possible fault, so the list does not reveal the actual one', () => {
-    const session = begin();
-    const before = technicianCalls(session.frame().world);
+    const session = startSession();
+    const before = listTechnicianCallOptions(session.frame().world);
     session.submit({ type: 'injectFault', fault: 'duplicateAddress', target: address }, 'instructor');
     session.advanceTo(seconds(1));
-    expect(technicianCalls(session.frame().world)).toEqual(before);
+    expect(listTechnicianCallOptions(session.frame().world)).toEqual(before);
     expect(new Set(before.map(({ fault }) => fault)).size).toBe(11);
   });
 });

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
-import { levelCalled } from '../../../levels/support.ts';
+import { getBuiltInLevel } from '../../../levels/support.ts';
 
-const level = levelCalled('36-fifteen-minutes');
+const level = getBuiltInLevel('36-fifteen-minutes');
 
 describe('a shift', () => {
   it('is won if all users can access their mailboxes when time runs out', () => {
@@ -24,11 +24,11 @@ describe('a shift', () => {
   it('has a reference solution that repairs a fault after a reaction delay', () => {
     const session = createSession({ level, seed: 3 });
     runScript(session, session.level.reference, level.setup.deadlineMs + 1);
-    const struck =
+    const faultAt =
       session
         .frame()
         .world.events.find(({ type, subject }) => type === 'fault.struck' && subject === 'fault:first')?.at ??
       0;
-    expect(session.log()[1]?.at).toBe(struck + 90_000);
+    expect(session.log()[1]?.at).toBe(faultAt + 90_000);
   });
 });

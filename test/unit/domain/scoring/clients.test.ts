@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import {
   type Command,
-  clientService,
+  getClientUserCounts,
+  isInboundMailDelayed,
+  listScoredEvss,
   lostUserMs,
-  mailWaitsOutside,
-  servingEvss,
-  usersByClient,
-  usersCounted,
+  splitUsersByClient,
   usersWithoutMail,
+  weightedUsersAffected,
 } from '#domain';
 import { hours, minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
-import { levelCalled } from '../../../levels/support.ts';
+import { getBuiltInLevel } from '../../../levels/support.ts';
 
 const attendant = 'EVS1 System Attendant';
 const instance = (name: string) => `${name} - (EVS1)`;
@@ -19,22 +19,24 @@ const instance = (name: string) => `${name} - (EVS1)`;
 /**
  * Starts level 19 with all four client types working: 120 Outlook, 90 cached mode, 60 OWA and 30 POP3 users.
  */
-function open(): Session {
-  const level = levelCalled('19-four-ways-in');
+function startSession(): Session {
+  const level = getBuiltInLevel('19-four-ways-in');
   const session = createSession({ level, seed: 3 });
   runScript(session, level.reference, minutes(5));
   return session;
 }
 
-function now(session: Session) {
+function getImpact(session: Session) {
   const { world } = session.frame();
-  const [evs] = servingEvss(world);
+  const [evs] = listScoredEvss(world);
   if (evs === undefined) throw new Error('No virtual server is in service.');
   return {
-    without: Object.fromEntries(clientService(world, evs.id).map(({ client, without }) => [client, without])),
-    counted: usersCounted(world, evs.id),
+    without: Object.fromEntries(
+      getClientUserCounts(world, evs.id).map(({ client, without }) => [client, without]),
+    ),
+    counted: weightedUsersAffected(world, evs.id),
     people: usersWithoutMail(world),
-    waits: mailWaitsOutside(world, evs.id),
+    waits: isInboundMailDelayed(world, evs.id),
   };
 }
 
@@ -42,53 +44,56 @@ function now(session: Session) {
 function step(session: Session, command: Command) {
   expect(session.submit(command)).toMatchObject({ ok: true });
   session.advanceTo(ms(session.frame().world.now + minutes(1)));
-  return now(session);
+  return getImpact(session);
 }
 
-const nobody = { outlook: 0, outlookCached: 0, owa: 0, pop3: 0 };
+const noneAffected = { outlook: 0, outlookCached: 0, owa: 0, pop3: 0 };
 
 describe('user impact by client type', () => {
   test('no users are affected when every protocol instance is online', () => {
-    expect(now(open())).toEqual({ without: nobody, counted: 0, people: 0, waits: false });
+    expect(getImpact(startSession())).toEqual({ without: noneAffected, counted: 0, people: 0, waits: false });
   });
 
   test('an offline protocol affects only the clients that use it (E-16 to E-19, E-44)', () => {
-    const session = open();
+    const session = startSession();
     const http = instance('Exchange HTTP Virtual Server Instance');
     expect(step(session, { type: 'offlineResource', resource: http })).toEqual({
-      without: { ...nobody, owa: 60 },
+      without: { ...noneAffected, owa: 60 },
       counted: 60,
       people: 60,
       waits: false,
     });
     expect(step(session, { type: 'offlineResource', resource: 'POP3 (EVS1)' })).toMatchObject({
-      without: { ...nobody, owa: 60, pop3: 30 },
+      without: { ...noneAffected, owa: 60, pop3: 30 },
       counted: 90,
     });
   });
 
   test('an SMTP outage only delays inbound mail and counts as 10% of users', () => {
-    const session = open();
+    const session = startSession();
     const smtp = instance('SMTP Virtual Server Instance');
-    const known = session.frame().world.events.length;
-    const news = () =>
+    const eventCount = session.frame().world.events.length;
+    const newEventTypes = () =>
       session
         .frame()
-        .world.events.slice(known)
+        .world.events.slice(eventCount)
         .map(({ type }) => type);
     expect(step(session, { type: 'offlineResource', resource: smtp })).toEqual({
-      without: nobody,
+      without: noneAffected,
       counted: 30,
       people: 0,
       waits: true,
     });
-    expect(news().filter((type) => /^(mail|users)/.test(type))).toEqual(['mail.waits']);
+    expect(newEventTypes().filter((type) => /^(mail|users)/.test(type))).toEqual(['mail.waits']);
     expect(step(session, { type: 'onlineResource', resource: smtp })).toMatchObject({ counted: 0 });
-    expect(news().filter((type) => /^(mail|users)/.test(type))).toEqual(['mail.waits', 'mail.flows']);
+    expect(newEventTypes().filter((type) => /^(mail|users)/.test(type))).toEqual([
+      'mail.waits',
+      'mail.flows',
+    ]);
   });
 
   test('a server outage affects all users, with cached mode users weighted at 25% (F-52)', () => {
-    const session = open();
+    const session = startSession();
     const from = session.frame().world.now;
     const lost = lostUserMs(session.frame().world);
     expect(step(session, { type: 'offlineResource', resource: attendant })).toEqual({
@@ -99,8 +104,8 @@ describe('user impact by client type', () => {
       waits: true,
     });
     const { world } = session.frame();
-    const open_ = Object.values(world.ledger.open)[0];
-    expect(open_?.users).toBe(300);
+    const outage = Object.values(world.ledger.open)[0];
+    expect(outage?.users).toBe(300);
     session.advanceTo(ms(world.now + hours(1)));
     expect(lostUserMs(session.frame().world) - lostUserMs(world)).toBe(233 * hours(1));
     expect(lost).toBeLessThan(lostUserMs(world));
@@ -108,7 +113,7 @@ describe('user impact by client type', () => {
   });
 
   test('the causes in the report add up to the total downtime', () => {
-    const session = open();
+    const session = startSession();
     step(session, { type: 'offlineResource', resource: instance('SMTP Virtual Server Instance') });
     step(session, { type: 'offlineResource', resource: attendant });
     step(session, { type: 'onlineGroup', group: 'EVS1' });
@@ -118,12 +123,12 @@ describe('user impact by client type', () => {
 });
 
 test('splits users into whole numbers and assigns the remainder to the largest share', () => {
-  expect(usersByClient({ outlook: 1, owa: 2 }, 100)).toEqual([
+  expect(splitUsersByClient({ outlook: 1, owa: 2 }, 100)).toEqual([
     ['outlook', 33],
     ['owa', 67],
   ]);
-  expect(usersByClient({ pop3: 1 }, 7)).toEqual([['pop3', 7]]);
-  expect(usersByClient({ outlook: 1, outlookCached: 1 }, 0)).toEqual([
+  expect(splitUsersByClient({ pop3: 1 }, 7)).toEqual([['pop3', 7]]);
+  expect(splitUsersByClient({ outlook: 1, outlookCached: 1 }, 0)).toEqual([
     ['outlook', 0],
     ['outlookCached', 0],
   ]);

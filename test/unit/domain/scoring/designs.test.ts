@@ -3,7 +3,7 @@ import { type Command, riskReasons, type World } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { loadLevel } from '../../../../src/cli/load-level.ts';
-import { holds } from '../../../../src/domain/run/predicates.ts';
+import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 
 function play(levelId: string): Session {
   const level = loadLevel(levelId);
@@ -17,7 +17,7 @@ function wait(session: Session, span: number): void {
   session.advanceTo(ms(worldOf(session).now + span));
 }
 
-function give(session: Session, ...commands: readonly Command[]): void {
+function submitAndWait(session: Session, ...commands: readonly Command[]): void {
   for (const command of commands) {
     expect(session.submit(command, 'script')).toMatchObject({ ok: true });
     wait(session, minutes(1));
@@ -45,12 +45,12 @@ describe('risks in a majority node set (T-3, Q-31)', () => {
 
   test('the quorum is not at risk while there is one more vote than a majority requires', () => {
     const session = play('13-majority-over-two-sites');
-    give(session, ...toMajority);
+    submitAndWait(session, ...toMajority);
     expect(risks(session)).toEqual(['network']);
-    give(session, { type: 'stopClusterService', node: 'NODE1' });
+    submitAndWait(session, { type: 'stopClusterService', node: 'NODE1' });
     // A node's share remains available as long as Windows is running.
     expect(risks(session)).not.toContain('quorum');
-    give(session, { type: 'holdPowerButton', device: 'NODE1' });
+    submitAndWait(session, { type: 'holdPowerButton', device: 'NODE1' });
     expect(risks(session)).toContain('quorum');
   });
 });
@@ -65,11 +65,11 @@ describe('risks in failover pairs (T-4)', () => {
   test('a node needs paths to a disk only if it is a possible owner', () => {
     const session = play('16-pairs');
     expect(risks(session)).toEqual(['path']);
-    give(session, owners('Disk S:', 'NODE1', 'NODE2'));
+    submitAndWait(session, owners('Disk S:', 'NODE1', 'NODE2'));
     expect(risks(session)).toEqual(['path']);
-    give(session, owners('Disk U:', 'NODE3', 'NODE4'));
+    submitAndWait(session, owners('Disk U:', 'NODE3', 'NODE4'));
     expect(risks(session)).toEqual([]);
-    give(session, { type: 'disconnectCable', port: 'NODE4/hba2' });
+    submitAndWait(session, { type: 'disconnectCable', port: 'NODE4/hba2' });
     expect(risks(session)).toEqual(['path']);
   });
 });
@@ -90,10 +90,11 @@ describe('risks in an active/active cluster (T-9)', () => {
 
   test('a failure does not count as survived while a storage group cannot be mounted (L-6)', () => {
     const session = play('17-two-at-work');
-    give(session, { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } });
-    const survived = (): boolean => holds(worldOf(session), { kind: 'faultSurvived', fault: 'first-node' });
+    submitAndWait(session, { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } });
+    const survived = (): boolean =>
+      evaluatePredicate(worldOf(session), { kind: 'faultSurvived', fault: 'first-node' });
     wait(session, minutes(10));
-    expect(holds(worldOf(session), { kind: 'evsOnline', count: 2 })).toBe(true);
+    expect(evaluatePredicate(worldOf(session), { kind: 'evsOnline', count: 2 })).toBe(true);
     wait(session, minutes(170));
     expect(survived()).toBe(false);
   });
@@ -101,7 +102,7 @@ describe('risks in an active/active cluster (T-9)', () => {
 
 describe('the groupOnline condition', () => {
   const isOn = (session: Session, group: string, on?: readonly string[]): boolean =>
-    holds(worldOf(session), { kind: 'groupOnline', group, on });
+    evaluatePredicate(worldOf(session), { kind: 'groupOnline', group, on });
 
   test('requires the group to be fully online on one of the listed nodes', () => {
     const session = play('15-in-a-ring');
@@ -109,9 +110,9 @@ describe('the groupOnline condition', () => {
     expect(isOn(session, 'STOCK', ['NODE1', 'NODE2'])).toBe(true);
     expect(isOn(session, 'STOCK', ['NODE3'])).toBe(false);
     expect(isOn(session, 'STOCKS')).toBe(false);
-    give(session, { type: 'offlineResource', resource: 'STOCK Service' });
+    submitAndWait(session, { type: 'offlineResource', resource: 'STOCK Service' });
     expect(isOn(session, 'STOCK')).toBe(false);
-    give(
+    submitAndWait(
       session,
       { type: 'onlineGroup', group: 'STOCK' },
       { type: 'moveGroup', group: 'STOCK', to: 'NODE3' },
@@ -123,7 +124,7 @@ describe('the groupOnline condition', () => {
 describe('the groupsOnline condition', () => {
   const groups = ['EVS1', 'EVS2', 'STOCK', 'ORDERS', 'TILLS', 'PAYROLL'];
   const holdsFor = (session: Session, atMost?: number, of: readonly string[] = groups): boolean =>
-    holds(worldOf(session), { kind: 'groupsOnline', groups: of, atMost });
+    evaluatePredicate(worldOf(session), { kind: 'groupsOnline', groups: of, atMost });
 
   test('limits how many of the listed groups one node may host', () => {
     const session = play('21-nobody-takes-everything');
@@ -133,7 +134,7 @@ describe('the groupsOnline condition', () => {
     // NODE1 hosts both EVS1 and STOCK. Unlisted groups are not counted.
     expect(holdsFor(session, 1, ['EVS1', 'STOCK'])).toBe(false);
     expect(holdsFor(session, 1, ['EVS1', 'PAYROLL'])).toBe(true);
-    give(session, { type: 'moveGroup', group: 'STOCK', to: 'NODE4' });
+    submitAndWait(session, { type: 'moveGroup', group: 'STOCK', to: 'NODE4' });
     expect(holdsFor(session, 2)).toBe(true);
     expect(holdsFor(session, 1, ['STOCK', 'PAYROLL'])).toBe(false);
   });
@@ -141,9 +142,9 @@ describe('the groupsOnline condition', () => {
   test('requires every listed group to exist and be online', () => {
     const session = play('21-nobody-takes-everything');
     expect(holdsFor(session, 8, [...groups, 'NOTHING'])).toBe(false);
-    give(session, { type: 'offlineResource', resource: 'TILLS Service' });
+    submitAndWait(session, { type: 'offlineResource', resource: 'TILLS Service' });
     expect(holdsFor(session)).toBe(false);
-    give(session, { type: 'onlineResource', resource: 'TILLS Service' });
+    submitAndWait(session, { type: 'onlineResource', resource: 'TILLS Service' });
     expect(holdsFor(session)).toBe(true);
   });
 });
@@ -157,8 +158,8 @@ describe("a fault that targets a group's owner", () => {
 
   test('affects the node that owns the group at that time', () => {
     const session = play('15-in-a-ring');
-    give(session, { type: 'moveGroup', group: 'STOCK', to: 'NODE4' }, power('STOCK'));
-    expect(holds(worldOf(session), { kind: 'clusterFormed', nodes: 4 })).toBe(false);
+    submitAndWait(session, { type: 'moveGroup', group: 'STOCK', to: 'NODE4' }, power('STOCK'));
+    expect(evaluatePredicate(worldOf(session), { kind: 'clusterFormed', nodes: 4 })).toBe(false);
     expect(
       worldOf(session).events.some(({ type, data }) => type === 'fault.struck' && data.hit === 'NODE4'),
     ).toBe(true);

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { type Command, type CommandOf, riskReasons, type World } from '#domain';
 import { minutes } from '#kernel';
-import { holds } from '../../../../src/domain/run/predicates.ts';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 const fc = (from: `${string}/${string}`, to: `${string}/${string}`): CommandOf<'connectCable'> => ({
   type: 'connectCable',
@@ -13,8 +13,8 @@ const fc = (from: `${string}/${string}`, to: `${string}/${string}`): CommandOf<'
 });
 
 /** Adds a second storage path to each node, which removes the last avoidable single point of failure. */
-function redundant(): Run {
-  const run = builtRun();
+function redundant(): EngineHarness {
+  const run = createClusterRun();
   run.do(fc('NODE1/hba2', 'ARRAY1/b1'));
   run.do(fc('NODE2/hba2', 'ARRAY1/a1'));
   return run;
@@ -23,7 +23,7 @@ function redundant(): Run {
 /** Returns the current risks and asserts that the redundancy objective and the ledger agree with them. */
 function risks(world: World): readonly string[] {
   const found = riskReasons(world);
-  expect(holds(world, { kind: 'redundancyRestored' })).toBe(found.length === 0);
+  expect(evaluatePredicate(world, { kind: 'redundancyRestored' })).toBe(found.length === 0);
   expect(world.ledger.riskReasons).toEqual(found);
   return found;
 }
@@ -85,22 +85,22 @@ describe('risk tracking', () => {
 
   test('pauses during an outage without reporting that redundancy is restored', () => {
     const run = redundant();
-    const told = () => run.world.events.flatMap(({ type }) => (type.startsWith('risk.') ? [type] : []));
+    const riskEvents = () => run.world.events.flatMap(({ type }) => (type.startsWith('risk.') ? [type] : []));
     const before = run.world.ledger.riskMs;
-    const already = told().length;
+    const initialCount = riskEvents().length;
     run.do({ type: 'disconnectCable', port: 'NODE1/hba2' });
     run.wait(minutes(2));
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
     expect(run.world.ledger.riskMs - before).toBe(minutes(2));
     expect(run.world.ledger.riskSince).toBeNull();
-    expect(told().slice(already)).toEqual(['risk.began']);
+    expect(riskEvents().slice(initialCount)).toEqual(['risk.began']);
     run.wait(minutes(20));
-    expect(told().slice(already)).toEqual(['risk.began', 'risk.began']);
+    expect(riskEvents().slice(initialCount)).toEqual(['risk.began', 'risk.began']);
     expect(risks(run.world)).toContain('node');
     run.do(fc('NODE1/hba2', 'ARRAY1/b1'));
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(minutes(20));
     expect(risks(run.world)).toEqual([]);
-    expect(told().slice(already)).toEqual(['risk.began', 'risk.began', 'risk.ended']);
+    expect(riskEvents().slice(initialCount)).toEqual(['risk.began', 'risk.began', 'risk.ended']);
   });
 });

@@ -1,18 +1,18 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { World } from '#domain';
 import { minutes } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
-let run: Run;
+let run: EngineHarness;
 
 beforeEach(() => {
-  run = builtRun();
+  run = createClusterRun();
 });
 
 const account = (world: World) => world.entities.account['acct:clussvc'];
 const stale = (world: World) => Object.values(world.entities.node).map((node) => node.servicePasswordStale);
-const joined = (world: World) => world.charts['clussvc:node:NODE2']?.value;
+const serviceState = (world: World) => world.charts['clussvc:node:NODE2']?.value;
 const restart = () => {
   run.do({ type: 'stopClusterService', node: 'NODE2' });
   run.wait(minutes(1));
@@ -25,12 +25,12 @@ describe('the Cluster service account in Active Directory', () => {
     run.do({ type: 'setUserProperties', name: 'CLUSSVC', mustChangePassword: true });
     expect(account(run.world)).toMatchObject({ mustChangePassword: true, name: 'clussvc' });
     restart();
-    expect(joined(run.world)).not.toBe('up');
+    expect(serviceState(run.world)).not.toBe('up');
     expect(run.world.events.filter(({ type }) => type === 'service.logonFailed')).not.toEqual([]);
     run.do({ type: 'setUserProperties', name: 'clussvc', mustChangePassword: false });
     run.do({ type: 'startClusterService', node: 'NODE2' });
     run.wait(minutes(5));
-    expect(joined(run.world)).toBe('up');
+    expect(serviceState(run.world)).toBe('up');
   });
 
   it('keeps running services up after a password reset, but cannot start them until the nodes are updated (F-25)', () => {
@@ -41,13 +41,13 @@ describe('the Cluster service account in Active Directory', () => {
     run.do({ type: 'resetPassword', name: 'clussvc', password, mustChangePassword: false });
     expect(stale(run.world)).toEqual([true, true]);
     run.wait(minutes(5));
-    expect(joined(run.world)).toBe('up');
+    expect(serviceState(run.world)).toBe('up');
     restart();
-    expect(joined(run.world)).not.toBe('up');
+    expect(serviceState(run.world)).not.toBe('up');
     run.do({ type: 'changeServicePassword', password: 'Th1rd!pass', oldPassword: password });
     run.do({ type: 'startClusterService', node: 'NODE2' });
     run.wait(minutes(5));
-    expect(joined(run.world)).toBe('up');
+    expect(serviceState(run.world)).toBe('up');
   });
 
   it("invalidates the nodes' stored credentials when it is deleted", () => {

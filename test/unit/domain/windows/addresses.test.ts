@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isValidAddress, isValidMask, networkAddress } from '#domain';
-import { isHostOf, sameSubnet } from '../../../../src/domain/core/addresses.ts';
+import { isUsableHostAddress, sameSubnet } from '../../../../src/domain/core/addresses.ts';
 
 describe('IP address handling', () => {
   it.each(['10.1.0.11', '1.0.0.1', '223.255.255.254', '192.168.0.255'])('accepts %s', (text) => {
@@ -48,8 +48,8 @@ describe('IP address handling', () => {
   });
 
   it('distinguishes host addresses from network and broadcast addresses', () => {
-    expect(isHostOf('10.1.0.1', '255.255.0.0')).toBe(true);
-    expect(isHostOf('10.1.0.0', '255.255.0.0')).toBe(false);
-    expect(isHostOf('10.1.255.255', '255.255.0.0')).toBe(false);
+    expect(isUsableHostAddress('10.1.0.1', '255.255.0.0')).toBe(true);
+    expect(isUsableHostAddress('10.1.0.0', '255.255.0.0')).toBe(false);
+    expect(isUsableHostAddress('10.1.255.255', '255.255.0.0')).toBe(false);
   });
 });

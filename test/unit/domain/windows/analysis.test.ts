@@ -3,26 +3,31 @@ import {
   type AnalysisCode,
   type AnalysisRequest,
   type AnalysisTask,
-  analyseConfiguration,
-  analysisBlocks,
+  analyzeConfiguration,
   type Command,
   type ComputerNode,
   type Disk,
   defaultQuorumDisk,
-  detectedNetworks,
+  detectNetworks,
+  hasAnalysisErrors,
   type Nic,
   suitableQuorumDisks,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function room(extra: readonly Command[] = []): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function room(extra: readonly Command[] = []): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   prepareWindows(run);
   for (const command of extra) run.do(command);
   return run;
@@ -38,19 +43,19 @@ const create: AnalysisRequest = {
   quorumDisk: '',
 };
 
-const flat = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>
-  tasks.flatMap((task) => [task, ...flat(task.children)]);
+const flatten = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>
+  tasks.flatMap((task) => [task, ...flatten(task.children)]);
 
-const analyse = (world: World, fields: Partial<AnalysisRequest> = {}) =>
-  analyseConfiguration(world, { ...create, ...fields });
+const analyze = (world: World, fields: Partial<AnalysisRequest> = {}) =>
+  analyzeConfiguration(world, { ...create, ...fields });
 
 /** Returns the codes of the findings with this status, excluding headings. */
-function found(
+function findingCodes(
   world: World,
   status: 'warning' | 'error',
   fields: Partial<AnalysisRequest> = {},
 ): AnalysisCode[] {
-  const tasks = flat(analyse(world, fields)).filter((task) => task.children.length === 0);
+  const tasks = flatten(analyze(world, fields)).filter((task) => task.children.length === 0);
   return [...new Set(tasks.filter((task) => task.status === status).map((task) => task.code))];
 }
 
@@ -73,46 +78,46 @@ function change(world: World, changes: Changes): World {
 
 describe('configuration analysis for a new cluster', () => {
   it('warns only about disks visible to both servers when the setup is correct (L-56)', () => {
-    expect(found(ready, 'error')).toEqual([]);
-    expect(found(ready, 'warning')).toEqual(['disk.exposed']);
-    expect(analysisBlocks(analyse(ready))).toBe(false);
-    const ids = flat(analyse(ready)).map((task) => task.id);
+    expect(findingCodes(ready, 'error')).toEqual([]);
+    expect(findingCodes(ready, 'warning')).toEqual(['disk.exposed']);
+    expect(hasAnalysisErrors(analyze(ready))).toBe(false);
+    const ids = flatten(analyze(ready)).map((task) => task.id);
     expect(new Set(ids).size).toBe(ids.length);
   });
 
   it('warns if the private connection precedes the public one in the binding order (W-37, unlike W-38)', () => {
     const run = room([{ type: 'setBindingOrder', node: 'NODE1', adapters: ['nic2', 'nic1'] }]);
-    const task = flat(analyse(run.world)).find(({ code }) => code === 'adapters.bindingOrder');
+    const task = flatten(analyze(run.world)).find(({ code }) => code === 'adapters.bindingOrder');
     expect(task).toMatchObject({
       status: 'warning',
       params: { node: 'NODE1', connection: 'Private', public: 'Public' },
     });
-    expect(found(run.world, 'error')).toEqual([]);
-    expect(found(run.world, 'warning', { nodes: ['NODE2'] })).not.toContain('adapters.bindingOrder');
+    expect(findingCodes(run.world, 'error')).toEqual([]);
+    expect(findingCodes(run.world, 'warning', { nodes: ['NODE2'] })).not.toContain('adapters.bindingOrder');
     // Private networks have priority for internal traffic (W-38), but that is a separate cluster setting.
     buildCluster(run);
     run.do({ type: 'setNetworkPriority', networks: ['Private', 'Public'] });
     run.do({ type: 'setBindingOrder', node: 'NODE1', adapters: ['nic1', 'nic2'] });
     const names = run.world.cluster?.networkPriority.map((id) => run.world.entities.network[id]?.name);
     expect(names).toEqual(['Private', 'Public']);
-    expect(found(run.world, 'warning')).not.toContain('adapters.bindingOrder');
+    expect(findingCodes(run.world, 'warning')).not.toContain('adapters.bindingOrder');
   });
 
   it('ignores a connection that has no address when checking the binding order', () => {
     const run = room([{ type: 'setBindingOrder', node: 'NODE1', adapters: ['nic2', 'nic1'] }]);
     const world = change(run.world, { nic: ['nic:NODE1/nic2', { address: '', mask: '' }] });
-    expect(found(world, 'warning')).not.toContain('adapters.bindingOrder');
+    expect(findingCodes(world, 'warning')).not.toContain('adapters.bindingOrder');
   });
 
   it('does not warn about shared disks when the other server is off', () => {
     const run = room([{ type: 'shutDownComputer', node: 'NODE2' }]);
     run.wait(minutes(2));
-    expect(found(run.world, 'warning')).toEqual(['connection.noLink']); // the other end of the crossover cable is off
-    expect(flat(analyse(run.world)).map((task) => task.code)).toContain('disk.fits');
+    expect(findingCodes(run.world, 'warning')).toEqual(['connection.noLink']); // the other end of the crossover cable is off
+    expect(flatten(analyze(run.world)).map((task) => task.code)).toContain('disk.fits');
   });
 
   it('counts networks only for the computers being analyzed', () => {
-    const counts = flat(analyse(ready)).filter(({ code }) => code === 'networks.enough');
+    const counts = flatten(analyze(ready)).filter(({ code }) => code === 'networks.enough');
     expect(counts.map(({ params }) => params)).toEqual([{ node: 'NODE1', count: 2 }]);
   });
 
@@ -129,8 +134,8 @@ describe('configuration analysis for a new cluster', () => {
     ],
   ])('reports a blocking error for %s (L-1, L-46)', (_what, changes, code) => {
     const world = change(ready, changes);
-    expect(found(world, 'error')).toContain(code);
-    expect(analysisBlocks(analyse(world))).toBe(true);
+    expect(findingCodes(world, 'error')).toContain(code);
+    expect(hasAnalysisErrors(analyze(world))).toBe(true);
   });
 
   it.each<[string, Changes, AnalysisCode]>([
@@ -163,13 +168,13 @@ describe('configuration analysis for a new cluster', () => {
     ['an uninitialized disk', { disk: ['disk:2', { initialised: false }] }, 'disk.notInitialised'],
   ])('warns about %s (W-29, W-30, W-31, W-32, W-33, W-41, L-32, L-51)', (_what, changes, code) => {
     const world = change(ready, changes);
-    expect(found(world, 'warning')).toContain(code);
-    expect(found(world, 'error')).toEqual([]);
+    expect(findingCodes(world, 'warning')).toContain(code);
+    expect(findingCodes(world, 'error')).toEqual([]);
   });
 
   it("accepts 127.0.0.1 as the private connection's DNS server (W-31)", () => {
     expect(
-      found(change(ready, { nic: ['nic:NODE1/nic2', { dns: ['127.0.0.1'] }] }), 'warning'),
+      findingCodes(change(ready, { nic: ['nic:NODE1/nic2', { dns: ['127.0.0.1'] }] }), 'warning'),
     ).not.toContain('private.dns');
   });
 
@@ -178,33 +183,33 @@ describe('configuration analysis for a new cluster', () => {
       { type: 'disconnectCable', port: 'NODE1/nic2' },
       { type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic2', to: 'LAN-SW1/7' },
     ]);
-    expect(found(world, 'warning')).toContain('networks.notIndependent');
+    expect(findingCodes(world, 'warning')).toContain('networks.notIndependent');
   });
 
   it('detects IP address conflicts (L-54)', () => {
     const world = change(ready, { nic: ['nic:NODE2/nic1', { address: '10.1.0.11' }] });
-    expect(found(world, 'error', { nodes: ['NODE2'] })).toContain('address.conflict');
+    expect(findingCodes(world, 'error', { nodes: ['NODE2'] })).toContain('address.conflict');
   });
 
   it('reports a local quorum as a warning and an unsuitable quorum disk as an error (Q-7)', () => {
-    const blind = room([{ type: 'disconnectCable', port: 'NODE1/hba1' }]).world;
-    expect(found(blind, 'warning')).toEqual(
+    const disconnected = room([{ type: 'disconnectCable', port: 'NODE1/hba1' }]).world;
+    expect(findingCodes(disconnected, 'warning')).toEqual(
       expect.arrayContaining(['storage.noneFound', 'quorum.noSharedDisk']),
     );
-    expect(found(blind, 'error')).toEqual([]);
-    expect(found(ready, 'error', { quorumDisk: 'X' })).toEqual(['quorum.unsuitable']);
-    expect(found(ready, 'error', { quorumDisk: 's:' })).toEqual([]);
+    expect(findingCodes(disconnected, 'error')).toEqual([]);
+    expect(findingCodes(ready, 'error', { quorumDisk: 'X' })).toEqual(['quorum.unsuitable']);
+    expect(findingCodes(ready, 'error', { quorumDisk: 's:' })).toEqual([]);
   });
 
   it('skips further checks for an unreachable computer', () => {
     const off = room([{ type: 'holdPowerButton', device: 'NODE1' }]).world;
-    expect(found(off, 'error')).toEqual(['computer.notRunning']);
-    expect(analyse(off)).toHaveLength(2);
-    expect(found(ready, 'error', { nodes: ['NODE9'] })).toEqual(['computer.notFound']);
+    expect(findingCodes(off, 'error')).toEqual(['computer.notRunning']);
+    expect(analyze(off)).toHaveLength(2);
+    expect(findingCodes(ready, 'error', { nodes: ['NODE9'] })).toEqual(['computer.notFound']);
   });
 
   it('rejects a cluster name that is already in use (L-54)', () => {
-    expect(found(ready, 'error', { cluster: 'node2' })).toEqual(['cluster.nameIsComputer']);
+    expect(findingCodes(ready, 'error', { cluster: 'node2' })).toEqual(['cluster.nameIsComputer']);
   });
 });
 
@@ -216,18 +221,18 @@ describe('the proposed cluster configuration', () => {
     expect(defaultQuorumDisk(tiny, ['NODE1'])?.id).toBe('disk:2');
     const tooSmall = change(ready, { disk: ['disk:1', { sizeMb: 49 }] });
     expect(suitableQuorumDisks(tooSmall, ['NODE1']).map((disk) => disk.number)).toEqual([2]);
-    const blind = room([{ type: 'disconnectCable', port: 'NODE2/hba1' }]).world;
-    expect(suitableQuorumDisks(blind, ['NODE1', 'NODE2'])).toEqual([]);
-    expect(defaultQuorumDisk(blind, ['NODE2'])).toBeNull();
+    const disconnected = room([{ type: 'disconnectCable', port: 'NODE2/hba1' }]).world;
+    expect(suitableQuorumDisks(disconnected, ['NODE1', 'NODE2'])).toEqual([]);
+    expect(defaultQuorumDisk(disconnected, ['NODE2'])).toBeNull();
   });
 
   it('names each subnet after its first connection (W-3, W-44)', () => {
-    expect(detectedNetworks(ready, ['NODE1', 'NODE2'])).toEqual([
+    expect(detectNetworks(ready, ['NODE1', 'NODE2'])).toEqual([
       { name: 'Public', subnet: '10.1.0.0', mask: '255.255.0.0', role: 'all' },
       { name: 'Private', subnet: '10.10.10.0', mask: '255.255.255.0', role: 'all' },
     ]);
     const stray = change(ready, { nic: ['nic:NODE2/nic2', { address: '172.16.0.2' }] });
-    expect(detectedNetworks(stray, ['NODE1', 'NODE2']).map((network) => network.name)).toEqual([
+    expect(detectNetworks(stray, ['NODE1', 'NODE2']).map((network) => network.name)).toEqual([
       'Public',
       'Private',
       'Private (1)',
@@ -246,35 +251,35 @@ describe('configuration analysis for a new node', () => {
   const add = { kind: 'add', nodes: ['NODE2'] } as const;
 
   it('accepts a healthy computer', () => {
-    expect(found(clustered, 'error', add)).toEqual([]);
-    expect(found(clustered, 'warning', add)).toEqual([]);
+    expect(findingCodes(clustered, 'error', add)).toEqual([]);
+    expect(findingCodes(clustered, 'warning', add)).toEqual([]);
   });
 
   it('rejects an existing member or an unknown cluster', () => {
-    expect(found(clustered, 'error', { ...add, nodes: ['NODE1'] })).toContain('membership.already');
-    expect(found(clustered, 'error', { ...add, cluster: 'OTHER' })).toContain('cluster.notFound');
-    expect(found(clustered, 'error')).toContain('cluster.nameInUse');
+    expect(findingCodes(clustered, 'error', { ...add, nodes: ['NODE1'] })).toContain('membership.already');
+    expect(findingCodes(clustered, 'error', { ...add, cluster: 'OTHER' })).toContain('cluster.notFound');
+    expect(findingCodes(clustered, 'error')).toContain('cluster.nameInUse');
   });
 
   it('rejects a Windows edition that differs from that of the other nodes (L-45)', () => {
     const mixed = change(clustered, { node: ['node:NODE2', { edition: 'datacenter' }] });
-    expect(found(mixed, 'error', add)).toEqual(['edition.differs']);
+    expect(findingCodes(mixed, 'error', add)).toEqual(['edition.differs']);
   });
 
   it('requires access to the quorum disk (Q-2, L-55)', () => {
     run.do({ type: 'disconnectCable', port: 'NODE2/hba1' });
-    expect(found(run.world, 'error', add)).toEqual(['quorum.notVisible']);
-    expect(found(run.world, 'warning', add)).toContain('disk.notVisible');
+    expect(findingCodes(run.world, 'error', add)).toEqual(['quorum.notVisible']);
+    expect(findingCodes(run.world, 'warning', add)).toContain('disk.notVisible');
     run.do({ type: 'connectCable', cableKind: 'fc', from: 'NODE2/hba1', to: 'ARRAY1/b0' });
   });
 
   it('checks connectivity on every cluster network', () => {
     run.do({ type: 'disconnectCable', port: 'NODE2/nic2' });
-    expect(found(run.world, 'warning', add)).toEqual(
+    expect(findingCodes(run.world, 'warning', add)).toEqual(
       expect.arrayContaining(['connection.noLink', 'network.notHeard']),
     );
     run.do({ type: 'disconnectCable', port: 'NODE2/nic1' });
-    expect(found(run.world, 'error', add)).toEqual(
+    expect(findingCodes(run.world, 'error', add)).toEqual(
       expect.arrayContaining(['computer.unreachable', 'directory.unreachable']),
     );
   });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, computerState, deviceStatus, nodeNamed, nodeState, rows } from '#domain';
+import { type Command, computerState, deviceStatus, findNodeByName, nodeState, rows } from '#domain';
 import { minutes } from '#kernel';
-import { viewModelOf } from '#rack/model';
-import { afterSetup } from '../../../support/after-setup.ts';
-import type { Run } from '../../../support/run.ts';
+import { buildRackViewModel } from '#rack/model';
+import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 const backUp = (media = 'Tape', kind: 'asr' | 'systemState' = 'asr'): Command => ({
   type: 'backUpNode',
@@ -12,30 +12,31 @@ const backUp = (media = 'Tape', kind: 'asr' | 'systemState' = 'asr'): Command =>
   media,
 });
 const floppy: Command = { type: 'writeRecoveryFloppy', node: 'NODE2' };
-const diskDies: Command = {
+const failSystemDisk: Command = {
   type: 'injectFault',
   fault: 'systemDisk',
   target: { kind: 'node', node: 'NODE2' },
 };
 
-const second = (run: Run) => {
-  const node = nodeNamed(run.world, 'NODE2');
+const getNode2 = (run: EngineHarness) => {
+  const node = findNodeByName(run.world, 'NODE2');
   if (node === undefined) throw new Error('There is no NODE2.');
   return node;
 };
 
 /** Returns the state of NODE2's front panel LED. */
-const lampOf = (run: Run) => viewModelOf(run.world).devices.find(({ name }) => name === 'NODE2')?.lamp;
+const ledState = (run: EngineHarness) =>
+  buildRackViewModel(run.world).devices.find(({ name }) => name === 'NODE2')?.lamp;
 
 /** Optionally takes an ASR backup of NODE2, then fails and replaces its system disk. */
-function broken(backed: boolean): Run {
-  const run = afterSetup();
-  if (backed) {
+function withReplacedDisk(hasBackup: boolean): EngineHarness {
+  const run = createRunAfterExchangeSetup();
+  if (hasBackup) {
     run.do(backUp());
     run.wait(minutes(26));
     run.do(floppy);
   }
-  run.do(diskDies);
+  run.do(failSystemDisk);
   run.wait(minutes(1));
   run.do({ type: 'holdPowerButton', device: 'NODE2' });
   run.do({ type: 'replaceSystemDisk', node: 'NODE2' });
@@ -45,14 +46,14 @@ function broken(backed: boolean): Run {
 
 describe('a backup', () => {
   it('is recorded on completion with its date and contents (A-1, A-6)', () => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     const began = run.world.now;
     run.do(backUp());
     expect(run.try(backUp())).toMatchObject({ ok: false, reason: 'job.running' });
     run.wait(minutes(24));
-    expect(second(run).backups).toBeUndefined();
+    expect(getNode2(run).backups).toBeUndefined();
     run.wait(minutes(2));
-    const [set] = second(run).backups ?? [];
+    const [set] = getNode2(run).backups ?? [];
     expect(set).toMatchObject({ number: 1, backupKind: 'asr', media: 'Tape', floppy: false });
     expect(set?.madeAt).toBe(began + minutes(25));
     expect(set?.contents).toEqual(['systemState', 'clusterDatabase', 'services', 'systemFiles']);
@@ -60,14 +61,14 @@ describe('a backup', () => {
   });
 
   it('requires writable media, and overwrites a file with the same name but not a tape', () => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     expect(run.try(backUp('Backup.bkf'))).toMatchObject({ ok: false, reason: 'backup.mediaInvalid' });
     expect(run.try(backUp('X:\\Backup.bkf'))).toMatchObject({ ok: false, reason: 'backup.mediaMissing' });
     for (const media of ['Tape', 'C:\\a.bkf', 'c:\\A.BKF', 'Tape']) {
       run.do(backUp(media, 'systemState'));
       run.wait(minutes(7));
     }
-    expect(second(run).backups?.map((set) => [set.number, set.media])).toEqual([
+    expect(getNode2(run).backups?.map((set) => [set.number, set.media])).toEqual([
       [1, 'Tape'],
       [3, 'c:\\A.BKF'],
       [4, 'Tape'],
@@ -75,7 +76,7 @@ describe('a backup', () => {
   });
 
   it('warns if it is stored on the system disk or if the Cluster service is stopped (A-10)', () => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     const reasons = () => {
       const verdict = run.try(backUp('C:\\Backup.bkf'));
       run.do({ type: 'cancelBackup', node: 'NODE2' });
@@ -88,15 +89,15 @@ describe('a backup', () => {
   });
 
   it('is discarded if it is canceled or the computer stops', () => {
-    const run = afterSetup();
+    const run = createRunAfterExchangeSetup();
     expect(run.try({ type: 'cancelBackup', node: 'NODE2' })).toMatchObject({ reason: 'backup.noneRunning' });
     run.do(backUp());
     run.wait(minutes(5));
     run.do({ type: 'cancelBackup', node: 'NODE2' });
     run.do(backUp());
-    run.do(diskDies);
+    run.do(failSystemDisk);
     run.wait(minutes(60));
-    expect(second(run).backups).toBeUndefined();
+    expect(getNode2(run).backups).toBeUndefined();
     const failed = run.world.events.filter(({ type }) => type === 'job.failed').slice(-2);
     expect(failed.map(({ data }) => (data as { reason?: string }).reason)).toEqual([
       'cancelled',
@@ -107,16 +108,16 @@ describe('a backup', () => {
 
 describe('a system disk failure', () => {
   it('hangs the computer and prevents it from booting', () => {
-    const run = afterSetup();
-    run.do(diskDies);
-    expect(computerState(run.world, second(run).id)).toBe('hung');
+    const run = createRunAfterExchangeSetup();
+    run.do(failSystemDisk);
+    expect(computerState(run.world, getNode2(run).id)).toBe('hung');
     expect(run.try({ type: 'replaceSystemDisk', node: 'NODE2' })).toMatchObject({
       reason: 'restore.deviceOn',
     });
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
     run.do({ type: 'pressPowerButton', device: 'NODE2' });
-    expect(deviceStatus(run.world, second(run).device)).toBe('noSystem');
-    expect(lampOf(run)).toBe('fault');
+    expect(deviceStatus(run.world, getNode2(run).device)).toBe('noSystem');
+    expect(ledState(run)).toBe('fault');
     expect(run.try({ type: 'reinstallWindows', node: 'NODE2' })).toMatchObject({
       reason: 'restore.diskDead',
     });
@@ -130,32 +131,32 @@ describe('a system disk failure', () => {
 
 describe('Automated System Recovery', () => {
   it("restores the node's previous state after the recovery time, and the node rejoins (A-7)", () => {
-    const before = afterSetup();
-    const was = second(before);
-    const run = broken(true);
+    const before = createRunAfterExchangeSetup();
+    const original = getNode2(before);
+    const run = withReplacedDisk(true);
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
     run.wait(minutes(44));
-    expect(deviceStatus(run.world, second(run).device)).toBe('setup');
-    expect(lampOf(run)).toBe('activity');
-    const took = run.waitUntil((world) => nodeState(world, second(run).id) === 'Up', minutes(5));
-    expect(took).toBeGreaterThan(minutes(1));
-    const { backups: _backups, ...now } = second(run);
-    expect(now).toEqual(was);
+    expect(deviceStatus(run.world, getNode2(run).device)).toBe('setup');
+    expect(ledState(run)).toBe('activity');
+    const elapsed = run.waitUntil((world) => nodeState(world, getNode2(run).id) === 'Up', minutes(5));
+    expect(elapsed).toBeGreaterThan(minutes(1));
+    const { backups: _backups, ...now } = getNode2(run);
+    expect(now).toEqual(original);
   });
 
   it('must be restarted from an empty disk after a power loss', () => {
-    const run = broken(true);
+    const run = withReplacedDisk(true);
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
     run.wait(minutes(10));
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
     run.wait(minutes(60));
     run.do({ type: 'pressPowerButton', device: 'NODE2' });
-    expect(computerState(run.world, second(run).id)).toBe('noSystem');
+    expect(computerState(run.world, getNode2(run).id)).toBe('noSystem');
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
   });
 
   it('restores the Cluster service password from the backup, even if it is outdated (F-25)', () => {
-    const run = broken(true);
+    const run = withReplacedDisk(true);
     const [account] = rows(run.world, 'account');
     run.do({
       type: 'resetPassword',
@@ -165,21 +166,21 @@ describe('Automated System Recovery', () => {
     });
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
     run.wait(minutes(50));
-    expect(second(run).servicePasswordStale).toBe(true);
-    expect(nodeState(run.world, second(run).id)).toBe('Down');
+    expect(getNode2(run).servicePasswordStale).toBe(true);
+    expect(nodeState(run.world, getNode2(run).id)).toBe('Down');
   });
 });
 
 describe('a node with no ASR backup set (A-15)', () => {
   it('can be recovered by reinstalling Windows, evicting it, joining the domain and adding it again', () => {
-    const run = broken(false);
+    const run = withReplacedDisk(false);
     expect(run.try({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 })).toMatchObject({
       reason: 'restore.noFloppy',
     });
-    const nics = rows(run.world, 'nic').filter(({ node }) => node === second(run).id);
+    const nics = rows(run.world, 'nic').filter(({ node }) => node === getNode2(run).id);
     run.do({ type: 'reinstallWindows', node: 'NODE2' });
     run.wait(minutes(45));
-    expect(second(run)).toMatchObject({ domain: null, exchange: null, windowsComponents: [] });
+    expect(getNode2(run)).toMatchObject({ domain: null, exchange: null, windowsComponents: [] });
     expect(run.try({ type: 'startClusterService', node: 'NODE2' })).toMatchObject({
       reason: 'node.lacksConfiguration',
     });
@@ -196,7 +197,7 @@ describe('a node with no ASR backup set (A-15)', () => {
     const password = rows(run.world, 'account')[0]?.password ?? '';
     run.do({ type: 'addNode', node: 'NODE2', password });
     run.wait(minutes(5));
-    expect(nodeState(run.world, second(run).id)).toBe('Up');
-    expect(second(run).nodeNumber).toBe(3);
+    expect(nodeState(run.world, getNode2(run).id)).toBe('Up');
+    expect(getNode2(run).nodeNumber).toBe(3);
   });
 });

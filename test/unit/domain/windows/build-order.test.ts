@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, diskHolders, suitableQuorumDisks, windowsEvents } from '#domain';
+import { type Command, nodesMountingDisk, suitableQuorumDisks, windowsEvents } from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 const format = (node: string, letter = 'S'): Command => ({
@@ -16,26 +21,26 @@ const format = (node: string, letter = 'S'): Command => ({
 const letter = (node: string): Command => ({ type: 'changeDriveLetter', node, disk: 2, letter: 'S' });
 
 /** Starts both servers and initializes the data disk. */
-function bothOn(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function bothOn(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   run.do({ type: 'initialiseDisk', node: 'NODE1', disk: 2 });
   return run;
 }
 
-function formatted(run: Run, node: string): void {
+function formatAndWait(run: EngineHarness, node: string): void {
   run.do(format(node));
   run.wait(minutes(1));
 }
 
-const fileSystem = (run: Run) => run.world.entities.disk['disk:2']?.volume?.fileSystem;
+const fileSystem = (run: EngineHarness) => run.world.entities.disk['disk:2']?.volume?.fileSystem;
 
 describe('two servers that share a disk without a cluster (L-56)', () => {
   it('leave the volume intact if only one of them writes to it', () => {
     const run = bothOn();
-    formatted(run, 'NODE1');
-    formatted(run, 'NODE1');
+    formatAndWait(run, 'NODE1');
+    formatAndWait(run, 'NODE1');
     expect(fileSystem(run)).toBe('NTFS');
     run.do({ type: 'restartComputer', node: 'NODE2' });
     run.wait(minutes(5));
@@ -44,15 +49,15 @@ describe('two servers that share a disk without a cluster (L-56)', () => {
 
   it('corrupt the volume when both format it (L-41)', () => {
     const run = bothOn();
-    formatted(run, 'NODE1');
-    formatted(run, 'NODE2');
+    formatAndWait(run, 'NODE1');
+    formatAndWait(run, 'NODE2');
     expect(fileSystem(run)).toBe('RAW');
     expect(suitableQuorumDisks(run.world, ['NODE1'])).toEqual([]);
   });
 
   it('corrupt the volume when both mount it, and both log an NTFS error (V-57)', () => {
     const run = bothOn();
-    formatted(run, 'NODE1');
+    formatAndWait(run, 'NODE1');
     run.do(letter('NODE2'));
     expect(fileSystem(run)).toBe('RAW');
     for (const node of ['NODE1', 'NODE2']) {
@@ -63,32 +68,32 @@ describe('two servers that share a disk without a cluster (L-56)', () => {
 
   it('can reformat a corrupt volume once one of them is shut down', () => {
     const run = bothOn();
-    formatted(run, 'NODE1');
+    formatAndWait(run, 'NODE1');
     run.do(letter('NODE2'));
     expect(run.try({ type: 'convertFileSystem', node: 'NODE1', disk: 2 })).toMatchObject({
       reason: 'volume.unreadable',
     });
     run.do({ type: 'shutDownComputer', node: 'NODE2' });
     run.wait(minutes(3));
-    formatted(run, 'NODE1');
+    formatAndWait(run, 'NODE1');
     expect(fileSystem(run)).toBe('NTFS');
-    expect(diskHolders(run.world, 'disk:2')).toEqual(['node:NODE1']);
+    expect(nodesMountingDisk(run.world, 'disk:2')).toEqual(['node:NODE1']);
   });
 
   it('can safely use the volume one at a time', () => {
     const run = bothOn();
-    formatted(run, 'NODE1');
+    formatAndWait(run, 'NODE1');
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
     run.wait(minutes(3));
     run.do(letter('NODE2'));
-    formatted(run, 'NODE2');
+    formatAndWait(run, 'NODE2');
     expect(fileSystem(run)).toBe('NTFS');
   });
 
   it('are prevented from concurrent access once a cluster is created', () => {
-    const run = new Run(twoNodeRoom());
-    for (const command of wiring) run.do(command);
-    switchOn(run);
+    const run = new EngineHarness(twoNodeRoom());
+    for (const command of wiringCommands) run.do(command);
+    powerOnDevices(run);
     prepareWindows(run);
     buildCluster(run);
     expect(run.try(letter('NODE2'))).toMatchObject({ reason: 'disk.heldByCluster' });
@@ -99,9 +104,9 @@ describe('two servers that share a disk without a cluster (L-56)', () => {
 
 describe('an unreadable volume', () => {
   it('cannot be used for a Physical Disk resource', () => {
-    const run = new Run(twoNodeRoom());
-    for (const command of wiring) run.do(command);
-    switchOn(run);
+    const run = new EngineHarness(twoNodeRoom());
+    for (const command of wiringCommands) run.do(command);
+    powerOnDevices(run);
     prepareWindows(run);
     run.do(letter('NODE2'));
     run.do({ type: 'shutDownComputer', node: 'NODE2' });

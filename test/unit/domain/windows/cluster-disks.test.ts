@@ -1,14 +1,26 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, diskHolders, isRunning, nodeState, visibleDisks, windowsEvents } from '#domain';
+import {
+  type Command,
+  isWindowsRunning,
+  nodeState,
+  nodesMountingDisk,
+  visibleDisks,
+  windowsEvents,
+} from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function cluster(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function cluster(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   prepareWindows(run);
   buildCluster(run);
   return run;
@@ -20,7 +32,7 @@ describe('cluster disks', () => {
   it('are visible to both nodes but accessible only to the owner (L-41)', () => {
     const run = cluster();
     expect(visibleDisks(run.world, 'node:NODE2').map((disk) => disk.number)).toEqual([1, 2]);
-    expect(diskHolders(run.world, 'disk:2')).toEqual(['node:NODE1']);
+    expect(nodesMountingDisk(run.world, 'disk:2')).toEqual(['node:NODE1']);
     expect(run.try(letter('NODE2'))).toMatchObject({ ok: false, reason: 'disk.heldByCluster' });
     expect(run.try(letter('NODE1')).ok).toBe(true);
     expect(
@@ -33,12 +45,12 @@ describe('cluster disks', () => {
     const before = run.world.events.length;
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
     run.wait(minutes(3));
-    expect(isRunning(run.world, 'node:NODE1')).toBe(false);
+    expect(isWindowsRunning(run.world, 'node:NODE1')).toBe(false);
     expect(nodeState(run.world, 'node:NODE2')).toBe('Up');
-    expect(diskHolders(run.world, 'disk:1')).toEqual(['node:NODE2']);
-    const told = run.world.events.slice(before).map((event) => event.type);
-    expect(told).not.toContain('node.removed');
-    expect(told).not.toContain('quorum.lost');
+    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual(['node:NODE2']);
+    const eventTypes = run.world.events.slice(before).map((event) => event.type);
+    expect(eventTypes).not.toContain('node.removed');
+    expect(eventTypes).not.toContain('quorum.lost');
     expect(windowsEvents(run.world, 'NODE1').map((event) => event.eventId)).toContain(1063);
   });
 });

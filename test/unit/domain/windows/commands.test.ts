@@ -1,16 +1,16 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Command, type CommandOf, nicsInBindingOrder } from '#domain';
 import { minutes } from '#kernel';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-let run: Run;
+let run: EngineHarness;
 
 beforeEach(() => {
-  run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+  run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
 });
 
 const connection = (fields: Partial<CommandOf<'configureConnection'>> = {}): Command => ({
@@ -127,7 +127,7 @@ describe('setBindingOrder', () => {
 });
 
 describe('Disk Management', () => {
-  const initialise = (disk: number, node = 'NODE1') => run.try({ type: 'initialiseDisk', node, disk });
+  const initialize = (disk: number, node = 'NODE1') => run.try({ type: 'initialiseDisk', node, disk });
   const format = (fields: Partial<CommandOf<'formatVolume'>> = {}) =>
     run.try({
       type: 'formatVolume',
@@ -140,21 +140,21 @@ describe('Disk Management', () => {
     });
 
   it('initializes a disk only once and warns if the other server can also see it (L-41, L-56)', () => {
-    expect(initialise(1)).toMatchObject({
+    expect(initialize(1)).toMatchObject({
       ok: true,
       warnings: [{ reason: 'disk.inUseByOtherNode', params: { node: 'NODE2' } }],
     });
-    expect(initialise(1)).toMatchObject({ reason: 'disk.alreadyInitialised' });
-    expect(initialise(7)).toMatchObject({ reason: 'disk.unknown' });
+    expect(initialize(1)).toMatchObject({ reason: 'disk.alreadyInitialised' });
+    expect(initialize(7)).toMatchObject({ reason: 'disk.unknown' });
     run.do({ type: 'disconnectCable', port: 'NODE2/hba1' });
-    expect(initialise(2)).toMatchObject({ ok: true, warnings: [] });
-    expect(initialise(2, 'NODE2')).toMatchObject({ reason: 'disk.notVisible' });
+    expect(initialize(2)).toMatchObject({ ok: true, warnings: [] });
+    expect(initialize(2, 'NODE2')).toMatchObject({ reason: 'disk.notVisible' });
   });
 
   it('formats a volume as a timed job and requires a unique drive letter', () => {
     expect(format()).toMatchObject({ reason: 'disk.notInitialised' });
-    initialise(1);
-    initialise(2);
+    initialize(1);
+    initialize(2);
     expect(format()).toMatchObject({ ok: true, simSeconds: 20 });
     expect(format()).toMatchObject({ reason: 'job.running' });
     expect(format({ disk: 2 })).toMatchObject({ reason: 'letter.taken' });
@@ -178,12 +178,12 @@ describe('Disk Management', () => {
     ['', 'letter.invalid'],
     ['Ä', 'letter.invalid'],
   ])('rejects the drive letter "%s"', (letter, reason) => {
-    initialise(1);
+    initialize(1);
     expect(format({ letter })).toMatchObject({ ok: false, reason });
   });
 
   it('warns about FAT32 and data loss, and validates labels', () => {
-    initialise(1);
+    initialize(1);
     expect(format({ label: 'x'.repeat(33) })).toMatchObject({
       reason: 'name.tooLong',
       params: { longest: 32 },
@@ -198,7 +198,7 @@ describe('Disk Management', () => {
   });
 
   it('fails a format if the storage path is lost', () => {
-    initialise(1);
+    initialize(1);
     format();
     run.do({ type: 'disconnectCable', port: 'NODE1/hba1' });
     run.wait(minutes(1));
@@ -208,7 +208,7 @@ describe('Disk Management', () => {
 
   it('changes drive letters', () => {
     const change = (letter: string) => run.try({ type: 'changeDriveLetter', node: 'NODE1', disk: 1, letter });
-    initialise(1);
+    initialize(1);
     expect(change('S')).toMatchObject({ reason: 'disk.noVolume' });
     format();
     run.wait(minutes(1));

@@ -1,17 +1,17 @@
 import { describe, expect, it } from 'vitest';
-import { queryCommand, refused } from '#domain';
+import { queryCommand, rejectedVerdict } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 /** Sets up two computers in a domain that has not been prepared for Exchange. */
-function bareDomain(): Run {
+function unpreparedDomain(): EngineHarness {
   const setup = twoNodeRoom();
   const directory = { ...setup.directory, forestPrepared: false, domainPrepared: false };
-  const run = new Run({ ...setup, directory }, 1);
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+  const run = new EngineHarness({ ...setup, directory }, 1);
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   prepareWindows(run);
   return run;
 }
@@ -27,18 +27,18 @@ const setup = {
 
 describe('ForestPrep and DomainPrep (E-39b)', () => {
   it('must run in that order before Exchange Setup', () => {
-    const run = bareDomain();
+    const run = unpreparedDomain();
     expect(queryCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
-      refused('exchange.forestNotPrepared'),
+      rejectedVerdict('exchange.forestNotPrepared'),
     );
-    expect(queryCommand(run.world, domain())).toEqual(refused('exchange.forestNotPrepared'));
+    expect(queryCommand(run.world, domain())).toEqual(rejectedVerdict('exchange.forestNotPrepared'));
     run.do(forest());
     run.wait(run.world.timing.prepareForestMs - seconds(1));
     expect(run.world.directory.forestPrepared).toBe(false);
     run.wait(seconds(2));
     expect(run.world.directory).toMatchObject({ forestPrepared: true, domainPrepared: false });
     expect(queryCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
-      refused('exchange.domainNotPrepared'),
+      rejectedVerdict('exchange.domainNotPrepared'),
     );
     run.do(domain('NODE2'));
     run.wait(minutes(3));
@@ -49,10 +49,10 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
   });
 
   it('run on one node at a time and warn if they are repeated', () => {
-    const run = bareDomain();
+    const run = unpreparedDomain();
     run.do(forest());
     expect(queryCommand(run.world, forest('NODE2'))).toEqual(
-      refused('exchange.otherNodePreparing', { node: 'NODE1' }),
+      rejectedVerdict('exchange.otherNodePreparing', { node: 'NODE1' }),
     );
     expect(queryCommand(run.world, forest())).toMatchObject({ reason: 'job.running' });
     run.wait(minutes(11));
@@ -63,7 +63,7 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
   });
 
   it('fail if the domain controller becomes unreachable', () => {
-    const run = bareDomain();
+    const run = unpreparedDomain();
     run.do(forest());
     run.wait(minutes(5));
     run.do({ type: 'disconnectCable', port: 'DC1/nic1' });
@@ -72,6 +72,6 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
     expect(run.world.events.findLast(({ type }) => type === 'job.failed')?.data).toMatchObject({
       reason: 'directory.unreachable',
     });
-    expect(queryCommand(run.world, forest())).toEqual(refused('directory.unreachable'));
+    expect(queryCommand(run.world, forest())).toEqual(rejectedVerdict('directory.unreachable'));
   });
 });

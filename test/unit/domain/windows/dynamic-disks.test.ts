@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   type AnalysisTask,
-  analyseConfiguration,
+  analyzeConfiguration,
   type Command,
   createWorld,
   suitableQuorumDisks,
@@ -11,23 +11,23 @@ import { hashOf, minutes } from '#kernel';
 import {
   buildCluster,
   createServiceAccount,
+  powerOnDevices,
   prepareWindows,
-  switchOn,
-  wiring,
-} from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-const on = { node: 'NODE1', disk: 2 } as const;
+const target = { node: 'NODE1', disk: 2 } as const;
 const format = (fileSystem: 'NTFS' | 'FAT32' = 'NTFS'): Command => ({
   type: 'formatVolume',
-  ...on,
+  ...target,
   fileSystem,
   label: 'Data',
   letter: 'S',
 });
-const deletion: Command = { type: 'deleteVolume', ...on };
-const convert = (to: 'basic' | 'dynamic'): Command => ({ type: 'convertDisk', ...on, to });
+const deletion: Command = { type: 'deleteVolume', ...target };
+const convert = (to: 'basic' | 'dynamic'): Command => ({ type: 'convertDisk', ...target, to });
 
 /** Returns a setup whose data disk was left as a dynamic disk by another server. */
 function dynamicRoom(): WorldSetup {
@@ -38,24 +38,24 @@ function dynamicRoom(): WorldSetup {
   };
 }
 
-function started(setup: WorldSetup): Run {
-  const run = new Run(setup);
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function started(setup: WorldSetup): EngineHarness {
+  const run = new EngineHarness(setup);
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
-const dataDisk = (run: Run) => run.world.entities.disk['disk:2'];
-const reasonsOf = (run: Run, command: Command) => {
+const dataDisk = (run: EngineHarness) => run.world.entities.disk['disk:2'];
+const reasonsOf = (run: EngineHarness, command: Command) => {
   const verdict = run.try(command);
   return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : verdict.reason;
 };
 
-const flat = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>
-  tasks.flatMap((task) => [task, ...flat(task.children)]);
-const analysis = (run: Run, quorumDisk = '') =>
-  flat(
-    analyseConfiguration(run.world, {
+const flatten = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>
+  tasks.flatMap((task) => [task, ...flatten(task.children)]);
+const analysis = (run: EngineHarness, quorumDisk = '') =>
+  flatten(
+    analyzeConfiguration(run.world, {
       kind: 'create',
       nodes: ['NODE1'],
       cluster: 'MAILCLUS',
@@ -68,7 +68,7 @@ describe('a dynamic disk', () => {
   it('starts out initialized and empty when a level provides it (L-31)', () => {
     const run = started(dynamicRoom());
     expect(dataDisk(run)).toMatchObject({ initialised: true, dynamic: true, volume: null });
-    expect(reasonsOf(run, { type: 'initialiseDisk', ...on })).toBe('disk.alreadyInitialised');
+    expect(reasonsOf(run, { type: 'initialiseDisk', ...target })).toBe('disk.alreadyInitialised');
     expect(dataDisk(started(twoNodeRoom()))).not.toHaveProperty('dynamic');
   });
 
@@ -84,7 +84,7 @@ describe('a dynamic disk', () => {
     expect(reasonsOf(run, deletion)).toBe('disk.noVolume');
     run.do(convert('basic'));
     const plain = started(twoNodeRoom());
-    plain.do({ type: 'initialiseDisk', ...on });
+    plain.do({ type: 'initialiseDisk', ...target });
     expect(hashOf(dataDisk(run))).toBe(hashOf(dataDisk(plain)));
     expect(reasonsOf(run, convert('basic'))).toBe('disk.alreadyBasic');
     expect(run.world.events.map(({ type }) => type)).toEqual(
@@ -95,7 +95,7 @@ describe('a dynamic disk', () => {
   it('keeps its volume when it is converted from a basic disk, with a warning', () => {
     const run = started(twoNodeRoom());
     expect(reasonsOf(run, convert('dynamic'))).toBe('disk.notInitialised');
-    run.do({ type: 'initialiseDisk', ...on });
+    run.do({ type: 'initialiseDisk', ...target });
     run.do(format());
     run.wait(minutes(1));
     expect(reasonsOf(run, convert('dynamic'))).toEqual(['disk.dynamic', 'disk.inUseByOtherNode']);
@@ -105,7 +105,7 @@ describe('a dynamic disk', () => {
   it('cannot be modified by a computer that cannot see it', () => {
     const run = started(dynamicRoom());
     run.do({ type: 'disconnectCable', port: 'NODE1/hba1' });
-    for (const command of [convert('basic'), deletion, { type: 'convertFileSystem', ...on } as const])
+    for (const command of [convert('basic'), deletion, { type: 'convertFileSystem', ...target } as const])
       expect(reasonsOf(run, command)).toBe('disk.notVisible');
   });
 });
@@ -183,8 +183,8 @@ describe('a cluster', () => {
 describe('convert', () => {
   it('converts FAT32 to NTFS and preserves the volume (L-32)', () => {
     const run = started(twoNodeRoom());
-    const conversion: Command = { type: 'convertFileSystem', ...on };
-    run.do({ type: 'initialiseDisk', ...on });
+    const conversion: Command = { type: 'convertFileSystem', ...target };
+    run.do({ type: 'initialiseDisk', ...target });
     expect(reasonsOf(run, conversion)).toBe('disk.noVolume');
     run.do(format('FAT32'));
     expect(reasonsOf(run, conversion)).toBe('job.running');

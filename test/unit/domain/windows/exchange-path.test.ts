@@ -1,14 +1,20 @@
 import { expect, it } from 'vitest';
 import { type Command, queryCommand } from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, createMsdtc, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  createMsdtc,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 it('installs the Exchange program files only on a local disk (E-3)', () => {
-  const run = new Run(twoNodeRoom(), 1);
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+  const run = new EngineHarness(twoNodeRoom(), 1);
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   prepareWindows(run);
   buildCluster(run);
   createMsdtc(run);

@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Command,
-  evsNamed,
-  mailboxesOf,
+  countMailboxes,
+  findEvsByName,
+  findResourceByName,
+  findStoreByName,
+  getDismountReason,
   queryCommand,
-  resourceNamed,
   rows,
   serverStatus,
-  storeNamed,
-  storeProblem,
   usersAffected,
   usersWithoutMail,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 const node = 'NODE1';
 const server = 'EVS1';
@@ -29,33 +29,35 @@ const newGroup: Command = {
   systemPath: 'S:\\Second',
 };
 const newStore: Command = { type: 'createMailboxStore', ...second, database: 'S:\\Second\\sales.edb' };
-const move = (more: object = {}): Command => ({
+const move = (overrides: object = {}): Command => ({
   type: 'moveMailboxes',
   ...first,
   toServer: server,
   toStorageGroup: second.storageGroup,
   toStore: second.store,
   skipCorrupt: 5,
-  ...more,
+  ...overrides,
 });
 
-const evsOf = ({ world }: Run) => {
-  const evs = evsNamed(world, server);
+const evsOf = ({ world }: EngineHarness) => {
+  const evs = findEvsByName(world, server);
   if (evs === undefined) throw new Error('There is no EVS1.');
   return evs;
 };
-const storeOf = (run: Run, { storageGroup, store } = first) => {
-  const placed = storeNamed(evsOf(run), storageGroup, store);
+const storeOf = (run: EngineHarness, { storageGroup, store } = first) => {
+  const placed = findStoreByName(evsOf(run), storageGroup, store);
   if (placed === undefined) throw new Error(`There is no ${store}.`);
   return placed;
 };
-const problemOf = (run: Run, where = first) => storeProblem(run.world, evsOf(run), storeOf(run, where));
-const eventsOf = ({ world }: Run, type: string) => world.events.filter((event) => event.type === type);
-const lastJob = ({ world }: Run) => rows(world, 'job').at(-1);
+const problemOf = (run: EngineHarness, where = first) =>
+  getDismountReason(run.world, evsOf(run), storeOf(run, where));
+const eventsOf = ({ world }: EngineHarness, type: string) =>
+  world.events.filter((event) => event.type === type);
+const lastJob = ({ world }: EngineHarness) => rows(world, 'job').at(-1);
 
 /** Returns a cluster with a second, mounted mailbox store. */
-function withStore(): Run {
-  const run = builtRun();
+function withStore(): EngineHarness {
+  const run = createClusterRun();
   run.do(newGroup);
   run.do(newStore);
   run.do({ type: 'mountStore', ...second });
@@ -64,7 +66,7 @@ function withStore(): Run {
 
 describe('storage groups and stores', () => {
   it('are created under the data directory of a new virtual server (E-4)', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     expect(evsOf(run).storageGroups).toEqual([
       {
         name: 'First Storage Group',
@@ -89,7 +91,7 @@ describe('storage groups and stores', () => {
   });
 
   it('must be mounted manually after they are added', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.do(newGroup);
     run.do(newStore);
     expect(problemOf(run, second)).toBe('dismounted');
@@ -213,7 +215,7 @@ describe('moving mailboxes', () => {
     run.wait(minutes(6));
     expect(usersWithoutMail(run.world)).toBe(0);
     expect(storeOf(run, second).store.mailboxes).toBe(30);
-    expect(mailboxesOf(evsOf(run))).toBe(500);
+    expect(countMailboxes(evsOf(run))).toBe(500);
     expect(eventsOf(run, 'users.lost')).toHaveLength(alarms);
     expect(lastJob(run)?.state).toBe('done');
   });
@@ -249,7 +251,7 @@ describe('moving mailboxes', () => {
     run.wait(minutes(10));
     expect(lastJob(run)).toMatchObject({ jobKind: 'moveMailboxes', state: 'failed' });
     expect(usersWithoutMail(run.world)).toBe(0);
-    expect(mailboxesOf(evsOf(run))).toBe(500);
+    expect(countMailboxes(evsOf(run))).toBe(500);
   });
 
   it('fails if the target store is dismounted', () => {
@@ -265,8 +267,8 @@ describe('moving mailboxes', () => {
 
   it('rejects invalid stores, mailbox counts and start times', () => {
     const run = withStore();
-    const reasonOf = (more: object) => {
-      const verdict = run.try(move(more));
+    const reasonOf = (overrides: object) => {
+      const verdict = run.try(move(overrides));
       return verdict.ok ? null : verdict.reason;
     };
     expect(reasonOf({ toStorageGroup: first.storageGroup, toStore: first.store })).toBe('store.sameStore');
@@ -284,14 +286,14 @@ describe('moving mailboxes', () => {
 });
 
 describe('protocols and monitoring', () => {
-  const set = (more: object): Command => ({
+  const set = (overrides: object): Command => ({
     type: 'setProtocolProperties',
     node,
     server,
     protocol: 'smtp',
-    ...more,
+    ...overrides,
   });
-  const leftBehind = (run: Run) => eventsOf(run, 'protocol.logLeftBehind').map(({ data }) => data);
+  const leftBehind = (run: EngineHarness) => eventsOf(run, 'protocol.logLeftBehind').map(({ data }) => data);
 
   it('a group move leaves a protocol log behind on a local drive, but not on a shared disk (E-73)', () => {
     const local = withStore();
@@ -336,6 +338,6 @@ describe('protocols and monitoring', () => {
     expect(run.try({ type: 'setMonitoring', node, server, watchMta: false })).toMatchObject({
       reason: 'monitoring.unchanged',
     });
-    expect(resourceNamed(run.world, 'Name (EVS1)')).toBeDefined();
+    expect(findResourceByName(run.world, 'Name (EVS1)')).toBeDefined();
   });
 });

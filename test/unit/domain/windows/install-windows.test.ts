@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  analyseConfiguration,
+  analyzeConfiguration,
   type Command,
   type CommandOf,
   computerState,
@@ -8,14 +8,19 @@ import {
   type WorldSetup,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
-import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-const all: readonly WindowsEdition[] = ['standard', 'enterprise', 'datacenter', 'web'];
+const allEditions: readonly WindowsEdition[] = ['standard', 'enterprise', 'datacenter', 'web'];
 
 /** Returns a setup with the given CDs and no operating system on NODE2. */
-function bareRoom(windowsCds: readonly WindowsEdition[] = all): WorldSetup {
+function bareRoom(windowsCds: readonly WindowsEdition[] = allEditions): WorldSetup {
   const setup = twoNodeRoom();
   return {
     ...setup,
@@ -36,17 +41,17 @@ const install = (change: Partial<CommandOf<'installWindows'>> = {}): Command => 
   ...change,
 });
 
-function started(setup = bareRoom()): Run {
-  const run = new Run(setup);
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function started(setup = bareRoom()): EngineHarness {
+  const run = new EngineHarness(setup);
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
-const second = (run: Run) => run.world.entities.node['node:NODE2'];
-const state = (run: Run) => computerState(run.world, 'node:NODE2');
-const editionFindings = (run: Run) =>
-  analyseConfiguration(run.world, {
+const getNode2 = (run: EngineHarness) => run.world.entities.node['node:NODE2'];
+const state = (run: EngineHarness) => computerState(run.world, 'node:NODE2');
+const editionFindings = (run: EngineHarness) =>
+  analyzeConfiguration(run.world, {
     kind: 'create',
     nodes: ['NODE2'],
     cluster: 'MAILCLUS',
@@ -71,12 +76,12 @@ describe('Windows Setup on a server with no operating system', () => {
     const run = started();
     run.do(install({ name: 'MAIL2', workgroup: 'LAB' }));
     run.wait(minutes(25) - 1);
-    expect(second(run)?.edition).toBe('none');
+    expect(getNode2(run)?.edition).toBe('none');
     run.wait(1);
     expect(state(run)).toBe('starting');
     run.wait(seconds(90));
     expect(state(run)).toBe('running');
-    expect(second(run)).toMatchObject({
+    expect(getNode2(run)).toMatchObject({
       name: 'MAIL2',
       edition: 'enterprise',
       domain: null,
@@ -114,7 +119,7 @@ describe('Windows Setup on a server with no operating system', () => {
     run.wait(minutes(10));
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
     run.wait(minutes(30));
-    expect(second(run)?.edition).toBe('none');
+    expect(getNode2(run)?.edition).toBe('none');
     expect(Object.values(run.world.entities.job).map((job) => job.state)).toEqual(['failed']);
     run.do({ type: 'pressPowerButton', device: 'NODE2' });
     expect(state(run)).toBe('setup');
@@ -152,19 +157,19 @@ describe('editions', () => {
 
 describe('reinstalling Windows', () => {
   it('erases the existing configuration and takes the full installation time', () => {
-    const run = started({ ...twoNodeRoom(), windowsCds: all });
+    const run = started({ ...twoNodeRoom(), windowsCds: allEditions });
     prepareWindows(run);
     expect(run.try(install())).toMatchObject({ ok: true, warnings: [{ reason: 'windows.replaced' }] });
     run.wait(0);
     expect(state(run)).toBe('setup');
-    expect(second(run)).toMatchObject({ edition: 'none', domain: null, windowsComponents: [] });
+    expect(getNode2(run)).toMatchObject({ edition: 'none', domain: null, windowsComponents: [] });
     run.wait(minutes(27));
     expect(state(run)).toBe('running');
     expect(run.world.entities.nic['nic:NODE2/nic1']?.address).toBe('');
   });
 
   it('is rejected on a cluster node', () => {
-    const run = started({ ...twoNodeRoom(), windowsCds: all });
+    const run = started({ ...twoNodeRoom(), windowsCds: allEditions });
     prepareWindows(run);
     buildCluster(run);
     expect(run.try(install())).toMatchObject({ reason: 'windows.stillMember' });

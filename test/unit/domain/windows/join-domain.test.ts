@@ -1,20 +1,26 @@
 import { describe, expect, it } from 'vitest';
 import {
   type AnalysisTask,
-  analyseConfiguration,
+  analyzeConfiguration,
   type Command,
   type ComputerNode,
   type WorldSetup,
 } from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, builtRun, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  createClusterRun,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 const join = (domain = 'corp.example', node = 'NODE2'): Command => ({ type: 'joinDomain', node, domain });
 
 /** Returns a setup in which NODE2 is not a domain member. */
-function outside(): WorldSetup {
+function workgroupSetup(): WorldSetup {
   const setup = twoNodeRoom();
   const computers = setup.computers.map((computer) =>
     computer.name === 'NODE2' ? { ...computer, outsideDomain: true } : computer,
@@ -22,25 +28,25 @@ function outside(): WorldSetup {
   return { ...setup, computers };
 }
 
-function started(prepared = true): Run {
-  const run = new Run(outside());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function started(prepared = true): EngineHarness {
+  const run = new EngineHarness(workgroupSetup());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   if (prepared) prepareWindows(run);
   return run;
 }
 
-const second = (run: Run): ComputerNode => {
+const getNode2 = (run: EngineHarness): ComputerNode => {
   const node = run.world.entities.node['node:NODE2'];
   if (node === undefined) throw new Error('There is no NODE2.');
   return node;
 };
 
-const flat = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>
-  tasks.flatMap((task) => [task, ...flat(task.children)]);
-const errors = (run: Run, kind: 'create' | 'add') =>
-  flat(
-    analyseConfiguration(run.world, {
+const flatten = (tasks: readonly AnalysisTask[]): readonly AnalysisTask[] =>
+  tasks.flatMap((task) => [task, ...flatten(task.children)]);
+const errors = (run: EngineHarness, kind: 'create' | 'add') =>
+  flatten(
+    analyzeConfiguration(run.world, {
       kind,
       nodes: ['NODE2'],
       cluster: 'MAILCLUS',
@@ -54,14 +60,14 @@ const errors = (run: Run, kind: 'create' | 'add') =>
 describe('a workgroup computer', () => {
   it('becomes a domain member after it joins and restarts (L-46)', () => {
     const run = started();
-    expect(second(run).domain).toBeNull();
+    expect(getNode2(run).domain).toBeNull();
     run.do(join());
-    expect(second(run)).toMatchObject({ domain: null, domainAfterRestart: 'corp.example' });
+    expect(getNode2(run)).toMatchObject({ domain: null, domainAfterRestart: 'corp.example' });
     expect(run.try(join())).toMatchObject({ ok: false, reason: 'domain.restartPending' });
     run.do({ type: 'restartComputer', node: 'NODE2' });
     run.wait(minutes(5));
-    expect(second(run).domain).toBe('corp.example');
-    expect(second(run)).not.toHaveProperty('domainAfterRestart');
+    expect(getNode2(run).domain).toBe('corp.example');
+    expect(getNode2(run)).not.toHaveProperty('domainAfterRestart');
     expect(run.try(join())).toMatchObject({ reason: 'domain.alreadyMember' });
     expect(run.world.events.filter(({ type }) => type === 'domain.joined')).toHaveLength(1);
   });
@@ -72,7 +78,7 @@ describe('a workgroup computer', () => {
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
     run.do({ type: 'pressPowerButton', device: 'NODE2' });
     run.wait(minutes(5));
-    expect(second(run).domain).toBe('corp.example');
+    expect(getNode2(run).domain).toBe('corp.example');
   });
 
   it('requires DNS and a reachable domain controller to join (L-46)', () => {
@@ -110,6 +116,6 @@ describe('a workgroup computer', () => {
       path: 'C:\\Program Files\\Exchsrvr',
     };
     expect(started().try(install)).toMatchObject({ reason: 'node.notInDomain' });
-    expect(builtRun().try(install)).not.toMatchObject({ reason: 'node.notInDomain' });
+    expect(createClusterRun().try(install)).not.toMatchObject({ reason: 'node.notInDomain' });
   });
 });

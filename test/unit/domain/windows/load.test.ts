@@ -2,44 +2,59 @@ import { describe, expect, it } from 'vitest';
 import {
   type ComputerNode,
   computerLoad,
-  connectedHere,
+  connectedUsersOnNode,
   connectionLoads,
+  findResourceByName,
   type Process,
   type Resource,
-  resourceNamed,
   runningProcesses,
   type World,
 } from '#domain';
 import { hours, minutes, seconds } from '#kernel';
 import { loadModel } from '../../../../src/domain/exchange/load-model.ts';
-import { builtRun, createMsdtc, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  createClusterRun,
+  createMsdtc,
+  powerOnDevices,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
-import { clusterRun, nodeIn, readyRun } from '../../consoles/cluster-administrator/built.ts';
+import {
+  createBareClusterRun,
+  createPreClusterRun,
+  getNodeByName,
+} from '../../consoles/cluster-administrator/cluster-fixtures.ts';
 
 const exchange = ['store.exe', 'mad.exe', 'emsmta.exe', 'mssearch.exe'];
 
 const imagesOn = (world: World, node: string) =>
-  runningProcesses(world, nodeIn(world, node)).map(({ image }) => image);
-const one = (world: World, node: string, image: string): Process => {
-  const found = runningProcesses(world, nodeIn(world, node)).find((process) => process.image === image);
+  runningProcesses(world, getNodeByName(world, node)).map(({ image }) => image);
+const getProcess = (world: World, node: string, image: string): Process => {
+  const found = runningProcesses(world, getNodeByName(world, node)).find(
+    (process) => process.image === image,
+  );
   if (found === undefined) throw new Error(`${image} is not running on ${node}.`);
   return found;
 };
-const cpuOf = (world: World, node: string) => computerLoad(world, nodeIn(world, node)).cpuPercent;
+const cpuOf = (world: World, node: string) => computerLoad(world, getNodeByName(world, node)).cpuPercent;
 const usersOn = (world: World, node: string) =>
-  connectedHere(world, nodeIn(world, node).id).map(({ name, connected, users }) => [name, connected, users]);
+  connectedUsersOnNode(world, getNodeByName(world, node).id).map(({ name, connected, users }) => [
+    name,
+    connected,
+    users,
+  ]);
 
 /** Patches a resource directly, bypassing the engine. Use the result only with pure selectors. */
 function changeResource(world: World, name: string, fields: Partial<Resource>): World {
-  const row = resourceNamed(world, name);
+  const row = findResourceByName(world, name);
   if (row === undefined) throw new Error(`There is no ${name}.`);
   const resource = { ...world.entities.resource, [row.id]: { ...row, ...fields } };
   return { ...world, entities: { ...world.entities, resource } };
 }
 
 function changeNode(world: World, name: string, fields: Partial<ComputerNode>): World {
-  const row = nodeIn(world, name);
+  const row = getNodeByName(world, name);
   return {
     ...world,
     entities: { ...world.entities, node: { ...world.entities.node, [row.id]: { ...row, ...fields } } },
@@ -57,13 +72,13 @@ const STORE = 'Exchange Information Store Instance - (EVS1)';
 
 describe('the process list', () => {
   it('is empty while Windows is not running', () => {
-    const { world } = new Run(twoNodeRoom());
-    const load = computerLoad(world, nodeIn(world, 'NODE1'));
+    const { world } = new EngineHarness(twoNodeRoom());
+    const load = computerLoad(world, getNodeByName(world, 'NODE1'));
     expect(load).toMatchObject({ processes: [], cpuPercent: 0, memory: { commitTotal: 0 } });
   });
 
   it('contains only Windows processes before a cluster is created', () => {
-    const { world } = readyRun();
+    const { world } = createPreClusterRun();
     const images = imagesOn(world, 'NODE1');
     expect(images).toEqual(
       expect.arrayContaining(['System Idle Process', 'System', 'lsass.exe', 'explorer.exe', 'taskmgr.exe']),
@@ -73,7 +88,7 @@ describe('the process list', () => {
   });
 
   it('includes IIS only if its components are installed', () => {
-    const { world } = readyRun();
+    const { world } = createPreClusterRun();
     expect(imagesOn(world, 'NODE1')).toContain('inetinfo.exe');
     expect(imagesOn(changeNode(world, 'NODE1', { windowsComponents: [] }), 'NODE1')).not.toContain(
       'inetinfo.exe',
@@ -81,36 +96,40 @@ describe('the process list', () => {
   });
 
   it('includes MSDTC on a standalone server, or on the node where its resource is online', () => {
-    expect(imagesOn(readyRun().world, 'NODE1')).toContain('msdtc.exe');
-    expect(imagesOn(clusterRun().world, 'NODE1')).not.toContain('msdtc.exe');
-    const { world } = builtRun();
+    expect(imagesOn(createPreClusterRun().world, 'NODE1')).toContain('msdtc.exe');
+    expect(imagesOn(createBareClusterRun().world, 'NODE1')).not.toContain('msdtc.exe');
+    const { world } = createClusterRun();
     expect(imagesOn(world, 'NODE1')).toContain('msdtc.exe');
     expect(imagesOn(world, 'NODE2')).not.toContain('msdtc.exe');
   });
 
   it('includes Exchange only on the node that hosts the virtual server', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     expect(imagesOn(world, 'NODE1')).toEqual(expect.arrayContaining(exchange));
     for (const image of exchange) expect(imagesOn(world, 'NODE2')).not.toContain(image);
   });
 
   it('has unique, stable process IDs', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     for (const node of ['NODE1', 'NODE2']) {
-      const processes = runningProcesses(world, nodeIn(world, node));
+      const processes = runningProcesses(world, getNodeByName(world, node));
       const pids = processes.map(({ pid }) => pid);
       expect(new Set(pids).size).toBe(pids.length);
       expect(pids.every((pid) => pid % 4 === 0)).toBe(true);
       expect(new Set(processes.map(({ id }) => id)).size).toBe(pids.length);
     }
-    expect(one(world, 'NODE1', 'clussvc.exe').pid).not.toBe(one(world, 'NODE2', 'clussvc.exe').pid);
-    expect(one(world, 'NODE1', 'lsass.exe').pid).toBe(one(readyRun().world, 'NODE1', 'lsass.exe').pid);
+    expect(getProcess(world, 'NODE1', 'clussvc.exe').pid).not.toBe(
+      getProcess(world, 'NODE2', 'clussvc.exe').pid,
+    );
+    expect(getProcess(world, 'NODE1', 'lsass.exe').pid).toBe(
+      getProcess(createPreClusterRun().world, 'NODE1', 'lsass.exe').pid,
+    );
   });
 
   it('has CPU percentages that add up to 100', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     for (const node of ['NODE1', 'NODE2']) {
-      const processes = runningProcesses(world, nodeIn(world, node));
+      const processes = runningProcesses(world, getNodeByName(world, node));
       expect(processes.reduce((sum, { cpuPercent }) => sum + cpuPercent, 0)).toBe(100);
     }
   });
@@ -118,58 +137,58 @@ describe('the process list', () => {
 
 describe('the Cluster service and its Resource Monitors', () => {
   it('run under the Cluster service account, with one shared monitor by default', () => {
-    const { world } = clusterRun();
-    expect(one(world, 'NODE1', 'clussvc.exe')).toMatchObject({ user: 'cluster', owner: 'cluster' });
+    const { world } = createBareClusterRun();
+    expect(getProcess(world, 'NODE1', 'clussvc.exe')).toMatchObject({ user: 'cluster', owner: 'cluster' });
     expect(imagesOn(world, 'NODE1').filter((image) => image === 'resrcmon.exe')).toHaveLength(1);
   });
 
   it('include an extra process for each resource that was started in a separate monitor', () => {
-    const { world } = builtRun();
-    const apart = changeResource(world, STORE, { ownMonitor: true });
-    const asked = changeResource(world, STORE, { separateMonitor: true });
+    const { world } = createClusterRun();
+    const separate = changeResource(world, STORE, { ownMonitor: true });
+    const pending = changeResource(world, STORE, { separateMonitor: true });
     const monitors = (of: World, node: string) =>
       imagesOn(of, node).filter((image) => image === 'resrcmon.exe').length;
-    expect([monitors(apart, 'NODE1'), monitors(apart, 'NODE2')]).toEqual([2, 1]);
-    expect(monitors(asked, 'NODE1')).toBe(1);
+    expect([monitors(separate, 'NODE1'), monitors(separate, 'NODE2')]).toEqual([2, 1]);
+    expect(monitors(pending, 'NODE1')).toBe(1);
   });
 
   it('exit when the service stops, and use more CPU while it starts', () => {
-    const run = clusterRun();
+    const run = createBareClusterRun();
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     run.wait(minutes(1));
     for (const image of ['clussvc.exe', 'resrcmon.exe'])
       expect(imagesOn(run.world, 'NODE2')).not.toContain(image);
     run.do({ type: 'startClusterService', node: 'NODE2' });
     run.wait(seconds(1));
-    expect(one(run.world, 'NODE2', 'clussvc.exe').cpuPercent).toBe(loadModel.cpuClusterStart);
+    expect(getProcess(run.world, 'NODE2', 'clussvc.exe').cpuPercent).toBe(loadModel.cpuClusterStart);
     expect(imagesOn(run.world, 'NODE2')).not.toContain('resrcmon.exe');
   });
 
   it('remain listed but idle while the service is hung', () => {
-    const run = clusterRun();
+    const run = createBareClusterRun();
     run.do({ type: 'injectFault', fault: 'serviceHang', target: { kind: 'node', node: 'NODE2' } });
     run.wait(seconds(1));
-    expect(one(run.world, 'NODE2', 'clussvc.exe').cpuPercent).toBe(0);
+    expect(getProcess(run.world, 'NODE2', 'clussvc.exe').cpuPercent).toBe(0);
     expect(imagesOn(run.world, 'NODE2')).toContain('resrcmon.exe');
   });
 });
 
 describe('server load', () => {
   it('is 40% CPU at the active/active user limit (L-10, L-11)', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     expect(cpuOf(withUsers(world, loadModel.connectionLimit), 'NODE1')).toBe(40);
     expect(cpuOf(withUsers(world, 0), 'NODE1')).toBe(2);
   });
 
   it('never exceeds 100% CPU', () => {
-    const { world } = builtRun();
-    const busy = runningProcesses(withUsers(world, 50_000), nodeIn(world, 'NODE1'));
+    const { world } = createClusterRun();
+    const busy = runningProcesses(withUsers(world, 50_000), getNodeByName(world, 'NODE1'));
     expect(cpuOf(withUsers(world, 50_000), 'NODE1')).toBe(100);
     expect(busy.every(({ cpuPercent }) => cpuPercent >= 0 && cpuPercent <= 100)).toBe(true);
   });
 
   it('shifts to the surviving node on failover, with a spike during recovery', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     const before = { cpu: cpuOf(run.world, 'NODE2'), memory: commitOf(run.world, 'NODE2') };
     expect(usersOn(run.world, 'NODE1')).toEqual([['EVS1', 500, 500]]);
     expect(usersOn(run.world, 'NODE2')).toEqual([]);
@@ -184,11 +203,11 @@ describe('server load', () => {
     expect(after.cpu).toBeGreaterThan(before.cpu);
     expect(after.memory - before.memory).toBeGreaterThan(500 * loadModel.storeKbPerUser);
     expect(peak).toBeGreaterThan(loadModel.cpuRecovery);
-    expect(computerLoad(run.world, nodeIn(run.world, 'NODE1')).processes).toEqual([]);
+    expect(computerLoad(run.world, getNodeByName(run.world, 'NODE1')).processes).toEqual([]);
   });
 
   it('counts only connected users', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.do({ type: 'offlineResource', resource: STORE });
     run.wait(minutes(5));
     expect(usersOn(run.world, 'NODE1')).toEqual([['EVS1', 0, 500]]);
@@ -197,15 +216,15 @@ describe('server load', () => {
   });
 
   it('shows a hung store as idle and omits a crashed store', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     const hung = changeResource(world, STORE, { ailment: { kind: 'hung', since: world.now } });
-    expect(one(hung, 'NODE1', 'store.exe').cpuPercent).toBe(0);
+    expect(getProcess(hung, 'NODE1', 'store.exe').cpuPercent).toBe(0);
     const crashed = changeResource(world, STORE, { ailment: { kind: 'crashed' } });
     expect(imagesOn(crashed, 'NODE1')).not.toContain('store.exe');
   });
 
   it('rises while Setup copies files and falls when it is done', () => {
-    const run = clusterRun();
+    const run = createBareClusterRun();
     const before = cpuOf(run.world, 'NODE1');
     createMsdtc(run);
     run.do({ type: 'onlineResource', resource: 'MSDTC' });
@@ -220,27 +239,25 @@ describe('server load', () => {
   });
 
   it('is computed without modifying the world', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     const copy = structuredClone(world);
-    computerLoad(world, nodeIn(world, 'NODE1'));
-    connectionLoads(world, nodeIn(world, 'NODE1'));
+    computerLoad(world, getNodeByName(world, 'NODE1'));
+    connectionLoads(world, getNodeByName(world, 'NODE1'));
     expect(world).toEqual(copy);
   });
 });
 
-const commitOf = (world: World, node: string) => computerLoad(world, nodeIn(world, node)).memory.commitTotal;
+const commitOf = (world: World, node: string) =>
+  computerLoad(world, getNodeByName(world, node)).memory.commitTotal;
 
 describe('network utilization', () => {
   const loads = (world: World, node: string) =>
-    connectionLoads(world, nodeIn(world, node)).map(({ name, state, speedMbps, utilisationPercent }) => [
-      name,
-      state,
-      speedMbps,
-      utilisationPercent,
-    ]);
+    connectionLoads(world, getNodeByName(world, node)).map(
+      ({ name, state, speedMbps, utilisationPercent }) => [name, state, speedMbps, utilisationPercent],
+    );
 
   it('includes mail on the public connection and heartbeats on both connections', () => {
-    const { world } = builtRun();
+    const { world } = createClusterRun();
     expect(loads(world, 'NODE1')).toEqual([
       ['Public', 'operational', 100, 10.01],
       ['Private', 'operational', 100, 0.01],
@@ -252,7 +269,7 @@ describe('network utilization', () => {
   });
 
   it('is zero when the link is down', () => {
-    const run = builtRun();
+    const run = createClusterRun();
     run.do({ type: 'disconnectCable', port: 'NODE1/nic2' });
     expect(loads(run.world, 'NODE1')[1]).toEqual(['Private', 'unplugged', null, 0]);
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
@@ -260,11 +277,11 @@ describe('network utilization', () => {
   });
 
   it('is zero on a server that is not clustered', () => {
-    const { world } = readyRun();
-    expect(loads(world, 'NODE1').map(([, , , utilisation]) => utilisation)).toEqual([0, 0]);
-    const bare = new Run({ ...twoNodeRoom(), deadlineMs: hours(1_000) });
-    for (const command of wiring.slice(0, 6)) bare.try(command);
-    switchOn(bare);
+    const { world } = createPreClusterRun();
+    expect(loads(world, 'NODE1').map(([, , , utilization]) => utilization)).toEqual([0, 0]);
+    const bare = new EngineHarness({ ...twoNodeRoom(), deadlineMs: hours(1_000) });
+    for (const command of wiringCommands.slice(0, 6)) bare.try(command);
+    powerOnDevices(bare);
     expect(loads(bare.world, 'NODE1').map(([, state]) => state)).toEqual(['unplugged', 'unplugged']);
   });
 });

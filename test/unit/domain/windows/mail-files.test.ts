@@ -1,8 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, evsNamed, queryCommand, scoreReport, usersWithoutMail, type World } from '#domain';
+import {
+  type Command,
+  findEvsByName,
+  queryCommand,
+  scoreReport,
+  usersWithoutMail,
+  type World,
+} from '#domain';
 import { hours, minutes } from '#kernel';
-import { builtRun } from '../../../support/building.ts';
-import type { Run } from '../../../support/run.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+import type { EngineHarness } from '../../../support/engine-harness.ts';
 
 const diskS: Command = {
   type: 'createResource',
@@ -34,11 +41,11 @@ const mount: Command = {
   store: 'Mailbox Store (EVS1)',
 };
 const score = (world: World) => scoreReport(world, { horizonMs: hours(24), floorUserMs: 1e9 });
-const firstStore = ({ world }: Run) => evsNamed(world, 'EVS1')?.storageGroups[0]?.stores[0];
+const firstStore = ({ world }: EngineHarness) => findEvsByName(world, 'EVS1')?.storageGroups[0]?.stores[0];
 
 /** Removes the database disk from the cluster so that Windows can modify it. */
-function diskGivenUp(): Run {
-  const run = builtRun();
+function withUnclusteredDisk(): EngineHarness {
+  const run = createClusterRun();
   run.do({ type: 'offlineGroup', group: 'EVS1' });
   run.wait(minutes(5));
   run.do({ type: 'deleteResource', resource: 'SA (EVS1)' });
@@ -46,7 +53,7 @@ function diskGivenUp(): Run {
   return run;
 }
 
-function built(run: Run): void {
+function recreateResources(run: EngineHarness): void {
   run.do(diskS);
   run.do({ type: 'onlineGroup', group: 'EVS1' });
   run.wait(minutes(2));
@@ -55,7 +62,7 @@ function built(run: Run): void {
   run.wait(minutes(10));
 }
 
-const destroyers: readonly (readonly [string, Command])[] = [
+const destructiveCommands: readonly (readonly [string, Command])[] = [
   ['deleted', { type: 'deleteVolume', node: 'NODE1', disk: 2 }],
   [
     'formatted',
@@ -64,30 +71,32 @@ const destroyers: readonly (readonly [string, Command])[] = [
 ];
 
 describe('the database volume', () => {
-  it.each(destroyers)('reports mail loss exactly once when it is %s', (_how, command) => {
-    const run = diskGivenUp();
+  it.each(destructiveCommands)('reports mail loss exactly once when it is %s', (_how, command) => {
+    const run = withUnclusteredDisk();
     expect(score(run.world).dataLoss).toBe(false);
     run.do(command);
     run.wait(minutes(5));
     expect(score(run.world).dataLoss).toBe(true);
-    const told = run.world.events.filter(({ type }) => type === 'mail.destroyed');
-    expect(told).toMatchObject([{ data: { evs: 'EVS1', mailboxes: evsNamed(run.world, 'EVS1')?.users } }]);
+    const lossEvents = run.world.events.filter(({ type }) => type === 'mail.destroyed');
+    expect(lossEvents).toMatchObject([
+      { data: { evs: 'EVS1', mailboxes: findEvsByName(run.world, 'EVS1')?.users } },
+    ]);
   });
 
   it('loses no data if it is returned to the cluster unchanged', () => {
-    const run = diskGivenUp();
-    built(run);
+    const run = withUnclusteredDisk();
+    recreateResources(run);
     expect(usersWithoutMail(run.world)).toBe(0);
     expect(score(run.world).dataLoss).toBe(false);
   });
 
   it('leaves the store dismounted after a format, until it is mounted with an empty database', () => {
-    const run = diskGivenUp();
+    const run = withUnclusteredDisk();
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 2, fileSystem: 'NTFS', label: 'Data', letter: 'S' });
     run.wait(minutes(2));
-    built(run);
+    recreateResources(run);
     expect(firstStore(run)).toMatchObject({ dismounted: true, filesMissing: true });
-    expect(usersWithoutMail(run.world)).toBe(evsNamed(run.world, 'EVS1')?.users);
+    expect(usersWithoutMail(run.world)).toBe(findEvsByName(run.world, 'EVS1')?.users);
     expect(queryCommand(run.world, mount)).toMatchObject({
       ok: true,
       warnings: [{ reason: 'store.filesMissing' }],
@@ -99,7 +108,7 @@ describe('the database volume', () => {
   });
 
   it('limits the medal to bronze if it is deleted', () => {
-    const run = diskGivenUp();
+    const run = withUnclusteredDisk();
     const won = (world: World): World => ({ ...world, goal: { ...world.goal, outcome: 'won' } });
     expect(score(won(run.world)).medal).toBe('gold');
     run.do({ type: 'deleteVolume', node: 'NODE1', disk: 2 });
@@ -108,7 +117,7 @@ describe('the database volume', () => {
 });
 
 it('reports no availability until users have been served', () => {
-  const { world } = builtRun();
+  const { world } = createClusterRun();
   expect(score(world).served).toBe(true);
   expect(score({ ...world, entities: { ...world.entities, evs: {} } }).served).toBe(false);
 });

@@ -1,16 +1,21 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Command,
-  mountProblem,
-  resourceNamed,
+  findMountPointProblem,
+  findResourceByName,
   resourceState,
   volumeName,
   type WorldSetup,
   windowsEvents,
 } from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
 function threeDisks(): WorldSetup {
@@ -18,29 +23,29 @@ function threeDisks(): WorldSetup {
   return { ...setup, disks: [...setup.disks, { array: 'ARRAY1', number: 3, sizeMb: 51_200 }] };
 }
 
-const on = { node: 'NODE1', disk: 3 } as const;
+const target = { node: 'NODE1', disk: 3 } as const;
 const format = (mountPath: string): Command => ({
   type: 'formatVolume',
-  ...on,
+  ...target,
   fileSystem: 'NTFS',
   label: 'Logs',
   letter: '',
   mountPath,
 });
-const mount = (path: string): Command => ({ type: 'addMountPoint', ...on, path });
+const mount = (path: string): Command => ({ type: 'addMountPoint', ...target, path });
 
 /** Creates drives Q and S and initializes disk 3. */
-function prepared(): Run {
-  const run = new Run(threeDisks());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function prepared(): EngineHarness {
+  const run = new EngineHarness(threeDisks());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   prepareWindows(run);
-  run.do({ type: 'initialiseDisk', ...on });
+  run.do({ type: 'initialiseDisk', ...target });
   return run;
 }
 
 /** Builds a cluster in which disk 3 is mounted at S:\Logs and has its own group. */
-function clustered(): Run {
+function clustered(): EngineHarness {
   const run = prepared();
   run.do(format('S:\\Logs'));
   run.wait(minutes(1));
@@ -48,15 +53,16 @@ function clustered(): Run {
   return run;
 }
 
-const third = (run: Run) => {
+const getDisk3 = (run: EngineHarness) => {
   const disk = run.world.entities.disk['disk:3'];
   if (disk === undefined) throw new Error('There is no disk 3.');
   return disk;
 };
-const problem = (run: Run) => mountProblem(run.world, third(run));
-const invalid = (run: Run) => windowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 1183);
-const state = (run: Run, name: string) => {
-  const resource = resourceNamed(run.world, name);
+const problem = (run: EngineHarness) => findMountPointProblem(run.world, getDisk3(run));
+const invalidMountEvents = (run: EngineHarness) =>
+  windowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 1183);
+const state = (run: EngineHarness, name: string) => {
+  const resource = findResourceByName(run.world, name);
   return resource === undefined ? null : resourceState(run.world, resource.id);
 };
 
@@ -65,25 +71,25 @@ describe('a volume mount point (L-14)', () => {
     const run = prepared();
     run.do(format('S:\\Logs'));
     run.wait(minutes(1));
-    expect(third(run).volume).toMatchObject({ letter: '', mountedAt: { disk: 'disk:2', folder: 'Logs' } });
-    expect(volumeName(run.world, third(run))).toBe('S:\\Logs');
+    expect(getDisk3(run).volume).toMatchObject({ letter: '', mountedAt: { disk: 'disk:2', folder: 'Logs' } });
+    expect(volumeName(run.world, getDisk3(run))).toBe('S:\\Logs');
   });
 
   it('requires an unused folder on another shared NTFS volume', () => {
     const run = prepared();
-    const refused = (path: string) => {
+    const rejectionFor = (path: string) => {
       const verdict = run.try(mount(path));
       return verdict.ok ? null : verdict.reason;
     };
     expect(run.try(mount('S:\\Logs'))).toMatchObject({ reason: 'disk.noVolume' });
     run.do(format('S:\\Logs'));
     run.wait(minutes(1));
-    expect(refused('Q:\\More')).toBe('mount.alreadyMounted');
-    run.do({ type: 'removeMountPoint', ...on });
-    expect(refused('S:')).toBe('mount.pathInvalid');
-    expect(refused('C:\\Logs')).toBe('mount.hostNotShared');
-    expect(refused('T:\\Logs')).toBe('mount.hostNotShared');
-    expect(refused('S:\\Logs')).toBeNull();
+    expect(rejectionFor('Q:\\More')).toBe('mount.alreadyMounted');
+    run.do({ type: 'removeMountPoint', ...target });
+    expect(rejectionFor('S:')).toBe('mount.pathInvalid');
+    expect(rejectionFor('C:\\Logs')).toBe('mount.hostNotShared');
+    expect(rejectionFor('T:\\Logs')).toBe('mount.hostNotShared');
+    expect(rejectionFor('S:\\Logs')).toBeNull();
     expect(run.try({ type: 'addMountPoint', node: 'NODE1', disk: 1, path: 's:\\logs' })).toMatchObject({
       reason: 'mount.folderTaken',
     });
@@ -94,9 +100,9 @@ describe('a volume mount point (L-14)', () => {
     run.do(format('S:\\Logs'));
     run.wait(minutes(1));
     run.do({ type: 'deleteVolume', node: 'NODE1', disk: 2 });
-    expect(third(run).volume).not.toHaveProperty('mountedAt');
-    run.do({ type: 'changeDriveLetter', ...on, letter: 'T' });
-    expect(volumeName(run.world, third(run))).toBe('T:');
+    expect(getDisk3(run).volume).not.toHaveProperty('mountedAt');
+    run.do({ type: 'changeDriveLetter', ...target, letter: 'T' });
+    expect(volumeName(run.world, getDisk3(run))).toBe('T:');
   });
 });
 
@@ -105,12 +111,13 @@ describe('a mount point in a cluster (L-15)', () => {
     const run = clustered();
     expect(state(run, 'Disk 3')).toBe('Online');
     expect(problem(run)).toBe('otherGroup');
-    expect(invalid(run)).toMatchObject([{ source: 'ClusSvc', level: 'error' }]);
+    expect(invalidMountEvents(run)).toMatchObject([{ source: 'ClusSvc', level: 'error' }]);
   });
 
   it('is valid if its disk is in the same group as the host disk and depends on it', () => {
     const run = clustered();
-    const group = run.world.entities.group[resourceNamed(run.world, 'Disk S:')?.group ?? 'grp:']?.name ?? '';
+    const group =
+      run.world.entities.group[findResourceByName(run.world, 'Disk S:')?.group ?? 'grp:']?.name ?? '';
     run.do({ type: 'offlineResource', resource: 'Disk 3' });
     run.wait(minutes(1));
     run.do({ type: 'changeResourceGroup', resource: 'Disk 3', group });
@@ -119,7 +126,7 @@ describe('a mount point in a cluster (L-15)', () => {
     run.do({ type: 'onlineResource', resource: 'Disk 3' });
     run.wait(minutes(1));
     expect(problem(run)).toBeNull();
-    expect(invalid(run)).toHaveLength(1);
+    expect(invalidMountEvents(run)).toHaveLength(1);
     run.do({ type: 'moveGroup', group, to: 'NODE2' });
     run.wait(minutes(1));
     expect(state(run, 'Disk 3')).toBe('Online');

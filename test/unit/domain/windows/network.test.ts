@@ -1,20 +1,20 @@
 import { describe, expect, it } from 'vitest';
 import {
+  canReachDomainController,
+  isReachableByUsers,
   type Nic,
   type NicId,
   nicsReachEachOther,
-  reachesDirectory,
-  reachesUsers,
   type World,
 } from '#domain';
-import { prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function room(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function room(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   prepareWindows(run);
   return run;
 }
@@ -48,8 +48,8 @@ describe('connectivity between adapters', () => {
   it('requires a unique address, and the later adapter loses a conflict', () => {
     const twice = change(built, 'nic:NODE2/nic1', { address: '10.1.0.11' });
     expect(reach(twice, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(false);
-    expect(reachesUsers(twice, nic(twice, 'nic:NODE1/nic1'))).toBe(true);
-    expect(reachesUsers(twice, nic(twice, 'nic:NODE2/nic1'))).toBe(false);
+    expect(isReachableByUsers(twice, nic(twice, 'nic:NODE1/nic1'))).toBe(true);
+    expect(isReachableByUsers(twice, nic(twice, 'nic:NODE2/nic1'))).toBe(false);
   });
 
   it('is available while Windows shuts down, but not while it boots', () => {
@@ -63,26 +63,28 @@ describe('connectivity between adapters', () => {
 
 describe('Active Directory', () => {
   it('requires DNS and a network path to the domain controller', () => {
-    expect(reachesDirectory(built, 'node:NODE1')).toBe(true);
-    expect(reachesDirectory(change(built, 'nic:NODE1/nic1', { dns: [] }), 'node:NODE1')).toBe(false);
-    expect(reachesDirectory(change(built, 'nic:NODE1/nic1', { address: '' }), 'node:NODE1')).toBe(false);
+    expect(canReachDomainController(built, 'node:NODE1')).toBe(true);
+    expect(canReachDomainController(change(built, 'nic:NODE1/nic1', { dns: [] }), 'node:NODE1')).toBe(false);
+    expect(canReachDomainController(change(built, 'nic:NODE1/nic1', { address: '' }), 'node:NODE1')).toBe(
+      false,
+    );
     const run = room();
     run.do({ type: 'disconnectCable', port: 'DC1/nic1' });
-    expect(reachesDirectory(run.world, 'node:NODE1')).toBe(false);
+    expect(canReachDomainController(run.world, 'node:NODE1')).toBe(false);
   });
 
   it('is unreachable when the domain controller loses power', () => {
     const run = room();
     run.do({ type: 'disconnectCable', port: 'DC1/psu1' });
-    expect(reachesDirectory(run.world, 'node:NODE1')).toBe(false);
+    expect(canReachDomainController(run.world, 'node:NODE1')).toBe(false);
   });
 });
 
 describe('clients', () => {
   it('connect to the public subnet through the uplink', () => {
-    expect(reachesUsers(built, nic(built, 'nic:NODE1/nic1'))).toBe(true);
-    expect(reachesUsers(built, nic(built, 'nic:NODE1/nic2'))).toBe(false);
+    expect(isReachableByUsers(built, nic(built, 'nic:NODE1/nic1'))).toBe(true);
+    expect(isReachableByUsers(built, nic(built, 'nic:NODE1/nic2'))).toBe(false);
     const wrong = change(built, 'nic:NODE1/nic1', { address: '10.10.10.99', mask: '255.255.255.0' });
-    expect(reachesUsers(wrong, nic(wrong, 'nic:NODE1/nic1'))).toBe(false);
+    expect(isReachableByUsers(wrong, nic(wrong, 'nic:NODE1/nic1'))).toBe(false);
   });
 });

@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, suitableQuorumDisks } from '#domain';
 import { minutes } from '#kernel';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-const on = { node: 'NODE1', disk: 2 } as const;
-const toMbr: Command = { type: 'convertDisk', ...on, to: 'mbr' };
+const target = { node: 'NODE1', disk: 2 } as const;
+const toMbr: Command = { type: 'convertDisk', ...target, to: 'mbr' };
 
-function started(): Run {
+function started(): EngineHarness {
   const setup = twoNodeRoom();
   const disks = setup.disks.map((disk) => (disk.number === 2 ? { ...disk, gpt: true } : disk));
-  const run = new Run({ ...setup, disks });
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+  const run = new EngineHarness({ ...setup, disks });
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
-function format(run: Run): void {
-  run.do({ type: 'formatVolume', ...on, fileSystem: 'NTFS', label: 'Data', letter: 'S' });
+function format(run: EngineHarness): void {
+  run.do({ type: 'formatVolume', ...target, fileSystem: 'NTFS', label: 'Data', letter: 'S' });
   run.wait(minutes(1));
 }
 
@@ -34,7 +34,7 @@ describe('a disk with a GUID partition table (L-33)', () => {
     const run = started();
     format(run);
     expect(run.try(toMbr)).toMatchObject({ reason: 'disk.stillHasVolume' });
-    run.do({ type: 'deleteVolume', ...on });
+    run.do({ type: 'deleteVolume', ...target });
     run.do(toMbr);
     expect(run.world.entities.disk['disk:2']).not.toHaveProperty('gpt');
     expect(run.try(toMbr)).toMatchObject({ reason: 'disk.alreadyMbr' });

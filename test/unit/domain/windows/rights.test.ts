@@ -6,26 +6,26 @@ import {
   type DomainEvent,
   exchangeDelegations,
   exchangeRoleOf,
-  groupNamed,
-  holdersOfRight,
+  findGroupByName,
+  findResourceByName,
+  listUserRightHolders,
   localAdministrators,
   missingServiceRights,
-  resourceNamed,
   resourceState,
 } from '#domain';
 import { minutes } from '#kernel';
 import {
   buildCluster,
-  builtRun,
+  createClusterRun,
   createServiceAccount,
+  powerOnDevices,
   prepareWindows,
-  switchOn,
-  wiring,
-} from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-let run: Run;
+let run: EngineHarness;
 
 const node = (name = 'NODE2'): ComputerNode => {
   const row = run.world.entities.node[`node:${name}`];
@@ -39,10 +39,10 @@ const reason = (command: Command) => {
   const verdict = run.try(command);
   return verdict.ok ? null : verdict.reason;
 };
-const ada: Command = { ...createServiceAccount, name: 'ada', password: 'Heart-8eat' };
-const right = (name: string, granted: boolean, account = 'clussvc') =>
+const createAda: Command = { ...createServiceAccount, name: 'ada', password: 'Heart-8eat' };
+const setRight = (name: string, granted: boolean, account = 'clussvc') =>
   ({ type: 'setUserRight', node: 'NODE2', right: name, account, granted }) as Command;
-const become = (account: string, password: string, name = 'NODE1') => {
+const switchUser = (account: string, password: string, name = 'NODE1') => {
   run.do({ type: 'logOff', node: name });
   run.do({ type: 'logOn', node: name, account, password });
 };
@@ -54,19 +54,19 @@ const restartService = () => {
 };
 
 /** Returns a run with Windows configured but no cluster. */
-function unbuilt(prepared = true): Run {
+function withoutCluster(prepared = true): EngineHarness {
   const setup = twoNodeRoom();
   const directory = { ...setup.directory, forestPrepared: prepared, domainPrepared: prepared };
-  const bare = new Run({ ...setup, directory });
-  for (const command of wiring) bare.do(command);
-  switchOn(bare);
+  const bare = new EngineHarness({ ...setup, directory });
+  for (const command of wiringCommands) bare.do(command);
+  powerOnDevices(bare);
   prepareWindows(bare);
   return bare;
 }
 
 describe('the Cluster service account on a node', () => {
   beforeEach(() => {
-    run = builtRun();
+    run = createClusterRun();
   });
 
   it('is made a local administrator and granted its user rights by the wizards (L-47, L-48)', () => {
@@ -78,30 +78,30 @@ describe('the Cluster service account on a node', () => {
       ]);
       expect(missingServiceRights(run.world, node(name))).toEqual([]);
     }
-    expect(holdersOfRight(run.world, node(), 'logOnAsService')).toEqual(['clussvc']);
-    expect(holdersOfRight(run.world, node(), 'backUpFiles')).toEqual(['Administrators', 'clussvc']);
-    expect(holdersOfRight(run.world, node(), 'debugPrograms')).toEqual(['Administrators']);
+    expect(listUserRightHolders(run.world, node(), 'logOnAsService')).toEqual(['clussvc']);
+    expect(listUserRightHolders(run.world, node(), 'backUpFiles')).toEqual(['Administrators', 'clussvc']);
+    expect(listUserRightHolders(run.world, node(), 'debugPrograms')).toEqual(['Administrators']);
   });
 
   it('needs "Log on as a service" to start the service, but not to keep it running (F-26)', () => {
-    run.do(right('logOnAsService', false));
-    expect(reason(right('logOnAsService', false))).toBe('right.alreadySo');
+    run.do(setRight('logOnAsService', false));
+    expect(reason(setRight('logOnAsService', false))).toBe('right.alreadySo');
     run.wait(minutes(5));
     expect(service()).toBe('up');
     restartService();
     expect(service()).not.toBe('up');
     expect(events('service.rightsMissing')[0]?.data).toMatchObject({ rights: 'logOnAsService' });
     expect(events('service.logonFailed')).toEqual([]);
-    run.do(right('logOnAsService', true));
+    run.do(setRight('logOnAsService', true));
     run.do({ type: 'startClusterService', node: 'NODE2' });
     run.wait(minutes(5));
     expect(service()).toBe('up');
   });
 
   it('inherits rights from the Administrators group', () => {
-    run.do(right('backUpFiles', false));
+    run.do(setRight('backUpFiles', false));
     expect(missingServiceRights(run.world, node())).toEqual([]);
-    run.do(right('backUpFiles', false, 'Administrators'));
+    run.do(setRight('backUpFiles', false, 'Administrators'));
     expect(missingServiceRights(run.world, node())).toEqual(['backUpFiles']);
     restartService();
     expect(service()).not.toBe('up');
@@ -119,10 +119,10 @@ describe('the Cluster service account on a node', () => {
   });
 
   it('needs "Act as part of the operating system" at service startup to bring a Network Name online (F-26)', () => {
-    run.do(right('actAsSystem', false));
+    run.do(setRight('actAsSystem', false));
     run.do({ type: 'moveGroup', group: 'Cluster Group', to: 'NODE2' });
     run.wait(minutes(2));
-    const name = resourceNamed(run.world, 'Cluster Name');
+    const name = findResourceByName(run.world, 'Cluster Name');
     if (name === undefined) throw new Error('There is no Cluster Name.');
     expect(resourceState(run.world, name.id)).toBe('Online');
     run.do({ type: 'moveGroup', group: 'Cluster Group', to: 'NODE1' });
@@ -135,7 +135,7 @@ describe('the Cluster service account on a node', () => {
     expect(failures.length).toBeGreaterThan(0);
     expect(run.world.entities.group[name.group]?.owner).toBe('node:NODE1');
     expect(resourceState(run.world, name.id)).toBe('Online');
-    run.do(right('actAsSystem', true));
+    run.do(setRight('actAsSystem', true));
     restartService();
     run.do({ type: 'moveGroup', group: 'Cluster Group', to: 'NODE2' });
     run.wait(minutes(2));
@@ -143,7 +143,7 @@ describe('the Cluster service account on a node', () => {
   });
 
   it('regains its missing rights when the node is added again', () => {
-    run.do(right('logOnAsService', false));
+    run.do(setRight('logOnAsService', false));
     run.do({ type: 'removeFromGroup', group: 'Administrators', account: 'clussvc', node: 'NODE2' });
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     run.wait(minutes(1));
@@ -157,19 +157,19 @@ describe('the Cluster service account on a node', () => {
 
 describe('group memberships and user rights', () => {
   beforeEach(() => {
-    run = builtRun();
-    run.do(ada);
+    run = createClusterRun();
+    run.do(createAda);
   });
 
   it('can be changed only by administrators', () => {
-    become('ada', 'Heart-8eat', 'NODE2');
-    expect(reason(right('debugPrograms', true, 'ada'))).toBe('logon.notLocalAdministrator');
+    switchUser('ada', 'Heart-8eat', 'NODE2');
+    expect(reason(setRight('debugPrograms', true, 'ada'))).toBe('logon.notLocalAdministrator');
     const add = { type: 'addToGroup', account: 'ada' } as const;
     expect(reason({ ...add, group: 'Administrators', node: 'NODE2' })).toBe('logon.notLocalAdministrator');
     expect(reason({ ...add, group: 'Domain Admins', from: 'NODE2' })).toBe('logon.notInGroup');
     expect(reason({ type: 'deleteUser', name: 'clussvc', from: 'NODE2' })).toBe('logon.notInGroup');
     expect(reason({ ...add, group: 'Domain Admins', from: 'NODE1' })).toBeNull();
-    expect(reason(right('debugPrograms', true, 'ada'))).toBeNull();
+    expect(reason(setRight('debugPrograms', true, 'ada'))).toBeNull();
   });
 
   it('reject redundant changes, unknown names and the removal of required members', () => {
@@ -187,17 +187,17 @@ describe('group memberships and user rights', () => {
     expect(change('addToGroup', 'Administrators', 'Domain Admins', 'NODE1')).toBe('account.alreadyMember');
     expect(change('addToGroup', 'Schema Admins', 'ada')).toBeNull();
     expect(change('removeFromGroup', 'Schema Admins', 'Administrator')).toBeNull();
-    expect(run.try(right('debugPrograms', true, 'nobody'))).toMatchObject({ reason: 'account.unknown' });
+    expect(run.try(setRight('debugPrograms', true, 'nobody'))).toMatchObject({ reason: 'account.unknown' });
   });
 
   it('are removed when the account is deleted', () => {
     run.do({ type: 'addToGroup', group: 'Administrators', account: 'ada', node: 'NODE2' });
-    run.do(right('debugPrograms', true, 'ada'));
+    run.do(setRight('debugPrograms', true, 'ada'));
     run.do({ type: 'delegateExchange', account: 'ada', role: 'viewOnly' });
     run.do({ type: 'deleteUser', name: 'ada' });
-    run.do(ada);
+    run.do(createAda);
     expect(localAdministrators(run.world, node())).not.toContain('ada');
-    expect(holdersOfRight(run.world, node(), 'debugPrograms')).toEqual(['Administrators']);
+    expect(listUserRightHolders(run.world, node(), 'debugPrograms')).toEqual(['Administrators']);
     expect(exchangeRoleOf(run.world, 'ada')).toBeNull();
     expect(run.try({ type: 'deleteUser', name: 'Administrator' })).toMatchObject({
       reason: 'account.builtIn',
@@ -218,15 +218,15 @@ describe('the cluster wizards', () => {
   };
 
   it('require the logged-on user to be a local administrator (L-47)', () => {
-    run = unbuilt();
-    run.do(ada);
-    become('ada', 'Heart-8eat');
+    run = withoutCluster();
+    run.do(createAda);
+    switchUser('ada', 'Heart-8eat');
     expect(reason(create)).toBe('logon.notLocalAdministrator');
     expect(reason({ ...create, from: 'NODE2' } as Command)).toBeNull();
   });
 
   it('can add a node only from a computer where a user is logged on', () => {
-    run = unbuilt();
+    run = withoutCluster();
     buildCluster(run);
     run.do({ type: 'stopClusterService', node: 'NODE2' });
     run.wait(minutes(1));
@@ -242,10 +242,10 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
   const forest: Command = { type: 'prepareForest', node: 'NODE1' };
 
   it('are first granted by ForestPrep, which requires Schema Admins and Enterprise Admins membership', () => {
-    run = unbuilt(false);
-    run.do(ada);
+    run = withoutCluster(false);
+    run.do(createAda);
     run.do({ type: 'addToGroup', group: 'Domain Admins', account: 'ada' });
-    become('ada', 'Heart-8eat');
+    switchUser('ada', 'Heart-8eat');
     expect(run.try(forest)).toMatchObject({ reason: 'logon.notInGroup', params: { group: 'Schema Admins' } });
     run.do({ type: 'addToGroup', group: 'Schema Admins', account: 'ada' });
     expect(run.try(forest)).toMatchObject({ params: { group: 'Enterprise Admins' } });
@@ -256,7 +256,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
     run.wait(minutes(15));
     expect(exchangeDelegations(run.world)).toEqual([{ account: 'ada', role: 'fullAdministrator' }]);
     expect(exchangeRoleOf(run.world, 'Administrator')).toBeNull();
-    become('Administrator', 'Passw0rd!');
+    switchUser('Administrator', 'Passw0rd!');
     run.do({ type: 'prepareDomain', node: 'NODE1' });
     run.wait(minutes(15));
     run.do({ ...forest, administrator: 'Administrator' });
@@ -265,7 +265,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
   });
 
   it('can be granted to a specified group during ForestPrep', () => {
-    run = unbuilt(false);
+    run = withoutCluster(false);
     run.do({ ...forest, administrator: 'CORP\\Domain Admins' });
     run.wait(minutes(15));
     expect(exchangeDelegations(run.world)).toEqual([{ account: 'Domain Admins', role: 'fullAdministrator' }]);
@@ -274,9 +274,9 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
   });
 
   it('can be changed only by a Full Administrator, and the last one cannot be removed', () => {
-    run = builtRun();
-    run.do(ada);
-    const give = (
+    run = createClusterRun();
+    run.do(createAda);
+    const delegate = (
       role: 'fullAdministrator' | 'viewOnly' | 'none',
       account = 'ada',
       from?: string,
@@ -286,23 +286,23 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
       role,
       ...(from === undefined ? {} : { from }),
     });
-    expect(reason(give('none', 'Administrator'))).toBe('exchange.lastFullAdministrator');
-    expect(reason(give('viewOnly', 'nobody'))).toBe('account.unknown');
-    run.do(give('viewOnly'));
-    expect(reason(give('viewOnly'))).toBe('exchange.alreadyDelegated');
-    become('ada', 'Heart-8eat', 'NODE2');
-    expect(reason(give('none', 'Administrator', 'NODE2'))).toBe('exchange.notFullAdministrator');
-    run.do(give('fullAdministrator'));
-    run.do(give('none', 'Administrator', 'NODE2'));
+    expect(reason(delegate('none', 'Administrator'))).toBe('exchange.lastFullAdministrator');
+    expect(reason(delegate('viewOnly', 'nobody'))).toBe('account.unknown');
+    run.do(delegate('viewOnly'));
+    expect(reason(delegate('viewOnly'))).toBe('exchange.alreadyDelegated');
+    switchUser('ada', 'Heart-8eat', 'NODE2');
+    expect(reason(delegate('none', 'Administrator', 'NODE2'))).toBe('exchange.notFullAdministrator');
+    run.do(delegate('fullAdministrator'));
+    run.do(delegate('none', 'Administrator', 'NODE2'));
     expect(exchangeRoleOf(run.world, 'Administrator')).toBeNull();
     expect(reason({ type: 'deleteUser', name: 'ada' })).toBe('exchange.lastFullAdministrator');
   });
 
   it('are required by Exchange Setup in addition to local administrator rights', () => {
-    run = unbuilt();
+    run = withoutCluster();
     buildCluster(run);
-    run.do(ada);
-    become('ada', 'Heart-8eat', 'NODE2');
+    run.do(createAda);
+    switchUser('ada', 'Heart-8eat', 'NODE2');
     const setup: Command = {
       type: 'installExchange',
       node: 'NODE2',
@@ -319,10 +319,10 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
   });
 
   it("are checked when a System Attendant is created, on the originating computer or else the group's owner", () => {
-    run = builtRun();
-    run.do(ada);
+    run = createClusterRun();
+    run.do(createAda);
     run.do({ type: 'createGroup', group: 'EVS2', description: '', preferredOwners: [] });
-    const owner = run.world.entities.node[groupNamed(run.world, 'EVS2')?.owner ?? 'node:']?.name ?? '';
+    const owner = run.world.entities.node[findGroupByName(run.world, 'EVS2')?.owner ?? 'node:']?.name ?? '';
     const other = owner === 'NODE1' ? 'NODE2' : 'NODE1';
     const attendant: Command = {
       type: 'createResource',
@@ -336,7 +336,7 @@ describe('permissions in the Exchange organization (E-35, E-39b)', () => {
       parameters: {},
     };
     expect(reason(attendant)).toBe('resource.dependencyMissing');
-    become('ada', 'Heart-8eat', owner);
+    switchUser('ada', 'Heart-8eat', owner);
     expect(reason(attendant)).toBe('exchange.notFullAdministrator');
     expect(reason({ ...attendant, from: other })).toBe('resource.dependencyMissing');
     const { group: _group, type: _type, ...application } = attendant as CommandOf<'createResource'>;

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { clusterLog, windowsEvents } from '#domain';
 import { hours } from '#kernel';
-import { createSession, startWorld } from '#session';
-import { levelCalled } from '../../../levels/support.ts';
+import { createSession, getInitialWorld } from '#session';
+import { getBuiltInLevel } from '../../../levels/support.ts';
 
-const level = levelCalled('26-another-colleague');
+const level = getBuiltInLevel('26-another-colleague');
 const DAYS = 21;
-const ofKind = (world: ReturnType<typeof startWorld>, node: string, id: number) =>
+const eventsWithId = (world: ReturnType<typeof getInitialWorld>, node: string, id: number) =>
   windowsEvents(world, node).filter(({ eventId }) => eventId === id);
 
 describe('a cluster that has run for weeks', () => {
-  const world = startWorld(level, 1);
+  const world = getInitialWorld(level, 1);
 
   it('has routine log entries in chronological order with unique IDs', () => {
     const events = windowsEvents(world, 'NODE1');
@@ -21,17 +21,17 @@ describe('a cluster that has run for weeks', () => {
 
   it('logs nightly store maintenance and backups on the active node (D-26, D-28, D-99)', () => {
     for (const id of [700, 701, 1221, 210, 213, 224]) {
-      expect(ofKind(world, 'NODE1', id).length, String(id)).toBeGreaterThanOrEqual(DAYS - 1);
-      expect(ofKind(world, 'NODE2', id), String(id)).toEqual([]);
+      expect(eventsWithId(world, 'NODE1', id).length, String(id)).toBeGreaterThanOrEqual(DAYS - 1);
+      expect(eventsWithId(world, 'NODE2', id), String(id)).toEqual([]);
     }
   });
 
   it('has routine entries in the Security log and, while the service is running, in cluster.log (Q-9)', () => {
-    expect(ofKind(world, 'NODE2', 528).length).toBeGreaterThanOrEqual(DAYS - 1);
+    expect(eventsWithId(world, 'NODE2', 528).length).toBeGreaterThanOrEqual(DAYS - 1);
     // NODE2 has been down for a day.
-    const red = startWorld(levelCalled('28-the-red-light'), 1);
+    const degraded = getInitialWorld(getBuiltInLevel('28-the-red-light'), 1);
     const timers = (node: string) =>
-      clusterLog(red, node).lines.filter(({ type }) => type === 'checkpoint.timer');
+      clusterLog(degraded, node).lines.filter(({ type }) => type === 'checkpoint.timer');
     expect(timers('NODE1').length).toBeGreaterThan(DAYS);
     expect(timers('NODE1').at(-1)?.at).toBeGreaterThan(-hours(12));
     expect(timers('NODE2').at(-1)?.at).toBeLessThan(-hours(12));
@@ -39,13 +39,13 @@ describe('a cluster that has run for weeks', () => {
 
   it('keeps logging routine events during play', () => {
     const session = createSession({ level, seed: 1 });
-    const before = ofKind(session.frame().world, 'NODE1', 6013).length;
+    const before = eventsWithId(session.frame().world, 'NODE1', 6013).length;
     session.advanceTo(hours(4));
-    expect(ofKind(session.frame().world, 'NODE1', 6013)).toHaveLength(before + 1);
+    expect(eventsWithId(session.frame().world, 'NODE1', 6013)).toHaveLength(before + 1);
   });
 });
 
 it('a cluster that was built yesterday has no routine events', () => {
-  const world = startWorld(levelCalled('06-somebody-elses-cluster'), 1);
+  const world = getInitialWorld(getBuiltInLevel('06-somebody-elses-cluster'), 1);
   expect(windowsEvents(world, 'NODE1').filter(({ type }) => type === 'routine')).toEqual([]);
 });

@@ -1,19 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import {
+  type AssignableRole,
   type Command,
-  evsNamed,
-  type GivenRole,
+  findDefaultPublicServer,
+  findEvsByName,
+  findStoreByName,
   hasRole,
-  publicServerOf,
   queryCommand,
   roleHolder,
   type ServerRole,
-  storeNamed,
   type World,
 } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
-import { levelCalled } from '../../../levels/support.ts';
+import { getBuiltInLevel } from '../../../levels/support.ts';
 
 const node = 'NODE1';
 const storageGroup = 'First Storage Group';
@@ -24,7 +24,12 @@ const publicStore = (server: string) => ({
   storageGroup,
   store: `Public Folder Store (${server})`,
 });
-const give = (role: GivenRole, server: string): Command => ({ type: 'setServerRole', node, role, server });
+const assignRole = (role: AssignableRole, server: string): Command => ({
+  type: 'setServerRole',
+  node,
+  role,
+  server,
+});
 const replicas = (server: string, toServer: string): Command => ({
   type: 'moveReplicas',
   node,
@@ -32,26 +37,26 @@ const replicas = (server: string, toServer: string): Command => ({
   toServer,
 });
 
-let begun: Session | null = null;
+let cachedSession: Session | null = null;
 
 /** Starts level 11, which has three virtual servers and no mailboxes on EVS3. */
-function opened(): Session {
-  begun ??= createSession({ level: levelCalled('11-the-last-one-out'), seed: 7 });
-  return begun.fork(begun.frame().world.now);
+function startSession(): Session {
+  cachedSession ??= createSession({ level: getBuiltInLevel('11-the-last-one-out'), seed: 7 });
+  return cachedSession.fork(cachedSession.frame().world.now);
 }
 
-function doIt(session: Session, command: Command): void {
+function submitOrThrow(session: Session, command: Command): void {
   const verdict = session.submit(command);
   if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
 }
 
-const pass = (session: Session, time: number) => session.advanceTo(ms(session.frame().world.now + time));
+const advanceBy = (session: Session, time: number) => session.advanceTo(ms(session.frame().world.now + time));
 const reasonOf = (world: World, command: Command) => {
   const verdict = queryCommand(world, command);
   return verdict.ok ? null : verdict.reason;
 };
 const evs = (world: World, name: string) => {
-  const found = evsNamed(world, name);
+  const found = findEvsByName(world, name);
   if (found === undefined) throw new Error(`There is no ${name}.`);
   return found;
 };
@@ -62,59 +67,59 @@ const holders = (world: World) =>
 
 describe('Exchange server roles (E-68)', () => {
   it('belong to the first server until they are reassigned', () => {
-    const session = opened();
+    const session = startSession();
     const { world } = session.frame();
     // The level assigns two roles to EVS3.
     expect(holders(world)).toEqual(['EVS3', 'EVS3', 'EVS1', 'EVS1']);
-    expect(reasonOf(world, give('postmaster', 'EVS1'))).toBe('role.alreadyHeld');
-    doIt(session, give('routingGroupMaster', 'EVS2'));
+    expect(reasonOf(world, assignRole('postmaster', 'EVS1'))).toBe('role.alreadyHeld');
+    submitOrThrow(session, assignRole('routingGroupMaster', 'EVS2'));
     expect(holders(session.frame().world)[0]).toBe('EVS2');
-    expect(reasonOf(session.frame().world, give('routingGroupMaster', 'EVS9'))).toBe('server.unknown');
+    expect(reasonOf(session.frame().world, assignRole('routingGroupMaster', 'EVS9'))).toBe('server.unknown');
   });
 
   it('block the removal of their server, each with its own reason', () => {
-    const session = opened();
+    const session = startSession();
     for (const role of ['routingGroupMaster', 'postmaster', 'recipientUpdate'] as const) {
       if (roleHolder(session.frame().world, role, 'First Routing Group')?.name !== 'EVS3')
-        doIt(session, give(role, 'EVS3'));
+        submitOrThrow(session, assignRole(role, 'EVS3'));
     }
     if (!hasRole(session.frame().world, evs(session.frame().world, 'EVS3'), 'publicFolders')) {
-      doIt(session, replicas('EVS1', 'EVS3'));
-      pass(session, minutes(21));
+      submitOrThrow(session, replicas('EVS1', 'EVS3'));
+      advanceBy(session, minutes(21));
     }
     expect(holders(session.frame().world)).toEqual(['EVS3', 'EVS3', 'EVS3', 'EVS3']);
     const offline = session.fork(session.frame().world.now);
-    doIt(offline, { type: 'offlineGroup', group: 'EVS3' });
-    pass(offline, minutes(5));
+    submitOrThrow(offline, { type: 'offlineGroup', group: 'EVS3' });
+    advanceBy(offline, minutes(5));
     const remove: Command = { type: 'removeVirtualServer', resource: 'EVS3 System Attendant' };
-    const asked = () => reasonOf(offline.frame().world, remove);
-    expect(asked()).toBe('exchange.isRoutingMaster');
-    doIt(offline, give('routingGroupMaster', 'EVS1'));
-    expect(asked()).toBe('exchange.hasPostmaster');
-    doIt(offline, give('postmaster', 'EVS1'));
-    expect(asked()).toBe('exchange.hasPublicFolders');
+    const removalRejection = () => reasonOf(offline.frame().world, remove);
+    expect(removalRejection()).toBe('exchange.isRoutingMaster');
+    submitOrThrow(offline, assignRole('routingGroupMaster', 'EVS1'));
+    expect(removalRejection()).toBe('exchange.hasPostmaster');
+    submitOrThrow(offline, assignRole('postmaster', 'EVS1'));
+    expect(removalRejection()).toBe('exchange.hasPublicFolders');
     // Moving replicas requires a mounted store.
     expect(reasonOf(offline.frame().world, replicas('EVS3', 'EVS1'))).toBe('store.notMounted');
-    doIt(offline, { type: 'onlineGroup', group: 'EVS3' });
-    pass(offline, minutes(5));
-    doIt(offline, replicas('EVS3', 'EVS1'));
-    pass(offline, minutes(21));
-    doIt(offline, { type: 'offlineGroup', group: 'EVS3' });
-    pass(offline, minutes(5));
-    expect(asked()).toBe('exchange.hasRecipientUpdate');
-    doIt(offline, give('recipientUpdate', 'EVS2'));
-    expect(asked()).toBeNull();
-    doIt(offline, remove);
+    submitOrThrow(offline, { type: 'onlineGroup', group: 'EVS3' });
+    advanceBy(offline, minutes(5));
+    submitOrThrow(offline, replicas('EVS3', 'EVS1'));
+    advanceBy(offline, minutes(21));
+    submitOrThrow(offline, { type: 'offlineGroup', group: 'EVS3' });
+    advanceBy(offline, minutes(5));
+    expect(removalRejection()).toBe('exchange.hasRecipientUpdate');
+    submitOrThrow(offline, assignRole('recipientUpdate', 'EVS2'));
+    expect(removalRejection()).toBeNull();
+    submitOrThrow(offline, remove);
     expect(holders(offline.frame().world)).toEqual(['EVS1', 'EVS2', 'EVS1', 'EVS1']);
   });
 
   it('include a bridgehead only if there are multiple routing groups', () => {
-    const session = opened();
-    doIt(session, { type: 'offlineGroup', group: 'EVS3' });
-    pass(session, minutes(5));
+    const session = startSession();
+    submitOrThrow(session, { type: 'offlineGroup', group: 'EVS3' });
+    advanceBy(session, minutes(5));
     const { world } = session.frame();
-    expect(reasonOf(world, give('bridgehead', 'EVS2'))).toBe('role.noConnector');
-    const apart: World = {
+    expect(reasonOf(world, assignRole('bridgehead', 'EVS2'))).toBe('role.noConnector');
+    const twoRoutingGroups: World = {
       ...world,
       directory: {
         ...world.directory,
@@ -134,19 +139,19 @@ describe('Exchange server roles (E-68)', () => {
       },
     };
     const remove: Command = { type: 'removeVirtualServer', resource: 'EVS3 System Attendant' };
-    expect(reasonOf(apart, remove)).toBe('exchange.isBridgehead');
-    expect(reasonOf(apart, give('bridgehead', 'EVS2'))).toBeNull();
+    expect(reasonOf(twoRoutingGroups, remove)).toBe('exchange.isBridgehead');
+    expect(reasonOf(twoRoutingGroups, assignRole('bridgehead', 'EVS2'))).toBeNull();
   });
 });
 
 describe('public folder stores (E-68)', () => {
   /** Moves any public folders from EVS3 to EVS1. EVS2 keeps its public folder store. */
   function emptied(): Session {
-    const session = opened();
+    const session = startSession();
     const { world } = session.frame();
     if (hasRole(world, evs(world, 'EVS3'), 'publicFolders')) {
-      doIt(session, replicas('EVS3', 'EVS1'));
-      pass(session, minutes(21));
+      submitOrThrow(session, replicas('EVS3', 'EVS1'));
+      advanceBy(session, minutes(21));
     }
     return session;
   }
@@ -156,10 +161,10 @@ describe('public folder stores (E-68)', () => {
     const { world } = session.frame();
     expect(reasonOf(world, replicas('EVS2', 'EVS1'))).toBe('publicFolders.none');
     expect(reasonOf(world, replicas('EVS1', 'EVS1'))).toBe('publicFolders.sameServer');
-    doIt(session, replicas('EVS1', 'EVS2'));
+    submitOrThrow(session, replicas('EVS1', 'EVS2'));
     expect(reasonOf(session.frame().world, replicas('EVS1', 'EVS3'))).toBe('publicFolders.alreadyMoving');
-    doIt(session, { type: 'dismountStore', ...publicStore('EVS2') });
-    pass(session, minutes(21));
+    submitOrThrow(session, { type: 'dismountStore', ...publicStore('EVS2') });
+    advanceBy(session, minutes(21));
     expect(session.frame().world.events.map(({ type }) => type)).toContain('job.failed');
     expect(roleHolder(session.frame().world, 'publicFolders')?.name).toBe('EVS1');
   });
@@ -167,21 +172,21 @@ describe('public folder stores (E-68)', () => {
   it('can be deleted only when empty, dismounted and not used as a default public store', () => {
     const session = emptied();
     const remove: Command = { type: 'deleteStore', ...publicStore('EVS2') };
-    const asked = () => reasonOf(session.frame().world, remove);
+    const removalRejection = () => reasonOf(session.frame().world, remove);
     expect(reasonOf(session.frame().world, { type: 'deleteStore', ...publicStore('EVS1') })).toBe(
       'store.holdsFolders',
     );
-    expect(asked()).toBe('store.isDefaultPublic');
+    expect(removalRejection()).toBe('store.isDefaultPublic');
     const other: Command = { type: 'setDefaultPublicStore', ...mailboxStore('EVS2'), publicServer: 'EVS1' };
-    doIt(session, other);
+    submitOrThrow(session, other);
     expect(reasonOf(session.frame().world, other)).toBe('publicFolders.alreadyDefault');
-    expect(asked()).toBe('store.stillMounted');
-    doIt(session, { type: 'dismountStore', ...publicStore('EVS2') });
-    doIt(session, remove);
+    expect(removalRejection()).toBe('store.stillMounted');
+    submitOrThrow(session, { type: 'dismountStore', ...publicStore('EVS2') });
+    submitOrThrow(session, remove);
     const { world } = session.frame();
-    const placed = storeNamed(evs(world, 'EVS2'), storageGroup, 'Mailbox Store (EVS2)');
+    const placed = findStoreByName(evs(world, 'EVS2'), storageGroup, 'Mailbox Store (EVS2)');
     if (placed === undefined) throw new Error('The mailbox store is gone.');
-    expect(publicServerOf(world, evs(world, 'EVS2'), placed.store)?.name).toBe('EVS1');
+    expect(findDefaultPublicServer(world, evs(world, 'EVS2'), placed.store)?.name).toBe('EVS1');
     expect(world.events.findLast(({ type }) => type === 'store.deleted')?.data).toMatchObject({
       path: 'T:\\Exchsrvr\\MDBDATA\\pub1.edb',
     });
@@ -190,21 +195,25 @@ describe('public folder stores (E-68)', () => {
 
   it('are limited to one per server, and the last one in an administrative group cannot be deleted', () => {
     const session = emptied();
-    const remade = (server: string): Command => ({
+    const recreateStore = (server: string): Command => ({
       type: 'createPublicStore',
       ...publicStore(server),
       database: 'T:\\Exchsrvr\\again.edb',
     });
-    expect(reasonOf(session.frame().world, remade('EVS2'))).toBe('store.publicExists');
+    expect(reasonOf(session.frame().world, recreateStore('EVS2'))).toBe('store.publicExists');
     for (const server of ['EVS2', 'EVS3']) {
-      doIt(session, { type: 'setDefaultPublicStore', ...mailboxStore(server), publicServer: 'EVS1' });
-      doIt(session, { type: 'dismountStore', ...publicStore(server) });
-      doIt(session, { type: 'deleteStore', ...publicStore(server) });
+      submitOrThrow(session, {
+        type: 'setDefaultPublicStore',
+        ...mailboxStore(server),
+        publicServer: 'EVS1',
+      });
+      submitOrThrow(session, { type: 'dismountStore', ...publicStore(server) });
+      submitOrThrow(session, { type: 'deleteStore', ...publicStore(server) });
     }
     expect(reasonOf(session.frame().world, { type: 'deleteStore', ...publicStore('EVS1') })).toBe(
       'store.lastPublic',
     );
-    doIt(session, remade('EVS2'));
+    submitOrThrow(session, recreateStore('EVS2'));
     expect(reasonOf(session.frame().world, replicas('EVS1', 'EVS2'))).toBe('store.notMounted');
   });
 });

@@ -1,35 +1,35 @@
 import { describe, expect, it } from 'vitest';
-import { analyseConfiguration, type Command, nodeNamed, queryCommand } from '#domain';
+import { analyzeConfiguration, type Command, findNodeByName, queryCommand } from '#domain';
 import { minutes } from '#kernel';
-import { builtRun, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { createClusterRun, powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
-import { type } from '../../prompt/support.ts';
+import { typeLine } from '../../prompt/support.ts';
 
 const install = (node: string, pack: 1 | 2): Command => ({ type: 'installServicePack', node, pack });
-const packOf = ({ world }: Run, node: string) => nodeNamed(world, node)?.servicePack;
+const packOf = ({ world }: EngineHarness, node: string) => findNodeByName(world, node)?.servicePack;
 
 /** Starts two servers with both service pack CDs available. */
-function started(): Run {
-  const run = new Run({ ...twoNodeRoom(), servicePacks: [1, 2] });
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function started(): EngineHarness {
+  const run = new EngineHarness({ ...twoNodeRoom(), servicePacks: [1, 2] });
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
 /** Returns a complete cluster with both service pack CDs available. */
-function cluster(): Run {
-  const run = builtRun();
+function cluster(): EngineHarness {
+  const run = createClusterRun();
   run.world = { ...run.world, servicePacks: [1, 2] };
   return run;
 }
 
-const reasonOf = (run: Run, command: Command) => {
+const reasonOf = (run: EngineHarness, command: Command) => {
   const verdict = queryCommand(run.world, command);
   return verdict.ok ? null : verdict.reason;
 };
 
-function patched(run: Run, node: string, pack: 1 | 2): void {
+function installAndRestart(run: EngineHarness, node: string, pack: 1 | 2): void {
   run.do(install(node, pack));
   run.wait(minutes(20));
   run.do({ type: 'restartComputer', node });
@@ -44,25 +44,25 @@ describe('a service pack', () => {
     run.wait(minutes(20));
     expect(packOf(run, 'NODE1')).toBeUndefined();
     expect(reasonOf(run, install('NODE1', 1))).toBe('servicePack.alreadyThere');
-    expect(type(run, 'systeminfo').text).toContain('5.2.3790 Build 3790');
+    expect(typeLine(run, 'systeminfo').text).toContain('5.2.3790 Build 3790');
     run.do({ type: 'restartComputer', node: 'NODE1' });
     run.wait(minutes(10));
     expect(packOf(run, 'NODE1')).toBe(1);
-    expect(nodeNamed(run.world, 'NODE1')).not.toHaveProperty('servicePackAfterRestart');
-    expect(type(run, 'systeminfo').text).toContain('5.2.3790 Service Pack 1 Build 3790');
+    expect(findNodeByName(run.world, 'NODE1')).not.toHaveProperty('servicePackAfterRestart');
+    expect(typeLine(run, 'systeminfo').text).toContain('5.2.3790 Service Pack 1 Build 3790');
   });
 
   it('cannot be installed over a newer one', () => {
     const run = started();
-    patched(run, 'NODE1', 2);
+    installAndRestart(run, 'NODE1', 2);
     expect(packOf(run, 'NODE1')).toBe(2);
     expect(reasonOf(run, install('NODE1', 1))).toBe('servicePack.alreadyThere');
   });
 
   it('requires its CD and is not installed if power is lost during Setup', () => {
-    const none = new Run(twoNodeRoom());
-    for (const command of wiring) none.do(command);
-    switchOn(none);
+    const none = new EngineHarness(twoNodeRoom());
+    for (const command of wiringCommands) none.do(command);
+    powerOnDevices(none);
     expect(reasonOf(none, install('NODE1', 1))).toBe('servicePack.noCd');
     const run = started();
     run.do(install('NODE1', 1));
@@ -88,7 +88,7 @@ describe('service packs in a cluster', () => {
     const findings = () => {
       const codes: string[] = [];
       const tasks = [
-        ...analyseConfiguration(run.world, {
+        ...analyzeConfiguration(run.world, {
           kind: 'add',
           cluster: run.world.cluster?.name ?? '',
           domain: run.world.directory.domain,
@@ -103,9 +103,9 @@ describe('service packs in a cluster', () => {
       return codes;
     };
     expect(findings()).toEqual([]);
-    patched(run, 'NODE2', 1);
+    installAndRestart(run, 'NODE2', 1);
     expect(findings()).toEqual(['servicePack.differs warning']);
-    patched(run, 'NODE1', 1);
+    installAndRestart(run, 'NODE1', 1);
     expect(findings()).toEqual(['servicePack.same ok']);
   });
 });

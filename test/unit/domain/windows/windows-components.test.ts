@@ -1,24 +1,24 @@
 import { describe, expect, it } from 'vitest';
 import { describeReason } from '#content';
-import { nodeNamed, queryCommand, refused, type windowsComponents } from '#domain';
-import { english } from '#i18n/english';
+import { findNodeByName, queryCommand, rejectedVerdict, type windowsComponents } from '#domain';
+import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
-import { switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function runningRoom(installed: typeof windowsComponents | readonly ['www'] | readonly []): Run {
+function runningRoom(installed: typeof windowsComponents | readonly ['www'] | readonly []): EngineHarness {
   const setup = twoNodeRoom();
   const computers = setup.computers.map((computer) => ({ ...computer, windowsComponents: installed }));
-  const run = new Run({ ...setup, computers }, 1);
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+  const run = new EngineHarness({ ...setup, computers }, 1);
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
 const add = (...components: (typeof windowsComponents)[number][]) =>
   ({ type: 'installWindowsComponents', node: 'NODE1', components }) as const;
-const installedOn = (run: Run) => nodeNamed(run.world, 'NODE1')?.windowsComponents;
+const installedOn = (run: EngineHarness) => findNodeByName(run.world, 'NODE1')?.windowsComponents;
 
 describe('Windows components (E-33)', () => {
   it('are installed with their dependencies when the wizard finishes', () => {
@@ -35,7 +35,9 @@ describe('Windows components (E-33)', () => {
 
   it('cannot be installed twice or on a computer that is off', () => {
     const run = runningRoom(['www']);
-    expect(queryCommand(run.world, add('www'))).toEqual(refused('components.nothingNew', { node: 'NODE1' }));
+    expect(queryCommand(run.world, add('www'))).toEqual(
+      rejectedVerdict('components.nothingNew', { node: 'NODE1' }),
+    );
     expect(queryCommand(run.world, add())).toMatchObject({ reason: 'components.nothingNew' });
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
     expect(queryCommand(run.world, add('smtp'))).toMatchObject({ reason: 'node.notRunning' });
@@ -59,10 +61,10 @@ describe('Windows components (E-33)', () => {
       path: 'C:\\Exchsrvr',
     });
     expect(verdict).toEqual(
-      refused('exchange.noPrerequisites', { node: 'NODE1', components: 'dotNet,aspNet,smtp,nntp' }),
+      rejectedVerdict('exchange.noPrerequisites', { node: 'NODE1', components: 'dotNet,aspNet,smtp,nntp' }),
     );
     if (verdict.ok) return;
-    expect(describeReason(verdict, english)).toBe(
+    expect(describeReason(verdict, translateEnglish)).toBe(
       'Required Windows components are missing on NODE1: Microsoft .NET Framework, ASP.NET, SMTP Service, NNTP Service.',
     );
   });

@@ -1,14 +1,19 @@
 import { describe, expect, it } from 'vitest';
 import { type World, windowsEvents } from '#domain';
 import { minutes } from '#kernel';
-import { buildCluster, prepareWindows, switchOn, wiring } from '../../../support/building.ts';
-import { Run } from '../../../support/run.ts';
+import {
+  buildCluster,
+  powerOnDevices,
+  prepareWindows,
+  wiringCommands,
+} from '../../../support/build-cluster.ts';
+import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function room(): Run {
-  const run = new Run(twoNodeRoom());
-  for (const command of wiring) run.do(command);
-  switchOn(run);
+function room(): EngineHarness {
+  const run = new EngineHarness(twoNodeRoom());
+  for (const command of wiringCommands) run.do(command);
+  powerOnDevices(run);
   return run;
 }
 
@@ -26,8 +31,8 @@ describe('Event Viewer', () => {
     prepareWindows(run);
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/5' });
-    const told = windowsEvents(run.world, 'NODE1').slice(-2);
-    expect(told.map((event) => [event.eventId, event.source, event.params.connection])).toEqual([
+    const linkEvents = windowsEvents(run.world, 'NODE1').slice(-2);
+    expect(linkEvents.map((event) => [event.eventId, event.source, event.params.connection])).toEqual([
       [4202, 'Tcpip', 'Public'],
       [4201, 'Tcpip', 'Public'],
     ]);
@@ -61,7 +66,7 @@ describe('Event Viewer', () => {
     expect(survivor.map((event) => event.at)).toEqual(
       survivor.map((event) => event.at).toSorted((a, b) => a - b),
     );
-    const died = run.world.events.find((event) => event.type === 'computer.died')?.at ?? 0;
-    expect(windowsEvents(run.world, 'NODE1').every((event) => event.at < died)).toBe(true);
+    const failedAt = run.world.events.find((event) => event.type === 'computer.died')?.at ?? 0;
+    expect(windowsEvents(run.world, 'NODE1').every((event) => event.at < failedAt)).toBe(true);
   });
 });

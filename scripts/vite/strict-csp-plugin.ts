@@ -1,0 +1,51 @@
+import type { Plugin } from 'vite';
+
+/** A fragment of a package's source code and its replacement. */
+type Patch = readonly [found: string, instead: string];
+
+/**
+ * Patches for packages that violate `Content-Security-Policy: default-src 'self'` by injecting style elements
+ * or testing for `eval` support. Constructed style sheets are allowed. Keys are file path suffixes.
+ */
+const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
+  // The CSS rule that this code would inject is in `src/ui/theme/base.css`.
+  'interactions/usePress.mjs': [["if (!domRef || process.env.NODE_ENV === 'test') return;", 'return;']],
+  'overlays/usePreventScroll.mjs': [
+    ["let style = document.createElement('style');", 'let style = new CSSStyleSheet();'],
+    ['if (nonce) style.nonce = nonce;', ''],
+    ['style.textContent = `', 'style.replaceSync(`'],
+    ['}`.trim();', '}`);'],
+    ['document.head.prepend(style);', 'document.adoptedStyleSheets.push(style);'],
+    [
+      'style.remove();',
+      'document.adoptedStyleSheets = document.adoptedStyleSheets.filter((each) => each !== style);',
+    ],
+  ],
+  'zod/v4/core/util.js': [['if (globalConfig.jitless) {', 'if (true) {']],
+};
+
+/** Makes the build work under a strict Content Security Policy. Fails if a patch no longer applies. */
+export function strictCspPlugin(): Plugin {
+  const unpatched = new Set(Object.keys(PATCHES));
+  return {
+    name: 'strict-policy',
+    apply: 'build',
+    enforce: 'pre',
+    transform: {
+      filter: { id: /(?:usePress|usePreventScroll)\.mjs$|zod\/v4\/core\/util\.js$/ },
+      handler: (code, id) => {
+        const name = Object.keys(PATCHES).find((end) => id.replaceAll('\\', '/').endsWith(end));
+        if (name === undefined) return null;
+        unpatched.delete(name);
+        return (PATCHES[name] ?? []).reduce((text, [found, instead]) => {
+          if (!text.includes(found)) throw new Error(`strict-policy: ${name} does not contain ${found}`);
+          return text.replace(found, instead);
+        }, code);
+      },
+    },
+    buildEnd(error) {
+      if (error === undefined && unpatched.size > 0)
+        throw new Error(`strict-policy: the build does not include ${[...unpatched].join(', ')}`);
+    },
+  };
+}

@@ -1,0 +1,42 @@
+import { err, ok, type Result } from '#kernel';
+
+/** A failed request. The code `noServer` means that the server is unreachable or is not a class server. */
+export interface ApiError {
+  readonly code: string;
+  readonly detail: string | number;
+}
+
+interface RequestOptions {
+  readonly token?: string;
+  readonly body?: unknown;
+  readonly timeoutMs?: number;
+}
+
+const DEFAULT_TIMEOUT_MS = 60_000;
+
+/** Sends a request to the class server that served this page. */
+export async function apiRequest<T>(
+  method: 'GET' | 'POST' | 'DELETE',
+  path: string,
+  { token = '', body, timeoutMs = DEFAULT_TIMEOUT_MS }: RequestOptions = {},
+): Promise<Result<T, ApiError>> {
+  const headers = {
+    ...(token === '' ? {} : { authorization: `Bearer ${token}` }),
+    ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+  };
+  try {
+    const sent = body === undefined ? {} : { body: JSON.stringify(body) };
+    const response = await fetch(`./class/${path}`, {
+      method,
+      headers,
+      signal: AbortSignal.timeout(timeoutMs),
+      ...sent,
+    });
+    // The server or its database is temporarily unavailable, which callers treat as being offline.
+    if (response.status > 500) return err({ code: 'noServer', detail: '' });
+    const data = (await response.json()) as T & ApiError;
+    return response.ok ? ok(data) : err(data);
+  } catch {
+    return err({ code: 'noServer', detail: '' });
+  }
+}

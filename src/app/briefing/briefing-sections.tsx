@@ -1,0 +1,98 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { CompiledLevel } from '#levels';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { getTargetSetup } from './target-setup.ts';
+import { TopologyDiagram } from './topology.tsx';
+import './briefing.css';
+
+/** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
+export function BriefingText(props: {
+  readonly level: CompiledLevel;
+  /** Shows the names and addresses first. During a run, they are the usual reason to open the briefing. */
+  readonly isPlanFirst?: boolean;
+}) {
+  const { level } = props;
+  const { t, i18n } = useTranslation('app');
+  const text = getLocalizedLevelText(level, i18n.language);
+  const plan = text !== null && text.plan.length > 0 && (
+    <BriefingCard area="plan" title={t('brief.plan')}>
+      <AddressPlanTable plan={text.plan} />
+    </BriefingCard>
+  );
+  return (
+    <div className="briefing-column">
+      {props.isPlanFirst === true && plan}
+      <section className="briefing-text">
+        {text?.briefing.map((paragraph) => (
+          <p key={paragraph}>{paragraph}</p>
+        ))}
+      </section>
+      {props.isPlanFirst !== true && plan}
+      <BriefingCard area="score" title={t('brief.score')}>
+        <p>{t('brief.scoreBody')}</p>
+      </BriefingCard>
+    </div>
+  );
+}
+
+/** The target topology and the list of objectives. */
+export function BriefingTopologyAndObjectives({ level }: { readonly level: CompiledLevel }) {
+  const { t, i18n } = useTranslation('app');
+  const text = getLocalizedLevelText(level, i18n.language);
+  return (
+    <>
+      <BriefingCard area="picture" title={t('brief.picture')}>
+        <TopologyDiagram setup={getTargetSetup(level)} />
+      </BriefingCard>
+      <BriefingCard area="objectives" title={t('brief.objectives')}>
+        <ol className="briefing-objectives">
+          {level.objectives.map(({ id }) => (
+            <li key={id}>{text?.objectives[id]?.title ?? id}</li>
+          ))}
+        </ol>
+      </BriefingCard>
+    </>
+  );
+}
+
+function BriefingCard(props: {
+  readonly area: 'picture' | 'plan' | 'objectives' | 'score';
+  readonly title: string;
+  readonly children: ReactNode;
+}) {
+  const id = `briefing-${props.area}`;
+  return (
+    <section className="app-card briefing-card" data-area={props.area} aria-labelledby={id}>
+      <h2 id={id}>{props.title}</h2>
+      {props.children}
+    </section>
+  );
+}
+
+/** A table of the level's names and addresses. */
+function AddressPlanTable({
+  plan,
+}: {
+  readonly plan: readonly { readonly label: string; readonly value: string }[];
+}) {
+  const { t } = useTranslation('app');
+  return (
+    <table className="briefing-plan">
+      <thead>
+        <tr>
+          <th scope="col">{t('brief.planLabel')}</th>
+          <th scope="col">{t('brief.planValue')}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {plan.map((line) => (
+          <tr key={line.label}>
+            <th scope="row">{line.label}</th>
+            <td>{line.value}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

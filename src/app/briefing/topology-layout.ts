@@ -1,0 +1,77 @@
+import type { DeviceSetup, WorldSetup } from '#domain';
+
+/** Diagram dimensions in SVG units. Text that is 14 units high is readable on a phone. */
+export const TOPOLOGY_DIMENSIONS = {
+  node: { width: 118, height: 66, y: 146 },
+  gap: 18,
+  switch: { y: 74, height: 30 },
+  array: { y: 284, width: 190, height: 64 },
+  height: 356,
+} as const;
+
+const { node: NODE, gap: GAP, array: ARRAY } = TOPOLOGY_DIMENSIONS;
+const MIN_WIDTH = 400;
+const MARGIN = 10;
+
+/** Lays out the topology diagram, which shows logical connections rather than individual cables. */
+export function layOutTopology(setup: WorldSetup) {
+  const ofKind = (...kinds: readonly DeviceSetup['deviceKind'][]) =>
+    setup.devices.filter((device) => kinds.includes(device.deviceKind));
+  // Servers need no storage adapter to reach an array on the LAN (T-18).
+  const isOnLan = ofKind('storageArray').some(({ ports }) => ports.some((port) => port.portKind === 'rj45'));
+  // Front-end servers are never cluster nodes, even if they have storage ports (B-29).
+  const isNode = (device: DeviceSetup) =>
+    device.deviceKind === 'server' &&
+    (hasStoragePort(device) || isOnLan) &&
+    !(setup.frontEnds ?? []).includes(device.name);
+  const servers = ofKind('domainController', 'server').filter((device) => !isNode(device));
+  const nodes = ofKind('server').filter(isNode);
+  const computers = [...servers, ...nodes].map(({ name }, index) => ({
+    name,
+    x: MARGIN + index * (NODE.width + GAP),
+    isNode: index >= servers.length,
+  }));
+  const storageArrays = ofKind('storageArray');
+  const arraysWidth = storageArrays.length * (ARRAY.width + GAP) - GAP;
+  const width = Math.max(MIN_WIDTH, computers.length * (NODE.width + GAP) + 2, arraysWidth + 2 * MARGIN);
+  const members = computers.filter((computer) => computer.isNode);
+  const frame = frameAround(members);
+  const middle = frame === null ? width / 2 : frame.x + frame.width / 2;
+  // Center the arrays below the nodes, within the diagram's margins.
+  const left = Math.max(MARGIN, Math.min(middle - arraysWidth / 2, width - MARGIN - arraysWidth));
+  const arrays = storageArrays.map(({ name }, index) => ({
+    name,
+    x: left + index * (ARRAY.width + GAP),
+    disksMb: setup.disks.filter((disk) => disk.array === name).map(({ sizeMb }) => sizeMb),
+  }));
+  return {
+    width,
+    frame,
+    computers,
+    arrays,
+    names: {
+      nodes: nodes.map(({ name }) => name),
+      servers: servers.map(({ name }) => name),
+      switches: ofKind('lanSwitch', 'hub').map(({ name }) => name),
+      arrays: arrays.map(({ name }) => name),
+    },
+    /** The x coordinate at which each private network link between adjacent nodes starts. */
+    heartbeats: members.slice(0, -1).map(({ x }) => x + NODE.width),
+    paths: members.flatMap((member, index) =>
+      arrays.map((array) => ({
+        from: member.x + NODE.width / 2,
+        to: array.x + ((index + 1) * ARRAY.width) / (members.length + 1),
+      })),
+    ),
+  };
+}
+
+function hasStoragePort(device: DeviceSetup): boolean {
+  return device.ports.some(({ portKind }) => portKind === 'fc' || portKind === 'scsi');
+}
+
+function frameAround(members: readonly { readonly x: number }[]): { x: number; width: number } | null {
+  const [first, last] = [members[0], members.at(-1)];
+  if (first === undefined || last === undefined) return null;
+  return { x: first.x, width: last.x + NODE.width - first.x };
+}

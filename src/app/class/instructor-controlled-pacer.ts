@@ -1,0 +1,89 @@
+import type { Desk } from '#classroom';
+import { ms } from '#kernel';
+import { createPacer, type Pace, type Pacer, type PacerHost } from '#session';
+import { createStore, type ReadableStore } from '../store/external-store.ts';
+
+/** How often the desk checks the class clock. */
+const POLL_MS = 200;
+/**
+ * The most simulated time to advance per tick when a late joiner catches up. The limit keeps the page
+ * responsive.
+ */
+const CATCH_UP_MS = 20 * 60_000;
+
+/** A pacer that lets the instructor pause all trainees or run them on a shared clock. */
+export class InstructorControlledPacer implements Pacer {
+  readonly isLed: ReadableStore<boolean>;
+  private readonly controlled = createStore(false);
+  private readonly desk: Desk;
+  private readonly localPacer: Pacer;
+  private readonly hasSharedClock: boolean;
+  private readonly listeners = new Set<(pace: Pace) => void>();
+  private readonly timer: ReturnType<typeof setInterval>;
+  private isHidden = false;
+  private shown: Pace = 'paused';
+
+  constructor(desk: Desk, host: PacerHost, hasSharedClock: boolean) {
+    this.isLed = this.controlled;
+    this.desk = desk;
+    this.hasSharedClock = hasSharedClock;
+    this.localPacer = createPacer(desk.timed, host);
+    this.localPacer.subscribe(() => this.notify());
+    this.timer = setInterval(() => this.sync(), POLL_MS);
+    this.sync();
+  }
+
+  pace(): Pace {
+    return this.shown;
+  }
+
+  setPace(pace: Pace): void {
+    if (!this.controlled.get()) this.localPacer.setPace(pace);
+  }
+
+  setHidden(hidden: boolean): void {
+    this.isHidden = hidden;
+    this.sync();
+  }
+
+  subscribe(listener: (pace: Pace) => void): () => void {
+    this.listeners.add(listener);
+    return () => this.listeners.delete(listener);
+  }
+
+  setSlowsDown(slowsDown: boolean): void {
+    this.localPacer.setSlowsDown(slowsDown);
+  }
+
+  onSlowedDown(listener: Parameters<Pacer['onSlowedDown']>[0]): () => void {
+    return this.localPacer.onSlowedDown(listener);
+  }
+
+  stop(): void {
+    clearInterval(this.timer);
+    this.localPacer.stop();
+    this.listeners.clear();
+  }
+
+  /** Syncs with the class clock. A shared clock keeps running while the page is hidden. */
+  private sync(): void {
+    const { pace, at } = this.desk.classTime();
+    const isPaused = pace === 'paused';
+    this.controlled.set(this.hasSharedClock || isPaused);
+    this.localPacer.setHidden(this.isHidden || this.hasSharedClock || isPaused);
+    if (this.hasSharedClock) {
+      const { now } = this.desk.session.frame().world;
+      if (at > now) this.desk.timed.advanceTo(ms(Math.floor(Math.min(at, now + CATCH_UP_MS))));
+    }
+    this.notify();
+  }
+
+  private notify(): void {
+    const { pace } = this.desk.classTime();
+    const classSpeed = pace === 'own' ? 'paused' : pace;
+    const next = this.controlled.get() ? classSpeed : this.localPacer.pace();
+    if (next === this.shown) return;
+    this.shown = next;
+    for (const listener of [...this.listeners]) listener(next);
+  }
+}

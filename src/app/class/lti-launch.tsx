@@ -1,0 +1,101 @@
+import { levelIndex } from 'virtual:levels';
+import { type ReactNode, useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { hrefOf } from '../routes/route.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { Loading } from '../shell/loading.tsx';
+import { NoticePage } from '../shell/notice-page.tsx';
+import { storeLaunchToken } from './open-seat.ts';
+
+const problems = [
+  'old',
+  'malformed',
+  'unknownPlatform',
+  'wrongAudience',
+  'wrongDeployment',
+  'wrongBrowser',
+  'wrongKey',
+  'platformAway',
+  'noLearner',
+  'noLevel',
+] as const;
+
+/** The page for the outcome of an LTI launch, or null if the address does not come from one. */
+export function renderLtiLaunchPage(pin: string | null): ReactNode {
+  const query = new URLSearchParams(location.hash.split('?')[1]);
+  const [token, problem] = [query.get('seat'), query.get('problem')];
+  if (problem !== null) return <LaunchErrorPage problem={problem} />;
+  if (query.has('instructor')) return <InstructorLaunch query={query} />;
+  return pin !== null && token !== null ? <LearnerLaunch pin={pin} token={token} /> : null;
+}
+
+/** Stores the seat token from an LTI launch and removes it from the URL, which users might copy and share. */
+function LearnerLaunch({ pin, token }: { readonly pin: string; readonly token: string }) {
+  const services = useServices();
+  useEffect(() => {
+    void storeLaunchToken(services, pin, token).then(() => navigate({ screen: 'class', pin }, 'replace'));
+  }, [services, pin, token]);
+  return <Loading />;
+}
+
+/** Explains why an LTI launch failed and who can fix it. */
+function LaunchErrorPage({ problem }: { readonly problem: string }) {
+  const { t } = useTranslation('lms');
+  const known = problems.find((one) => one === problem) ?? 'malformed';
+  return (
+    <NoticePage
+      tone="warning"
+      title={t('launch.title')}
+      actions={
+        <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
+          {t('launch.course')}
+        </a>
+      }
+    >
+      <p>{t(`launch.${known}`)}</p>
+    </NoticePage>
+  );
+}
+
+const gradeProblems = ['noColumn', 'gradeHost', 'noToken'] as const;
+
+/**
+ * The page for an instructor who opens an LTI link. It grants no access, because the instructor dashboard has
+ * its own sign-in.
+ */
+function InstructorLaunch({ query }: { readonly query: URLSearchParams }) {
+  const { t } = useTranslation('lms');
+  const level = levelIndex.find(({ id }) => id === query.get('level'));
+  const problem = gradeProblems.find((one) => one === query.get('grades'));
+  const detail = query.get('detail');
+  const signIn = hrefOf({ screen: 'trainer', classId: query.get('instructor'), view: 'desks' });
+  return (
+    <NoticePage
+      tone={problem === undefined ? 'neutral' : 'warning'}
+      title={t('instructor.title')}
+      actions={
+        <>
+          {level && (
+            <a
+              className="app-button"
+              data-kind="primary"
+              href={hrefOf({ screen: 'briefing', levelId: level.id })}
+            >
+              {t('instructor.preview')}
+            </a>
+          )}
+          <a className="app-button" href={signIn} target="_blank" rel="noreferrer">
+            {t('instructor.signIn')}
+          </a>
+        </>
+      }
+    >
+      <p>{t('instructor.lead')}</p>
+      {level === undefined && <p>{t('instructor.customLevel')}</p>}
+      <p className={problem && 'app-notice'} style={{ overflowWrap: 'anywhere' }}>
+        {t(`instructor.${problem ?? 'ready'}`)} {problem && detail && <samp>{detail}</samp>}
+      </p>
+    </NoticePage>
+  );
+}

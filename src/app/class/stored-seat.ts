@@ -1,0 +1,41 @@
+import type { SavedDeskState, Seat } from '#classroom';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { isRecord } from '../store/parse.ts';
+import type { RunRecord } from '../store/runs.ts';
+
+/**
+ * A seat as stored in the browser. The run and the instructor commands are written together so that they stay
+ * consistent.
+ */
+export interface StoredSeat extends SavedDeskState {
+  readonly version: 1;
+  readonly token: string;
+  /** Null until this browser has been admitted to the seat. */
+  readonly seat: Seat | null;
+  /** Null until the run is first saved. */
+  readonly run: RunRecord | null;
+}
+
+const keyOf = (pin: string): string => `seat:${pin}`;
+
+/** Returns this browser's seat in the class with the given PIN, or null if it has none. */
+export async function readSeat(store: KeyValueStore, pin: string): Promise<StoredSeat | null> {
+  const found = await store.read(keyOf(pin));
+  return isRecord(found) && found['version'] === 1 ? (found as unknown as StoredSeat) : null;
+}
+
+export async function writeSeat(store: KeyValueStore, pin: string, seat: StoredSeat): Promise<void> {
+  await store.write(keyOf(pin), seat);
+}
+
+export async function deleteStoredSeat(store: KeyValueStore, pin: string): Promise<void> {
+  await store.remove(keyOf(pin));
+}
+
+export const INITIAL_DESK_STATE: SavedDeskState = { orders: [], have: 0, restarts: 0 };
+
+/** Makes this token the browser's seat in a class. The stored run is kept only if the token is unchanged. */
+export async function storeToken(store: KeyValueStore, pin: string, token: string): Promise<void> {
+  if ((await readSeat(store, pin))?.token !== token)
+    await writeSeat(store, pin, { version: 1, token, seat: null, ...INITIAL_DESK_STATE, run: null });
+}

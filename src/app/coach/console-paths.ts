@@ -1,0 +1,343 @@
+import type { CommandOf, CommandType, World } from '#domain';
+import { findNodeByName, listDomainAccounts, resourcesOf, rows, serviceAccount } from '#domain/selectors';
+import { t } from '#i18n';
+import type { ConsoleId } from '#levels';
+
+/** A control to set in a dialog, identified by its label. It is skipped if it already has the right value. */
+type Control =
+  | {
+      readonly kind: 'text';
+      readonly label: string;
+      readonly value: string;
+      /** The wizard page title, for labels that appear on several pages. */
+      readonly page?: string;
+    }
+  | { readonly kind: 'address'; readonly label: string; readonly value: string }
+  | { readonly kind: 'choice'; readonly label: string; readonly value: string }
+  | { readonly kind: 'radio'; readonly label: string }
+  | { readonly kind: 'box'; readonly label: string; readonly isOn: boolean }
+  /** An item to move from the left list to the right list. */
+  | { readonly kind: 'take'; readonly value: string }
+  /** Text to type and then add to a list with a button. */
+  | { readonly kind: 'add'; readonly label: string; readonly value: string; readonly button: string }
+  /** A list item whose button opens a child dialog. It is skipped once the parent dialog shows the value. */
+  | { readonly kind: 'open'; readonly line: string; readonly button: string; readonly value: string };
+
+/** A control and the reason for its value. */
+export type GuidedField = Control & { readonly why: string };
+
+/** The Start menu folder of each console. */
+export const startMenuFolders = {
+  'cluster-administrator': 'administrativeTools',
+  'disk-management': 'administrativeTools',
+  'users-and-computers': 'administrativeTools',
+  'network-connections': 'controlPanel',
+  'windows-components': 'controlPanel',
+  'exchange-setup': 'exchangeCd',
+} as const satisfies { readonly [C in ConsoleId]?: string };
+
+/** The navigation steps that issue a command from a server's desktop. */
+export interface ConsolePath {
+  readonly node: string;
+  readonly console: keyof typeof startMenuFolders;
+  /** The purpose of the command. */
+  readonly why: string;
+  /** Explanations to show when a dialog is confirmed, by dialog title. */
+  readonly notes?: Readonly<Record<string, string>>;
+  /** Tree and list items to select, in order. */
+  readonly select?: readonly string[];
+  /** The menu bar item, followed by the commands to choose. */
+  readonly menu?: readonly string[];
+  /** The titles of the dialogs that are expected along this path. */
+  readonly dialogs: readonly string[];
+  readonly fields?: readonly GuidedField[];
+  /** A confirmation prompt to answer with Yes. */
+  readonly question?: string;
+}
+
+type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) => ConsolePath;
+
+/** Builds a path through Cluster Administrator on the first cluster node. */
+function clusterPath(
+  world: World,
+  path: Pick<ConsolePath, 'why' | 'select' | 'menu' | 'fields' | 'question'> & { title: string },
+) {
+  const { title, ...rest } = path;
+  const node = rows(world, 'node').find(({ clusterMember }) => clusterMember)?.name ?? '';
+  return {
+    node,
+    console: 'cluster-administrator',
+    dialogs: [title, t('consoles-cluadmin:openConnection.title')],
+    ...rest,
+  } as const;
+}
+
+const file = (...items: readonly string[]) => [t('consoles-cluadmin:menu.file'), ...items];
+const text = (label: string, value: string, why: string) => ({ kind: 'text', label, value, why }) as const;
+const name = (value: string, page: 'resource' | 'networkName') =>
+  ({
+    ...text(
+      t('consoles-cluadmin:field.name'),
+      value,
+      t(page === 'resource' ? 'coach:field.resourceName' : 'coach:field.networkName'),
+    ),
+    page: t(`consoles-cluadmin:newResource.page.${page}.title`),
+  }) as const;
+const address = (label: string, value: string, why: string) =>
+  ({ kind: 'address', label, value, why }) as const;
+const choice = (label: string, value: string, why: string) =>
+  ({ kind: 'choice', label, value, why }) as const;
+
+/** Looks up the account's actual password, which may differ from the solution's. */
+const passwordOf = (world: World, account: string): string =>
+  listDomainAccounts(world).find(({ name }) => name === account)?.password ?? '';
+
+const typeKeys = {
+  'IP Address': 'ipAddress',
+  'Network Name': 'networkName',
+  'Physical Disk': 'physicalDisk',
+  'Distributed Transaction Coordinator': 'dtc',
+  'Microsoft Exchange System Attendant': 'systemAttendant',
+} as const;
+
+function resourceTypeField(type: string): GuidedField {
+  const label = t('consoles-cluadmin:field.resourceType');
+  if (!(type in typeKeys)) return choice(label, type, t('coach:resourceType.other'));
+  const key = typeKeys[type as keyof typeof typeKeys];
+  return choice(label, t(`consoles-cluadmin:resourceType.${key}`), t(`coach:resourceType.${key}`));
+}
+
+const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly GuidedField[] => {
+  const field = (key: 'address' | 'mask' | 'network' | 'dataDirectory') =>
+    t(`consoles-cluadmin:field.${key}`);
+  const values = parameters as Readonly<Record<string, unknown>>;
+  const parameter = (key: string) => (typeof values[key] === 'string' ? String(values[key]) : null);
+  const ip = parameter('address');
+  return [
+    ...(ip === null ? [] : [address(field('address'), ip, t('coach:field.virtualAddress'))]),
+    ...(parameter('mask') === null
+      ? []
+      : [address(field('mask'), parameter('mask') ?? '', t('coach:field.mask'))]),
+    ...(parameter('network') === null
+      ? []
+      : [choice(field('network'), parameter('network') ?? '', t('coach:field.network'))]),
+    ...(parameter('networkName') === null ? [] : [name(parameter('networkName') ?? '', 'networkName')]),
+    ...(parameter('dataDirectory') === null
+      ? []
+      : [text(field('dataDirectory'), parameter('dataDirectory') ?? '', t('coach:field.dataDirectory'))]),
+  ];
+};
+
+/** Commands without an entry get a text-only instruction. */
+const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
+  configureConnection: ({ node, adapter, ...settings }, world) => {
+    const computer = findNodeByName(world, node);
+    const nic = rows(world, 'nic').find(
+      (row) => row.node === computer?.id && row.port.endsWith(`/${adapter}`),
+    );
+    const name = nic?.name ?? '';
+    const of = (key: 'address' | 'mask' | 'gateway' | 'preferred') =>
+      t(`consoles-windows:network.tcpip.${key}`);
+    const sheet = t('consoles-windows:network.properties.title', { name });
+    const status = t('consoles-windows:network.state.title', { name });
+    const isPrivate = settings.gateway === '' && settings.dns.length === 0;
+    return {
+      node,
+      console: 'network-connections',
+      why: t(isPrivate ? 'coach:task.privateNetwork' : 'coach:task.publicNetwork'),
+      notes: isPrivate ? { [t('consoles-windows:network.tcpip.title')]: t('coach:field.noGateway') } : {},
+      select: [name],
+      menu: [t('consoles-windows:common.file'), t('consoles-windows:network.menu.properties')],
+      dialogs: [
+        status,
+        sheet,
+        t('consoles-windows:network.tcpip.title'),
+        t('consoles-windows:network.error.title'),
+      ],
+      fields: [
+        {
+          kind: 'radio',
+          label: t('consoles-windows:network.tcpip.fixed'),
+          why: t('coach:field.staticAddress'),
+        },
+        address(
+          of('address'),
+          settings.address,
+          t(isPrivate ? 'coach:field.privateAddress' : 'coach:field.publicAddress'),
+        ),
+        address(of('mask'), settings.mask, t('coach:field.mask')),
+        ...(settings.gateway === ''
+          ? []
+          : [address(of('gateway'), settings.gateway, t('coach:field.gateway'))]),
+        ...settings.dns.slice(0, 1).map((server) => address(of('preferred'), server, t('coach:field.dns'))),
+        {
+          kind: 'open',
+          button: t('consoles-windows:network.properties.tcpipProperties'),
+          line: t('consoles-windows:network.properties.item.tcpip'),
+          value: settings.address,
+          why: t('coach:field.tcpip'),
+        },
+      ],
+    };
+  },
+  initialiseDisk: ({ node, disk }) => ({
+    node,
+    console: 'disk-management',
+    select: [t('consoles-windows:disk.number', { number: disk })],
+    menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.initialise')],
+    dialogs: [t('consoles-windows:disk.initialise.title')],
+    why: t('coach:task.initializeDisk'),
+  }),
+  formatVolume: ({ node, disk, letter, label }) => ({
+    node,
+    console: 'disk-management',
+    select: [t('consoles-windows:disk.number', { number: disk })],
+    menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.new.basic')],
+    dialogs: [t('consoles-windows:disk.partitionWizard.title')],
+    why: t('coach:task.formatVolume'),
+    fields: [
+      choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, t('coach:field.letter')),
+      text(t('consoles-windows:disk.partitionWizard.label'), label, t('coach:field.volumeLabel')),
+    ],
+  }),
+  createUser: ({ name, displayName, password }, world) => {
+    const of = (key: 'fullName' | 'logonName' | 'password' | 'confirm' | 'mustChange' | 'neverExpires') =>
+      t(`consoles-windows:users.wizard.${key}`);
+    return {
+      node: rows(world, 'node')[0]?.name ?? '',
+      console: 'users-and-computers',
+      select: [t('consoles-windows:users.container.users')],
+      menu: [
+        t('consoles-windows:common.action'),
+        t('consoles-windows:users.menu.new'),
+        t('consoles-windows:users.menu.user'),
+      ],
+      dialogs: [t('consoles-windows:users.wizard.title')],
+      why: t('coach:task.createUser'),
+      fields: [
+        text(of('fullName'), displayName, t('coach:field.fullName')),
+        text(of('logonName'), name, t('coach:field.logonName')),
+        text(of('password'), password, t('coach:field.password')),
+        text(of('confirm'), password, t('coach:field.confirm')),
+        { kind: 'box', label: of('mustChange'), isOn: false, why: t('coach:field.mustChange') },
+        { kind: 'box', label: of('neverExpires'), isOn: true, why: t('coach:field.neverExpires') },
+      ],
+    };
+  },
+  createCluster: ({ node, cluster, address: ip, account }, world) => ({
+    node,
+    console: 'cluster-administrator',
+    dialogs: [t('consoles-cluadmin:openConnection.title'), t('consoles-cluadmin:newCluster.title')],
+    why: t('coach:task.createCluster'),
+    fields: [
+      choice(
+        t('consoles-cluadmin:openConnection.action'),
+        t('consoles-cluadmin:openConnection.create'),
+        t('coach:task.createCluster'),
+      ),
+      text(t('consoles-cluadmin:field.clusterName'), cluster, t('coach:field.clusterName')),
+      address(t('consoles-cluadmin:field.ipAddress'), ip, t('coach:field.clusterAddress')),
+      text(t('consoles-cluadmin:field.userName'), account, t('coach:field.serviceAccount')),
+      text(
+        t('consoles-cluadmin:field.password'),
+        passwordOf(world, account),
+        t('coach:field.servicePassword'),
+      ),
+    ],
+  }),
+  addNode: ({ node }, world) =>
+    clusterPath(world, {
+      title: t('consoles-cluadmin:addNodes.title'),
+      why: t('coach:task.addNode'),
+      select: [world.cluster?.name ?? ''],
+      menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newNode')),
+      fields: [
+        {
+          kind: 'add',
+          label: t('consoles-cluadmin:field.computerName'),
+          value: node,
+          button: t('consoles-cluadmin:button.add'),
+          why: t('coach:field.computerName'),
+        },
+        text(
+          t('consoles-cluadmin:field.password'),
+          serviceAccount(world)?.password ?? '',
+          t('coach:field.servicePassword'),
+        ),
+      ],
+    }),
+  createGroup: ({ group }, world) =>
+    clusterPath(world, {
+      title: t('consoles-cluadmin:newGroup.title'),
+      why: t('coach:task.createGroup'),
+      select: [t('consoles-cluadmin:folder.groups')],
+      menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newGroup')),
+      fields: [text(t('consoles-cluadmin:field.name'), group, t('coach:field.groupName'))],
+    }),
+  createResource: (command, world) =>
+    clusterPath(world, {
+      title: t('consoles-cluadmin:newResource.title'),
+      why: t('coach:task.createResource'),
+      select: [command.group],
+      menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newResource')),
+      fields: [
+        name(command.resource, 'resource'),
+        resourceTypeField(command.resourceType),
+        ...command.dependsOn.map(
+          (value) => ({ kind: 'take', value, why: t('coach:field.dependency', { name: value }) }) as const,
+        ),
+        ...parameterFields(command),
+      ],
+    }),
+  changeResourceGroup: ({ resource, group }, world) =>
+    clusterPath(world, {
+      title: '',
+      question: t('consoles-cluadmin:question.changeGroup', { name: resource, others: group }),
+      why: t('coach:task.changeResourceGroup'),
+      select: [t('consoles-cluadmin:folder.resources'), resource],
+      menu: file(t('consoles-cluadmin:menu.changeGroup'), group),
+    }),
+  onlineResource: ({ resource }, world) => {
+    const group = rows(world, 'group').find((row) =>
+      resourcesOf(world, row).some(({ name }) => name === resource),
+    );
+    return clusterPath(world, {
+      title: '',
+      select: [group?.name ?? '', resource],
+      why: t('coach:task.onlineResource'),
+      menu: file(t('consoles-cluadmin:menu.bringOnline')),
+    });
+  },
+  onlineGroup: ({ group }, world) =>
+    clusterPath(world, {
+      title: '',
+      select: [group],
+      why: t('coach:task.onlineGroup'),
+      menu: file(t('consoles-cluadmin:menu.bringOnline')),
+    }),
+  installExchange: ({ node }) => ({
+    node,
+    console: 'exchange-setup',
+    why: t('coach:console.exchange-setup'),
+    dialogs: [t('consoles-exchange:setup.title')],
+    fields: [{ kind: 'radio', label: t('consoles-exchange:setup.agree'), why: t('coach:field.license') }],
+  }),
+  installWindowsComponents: ({ node, components }) => ({
+    node,
+    console: 'windows-components',
+    why: t('coach:console.windows-components'),
+    dialogs: [t('consoles-windows:components.title')],
+    fields: components.map((component) => ({
+      kind: 'box',
+      label: t(`events:value.windowsComponent.${component}`),
+      why: t('coach:field.component', { name: t(`events:value.windowsComponent.${component}`) }),
+      isOn: true,
+    })),
+  }),
+};
+
+/** Returns the navigation steps for a command, or null if none are defined. */
+export function findConsolePath(world: World, command: CommandOf<CommandType>): ConsolePath | null {
+  const path = paths[command.type] as PathBuilder<CommandType> | undefined;
+  return path?.(command as never, world) ?? null;
+}

@@ -1,0 +1,127 @@
+import { t } from '#i18n';
+import type { GuidedField } from './console-paths.ts';
+import { elementText, type Guidance, isUsable, pointAtControl } from './guidance.ts';
+
+/** Points at the next field to set, or returns null if every visible field is correct. */
+export function pointAtField(dialog: HTMLElement, fields: readonly GuidedField[]): Guidance | null {
+  for (const field of fields) {
+    const found = pointers[field.kind](dialog, field as never);
+    if (found !== null) return found;
+  }
+  return null;
+}
+
+type Point<K extends GuidedField['kind']> = (
+  dialog: HTMLElement,
+  field: Extract<GuidedField, { kind: K }>,
+) => Guidance | null;
+
+const pointers: { readonly [K in GuidedField['kind']]: Point<K> } = {
+  text(dialog, { label, value, page, why }) {
+    if (page !== undefined && elementText(dialog.querySelector('.c-wizard-title')) !== page) return null;
+    const input = findFieldControl<HTMLInputElement>(dialog, label, 'input:not([readonly]), textarea');
+    if (input === null || input.value === value) return null;
+    return pointAtInput([input], { value, label, why });
+  },
+  address(dialog, { label, value, why }) {
+    const group = findFieldControl(dialog, label, '.c-ip');
+    const parts = [...(group?.querySelectorAll('input') ?? [])];
+    if (parts.some((part) => part.disabled)) return null;
+    if (parts.map((part) => part.value).join('.') === value) return null;
+    return pointAtInput(parts, { value, label, why });
+  },
+  choice(dialog, { label, value, why }) {
+    const button = findFieldControl(dialog, label, '.c-select-button');
+    if (button === null || elementText(button.querySelector('.c-select-value')) === value) return null;
+    return pointAtControl(button, why, withoutColon(label));
+  },
+  radio(dialog, { label, why }) {
+    const option = findByText(dialog, '.c-radio', label);
+    return option === null || isChecked(option) ? null : pointAtToggle(option, why, withoutColon(label));
+  },
+  box(dialog, { label, isOn, why }) {
+    const box = findByText(dialog, '.c-check', label);
+    return box === null || isChecked(box) === isOn ? null : pointAtToggle(box, why, withoutColon(label));
+  },
+  take(dialog, { value, why }) {
+    const list = dialog.querySelector('.c-dual [role=listbox]');
+    const line = [...(list?.querySelectorAll<HTMLElement>('[role=option]') ?? [])].find(
+      (one) => elementText(one) === value,
+    );
+    if (line === undefined) return null;
+    if (line.getAttribute('aria-selected') !== 'true') return pointAtControl(line, why, value);
+    const add = dialog.querySelector<HTMLElement>('.c-dual-buttons button');
+    return add === null ? null : pointAtControl(add, why);
+  },
+  add(dialog, { label, value, button, why }) {
+    const input = findFieldControl<HTMLInputElement>(dialog, label, 'input');
+    const lines = [...dialog.querySelectorAll('[role=option]')];
+    if (input === null || lines.some((line) => elementText(line).includes(value))) return null;
+    if (input.value !== value) return pointAtInput([input], { value, label, why });
+    const add = findByText(dialog, 'button', button);
+    return add === null ? null : pointAtControl(add, why);
+  },
+  open(dialog, { line, button, value, why }) {
+    const opener = findByText(dialog, 'button', button);
+    if (opener === null || elementText(dialog).includes(value)) return null;
+    const item = findByText(dialog, '[role=option]', line);
+    if (item !== null && item.getAttribute('aria-selected') !== 'true')
+      return pointAtControl(item, why, line);
+    return pointAtControl(opener, why);
+  },
+};
+
+/** Asks the trainee to type a value into one input, or into the four inputs of an IP address. */
+function pointAtInput(
+  inputs: readonly HTMLInputElement[],
+  { value, label, why }: { readonly value: string; readonly label: string; readonly why: string },
+): Guidance | null {
+  const [first] = inputs;
+  if (first === undefined) return null;
+  const now = inputs.map((input) => input.value).join('.');
+  // A partly typed value does not need to be replaced.
+  const isPrefix = value.startsWith(inputs.length > 1 ? now.replace(/\.+$/, '') : now);
+  const parts = inputs.length > 1 ? value.split('.') : [value];
+  return {
+    ...pointAtControl(first, why),
+    what: t(isPrefix ? 'coach:type' : 'coach:replace', { value, name: withoutColon(label) }),
+    perform: () => {
+      for (const [index, input] of inputs.entries()) setInputValue(input, parts[index] ?? '');
+    },
+  };
+}
+
+/** Use for field labels only: the colon in a drive name is significant. */
+const withoutColon = (label: string): string => label.replace(/:$/, '');
+
+/** Finds the control in the field with this label. */
+function findFieldControl<E extends HTMLElement = HTMLElement>(
+  dialog: HTMLElement,
+  label: string,
+  selector: string,
+): E | null {
+  const named = findByText(dialog, '.c-label', label);
+  const part = named?.closest('.c-field')?.querySelector<E>(selector) ?? null;
+  return part !== null && isUsable(part) ? part : null;
+}
+
+function findByText(dialog: HTMLElement, selector: string, text: string): HTMLElement | null {
+  const all = [...dialog.querySelectorAll<HTMLElement>(selector)].filter(isUsable);
+  return all.find((one) => elementText(one) === text) ?? null;
+}
+
+/** Highlights the label of a check box or radio button, but targets the hidden input inside it. */
+function pointAtToggle(label: HTMLElement, why: string, name: string): Guidance {
+  const input = label.querySelector('input');
+  return { ...pointAtControl(label, why, name), element: input, perform: () => input?.click() };
+}
+
+const isChecked = (label: HTMLElement): boolean => label.querySelector('input')?.checked === true;
+
+/** Sets the value through the native setter so that React receives the change. */
+function setInputValue(input: HTMLInputElement, value: string): void {
+  input.focus();
+  const owner = input instanceof HTMLTextAreaElement ? HTMLTextAreaElement : HTMLInputElement;
+  Object.getOwnPropertyDescriptor(owner.prototype, 'value')?.set?.call(input, value);
+  input.dispatchEvent(new Event('input', { bubbles: true }));
+}

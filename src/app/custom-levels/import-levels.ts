@@ -1,0 +1,125 @@
+import {
+  createTooManyFilesError,
+  findLevelFolders,
+  isLevelFile,
+  MAX_LEVEL_FILES,
+  readLevelZip,
+} from '#authoring';
+import { describeLevelError } from '#content';
+import { findSizeError, yamlLimits } from '#files';
+import { loadTranslations, translate } from '#i18n';
+import { err, ok, type Result } from '#kernel';
+import type { LevelError } from '#levels';
+import type { Services } from '../services/services.ts';
+import { type CustomLevelSummary, isCustomLevelId, toCustomLevelId } from '../store/custom-level-index.ts';
+import type { ChosenFile } from './chosen-files.ts';
+import { compileCustomLevel, encodeFiles, summarizeCustomLevel } from './compile-custom-level.ts';
+import { type LevelFileContents, saveCustomLevel } from './level-store.ts';
+
+/** A localized level error. */
+export interface LevelProblem {
+  /** File, line and column. */
+  readonly place: string;
+  /** The YAML key path within the file. */
+  readonly path: string;
+  readonly message: string;
+  readonly remedy: string;
+}
+
+/** An imported level that passed all checks but has not been saved yet. */
+export interface CheckedImport {
+  readonly levelId: string;
+  readonly files: LevelFileContents;
+  readonly level: CustomLevelSummary;
+}
+
+/** The valid levels in the selected files, and the errors in the invalid ones. */
+export interface LevelImport {
+  readonly levels: readonly CheckedImport[];
+  readonly problems: readonly LevelProblem[];
+}
+
+/** The full level ID must fit within the 80 characters that a save allows. */
+const MAX_ID_LENGTH = 60;
+
+/** Reads and checks the levels in a folder or ZIP file without saving them. */
+export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<LevelImport> {
+  await loadTranslations('game');
+  const files = await filesIn(chosen);
+  if (!files.ok) return { levels: [], problems: [localizeLevelError(files.error)] };
+  const folders = findLevelFolders([...files.value.keys()]);
+  const levels: CheckedImport[] = [];
+  const problems: LevelProblem[] = [];
+  // If no level folder was found, check the root so that the error names the missing file.
+  for (const folder of folders.length === 0 ? [''] : folders) {
+    const checked = await compileCustomLevel(files.value, folder);
+    const { parsed, compiled } = checked;
+    if (!compiled.ok) problems.push(...compiled.error.map(localizeLevelError));
+    else if (compiled.value.id.length > MAX_ID_LENGTH) {
+      const params = { bound: '≤', limit: MAX_ID_LENGTH, found: compiled.value.id.length };
+      problems.push(
+        localizeLevelError({ ...parsed.locate(['level', 'id']), path: 'id', code: 'value.range', params }),
+      );
+    } else {
+      const own = [...parsed.texts].filter(
+        ([name]) => !name.startsWith('presets/') || hasPreset(files.value, name),
+      );
+      levels.push({
+        levelId: toCustomLevelId(compiled.value.id),
+        files: Object.fromEntries(own),
+        level: summarizeCustomLevel(checked),
+      });
+    }
+  }
+  return { levels, problems };
+}
+
+/** Imports the levels from a progress file. Existing levels are not overwritten. */
+export async function importMissingLevels(
+  services: Services,
+  levels: readonly LevelFileContents[],
+): Promise<void> {
+  for (const texts of levels) {
+    const checked = await compileCustomLevel(encodeFiles(texts), '');
+    const { id } = (checked.parsed.sources.level ?? {}) as { readonly id?: unknown };
+    const levelId = toCustomLevelId(String(id));
+    if (isCustomLevelId(levelId) && services.ownLevels.get()[levelId] === undefined)
+      await saveCustomLevel(services, levelId, texts, summarizeCustomLevel(checked));
+  }
+}
+
+export async function saveImportedLevels(
+  services: Services,
+  levels: readonly CheckedImport[],
+): Promise<void> {
+  for (const { levelId, files, level } of levels) await saveCustomLevel(services, levelId, files, level);
+}
+
+export function localizeLevelError(error: LevelError): LevelProblem {
+  const place = `${error.file}:${error.line}:${error.column}`;
+  return { place, path: error.path, ...describeLevelError(error, translate) };
+}
+
+/** Whether a preset is among the imported files, rather than built in. */
+function hasPreset(files: ReadonlyMap<string, Uint8Array>, name: string): boolean {
+  return [...files.keys()].some((path) => path === name || path.endsWith(`/${name}`));
+}
+
+async function filesIn(
+  chosen: readonly ChosenFile[],
+): Promise<Result<ReadonlyMap<string, Uint8Array>, LevelError>> {
+  const files = new Map<string, Uint8Array>();
+  for (const { path, file } of chosen) {
+    if (/\.zip$/i.test(path)) {
+      const zip = readLevelZip(path, new Uint8Array(await file.arrayBuffer()));
+      if (!zip.ok) return zip;
+      for (const [name, bytes] of zip.value) files.set(name, bytes);
+    } else if (isLevelFile(path)) {
+      const tooLarge = findSizeError(file.size, yamlLimits);
+      if (tooLarge !== null) return err({ file: path, path: '', ...tooLarge });
+      if (files.size >= MAX_LEVEL_FILES) return err(createTooManyFilesError(path));
+      files.set(path, new Uint8Array(await file.arrayBuffer()));
+    }
+  }
+  return ok(files);
+}

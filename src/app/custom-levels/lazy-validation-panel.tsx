@@ -1,0 +1,11 @@
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+
+/** Loaded on demand, because the panel needs the engine and its rejection messages. */
+export const LazyValidationPanel = lazyView(async () => {
+  const [{ ValidationPanel }] = await Promise.all([
+    import('./validation-panel.tsx'),
+    loadTranslations('game'),
+  ]);
+  return ValidationPanel;
+});

@@ -1,0 +1,22 @@
+import {
+  defaultValidationOptions,
+  type LevelValidationResult,
+  type ValidationProgress,
+  validateLevelIncrementally,
+} from '#authoring';
+import type { LevelWithFaultyRuns } from '#levels';
+
+/** The worker sends progress updates, followed by the result. */
+export type ValidationWorkerMessage =
+  | { readonly kind: 'progress'; readonly progress: ValidationProgress }
+  | { readonly kind: 'proof'; readonly proof: LevelValidationResult };
+
+const post = (message: ValidationWorkerMessage): void => self.postMessage(message);
+
+/** Validates a level off the main thread, as `sim levels` does. To cancel, terminate the worker. */
+self.addEventListener('message', ({ data }: MessageEvent<LevelWithFaultyRuns>) => {
+  const runs = validateLevelIncrementally(data, defaultValidationOptions);
+  let step = runs.next();
+  for (; step.done !== true; step = runs.next()) post({ kind: 'progress', progress: step.value });
+  post({ kind: 'proof', proof: step.value });
+});

@@ -1,0 +1,80 @@
+import { useTranslation } from 'react-i18next';
+import { commandNameKey, describeEvent, lossKindMessageKey } from '#content';
+import type { Cause, ScoreReport, World } from '#domain';
+import { faultIdStartedBy } from '#domain/selectors';
+import { formatNumber, translate } from '#i18n';
+import type { Session } from '#session';
+import { formatSimulatedClock } from '../play/clock-text.ts';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+
+const USER_MS_PER_SECOND = 1000;
+
+/** Breaks down the downtime by cause. The user-seconds column is unrounded, so it adds up exactly. */
+export function DowntimeCauseTable(props: {
+  readonly session: Session;
+  readonly world: World;
+  readonly report: ScoreReport;
+}) {
+  const { t } = useTranslation('debrief');
+  const { session, world, report } = props;
+  if (report.causes.length === 0) return <p>{t('ledger.none')}</p>;
+  const sum = report.causes.reduce((total, line) => total + line.userMs, 0);
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
+    <section className="ledger-scroll" tabIndex={0} aria-label={t('ledger.title')}>
+      <table className="ledger">
+        <thead>
+          <tr>
+            <th scope="col">{t('ledger.kind')}</th>
+            <th scope="col">{t('ledger.cause')}</th>
+            <th scope="col">{t('ledger.when')}</th>
+            <th scope="col" className="ledger-number">
+              {t('ledger.minutes')}
+            </th>
+            <th scope="col" className="ledger-number">
+              {t('ledger.seconds')}
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {report.causes.map((line) => (
+            <tr key={`${line.fromMs}.${line.toMs}.${line.kind}`}>
+              <th scope="row">{translate(lossKindMessageKey(line.kind), {})}</th>
+              <td>{describeCause(line.cause, session, world)}</td>
+              <td className="ledger-time">
+                <span>
+                  {formatSimulatedClock(world, line.fromMs)} – {formatSimulatedClock(world, line.toMs)}
+                </span>{' '}
+                <span>
+                  {t('ledger.lasted', { seconds: formatNumber((line.toMs - line.fromMs) / 1000, 1) })}
+                </span>
+              </td>
+              <td className="ledger-number">{formatNumber(line.userMs / USER_MS_PER_MINUTE, 1)}</td>
+              <td className="ledger-number">{formatNumber(line.userMs / USER_MS_PER_SECOND, 3)}</td>
+            </tr>
+          ))}
+        </tbody>
+        <tfoot>
+          <tr>
+            <th scope="row" colSpan={3}>
+              {sum === report.lostUserMs ? t('ledger.sumExact') : t('ledger.sum')}
+            </th>
+            <td className="ledger-number">{formatNumber(sum / USER_MS_PER_MINUTE, 1)}</td>
+            <td className="ledger-number">{formatNumber(sum / USER_MS_PER_SECOND, 3)}</td>
+          </tr>
+        </tfoot>
+      </table>
+    </section>
+  );
+}
+
+/** Describes the fault or trainee command that caused an outage. */
+function describeCause(cause: Cause, session: Session, world: World): string {
+  if (cause.kind === 'start') return translate('debrief:ledger.fromStart', {});
+  if (cause.kind === 'fault') {
+    const faultEvent = world.events.find((event) => faultIdStartedBy(event) === cause.fault);
+    return faultEvent === undefined ? cause.fault : describeEvent(faultEvent, translate);
+  }
+  const entry = session.log().find((envelope) => envelope.seq === cause.seq);
+  return entry === undefined ? String(cause.seq) : translate(commandNameKey(entry.command.type), {});
+}

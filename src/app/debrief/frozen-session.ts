@@ -1,0 +1,46 @@
+import { rejectedVerdict, type World } from '#domain';
+import type { Frame, Session } from '#session';
+
+/** A read-only session that is frozen at one point in a run. */
+export interface FrozenSession {
+  readonly session: Session;
+  /** Replaces the displayed world and notifies subscribers. */
+  show(world: World): void;
+}
+
+/** Wraps a run so that views can display any of its past states. All commands are rejected. */
+export function createFrozenSession(run: Session, world: World): FrozenSession {
+  let frame: Frame = { world, events: [], jump: true };
+  const listeners = new Set<(frame: Frame) => void>();
+  const session: Session = {
+    level: run.level,
+    seed: run.seed,
+    base: run.base,
+    frame: () => frame,
+    subscribe(listener) {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    query: () => rejectedVerdict('run.ended'),
+    submit: () => rejectedVerdict('run.ended'),
+    advanceTo: () => {},
+    nextEventAt: () => null,
+    log: () => run.log(),
+    deeds: () => run.deeds(),
+    takeBack: () => {},
+    takenBack: () => run.takenBack(),
+    hash: () => run.hash(),
+    worldAt: (at) => run.worldAt(at),
+    report: () => run.report(),
+    save: () => run.save(),
+    fork: (at) => run.fork(at),
+  };
+  return {
+    session,
+    show(next) {
+      if (next === frame.world) return;
+      frame = { world: next, events: [], jump: true };
+      for (const listener of [...listeners]) listener(frame);
+    },
+  };
+}

@@ -1,0 +1,76 @@
+import { useTranslation } from 'react-i18next';
+import type { ScoreReport } from '#domain';
+import { formatNumber } from '#i18n';
+import type { LevelText } from '#levels';
+import type { ApproachComparison, ApproachOutcome } from '#session';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import './variant-summary.css';
+
+interface Props {
+  /** The IDs of the variants that occurred in this run. */
+  readonly variants: readonly string[];
+  readonly text: LevelText | null | undefined;
+  readonly report: ScoreReport;
+  readonly answers: ApproachComparison | null;
+}
+
+/** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
+export function VariantSummaryCard({ variants, text, report, answers }: Props) {
+  const { t } = useTranslation('debrief');
+  const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
+  if (report.outcome === 'running' || (describedVariants.length === 0 && answers === null)) return null;
+  return (
+    <section className="app-card debrief-card" aria-labelledby="case">
+      <h2 id="case">{t('case.title')}</h2>
+      {describedVariants.length > 0 && (
+        <ul className="debrief-lessons">
+          {describedVariants.map((id) => (
+            <li key={id}>{text?.twists?.[id]}</li>
+          ))}
+        </ul>
+      )}
+      {answers !== null && <DowntimeComparison text={text} report={report} answers={answers} />}
+    </section>
+  );
+}
+
+/** A bar chart of downtime for the trainee's run, the reference solution and plausible wrong approaches. */
+function DowntimeComparison({
+  text,
+  report,
+  answers,
+}: Pick<Props, 'text' | 'report'> & { readonly answers: ApproachComparison }) {
+  const { t } = useTranslation('debrief');
+  const { right, tempting } = answers;
+  const own = { lostUserMs: report.lostUserMs, isWon: report.outcome === 'won' };
+  const maxMs = Math.max(1, ...[own, right, ...tempting].map(({ lostUserMs }) => lostUserMs));
+  return (
+    <ul className="case-costs" aria-label={t('case.costs')}>
+      <DowntimeBar kind="own" cost={own} mostMs={maxMs} />
+      <DowntimeBar kind="right" cost={right} mostMs={maxMs} />
+      {tempting.map((one) => (
+        <DowntimeBar key={one.id} kind="tempting" cost={one} mostMs={maxMs} why={text?.tempting?.[one.id]} />
+      ))}
+    </ul>
+  );
+}
+
+function DowntimeBar(props: {
+  readonly kind: 'own' | 'right' | 'tempting';
+  readonly cost: ApproachOutcome;
+  readonly mostMs: number;
+  readonly why?: string | undefined;
+}) {
+  const { t } = useTranslation('debrief');
+  const { kind, cost, mostMs: maxMs, why } = props;
+  const minutes = formatNumber(cost.lostUserMs / USER_MS_PER_MINUTE, 0);
+  return (
+    <li data-kind={kind}>
+      <p>
+        <strong>{t(`case.answer.${kind}`)}</strong> {t(cost.isWon ? 'case.won' : 'case.lost', { minutes })}
+      </p>
+      <span className="case-bar" style={{ inlineSize: `${(100 * cost.lostUserMs) / maxMs}%` }} />
+      {why !== undefined && <p className="app-text">{why}</p>}
+    </li>
+  );
+}

@@ -1,0 +1,45 @@
+import { useTranslation } from 'react-i18next';
+import { type DraftLanguage, type DraftText, draftLanguages } from './draft.ts';
+import { TextField } from './fields.tsx';
+import { useDraft } from './use-draft.ts';
+
+/** Edits one level text in both languages, side by side. */
+export function BilingualTextField(props: {
+  readonly label: string;
+  readonly path: readonly (string | number)[];
+  readonly read: (text: DraftText) => string;
+  /** Converts the input to the value stored in the file. By default, the text is stored unchanged. */
+  readonly write?: (typed: string) => unknown;
+  readonly lines?: number;
+  readonly hint?: string;
+}) {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const change = (language: DraftLanguage, typed: string) =>
+    draft.edit([{ file: `text.${language}.yaml`, path: props.path, value: props.write?.(typed) ?? typed }]);
+  return (
+    <div className="editor-texts">
+      {draftLanguages.map((language) => (
+        <TextField
+          key={language}
+          label={`${props.label} (${t(`language.${language}`)})`}
+          lang={language}
+          value={props.read(state.texts[language])}
+          onChange={(typed) => change(language, typed)}
+          {...(props.lines === undefined ? {} : { lines: props.lines })}
+          {...(props.hint === undefined ? {} : { hint: props.hint })}
+        />
+      ))}
+    </div>
+  );
+}
+
+/** Splits text into paragraphs at blank lines. */
+export const splitParagraphs = (typed: string): readonly string[] =>
+  typed
+    .split(/\n\s*\n/)
+    .map((paragraph) => paragraph.trim().replace(/\s*\n\s*/g, ' '))
+    .filter((paragraph) => paragraph !== '');
+
+export const joinParagraphs = (paragraphs: readonly string[] | null | undefined): string =>
+  (paragraphs ?? []).join('\n\n');

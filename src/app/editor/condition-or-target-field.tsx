@@ -1,0 +1,120 @@
+import { useTranslation } from 'react-i18next';
+import type { FormField, FormFieldsByKind } from '#levels';
+import { choiceLabelKeys, type FieldChoice } from './choice-labels.ts';
+import { SelectField, TextField } from './fields.tsx';
+import { useDraft } from './use-draft.ts';
+
+/** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
+export type ConditionOrTarget = Readonly<Record<string, unknown>> & { readonly kind: string };
+
+/** Default values, by field name. */
+const defaults: Readonly<Record<string, unknown>> = {
+  evs: 'EVS1',
+  node: 'NODE1',
+  device: 'NODE1',
+  port: 'NODE1/nic1',
+  letter: 'R',
+  network: 'Public',
+  group: 'EVS1',
+  groups: ['EVS1', 'Cluster Group'],
+  resource: 'EVS1',
+  count: 1,
+  nodes: 2,
+};
+
+const defaultFor = ({ name, type, choices }: FormField): unknown =>
+  defaults[name] ?? (type === 'number' ? 1 : type === 'choice' ? choices[0] : '');
+
+/** Creates a value of the given kind, with defaults for all required fields. */
+export function createDefaultValue(
+  forms: FormFieldsByKind,
+  kind: string,
+  faults: readonly string[],
+): ConditionOrTarget {
+  const fields = (forms[kind] ?? []).filter(({ optional }) => !optional);
+  const values = fields.map((field) => [field.name, field.name === 'fault' ? faults[0] : defaultFor(field)]);
+  return { kind, ...Object.fromEntries(values) };
+}
+
+/** Edits a condition or fault target, with a drop-down list for its kind and inputs for its fields. */
+export function ConditionOrTargetField(props: {
+  readonly label: string;
+  readonly path: readonly (string | number)[];
+  readonly value: ConditionOrTarget;
+  readonly forms: FormFieldsByKind;
+  readonly words: 'need' | 'target';
+  readonly kinds?: readonly string[];
+}) {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const { path, value, forms } = props;
+  const kinds = props.kinds ?? Object.keys(forms);
+  const faults = (state.level.faults ?? []).map(({ id }) => id);
+  const nameOf = (kind: string) => t(`${props.words}.${kind}` as 'need.clusterFormed');
+  return (
+    <div className="editor-row">
+      <SelectField
+        label={props.label}
+        value={value.kind}
+        options={kinds.map((id) => ({ id, text: nameOf(id) }))}
+        onChange={(kind) =>
+          draft.edit([{ file: 'level.yaml', path, value: createDefaultValue(forms, kind, faults) }])
+        }
+      />
+      <ValueFields path={path} value={value} forms={forms} />
+    </div>
+  );
+}
+
+/** The inputs for the fields of a condition or fault target. */
+export function ValueFields({
+  path,
+  value,
+  forms,
+}: Pick<Parameters<typeof ConditionOrTargetField>[0], 'path' | 'value' | 'forms'>) {
+  return (forms[value.kind] ?? []).map((field) => (
+    <ValueField key={field.name} field={field} path={[...path, field.name]} value={value[field.name]} />
+  ));
+}
+
+function ValueField(props: {
+  readonly field: FormField;
+  readonly path: readonly (string | number)[];
+  readonly value: unknown;
+}) {
+  const { t } = useTranslation(['editor', 'consoles-cluadmin']);
+  const { draft, state } = useDraft();
+  const { name, type, choices, optional } = props.field;
+  const label = t(`field.${name}` as 'field.nodes');
+  const set = (value: unknown) => draft.edit([{ file: 'level.yaml', path: props.path, value }]);
+  const options =
+    name === 'fault'
+      ? (state.level.faults ?? []).map(({ id }, index) => ({
+          id,
+          text: t('faults.item', { number: index + 1 }),
+        }))
+      : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoice]) }));
+  if (options.length > 0)
+    return (
+      <SelectField
+        label={label}
+        value={String(props.value ?? '')}
+        options={optional ? [{ id: '', text: t('choice.default') }, ...options] : options}
+        onChange={(id) => set(id === '' ? undefined : id)}
+      />
+    );
+  const read = (typed: string): unknown => {
+    if (typed.trim() === '') return optional ? undefined : '';
+    if (type === 'number') return Number(typed);
+    return type === 'texts' ? typed.split(',').map((part) => part.trim()) : typed;
+  };
+  return (
+    <TextField
+      label={label}
+      type={type === 'number' ? 'number' : 'text'}
+      value={Array.isArray(props.value) ? props.value.join(', ') : String(props.value ?? '')}
+      onChange={(typed) => set(read(typed))}
+      {...(type === 'texts' ? { hint: t('several') } : {})}
+    />
+  );
+}

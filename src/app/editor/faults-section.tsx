@@ -1,0 +1,126 @@
+import { useTranslation } from 'react-i18next';
+import { faultKinds, getFaultTargetKinds, type LevelFileInput, objectiveForms, targetForms } from '#levels';
+import {
+  type ConditionOrTarget,
+  ConditionOrTargetField,
+  createDefaultValue,
+  ValueFields,
+} from './condition-or-target-field.tsx';
+import { createAppendEdits } from './draft.ts';
+import { SelectField, TextField } from './fields.tsx';
+import { nextUnusedId } from './objectives-section.tsx';
+import { RemoveButton, Section } from './section.tsx';
+import { useDraft } from './use-draft.ts';
+
+type Fault = NonNullable<LevelFileInput['faults']>[number];
+
+const targets = targetForms();
+const conditions = objectiveForms();
+
+/** Edits the level's faults, including their targets and timing. */
+export function FaultsSection() {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const { faults = [] } = state.level;
+  const add = () => {
+    const value = {
+      id: nextUnusedId(
+        'fault',
+        faults.map(({ id }) => id),
+      ),
+      kind: 'power',
+      target: { kind: 'ownerOfEvs' },
+      delay: ['5m', '10m'],
+    };
+    draft.edit(createAppendEdits('level.yaml', ['faults'], faults, [value]));
+  };
+  return (
+    <Section id="faults" title={t('faults.title')} text={t('faults.text')}>
+      <ol className="editor-list">
+        {faults.map((fault, index) => (
+          <li key={fault.id}>
+            <FaultCard fault={fault} index={index} />
+          </li>
+        ))}
+      </ol>
+      <div className="app-row">
+        <button type="button" className="app-button" onClick={add}>
+          {t('faults.add')}
+        </button>
+      </div>
+    </Section>
+  );
+}
+
+function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: number }) {
+  const { t } = useTranslation(['editor', 'events']);
+  const { draft } = useDraft();
+  const path = ['faults', index];
+  const name = t('editor:faults.item', { number: index + 1 });
+  const set = (edits: Readonly<Record<string, unknown>>) =>
+    draft.edit(
+      Object.entries(edits).map(([key, value]) => ({ file: 'level.yaml', path: [...path, key], value })),
+    );
+  const { delay, when } = fault;
+  return (
+    <fieldset className="editor-item">
+      <legend>{name}</legend>
+      <SelectField
+        label={t('editor:faults.what')}
+        value={fault.kind}
+        options={faultKinds.map((id) => ({ id, text: t(`events:value.faultKind.${id}`) }))}
+        onChange={(kind) => {
+          const [first = 'cluster', ...others] = getFaultTargetKinds(kind);
+          const keepsTarget = [first, ...others].includes(fault.target.kind);
+          set({ kind, ...(keepsTarget ? {} : { target: createDefaultValue(targets, first, []) }) });
+        }}
+      />
+      <ConditionOrTargetField
+        label={t('editor:faults.target')}
+        path={[...path, 'target']}
+        value={fault.target as unknown as ConditionOrTarget}
+        forms={targets}
+        words="target"
+        kinds={getFaultTargetKinds(fault.kind)}
+      />
+      <SelectField
+        label={t('editor:faults.when')}
+        value={when?.kind ?? ''}
+        options={['', ...Object.keys(conditions)].map((id) => ({
+          id,
+          text: id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),
+        }))}
+        onChange={(kind) => set({ when: kind === '' ? undefined : createDefaultValue(conditions, kind, []) })}
+      />
+      {when !== undefined && (
+        <div className="editor-row">
+          <ValueFields
+            path={[...path, 'when']}
+            value={when as unknown as ConditionOrTarget}
+            forms={conditions}
+          />
+        </div>
+      )}
+      <div className="editor-row">
+        {([0, 1] as const).map((end) => (
+          <TextField
+            key={end}
+            label={t(end === 0 ? 'editor:faults.from' : 'editor:faults.to')}
+            value={delay[end]}
+            hint={t('editor:setting.spanHint')}
+            onChange={(value) => set({ delay: end === 0 ? [value, delay[1]] : [delay[0], value] })}
+          />
+        ))}
+      </div>
+      <div className="app-row">
+        <RemoveButton
+          name={name}
+          section="faults"
+          onRemove={() => {
+            draft.edit([{ file: 'level.yaml', path, value: undefined }]);
+          }}
+        />
+      </div>
+    </fieldset>
+  );
+}

@@ -1,0 +1,67 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type AuthoringMode, computeHardwareEdits } from '#authoring';
+import type { LevelProblem } from '../custom-levels/import-levels.ts';
+import { LevelProblems } from '../custom-levels/level-problems.tsx';
+import { navigate } from '../routes/use-route.ts';
+import { toAuthoringLevelId } from '../store/custom-level-index.ts';
+import { PendingRecording } from './pending-recording.tsx';
+import { Section } from './section.tsx';
+import { useDraft } from './use-draft.ts';
+
+/** Summarizes the level's devices and cables, which the author places in the rack room. */
+export function HardwareSection() {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const { devices = [], cables = [] } = state.level;
+  return (
+    <Section
+      id="hardware"
+      title={t('hardware.title')}
+      text={t('hardware.text', { devices: devices.length, cables: cables.length })}
+    >
+      <PendingRecording
+        workshop="build"
+        text={() => t('pending.build')}
+        takings={[
+          {
+            text: t('pending.take'),
+            apply: (session) =>
+              draft.edit(
+                computeHardwareEdits(session.frame().world, state.level).map((edit) => ({
+                  file: 'level.yaml',
+                  ...edit,
+                })),
+              ),
+          },
+        ]}
+      />
+      <AuthoringModeButton workshop="build" text={t('hardware.open')} />
+    </Section>
+  );
+}
+
+/** Opens the rack room in an authoring mode, or lists the errors that prevent it. */
+export function AuthoringModeButton(props: { readonly workshop: AuthoringMode; readonly text: string }) {
+  const { t } = useTranslation('editor');
+  const { draft } = useDraft();
+  const [problems, setProblems] = useState<readonly LevelProblem[]>([]);
+  const open = () => {
+    const found = draft.problemsOf(props.workshop);
+    setProblems(found);
+    const levelId = toAuthoringLevelId(draft.levelId, props.workshop);
+    if (found.length === 0) navigate({ screen: 'play', levelId, seed: null });
+  };
+  return (
+    <>
+      <div className="app-row">
+        <button type="button" className="app-button" onClick={open}>
+          {props.text}
+        </button>
+      </div>
+      {problems.length > 0 && (
+        <LevelProblems title={t('workshop.closed', { count: problems.length })} problems={problems} />
+      )}
+    </>
+  );
+}

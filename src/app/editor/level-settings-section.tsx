@@ -1,0 +1,108 @@
+import { useTranslation } from 'react-i18next';
+import { consoleIds } from '#levels';
+import { CheckboxGroupField, SelectField, TextField } from './fields.tsx';
+import { Section } from './section.tsx';
+import { useDraft } from './use-draft.ts';
+
+const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
+const difficulties = ['1', '2', '3'] as const;
+const skills = [
+  'cabling',
+  'storage',
+  'networks',
+  'windows',
+  'cluster',
+  'quorum',
+  'exchange',
+  'failover',
+  'planning',
+  'diagnosis',
+  'backup',
+  'balancing',
+] as const;
+
+/** Edits the level's start time, time limit, user count and available consoles. */
+export function LevelSettingsSection() {
+  const { t } = useTranslation(['editor', 'common', 'consoles-cluadmin']);
+  const { draft, state } = useDraft();
+  const { level } = state;
+  const set = (path: readonly string[], value: unknown) => draft.edit([{ file: 'level.yaml', path, value }]);
+  return (
+    <Section id="setting" title={t('editor:setting.title')}>
+      <div className="editor-row">
+        <SelectField
+          label={t('editor:setting.weekday')}
+          value={level.weekday}
+          options={weekdays.map((id, index) => ({ id, text: t(`common:weekday.${index as 0}`) }))}
+          onChange={(id) => set(['weekday'], id)}
+        />
+        <TextField
+          label={t('editor:setting.starts')}
+          value={level.starts ?? ''}
+          onChange={(value) => set(['starts'], value)}
+        />
+        <TextField
+          label={t('editor:setting.deadline')}
+          value={level.deadline ?? ''}
+          hint={t('editor:setting.spanHint')}
+          onChange={(value) => set(['deadline'], value)}
+        />
+        <TextField
+          label={t('editor:setting.mailUsers')}
+          type="number"
+          value={String(level.mailUsers ?? '')}
+          onChange={(value) => set(['mailUsers'], Number(value))}
+        />
+      </div>
+      <CourseFields />
+      <CheckboxGroupField
+        label={t('editor:setting.tools')}
+        values={level.tools ?? []}
+        options={consoleIds.map((id) => ({ id, text: t(`consoles-cluadmin:desktop.console.${id}`) }))}
+        onChange={(ids) => set(['tools'], ids)}
+      />
+    </Section>
+  );
+}
+
+/** Edits the level's course map details and coach setting. */
+function CourseFields() {
+  const { t } = useTranslation(['editor', 'app']);
+  const { draft, state } = useDraft();
+  const { course, coach } = state.level;
+  const set = (path: readonly string[], value: unknown) => draft.edit([{ file: 'level.yaml', path, value }]);
+  return (
+    <>
+      <div className="editor-row">
+        <TextField
+          label={t('editor:setting.minutes')}
+          type="number"
+          value={String(course?.minutes ?? '')}
+          onChange={(value) => set(['course', 'minutes'], Number(value))}
+        />
+        <SelectField
+          label={t('editor:setting.difficulty')}
+          value={String(course?.difficulty ?? 1) as (typeof difficulties)[number]}
+          options={difficulties.map((id) => ({ id, text: t(`app:course.difficulty.${id}`) }))}
+          onChange={(id) => set(['course', 'difficulty'], Number(id))}
+        />
+        <SelectField
+          label={t('editor:setting.coach')}
+          value={coach ?? 'off'}
+          options={[
+            { id: 'off', text: t('editor:setting.coachOff') },
+            { id: 'offered', text: t('editor:setting.coachOffered') },
+            { id: 'on', text: t('editor:setting.coachOn') },
+          ]}
+          onChange={(id) => set(['coach'], id === 'off' ? undefined : id)}
+        />
+      </div>
+      <CheckboxGroupField
+        label={t('editor:setting.skills')}
+        values={course?.skills ?? []}
+        options={skills.map((id) => ({ id, text: t(`app:course.skill.${id}`) }))}
+        onChange={(ids) => set(['course', 'skills'], ids)}
+      />
+    </>
+  );
+}

@@ -1,0 +1,178 @@
+import { useTranslation } from 'react-i18next';
+import { type LevelFileInput, objectiveForms, stepForms } from '#levels';
+import { BilingualTextField } from './bilingual-text-field.tsx';
+import {
+  type ConditionOrTarget,
+  ConditionOrTargetField,
+  createDefaultValue,
+} from './condition-or-target-field.tsx';
+import { createAppendEdits, draftLanguages, type FileEdit } from './draft.ts';
+import { CheckboxGroupField } from './fields.tsx';
+import { RemoveButton, Section } from './section.tsx';
+import { useDraft } from './use-draft.ts';
+
+type Objective = LevelFileInput['objectives'][number];
+
+/** Returns an unused ID, such as `goal-2`. */
+export function nextUnusedId(prefix: string, taken: readonly string[]): string {
+  let number = taken.length + 1;
+  while (taken.includes(`${prefix}-${number}`)) number += 1;
+  return `${prefix}-${number}`;
+}
+
+const forObjectives = objectiveForms();
+const forSteps = stepForms();
+
+/** Edits the level's objectives and their hints. */
+export function ObjectivesSection() {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const { objectives = [] } = state.level;
+  const add = () => {
+    const id = nextUnusedId(
+      'goal',
+      objectives.map((one) => one.id),
+    );
+    const need = createDefaultValue(forObjectives, 'clusterFormed', []);
+    draft.edit([
+      ...createAppendEdits('level.yaml', ['objectives'], objectives, [{ id, need }]),
+      ...textEdits(['objectives', id], { title: '', hints: ['', '', ''] }),
+    ]);
+  };
+  return (
+    <Section id="objectives" title={t('objectives.title')} text={t('objectives.text')}>
+      <ol className="editor-list">
+        {objectives.map((objective, index) => (
+          <li key={objective.id}>
+            <ObjectiveCard objective={objective} index={index} />
+          </li>
+        ))}
+      </ol>
+      <div className="app-row">
+        <button type="button" className="app-button" onClick={add}>
+          {t('objectives.add')}
+        </button>
+      </div>
+    </Section>
+  );
+}
+
+const textEdits = (path: readonly (string | number)[], value: unknown): readonly FileEdit[] =>
+  draftLanguages.map((language) => ({ file: `text.${language}.yaml`, path, value }));
+
+function ObjectiveCard({ objective, index }: { readonly objective: Objective; readonly index: number }) {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const { id, need, after = [] } = objective;
+  const name = t('objectives.item', { number: index + 1 });
+  const path = ['objectives', index];
+  const before = state.level.objectives.slice(0, index);
+  const remove = () => {
+    draft.edit([{ file: 'level.yaml', path, value: undefined }, ...textEdits(['objectives', id], undefined)]);
+  };
+  return (
+    <fieldset className="editor-item">
+      <legend>{name}</legend>
+      <ConditionOrTargetField
+        label={t('objectives.what')}
+        path={[...path, 'need']}
+        value={need as unknown as ConditionOrTarget}
+        forms={forObjectives}
+        words="need"
+      />
+      {before.length > 0 && (
+        <CheckboxGroupField
+          label={t('objectives.after')}
+          values={after}
+          options={before.map((one, position) => ({
+            id: one.id,
+            text: t('objectives.item', { number: position + 1 }),
+          }))}
+          onChange={(ids) => draft.edit([{ file: 'level.yaml', path: [...path, 'after'], value: ids }])}
+        />
+      )}
+      <BilingualTextField
+        label={t('objectives.name')}
+        path={['objectives', id, 'title']}
+        read={({ objectives }) => objectives?.[id]?.title ?? ''}
+      />
+      {([0, 1, 2] as const).map((stage) => (
+        <BilingualTextField
+          key={stage}
+          label={t(`objectives.hint${(stage + 1) as 1 | 2 | 3}`)}
+          path={['objectives', id, 'hints', stage]}
+          lines={2}
+          read={({ objectives }) => hintText(objectives?.[id]?.hints?.[stage])}
+          write={parseHint}
+        />
+      ))}
+      <Steps objective={objective} index={index} />
+      <div className="app-row">
+        <RemoveButton name={name} section="objectives" onRemove={remove} />
+      </div>
+    </fieldset>
+  );
+}
+
+/** A hint that is a list of steps is edited as one step per line. */
+const hintText = (hint: string | readonly string[] | undefined): string =>
+  typeof hint === 'string' ? hint : (hint ?? []).join('\n');
+
+function parseHint(typed: string): string | readonly string[] {
+  const lines = typed.split('\n').filter((line) => line.trim() !== '');
+  return lines.length > 1 ? lines : typed.trim();
+}
+
+/** Edits an objective's steps, which are checked off automatically during a run. */
+function Steps({ objective, index }: { readonly objective: Objective; readonly index: number }) {
+  const { t } = useTranslation('editor');
+  const { draft } = useDraft();
+  const { id, steps = [] } = objective;
+  const path = ['objectives', index, 'steps'];
+  const add = () => {
+    const step = nextUnusedId(
+      'step',
+      steps.map((one) => one.id),
+    );
+    const value = { id: step, need: createDefaultValue(forSteps, 'cabled', []) };
+    draft.edit([
+      ...createAppendEdits('level.yaml', path, steps, [value]),
+      ...textEdits(['objectives', id, 'steps', step], ''),
+    ]);
+  };
+  const remove = (position: number, step: string) => {
+    draft.edit([
+      { file: 'level.yaml', path: steps.length === 1 ? path : [...path, position], value: undefined },
+      ...textEdits(['objectives', id, 'steps', step], undefined),
+    ]);
+  };
+  return (
+    <div className="editor-steps">
+      {steps.length > 0 && <p>{t('objectives.steps')}</p>}
+      {steps.map((step, position) => {
+        const name = t('objectives.step', { number: position + 1 });
+        return (
+          <fieldset key={step.id} className="editor-item">
+            <legend>{name}</legend>
+            <ConditionOrTargetField
+              label={t('objectives.what')}
+              path={[...path, position, 'need']}
+              value={step.need as unknown as ConditionOrTarget}
+              forms={forSteps}
+              words="need"
+            />
+            <BilingualTextField
+              label={t('objectives.name')}
+              path={['objectives', id, 'steps', step.id]}
+              read={({ objectives }) => objectives?.[id]?.steps?.[step.id] ?? ''}
+            />
+            <RemoveButton name={name} section="objectives" onRemove={() => remove(position, step.id)} />
+          </fieldset>
+        );
+      })}
+      <button type="button" className="app-button" data-size="small" onClick={add}>
+        {t('objectives.addStep')}
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,70 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { AuthoringMode } from '#authoring';
+import type { Session } from '#session';
+import { closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
+import { useServices } from '../services/services.ts';
+import { announce } from '../shell/announcements.ts';
+import { usePromise } from '../shell/use-promise.ts';
+import { toAuthoringLevelId } from '../store/custom-level-index.ts';
+import { deleteRuns } from '../store/runs.ts';
+import { focusSection } from './section.tsx';
+import { useDraft } from './use-draft.ts';
+
+/** A button that applies a recorded run to the draft. */
+export interface ApplyRecordingAction {
+  readonly text: string;
+  readonly apply: (session: Session) => void;
+}
+
+/** The editor section for each authoring mode. */
+const sectionOf = { build: 'hardware', start: 'start', solve: 'solution' } as const;
+
+/**
+ * Offers to apply or discard the actions recorded in an authoring mode. Renders nothing if there are none.
+ */
+export function PendingRecording(props: {
+  readonly workshop: AuthoringMode;
+  readonly text: (session: Session) => ReactNode;
+  readonly takings: readonly ApplyRecordingAction[];
+}) {
+  const { t } = useTranslation('editor');
+  const services = useServices();
+  const { draft } = useDraft();
+  const runId = toAuthoringLevelId(draft.levelId, props.workshop);
+  const [count, setCount] = useState(0);
+  const record = usePromise(() => loadLatestRun(services, runId).catch(() => null), `${runId}#${count}`);
+  if (record?.kind !== 'session' || record.session.deeds().length === 0) return null;
+  const { session } = record;
+  const finish = async () => {
+    focusSection(sectionOf[props.workshop]);
+    await closeAndArchiveRun(services, runId);
+    await deleteRuns(services.keeper, runId);
+    setCount(count + 1);
+  };
+  return (
+    <div className="app-notice editor-pending">
+      <p>{props.text(session)}</p>
+      <div className="app-row">
+        {props.takings.map(({ text, apply }) => (
+          <button
+            key={text}
+            type="button"
+            className="app-button"
+            data-kind="primary"
+            onClick={() => {
+              apply(session);
+              announce(t('pending.taken'));
+              void finish();
+            }}
+          >
+            {text}
+          </button>
+        ))}
+        <button type="button" className="app-button" onClick={() => void finish()}>
+          {t('pending.discard')}
+        </button>
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,113 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { recordFaultyRun, recordSolutionSteps } from '#authoring';
+import type { Session } from '#session';
+import { createAppendEdits } from './draft.ts';
+import { AuthoringModeButton } from './hardware-section.tsx';
+import { nextUnusedId } from './objectives-section.tsx';
+import { PendingRecording } from './pending-recording.tsx';
+import { searchFaultyRuns } from './search-faulty-runs.ts';
+import { RemoveButton, Section } from './section.tsx';
+import { useDraft } from './use-draft.ts';
+
+/** Manages the reference solution and the faulty runs, which the author records by playing the level. */
+export function SolutionSection() {
+  const { t } = useTranslation(['editor', 'app']);
+  const { draft, state } = useDraft();
+  const { solution, mistakes } = state;
+  const saveAsSolution = (session: Session) =>
+    draft.edit([{ file: 'solution.yaml', path: ['steps'], value: recordSolutionSteps(session) }]);
+  const saveAsFaultyRun = (session: Session) => {
+    const id = nextUnusedId(
+      'mistake',
+      mistakes.map((one) => one.id),
+    );
+    const { mistake, solutionEdits } = recordFaultyRun(session, id, solution);
+    draft.edit([
+      ...solutionEdits.map((edit) => ({ file: 'solution.yaml', ...edit })),
+      ...createAppendEdits('blunders.yaml', ['blunders'], mistakes, [mistake]),
+    ]);
+  };
+  return (
+    <Section id="solution" title={t('editor:solution.title')} text={t('editor:solution.text')}>
+      <p>
+        {solution.length === 0
+          ? t('editor:solution.none')
+          : t('editor:solution.steps', { count: solution.length })}
+      </p>
+      <PendingRecording
+        workshop="solve"
+        text={(session) => {
+          const { outcome, medal } = session.report();
+          return t('editor:pending.solve', {
+            outcome: t(`editor:outcome.${outcome}`),
+            medal: t(`app:medal.${medal}`),
+          });
+        }}
+        takings={[
+          { text: t('editor:pending.asSolution'), apply: saveAsSolution },
+          ...(solution.length === 0 ? [] : [{ text: t('editor:pending.asMistake'), apply: saveAsFaultyRun }]),
+        ]}
+      />
+      <AuthoringModeButton workshop="solve" text={t('editor:solution.open')} />
+      <FaultyRuns />
+    </Section>
+  );
+}
+
+function FaultyRuns() {
+  const { t } = useTranslation(['editor', 'app']);
+  const { draft, state } = useDraft();
+  const [search, setSearch] = useState<'idle' | 'running' | number>('idle');
+  const { mistakes, solution, problems } = state;
+  const find = async () => {
+    const { compiled } = draft.check();
+    if (!compiled.ok) return;
+    setSearch('running');
+    const found = await searchFaultyRuns(compiled.value);
+    const added = found.filter(({ id }) => !mistakes.some((one) => one.id === id));
+    if (added.length > 0) draft.edit(createAppendEdits('blunders.yaml', ['blunders'], mistakes, added));
+    setSearch(added.length);
+  };
+  return (
+    <>
+      <ul className="editor-list">
+        {mistakes.map(({ id, expect }, index) => (
+          <li key={id} className="app-row">
+            <span>
+              {t('editor:solution.mistake', {
+                id,
+                outcome: t(`editor:outcome.${expect?.outcome ?? 'lost'}`),
+                medal: t(`app:medal.${expect?.medal ?? 'none'}`),
+              })}
+            </span>
+            <RemoveButton
+              name={id}
+              section="solution"
+              onRemove={() => {
+                draft.edit([{ file: 'blunders.yaml', path: ['blunders', index], value: undefined }]);
+              }}
+            />
+          </li>
+        ))}
+      </ul>
+      {solution.length > 0 && problems?.length === 0 && (
+        <div className="app-row">
+          <button
+            type="button"
+            className="app-button"
+            aria-disabled={search === 'running'}
+            onClick={() => void (search === 'running' ? null : find())}
+          >
+            {t('editor:solution.find')}
+          </button>
+        </div>
+      )}
+      <p role="status">
+        {search === 'running' && t('editor:solution.finding')}
+        {search === 0 && t('editor:solution.notFound')}
+        {typeof search === 'number' && search > 0 && t('editor:solution.found', { count: search })}
+      </p>
+    </>
+  );
+}

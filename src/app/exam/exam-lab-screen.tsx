@@ -1,0 +1,126 @@
+import { type ReactNode, useCallback, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../game/game.ts';
+import { RoomScreen } from '../play/room-screen.tsx';
+import { useWorld } from '../play/use-frame.ts';
+import { hrefOf } from '../routes/route.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+import { Loading } from '../shell/loading.tsx';
+import { NoticePage } from '../shell/notice-page.tsx';
+import { usePromise } from '../shell/use-promise.ts';
+import { useExamEnvironment } from './exam-environment.ts';
+import { enterLab, type LabTask, waitForLabLock } from './exam-labs.ts';
+
+interface ExamLabScreenProps {
+  readonly task: LabTask;
+  readonly time: ReactNode;
+  /** Called when the run ends or the candidate ends the lab. */
+  readonly onEnd: () => void;
+}
+
+/** Shows an exam lab in the standard rack room, with an exam side panel. */
+export function ExamLabScreen(props: ExamLabScreenProps) {
+  const { pageOf } = useExamEnvironment();
+  // Read only on mount, so that the candidate can keep viewing a lab that ends while it is open.
+  const [isClosed] = useState(props.task.endedAt !== null);
+  useEffect(() => {
+    if (isClosed) navigate(pageOf(), 'replace');
+  }, [isClosed, pageOf]);
+  return isClosed ? <Loading /> : <ActiveLab {...props} />;
+}
+
+function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
+  const services = useServices();
+  const environment = useExamEnvironment();
+  const [attempt, setAttempt] = useState(0);
+  const entry = usePromise(
+    async () => ({ game: await enterLab(services, environment, task) }),
+    `${task.id} ${attempt}`,
+  );
+  const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
+  if (entry === null) return <Loading />;
+  if (entry.game === null) return <OtherTabNotice task={task} onFree={enterAgain} />;
+  const { game } = entry;
+  const panel = <ExamPanel game={game} time={time} onEnd={onEnd} />;
+  const isToBrief = game.session.frame().world.now === 0;
+  return <RoomScreen onRestart={enterAgain} aside={panel} game={game} showsBriefing={isToBrief} />;
+}
+
+/** The side panel with the exam timer and a link back to the task list. */
+function ExamPanel(props: { readonly game: Game; readonly time: ReactNode; readonly onEnd: () => void }) {
+  const { t } = useTranslation('exam');
+  const { pageOf } = useExamEnvironment();
+  const { game, onEnd } = props;
+  const [isEnding, setEnding] = useState(false);
+  const isOver = useWorld(game.session).goal.outcome !== 'running';
+  useEffect(() => {
+    if (isOver) onEnd();
+  }, [isOver, onEnd]);
+  return (
+    <section className="side-part" aria-labelledby="exam-strip">
+      <h2 className="app-eyebrow" id="exam-strip">
+        {t('run.where')}
+      </h2>
+      <div className="app-card exam-strip">
+        {props.time}
+        {isOver && <p>{t('run.over')}</p>}
+        <div className="app-row">
+          <BackToTasks isNext={isOver} />
+          {!isOver && (
+            <button type="button" className="app-button" data-size="small" onClick={() => setEnding(true)}>
+              {t('run.endRoom')}
+            </button>
+          )}
+        </div>
+      </div>
+      {isEnding && (
+        <ConfirmDialog
+          title={t('run.endSure')}
+          body={t('run.endBody')}
+          confirm={t('run.endRoom')}
+          onCancel={() => setEnding(false)}
+          onConfirm={() => {
+            onEnd();
+            navigate(pageOf());
+          }}
+        />
+      )}
+    </section>
+  );
+}
+
+/** Shown while the lab is open in another tab. */
+function OtherTabNotice({ task, onFree }: { readonly task: LabTask; readonly onFree: () => void }) {
+  const { t } = useTranslation('app');
+  const environment = useExamEnvironment();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: every action creates a new task object
+  useEffect(() => {
+    let isActive = true;
+    void waitForLabLock(environment, task).then(() => isActive && onFree());
+    return () => {
+      isActive = false;
+    };
+  }, [task.id, onFree]);
+  return (
+    <NoticePage tone="warning" title={t('otherTab.title')} actions={<BackToTasks />}>
+      <p role="status">{t('otherTab.body')}</p>
+    </NoticePage>
+  );
+}
+
+function BackToTasks({ isNext = false }: { readonly isNext?: boolean }) {
+  const { t } = useTranslation('exam');
+  const { pageOf } = useExamEnvironment();
+  return (
+    <a
+      className="app-button"
+      data-size="small"
+      data-kind={isNext ? 'primary' : undefined}
+      href={hrefOf(pageOf())}
+    >
+      {t('run.back')}
+    </a>
+  );
+}

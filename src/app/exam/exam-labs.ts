@@ -1,0 +1,107 @@
+import type { ExamAttempt, ExamTask, LabReport } from '#exam';
+import type { CompiledLevel } from '#levels';
+import { openAnySave } from '#released';
+import { createPacer, createSession, type Session } from '#session';
+import { activateClassSession, closeActiveGame } from '../game/active-game.ts';
+import type { Game } from '../game/game.ts';
+import { acquireRunLock, waitForRunLock } from '../game/run-lock.ts';
+import type { Services } from '../services/services.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { isRecord } from '../store/parse.ts';
+import type { RunRecord } from '../store/runs.ts';
+import { setActiveLab } from './active-lab.ts';
+import type { ExamEnvironment, LabStorage } from './exam-environment.ts';
+
+export type LabTask = Extract<ExamTask, { kind: 'room' }>;
+
+/** Disables the level's coach, hints, step list and undo. */
+function toExamLevel({ coach: _, ...level }: CompiledLevel): CompiledLevel {
+  return { ...level, isTest: true, objectives: level.objectives.map(({ id }) => ({ id, hints: 0 })) };
+}
+
+/** Opens a lab's save. Throws if the save is invalid. */
+async function openLabSave(save: unknown, level: CompiledLevel): Promise<Session> {
+  const opened = await openAnySave(save, (id) => (id === level.id ? level : null));
+  if (!opened.ok) throw new Error(`${level.id}: ${opened.error.path} ${opened.error.detail}`);
+  return opened.value;
+}
+
+/** Resolves when the lab is no longer open in another tab. */
+export const waitForLabLock = ({ rooms }: ExamEnvironment, task: LabTask): Promise<void> =>
+  waitForRunLock(rooms.keyOf(task.id));
+
+/** Returns the locally stored run of a lab, or null if there is none. */
+export async function readLabRun(
+  store: KeyValueStore,
+  { keyOf }: Pick<LabStorage, 'keyOf'>,
+  levelId: string,
+): Promise<RunRecord | null> {
+  const run = await store.read(keyOf(levelId));
+  return isRecord(run) ? (run as unknown as RunRecord) : null;
+}
+
+let entering: Promise<unknown> = Promise.resolve();
+
+/** Starts or resumes a lab. Returns null if it is open in another tab. */
+export function enterLab(services: Services, source: ExamEnvironment, task: LabTask): Promise<Game | null> {
+  // Serialize the calls. Otherwise, an overlapping call could leave a game open that keeps autosaving.
+  const entry = entering.then(() => enter(services, source, task));
+  entering = entry.catch(() => {});
+  setActiveLab(entry);
+  return entry;
+}
+
+async function enter(services: Services, source: ExamEnvironment, task: LabTask): Promise<Game | null> {
+  const { rooms, pageOf } = source;
+  const key = rooms.keyOf(task.id);
+  // Save any open game first, because it may be this lab.
+  await closeActiveGame();
+  if (!(await acquireRunLock(key))) return null;
+  const level = toExamLevel(await rooms.load(task.id));
+  const run = await readLabRun(services.keeper, rooms, task.id);
+  const session =
+    run === null ? createSession({ level, seed: task.seed }) : await openLabSave(run.save, level);
+  return activateClassSession(services, session, run ?? { hints: {}, joined: [] }, {
+    isOwn: true,
+    home: pageOf('room'),
+    tasks: pageOf(),
+    createPacer,
+    async saveRun(record) {
+      await services.keeper.write(key, record);
+      rooms.onSaved?.(record);
+    },
+  });
+}
+
+/** Collects the saves and reports of a finished exam's labs. Labs without a saved run are omitted. */
+export async function collectLabResults(
+  store: KeyValueStore,
+  source: LabStorage,
+  attempt: ExamAttempt,
+): Promise<{ readonly saves: Record<string, unknown>; readonly reports: ReadonlyMap<string, LabReport> }> {
+  await entering;
+  await closeActiveGame();
+  const saves: Record<string, unknown> = {};
+  const reports = new Map<string, LabReport>();
+  for (const task of attempt.tasks) {
+    if (task.kind !== 'room') continue;
+    const run = await readLabRun(store, source, task.id);
+    if (run === null) continue;
+    saves[task.id] = run.save;
+    reports.set(task.id, (await openLabSave(run.save, await source.load(task.id))).report());
+  }
+  return { saves, reports };
+}
+
+/** Deletes an exam's lab runs after they have been copied into its evidence. */
+export async function deleteLabRuns(
+  store: KeyValueStore,
+  { keyOf }: Pick<LabStorage, 'keyOf'>,
+  attempt: ExamAttempt,
+): Promise<void> {
+  for (const task of attempt.tasks) if (task.kind === 'room') await store.remove(keyOf(task.id));
+}
+
+/** Opens a lab from a graded exam for review. */
+export const openGradedLab = async ({ load }: LabStorage, save: unknown, levelId: string): Promise<Session> =>
+  openLabSave(save, await load(levelId));

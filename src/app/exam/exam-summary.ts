@@ -1,0 +1,36 @@
+import { useTranslation } from 'react-i18next';
+import { attemptsLeft, type Exam } from '#exam';
+
+/** Returns a function that formats a wall-clock timestamp in the current language. */
+export function useDateTimeFormatter(): (at: number) => string {
+  const { i18n } = useTranslation();
+  return (at) => new Date(at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
+}
+
+/** Returns a one-line summary of an exam's duration and task counts. */
+export function useExamSummary(exam: Exam): string {
+  const { t } = useTranslation('exam');
+  const kinds = { items: 'list.questions', cases: 'list.cases', rooms: 'list.rooms' } as const;
+  const tasks = (['items', 'cases', 'rooms'] as const)
+    .map((kind) => ({ kind, count: exam.tasks.reduce((all, task) => all + (task[kind] ?? 0), 0) }))
+    .filter(({ count }) => count > 0)
+    .map(({ kind, count }) => t(kinds[kind], { count }))
+    .join(', ');
+  return t('list.facts', { minutes: exam.minutes, tasks });
+}
+
+/** Returns the exam summary and a description of the remaining attempts. */
+export function useExamSummaryWithAttempts(
+  exam: Exam,
+  startTimes: readonly number[],
+): { readonly facts: string; readonly attempts: string } {
+  const { t } = useTranslation('exam');
+  const formatTime = useDateTimeFormatter();
+  const facts = useExamSummary(exam);
+  const { left, againAt } = attemptsLeft(exam, startTimes, Date.now());
+  return {
+    facts,
+    attempts:
+      againAt === null ? t('list.left', { count: left }) : t('list.none', { when: formatTime(againAt) }),
+  };
+}

@@ -1,0 +1,158 @@
+import { openAnySave } from '#released';
+import { createSession, type SaveError, type Session } from '#session';
+import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
+import { hrefOf, type Route } from '../routes/route.ts';
+import { currentRoute } from '../routes/use-route.ts';
+import type { Services } from '../services/services.ts';
+import { createStore } from '../store/external-store.ts';
+import { archiveRun, getRunSeed, type RunRecord, readRun } from '../store/runs.ts';
+import { type Game, type RunContext, startGame } from './game.ts';
+import { createRandomSeed } from './random-seed.ts';
+import {
+  acquireRunLock,
+  forceAcquireRunLock,
+  holdsRunLock,
+  onRunLockRequested,
+  releaseRunLock,
+} from './run-lock.ts';
+
+/** The outcome of trying to open a level. */
+export type OpenGameResult =
+  | { readonly kind: 'game'; readonly game: Game }
+  /** The requested seed differs from the seed of the run in progress. */
+  | { readonly kind: 'conflict'; readonly running: number; readonly wanted: number }
+  /** The level's run is open in another tab. */
+  | { readonly kind: 'otherTab' }
+  | { readonly kind: 'saveProblem'; readonly error: SaveError; readonly save: unknown };
+
+let current: Game | null = null;
+
+/** The number of times this tab has handed a run over to another tab. */
+export const tabHandoverCount = createStore(0);
+
+onRunLockRequested(({ levelId, isUrgent }) => {
+  const route = currentRoute();
+  const isInExam = current?.isExam === true && hrefOf(getResumeRoute(current.session)) === hrefOf(route);
+  const isShown = isInExam || (route.screen === 'play' && route.levelId === levelId);
+  if (isShown && !isUrgent) return;
+  openQueue = openQueue.then(async () => {
+    if (!holdsRunLock(levelId)) return;
+    await closeActiveGame();
+    releaseRunLock();
+    tabHandoverCount.set(tabHandoverCount.get() + 1);
+  });
+});
+
+/** Returns the active game if it is a solo run of this level, or null. A null `seed` matches any seed. */
+export function findActiveGame(levelId: string, seed: number | null): Game | null {
+  if (current === null || current.home !== null || current.session.level.id !== levelId) return null;
+  return seed === null || current.session.seed === seed ? current : null;
+}
+
+/** Returns the route at which the session can be resumed. */
+export function getResumeRoute(session: Session): Route {
+  const home = current?.session === session ? current.home : null;
+  return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed };
+}
+
+/** Resumes the level's run or starts a new one. Never overwrites a run in progress. */
+export function openGame(services: Services, levelId: string, seed: number | null): Promise<OpenGameResult> {
+  // Serialize calls so that concurrent callers receive the same game.
+  const entry = openQueue.then(() => resumeOrStart(services, levelId, seed));
+  openQueue = entry.then(
+    () => {},
+    () => {},
+  );
+  return entry;
+}
+
+let openQueue: Promise<void> = Promise.resolve();
+
+async function resumeOrStart(
+  services: Services,
+  levelId: string,
+  seed: number | null,
+): Promise<OpenGameResult> {
+  const level = await loadAnyLevel(services.keeper, levelId);
+  const known = findActiveGame(levelId, seed);
+  if (known !== null) return { kind: 'game', game: known };
+  await closeActiveGame();
+  // Acquire the lock before reading, so that no other tab is still writing the save.
+  if (!(await acquireRunLock(levelId))) return { kind: 'otherTab' };
+  const run = await readRun(services.keeper, levelId);
+  if (run !== null && run.outcome === 'running') {
+    const running = getRunSeed(run);
+    if (seed !== null && running !== null && running !== seed)
+      return { kind: 'conflict', running, wanted: seed };
+    const restored = await openAnySave(run.save, (id) => (id === level.id ? level : null));
+    if (!restored.ok) return { kind: 'saveProblem', error: restored.error, save: run.save };
+    return { kind: 'game', game: adopt(services, restored.value, run) };
+  }
+  // A new game starts paused, so the trainee can look around without accruing downtime.
+  return { kind: 'game', game: adopt(services, createSession({ level, seed: seed ?? createRandomSeed() })) };
+}
+
+/** Makes an existing session, such as a fork, the active game. Archives the level's previous run. */
+export async function activateSession(services: Services, session: Session): Promise<Game> {
+  await closeActiveGame();
+  await forceAcquireRunLock(session.level.id);
+  await archiveRun(services.keeper, session.level.id);
+  const game = adopt(services, session);
+  await game.flush();
+  return game;
+}
+
+/** Makes a class or exam session the active game. */
+export async function activateClassSession(
+  services: Services,
+  session: Session,
+  saved: Pick<RunRecord, 'hints' | 'joined'>,
+  context: RunContext,
+): Promise<Game> {
+  await closeActiveGame();
+  current = startGame(services, session, saved, context);
+  return current;
+}
+
+/** Archives the level's saved run, so that the level starts from the beginning next time. */
+export async function closeAndArchiveRun(services: Services, levelId: string): Promise<void> {
+  await closeActiveGame();
+  await forceAcquireRunLock(levelId);
+  await archiveRun(services.keeper, levelId);
+}
+
+/** Loads the level's latest run, finished or not, for the debrief. */
+export async function loadLatestRun(
+  services: Services,
+  levelId: string,
+): Promise<
+  | { readonly kind: 'session'; readonly session: Session }
+  | { readonly kind: 'none' }
+  | Extract<OpenGameResult, { kind: 'saveProblem' }>
+> {
+  if (current?.session.level.id === levelId && !current.isExam)
+    return { kind: 'session', session: current.session };
+  const level = await loadAnyLevel(services.keeper, levelId);
+  const run = await readRun(services.keeper, levelId);
+  if (run === null) return { kind: 'none' };
+  const restored = await openAnySave(run.save, (id) => (id === level.id ? level : null));
+  return restored.ok
+    ? { kind: 'session', session: restored.value }
+    : { kind: 'saveProblem', error: restored.error, save: run.save };
+}
+
+/** Saves and closes the active game, if any. */
+export async function closeActiveGame(): Promise<void> {
+  const previous = current;
+  current = null;
+  await previous?.close();
+}
+
+function adopt(
+  services: Services,
+  session: Session,
+  saved: Pick<RunRecord, 'hints' | 'joined'> = { hints: {}, joined: [] },
+): Game {
+  current = startGame(services, session, saved);
+  return current;
+}

@@ -1,0 +1,71 @@
+import type { ObjectiveTracker, Session } from '#session';
+import type { RunRecord } from '../store/runs.ts';
+import { requestPersistentStorage } from '../store/storage-persistence.ts';
+import { beforeReloadHooks } from '../updates/new-build.ts';
+import type { UndoHistory } from './undo-history.ts';
+
+/** The maximum time by which the save lags behind the run. */
+const AUTOSAVE_INTERVAL_MS = 1000;
+
+/** Saves a run automatically while it is played. */
+export interface Autosaver {
+  flush(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** Saves after every command, and once per second while the clock runs. Writes are serialized. */
+export function startAutosave(
+  persist: (run: RunRecord) => Promise<void>,
+  session: Session,
+  { director, deeds }: { readonly director: ObjectiveTracker; readonly deeds: UndoHistory },
+): Autosaver {
+  let savedWorld: unknown = null;
+  let savedLogLength = session.log().length;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let chain = Promise.resolve();
+
+  const write = async () => {
+    clearTimeout(timer);
+    timer = undefined;
+    const { world } = session.frame();
+    // Do not save an untouched run, because it would overwrite the previous one.
+    const isUntouched = world.now === 0 && session.log().length === 0 && session.takenBack() === 0;
+    if (savedWorld === world || isUntouched) return;
+    savedWorld = world;
+    savedLogLength = session.log().length;
+    await persist({
+      version: 1,
+      levelId: session.level.id,
+      save: session.save(),
+      outcome: world.goal.outcome,
+      hints: director.shown(),
+      joined: deeds.groupedCommandSeqs(),
+      updatedAt: Date.now(),
+    });
+    if (savedLogLength > 0) void requestPersistentStorage();
+  };
+  const flush = () => {
+    chain = chain.then(write);
+    return chain;
+  };
+  const unsubscribe = session.subscribe((frame) => {
+    const hasEnded = frame.world.goal.outcome !== 'running';
+    if (session.log().length !== savedLogLength) void flush();
+    // A finished run's save includes its report, which is slow to compute, so defer it past this frame.
+    else timer ??= setTimeout(() => void flush(), hasEnded ? 0 : AUTOSAVE_INTERVAL_MS);
+  });
+  const unsubscribeHints = director.subscribe(() => {
+    savedWorld = null;
+    void flush();
+  });
+  beforeReloadHooks.add(flush);
+  return {
+    flush,
+    async stop() {
+      beforeReloadHooks.delete(flush);
+      unsubscribe();
+      unsubscribeHints();
+      await flush();
+    },
+  };
+}

@@ -1,0 +1,12 @@
+import type { World } from '#domain';
+import { getFaultOutcome } from '#domain/selectors';
+
+/** Matches `{hit:fault|fallback}` and `{taker:fault|fallback}`, placeholders for names that vary by run. */
+const PLACEHOLDER = /\{(hit|taker):([a-z0-9-]+)\|([^{}]*)\}/g;
+
+/** Replaces placeholders with names from the run, or with their fallback text if a name is not yet known. */
+export function fillRunPlaceholders(text: string, world: World | null): string {
+  return text.replace(PLACEHOLDER, (_, value: 'hit' | 'taker', fault: string, fallback: string) =>
+    world === null ? fallback : (getFaultOutcome(world, fault)[value] ?? fallback),
+  );
+}

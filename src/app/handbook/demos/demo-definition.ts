@@ -1,0 +1,42 @@
+import type { LabDefinition, ScenarioStep } from '#scenarios';
+
+type Expectation = NonNullable<ScenarioStep['expect']>;
+type Given = LabDefinition['given'];
+
+/** A small simulation that demonstrates a handbook page, written in the test scenario format. */
+export interface HandbookDemo {
+  readonly given: Given;
+  /** Setup steps that run before the demo opens. */
+  readonly before?: readonly ScenarioStep[];
+  /** Assertions that the initial state matches the demo's `state` text. */
+  readonly holds: readonly Expectation[];
+  /** One entry per line of the `acts` text: the steps that its button runs, and the expected results. */
+  readonly acts: readonly (readonly ScenarioStep[])[];
+}
+
+/** A step that advances time until the expectation is met, for at most `time`. */
+export const waitUntil = (expect: Expectation, time = '10m'): ScenarioStep => ({ within: { time, expect } });
+
+/** A step that checks that the expectation stays true for one minute. */
+export const staysTrue = (expect: Expectation): ScenarioStep => ({ always: { for: '1m', expect } });
+
+/** A step that cuts the power to a node. */
+export const cutPower = (node: string): ScenarioStep => ({ fault: { kind: 'power', node } });
+
+/** An expectation that the group is online on `owner`. */
+export const onlineOn = (owner: string, group = 'EVS1'): Expectation => ({ group, owner, state: 'Online' });
+
+/** A two-node cluster in which node A owns the Exchange Virtual Server and the quorum. */
+export const activePassiveCluster: Given = { nodes: ['A', 'B'], evs: [{ name: 'EVS1', owner: 'A' }] };
+
+/** A two-node cluster with an Exchange Virtual Server on each node. */
+export const activeActiveCluster: Given = {
+  nodes: ['A', 'B'],
+  evs: [
+    { name: 'EVS1', owner: 'A' },
+    { name: 'EVS2', owner: 'B' },
+  ],
+};
+
+/** A group on node A with one application resource. */
+export const singleResourceGroup = { name: 'G1', owner: 'A', resources: [{ name: 'R1' }] };

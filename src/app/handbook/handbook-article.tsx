@@ -1,0 +1,64 @@
+import { use } from 'react';
+import { useTranslation } from 'react-i18next';
+import { hrefOf } from '../routes/route.ts';
+import { Drawing } from './drawings/drawing.tsx';
+import { listWindowsEventsForPage } from './links.ts';
+import { PageLinks, PageNavigationContext } from './page-link.tsx';
+import { getDemoRouteName, type HandbookPage } from './pages.ts';
+import { RichText } from './rich-text.tsx';
+
+/** Renders a page's text, diagrams, demo link, and comparison with current products. */
+export function HandbookArticle({ page }: { readonly page: HandbookPage }) {
+  const { t } = useTranslation('handbook');
+  const { id, see, room, drawn } = page;
+  // A tab runs one simulation at a time, so the embedded handbook opens demos in a new tab.
+  const isEmbedded = use(PageNavigationContext) !== null;
+  const events = listWindowsEventsForPage(id);
+  return (
+    <article className="app-card handbook-page" aria-labelledby="handbook-page">
+      <h2 id="handbook-page" tabIndex={-1}>
+        {t(`page.${id}.title`)}
+      </h2>
+      <RichText text={t(`page.${id}.body`)} />
+      {drawn !== undefined && (
+        <div className="handbook-tiles">
+          {drawn.map((one) => (
+            <Drawing key={one} id={one} />
+          ))}
+        </div>
+      )}
+      <div className="handbook-tiles">
+        <section className="handbook-box">
+          <h3>{t('tryTitle')}</h3>
+          <RichText text={t(`room.${room}.state`)} />
+          <a
+            className="app-button"
+            data-kind="primary"
+            target={isEmbedded ? '_blank' : undefined}
+            href={hrefOf({
+              screen: 'try',
+              room: getDemoRouteName(id),
+              back: hrefOf({ screen: 'handbook', page: id }),
+            })}
+          >
+            {t(isEmbedded ? 'tryApart' : 'try')}
+          </a>
+        </section>
+        <section className="handbook-box">
+          <h3>{t('today')}</h3>
+          <RichText text={t(`page.${id}.today`)} />
+        </section>
+      </div>
+      {events.length > 0 && (
+        <section>
+          <h3>{t('events')}</h3>
+          <p className="handbook-aside">{events.join(' · ')}</p>
+        </section>
+      )}
+      <section>
+        <h3>{t('see')}</h3>
+        <PageLinks ids={see} />
+      </section>
+    </article>
+  );
+}

@@ -1,0 +1,52 @@
+import { type ReactNode, useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ExamObjective, ExamQuestion } from '#exam';
+import { selectTranslation } from '#i18n';
+import type { CompiledLevel } from '#levels';
+import { type ExamEnvironment, ExamEnvironmentProvider } from '../exam/exam-environment.ts';
+import type { Route } from '../routes/route.ts';
+import { useStore } from '../store/external-store.ts';
+import type { HostedExamClient } from './hosted-exam-client.ts';
+import { labRunStorageKey } from './hosted-exam-record.ts';
+
+/** Provides a hosted exam's environment to the shared exam pages. */
+export function HostedExamProvider(props: {
+  readonly held: HostedExamClient;
+  readonly pin: string;
+  readonly exam: ExamEnvironment['exam'];
+  readonly items: readonly ExamQuestion[];
+  readonly objectives: readonly ExamObjective[];
+  /** Looks up a level in another source, such as the evidence. It takes precedence over the exam paper. */
+  readonly levelOf?: (id: string) => CompiledLevel | undefined;
+  readonly children: ReactNode;
+}) {
+  const { held, pin, exam, items, objectives, levelOf, children } = props;
+  const { i18n } = useTranslation();
+  const paper = useStore(held.paper);
+  const { language } = i18n;
+  const environment = useMemo((): ExamEnvironment => {
+    const find = (id: string) => levelOf?.(id) ?? paper?.levels.find((level) => level.id === id);
+    return {
+      exam,
+      items,
+      objectives,
+      wayOut: null,
+      pageOf: (...path): Route => ({ screen: 'class', pin, ...(path.length === 0 ? {} : { path }) }),
+      textOf(id) {
+        const { title = id, summary = '' } = selectTranslation(find(id)?.texts ?? {}, language) ?? {};
+        const minutes = paper?.minutes[id];
+        return { title, summary, ...(minutes === undefined ? {} : { minutes }) };
+      },
+      rooms: {
+        async load(id) {
+          const level = find(id);
+          if (level === undefined) throw new Error(`The exam has no level ${id}`);
+          return level;
+        },
+        keyOf: (id) => labRunStorageKey(pin, id),
+        onSaved: held.queueRun,
+      },
+    };
+  }, [held, pin, exam, items, objectives, levelOf, paper, language]);
+  return <ExamEnvironmentProvider value={environment}>{children}</ExamEnvironmentProvider>;
+}

@@ -1,0 +1,91 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { ExamTasks } from '../exam/exam-tasks.tsx';
+import { useServices } from '../services/services.ts';
+import { Loading } from '../shell/loading.tsx';
+import { useStore } from '../store/external-store.ts';
+import { type HostedExamClient, openHostedExam } from './hosted-exam-client.ts';
+import { HostedExamProvider } from './hosted-exam-provider.tsx';
+import { HostedResultPage } from './hosted-result-page.tsx';
+import { Lobby, SubmittingPage } from './lobby.tsx';
+import { preloadTasks } from './preload.ts';
+import '../exam/exam.css';
+
+interface HostedExamScreenProps {
+  readonly pin: string;
+  readonly token: string;
+  readonly path: readonly string[];
+  /** Called if the seat was deleted or reassigned to another computer. */
+  readonly onSeatLost: () => void;
+  /** Called if the server cannot be reached and there is no local copy of the exam. */
+  readonly onNoServer: () => void;
+}
+
+/** Shows a hosted exam, from the lobby through to the result. */
+export function HostedExamScreen({
+  pin,
+  token,
+  path,
+  onSeatLost: onOver,
+  onNoServer,
+}: HostedExamScreenProps) {
+  const services = useServices();
+  const [held, setHeld] = useState<HostedExamClient | null>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the callbacks change on every render
+  useEffect(() => {
+    let isActive = true;
+    let close = () => {};
+    void openHostedExam(services, pin, token, () => isActive && onOver()).then((opened) => {
+      if (!opened.ok) return isActive && (opened.error.code === 'noServer' ? onNoServer() : onOver());
+      close = () => opened.value.close();
+      if (isActive) setHeld(opened.value);
+      else close();
+    });
+    return () => {
+      isActive = false;
+      close();
+    };
+  }, [services, pin, token]);
+  return held === null ? <Loading /> : <CurrentPage held={held} pin={pin} path={path} />;
+}
+
+function CurrentPage(props: {
+  readonly held: HostedExamClient;
+  readonly pin: string;
+  readonly path: readonly string[];
+}) {
+  const { held, pin, path } = props;
+  const { now, facts } = useStore(held.record);
+  const paper = useStore(held.paper);
+  const clock = useStore(held.clock);
+  const attempt = held.attempt();
+  useEffect(() => {
+    if (paper !== null) preloadTasks(paper).catch(() => {});
+  }, [paper]);
+  if (now.isOver && now.begunAt !== null)
+    return <HostedResultPage held={held} pin={pin} part={path[0] ?? null} />;
+  if (attempt === null || paper === null || now.endsAt === null) return <Lobby held={held} />;
+  if (attempt.finishedAt !== null) return <SubmittingPage held={held} />;
+  return (
+    <HostedExamProvider held={held} pin={pin} exam={facts.exam} items={paper.items} objectives={[]}>
+      <ExamTasks
+        sitting={attempt}
+        leftMs={Math.max(0, now.endsAt - clock)}
+        isInRoom={path[0] === 'room'}
+        act={held.dispatch}
+        note={<OfflineNotice held={held} />}
+      />
+    </HostedExamProvider>
+  );
+}
+
+/** When offline, tells the candidate that they can keep working and that their answers will be sent later. */
+function OfflineNotice({ held }: { readonly held: HostedExamClient }) {
+  const { t } = useTranslation('exam');
+  const isOnline = useStore(held.isOnline);
+  return (
+    <p className="exam-line" role="status">
+      {!isOnline && t('held.goOn')}
+    </p>
+  );
+}

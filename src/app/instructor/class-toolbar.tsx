@@ -1,0 +1,159 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type ClassSpeed, type ClassTime, computeClassTime, type InstructorCommandBody } from '#classroom';
+import { t as anyText, formatClock } from '#i18n';
+import { SegmentedControl } from '#ui';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import { hrefOf } from '../routes/route.ts';
+import { InjectFaultDialog } from './inject-fault-dialog.tsx';
+import { useInstructorApi } from './instructor-api.ts';
+import { createInstructorCommand } from './instructor-commands.ts';
+import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
+import { downloadResults } from './results.ts';
+import { SendMessageDialog } from './send-message-dialog.tsx';
+import type { ClassSnapshot } from './use-class.ts';
+import { useInstructorCommands } from './use-instructor-commands.ts';
+
+const paces = ['paused', '1', '10', '60'] as const;
+
+/** The instructor's controls. They apply to the selected desks, or to all desks if none is selected. */
+export function ClassToolbar({
+  now,
+  seats,
+}: {
+  readonly now: ClassSnapshot;
+  readonly seats: readonly string[];
+}) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const { orders, look } = useInstructorCommands(now.class.id);
+  const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const to = seats.length === 0 ? ('all' as const) : seats;
+  const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
+  const close = () => setOpen('none');
+  const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
+    let error: ApiError | null = null;
+    for (const body of bodies) {
+      const response = await api('POST', `classes/${now.class.id}/orders`, createInstructorCommand(body));
+      if (response.ok) continue;
+      error = response.error;
+      break;
+    }
+    setProblem(error);
+    look();
+    return error;
+  };
+  const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
+    if ((await send(bodies)) === null) close();
+  };
+  const opener = (name: 'inject' | 'say' | 'plan', kind?: 'primary') => (
+    <button type="button" className="app-button" data-kind={kind} onClick={() => setOpen(name)}>
+      {t(`desk.${name}`)}
+    </button>
+  );
+  return (
+    <section className="class-tools" aria-label={t('trainer.title')}>
+      <SpeedControls
+        now={now}
+        time={computeClassTime(orders, now.clock)}
+        onPace={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
+      />
+      {opener('inject', 'primary')}
+      {opener('say')}
+      {opener('plan')}
+      <span className="class-quiet">{recipients}</span>
+      <Views now={now} />
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {formatApiError(problem, t)}
+        </p>
+      )}
+      {open === 'inject' && (
+        <InjectFaultDialog
+          now={now}
+          seats={seats}
+          whom={recipients}
+          onGive={(body) => void sendAndClose([{ to, ...body }])}
+          onClose={close}
+        />
+      )}
+      {open === 'say' && (
+        <SendMessageDialog
+          whom={recipients}
+          onSay={(say) => void sendAndClose([{ to, at: null, say }])}
+          onClose={close}
+        />
+      )}
+      {open === 'plan' && <LessonPlanDialog now={now} orders={orders} onGive={send} onClose={close} />}
+    </section>
+  );
+}
+
+/**
+ * Shows the shared clock's speed control, or a button that pauses everyone if trainees control their own
+ * speed.
+ */
+function SpeedControls(props: {
+  readonly now: ClassSnapshot;
+  readonly time: ClassTime;
+  readonly onPace: (pace: ClassSpeed) => void;
+}) {
+  const { t } = useTranslation('class');
+  const { pace, at } = props.time;
+  if (props.now.class.settings.clock === 'own')
+    return (
+      <button
+        type="button"
+        className="app-button"
+        aria-pressed={pace === 'paused'}
+        onClick={() => props.onPace(pace === 'paused' ? 'own' : 'paused')}
+      >
+        {t(pace === 'paused' ? 'desk.goOn' : 'desk.pauseAll')}
+      </button>
+    );
+  return (
+    <div className="app-row">
+      <SegmentedControl
+        label={t('desk.pace')}
+        value={paces.find((id) => id === String(pace)) ?? 'paused'}
+        onChange={(id) => props.onPace(id === 'paused' ? id : (Number(id) as 1 | 10 | 60))}
+        segments={paces.map((id) => ({
+          id,
+          label: anyText(`room:play.paceLabel.${id}`),
+          content: id === 'paused' ? '❚❚' : `${id}×`,
+        }))}
+      />
+      <strong className="class-time">{formatClock(at)}</strong>
+    </div>
+  );
+}
+
+function Views({ now }: { readonly now: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  const link = (view: 'debrief' | 'projector') => (
+    <a
+      className="app-button"
+      data-kind="quiet"
+      href={hrefOf({ screen: 'trainer', classId: now.class.id, view })}
+    >
+      {t(`desk.${view}`)}
+    </a>
+  );
+  const api = useInstructorApi();
+  // The live table may still be waiting for a verification. It is exported only if the server cannot be reached.
+  const exportResults = async () => {
+    const complete = await api<ClassSnapshot>('GET', `classes/${now.class.id}/desks`);
+    downloadResults(complete.ok ? complete.value : now, t);
+  };
+  return (
+    <span className="class-tools-end">
+      {link('debrief')}
+      {link('projector')}
+      <button type="button" className="app-button" data-kind="quiet" onClick={() => void exportResults()}>
+        {t('desk.csv')}
+      </button>
+    </span>
+  );
+}

@@ -1,0 +1,127 @@
+import { useTranslation } from 'react-i18next';
+import type { DeskOverview } from '#classroom';
+import { type DeskStatus, getDeskStatus } from '#classroom';
+import { formatClock, formatDuration, formatNumber } from '#i18n';
+import { type Tone, ToneIcon } from '#ui';
+import { hrefOf } from '../routes/route.ts';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+const toneOf: Readonly<Record<DeskStatus, Tone>> = {
+  hand: 'warning',
+  doubt: 'alarm',
+  outage: 'alarm',
+  offline: 'warning',
+  idle: 'warning',
+  fine: 'good',
+  verifying: 'neutral',
+  new: 'neutral',
+  won: 'good',
+  lost: 'neutral',
+};
+
+interface DeskTableRowProps {
+  readonly desk: DeskOverview;
+  readonly now: ClassSnapshot;
+  readonly titles: Readonly<Record<string, string>>;
+  readonly isChosen: boolean;
+  readonly onToggle: () => void;
+  readonly onAttempts: () => void;
+  readonly onRemove: () => void;
+}
+
+export function DeskTableRow(props: DeskTableRowProps) {
+  const { t } = useTranslation('class');
+  const { desk, now } = props;
+  const { acted, attempts } = desk;
+  const row = desk.doubt === null ? desk.row : null;
+  return (
+    <tr data-need={getDeskStatus(desk, now.clock)}>
+      <td>
+        <input
+          type="checkbox"
+          aria-label={t('desk.choose', { name: desk.name })}
+          checked={props.isChosen}
+          onChange={props.onToggle}
+        />
+      </td>
+      <th scope="row">{desk.name}</th>
+      <StatusCell desk={desk} clock={now.clock} />
+      <td className="desk-number" data-alarm={row !== null && row.withoutMail > 0}>
+        {row === null ? '' : formatNumber(row.withoutMail)}
+      </td>
+      <td className="desk-number">
+        {row === null ? '' : formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE))}
+      </td>
+      <td>
+        <Objective desk={desk} titles={props.titles} />
+      </td>
+      <td className="desk-number">{row === null ? '' : formatClock(row.now)}</td>
+      <td>
+        {acted === null
+          ? t('desk.never')
+          : t('desk.ago', { time: formatDuration(Math.max(0, now.clock - acted)) })}
+      </td>
+      <td className="desk-number">{desk.hints}</td>
+      <td>
+        {attempts.length > 0 && (
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            aria-label={t('attempts.show', { count: attempts.length, name: desk.name })}
+            onClick={props.onAttempts}
+          >
+            {attempts.length}
+          </button>
+        )}
+      </td>
+      <td>
+        <Actions {...props} />
+      </td>
+    </tr>
+  );
+}
+
+function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clock: number }) {
+  const { t } = useTranslation('class');
+  const status = getDeskStatus(desk, clock);
+  const { doubt } = desk;
+  return (
+    <td data-tone={toneOf[status]}>
+      <ToneIcon tone={toneOf[status]} /> {t(`desk.need.${status}`)}
+      {doubt !== null && <small>{t(`desk.doubt.${doubt.why}`, { seq: doubt.seq ?? '' })}</small>}
+    </td>
+  );
+}
+
+function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) {
+  const { t } = useTranslation('class');
+  if (row === null || doubt !== null) return null;
+  const { objective, objectives: all, met } = row;
+  if (objective === null) return t('desk.allMet', { all });
+  return t('desk.objectiveOf', { met, all, title: titles[objective] ?? objective });
+}
+
+function Actions({ desk, now, onRemove }: DeskTableRowProps) {
+  const { t } = useTranslation('class');
+  const name = <span className="u-hidden"> {desk.name}</span>;
+  return (
+    <div className="app-row">
+      {desk.row !== null && (
+        <a
+          className="app-button"
+          data-size="small"
+          href={hrefOf({ screen: 'trainer', classId: now.class.id, view: { seat: desk.id } })}
+        >
+          {t('desk.follow')}
+          {name}
+        </a>
+      )}
+      <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={onRemove}>
+        {t('desk.remove')}
+        {name}
+      </button>
+    </div>
+  );
+}

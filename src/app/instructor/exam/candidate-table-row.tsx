@@ -1,0 +1,57 @@
+import { useTranslation } from 'react-i18next';
+import type { CandidateRow } from '#exam';
+import { getCandidateState } from '#exam';
+import { formatClock } from '#i18n';
+
+/** Shows a candidate's status and the actions that the instructor can take. */
+export function CandidateTableRow(props: {
+  readonly one: CandidateRow;
+  /** The server's wall-clock time in ms. */
+  readonly clock: number;
+  readonly onLate: () => void;
+  readonly onExtra: () => void;
+  readonly onRemove: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const { one, clock } = props;
+  const { now, name, done, tasks, points, isPassed } = one;
+  const state = getCandidateState(one, clock);
+  const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
+    <button
+      type="button"
+      className="app-button"
+      data-size="small"
+      data-kind={kind}
+      aria-label={`${text}: ${name}`}
+      onClick={onClick}
+    >
+      {text}
+    </button>
+  );
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      <td>
+        {t(`exam.state.${state}`)}
+        {now.late > 0 && <small>{t('exam.lateCount', { count: now.late })}</small>}
+      </td>
+      <td className="desk-number">{t('exam.doneOf', { done, tasks })}</td>
+      <td className="desk-number">
+        {now.endsAt === null || now.isOver ? '–' : formatClock(Math.max(0, now.endsAt - clock))}
+      </td>
+      <td className="desk-number">
+        {now.extraMinutes === 0 ? '–' : t('exam.plus', { minutes: now.extraMinutes })}
+      </td>
+      <td className="desk-number">
+        {points === null ? '–' : t(isPassed ? 'exam.passed' : 'exam.failed', { points })}
+      </td>
+      <td>
+        <div className="app-row">
+          {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}
+          {!now.isOver && button(t('exam.giveExtra'), props.onExtra)}
+          {button(t('desk.remove'), props.onRemove, 'quiet')}
+        </div>
+      </td>
+    </tr>
+  );
+}

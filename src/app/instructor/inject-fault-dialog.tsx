@@ -1,0 +1,155 @@
+import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { InjectableFault, InstructorCommandBody } from '#classroom';
+import type { FaultKind } from '#domain';
+import { t as anyText } from '#i18n';
+import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { faultTargetLabel } from './command-labels.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+const MS_PER_MINUTE = 60_000;
+
+/** Lets the instructor choose a fault, its target and its time, and shows how many desks it applies to. */
+export function InjectFaultDialog(props: {
+  readonly now: ClassSnapshot;
+  readonly seats: readonly string[];
+  readonly whom: string;
+  readonly onGive: (body: Pick<InstructorCommandBody, 'at' | 'do'>) => void;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const faults = usePossibleFaults(props.now.class.id, props.seats);
+  const [kind, setKind] = useState<FaultKind | null>(null);
+  const [targetIndex, setTargetIndex] = useState(0);
+  const [isLater, setLater] = useState(false);
+  const kinds = [...new Set(faults?.map(({ fault }) => fault))];
+  const shownKind = kind !== null && kinds.includes(kind) ? kind : kinds[0];
+  const targets = faults?.filter(({ fault }) => fault === shownKind) ?? [];
+  const chosen = targets[targetIndex] ?? targets[0];
+  const submit = (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (chosen === undefined) return;
+    const minute = Number(new FormData(event.currentTarget).get('minute') ?? 0);
+    const { fault, target } = chosen;
+    props.onGive({
+      at: isLater ? Math.round(minute * MS_PER_MINUTE) : null,
+      do: { type: 'injectFault', fault, target },
+    });
+  };
+  const all = props.seats.length === 0 ? props.now.desks.length : props.seats.length;
+  return (
+    <ModalDialog title={t('inject.title')} onClose={props.onClose}>
+      <form className="class-form" onSubmit={submit}>
+        <p className="class-quiet">{props.whom}</p>
+        {faults === null && <p role="status">{t('inject.loading')}</p>}
+        {faults?.length === 0 && <p>{t('inject.nothing')}</p>}
+        {chosen !== undefined && (
+          <>
+            <Choice
+              isFirst
+              label={t('inject.kind')}
+              value={kinds.indexOf(chosen.fault)}
+              options={kinds.map((one) => anyText(`events:value.faultKind.${one}`))}
+              onChange={(index) => {
+                setKind(kinds[index] ?? null);
+                setTargetIndex(0);
+              }}
+            />
+            <Choice
+              label={t('inject.target')}
+              value={targets.indexOf(chosen)}
+              options={targets.map(({ target }) => faultTargetLabel(target, t))}
+              onChange={setTargetIndex}
+            />
+            <TimingFields isLater={isLater} onLater={setLater} />
+            <p role="status">{t('inject.possible', { count: chosen.seats, all })}</p>
+          </>
+        )}
+        <div className="app-row app-dialog-actions">
+          <button type="button" className="app-button" onClick={props.onClose}>
+            {anyText('app:shell.cancel')}
+          </button>
+          <button type="submit" className="app-button" data-kind="primary" disabled={chosen === undefined}>
+            {t('inject.go')}
+          </button>
+        </div>
+      </form>
+    </ModalDialog>
+  );
+}
+
+/** A drop-down list whose value is the selected index. */
+function Choice(props: {
+  readonly label: string;
+  /** Focuses the list on mount, because the dialog opens before the options have loaded. */
+  readonly isFirst?: boolean;
+  readonly value: number;
+  readonly options: readonly string[];
+  readonly onChange: (index: number) => void;
+}) {
+  const id = useId();
+  const field = useRef<HTMLSelectElement>(null);
+  const { isFirst = false } = props;
+  useEffect(() => {
+    if (isFirst) field.current?.focus();
+  }, [isFirst]);
+  return (
+    <>
+      <label htmlFor={id}>{props.label}</label>
+      <select
+        id={id}
+        ref={field}
+        value={props.value}
+        onChange={(event) => props.onChange(Number(event.target.value))}
+      >
+        {props.options.map((text, index) => (
+          <option key={text} value={index}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </>
+  );
+}
+
+function TimingFields({
+  isLater,
+  onLater,
+}: {
+  readonly isLater: boolean;
+  readonly onLater: (isLater: boolean) => void;
+}) {
+  const { t } = useTranslation('class');
+  const choice = (later: boolean, text: string) => (
+    <label className="class-choice">
+      <input type="radio" name="when" checked={isLater === later} onChange={() => onLater(later)} /> {text}
+    </label>
+  );
+  return (
+    <fieldset>
+      <legend>{t('inject.when')}</legend>
+      {choice(false, t('inject.now'))}
+      {choice(true, t('inject.at'))}
+      {isLater && (
+        <label className="class-choice">
+          {t('inject.minute')}{' '}
+          <input name="minute" type="number" min={0} max={43_200} step="any" defaultValue={30} required />
+        </label>
+      )}
+    </fieldset>
+  );
+}
+
+function usePossibleFaults(classId: string, seats: readonly string[]): readonly InjectableFault[] | null {
+  const api = useInstructorApi();
+  const [faults, setFaults] = useState<readonly InjectableFault[] | null>(null);
+  const key = seats.join();
+  useEffect(() => {
+    const body = { seats: key === '' ? [] : key.split(',') };
+    void api<{ readonly faults: readonly InjectableFault[] }>('POST', `classes/${classId}/faults`, body).then(
+      (response) => setFaults(response.ok ? response.value.faults : []),
+    );
+  }, [api, classId, key]);
+  return faults;
+}

@@ -1,0 +1,29 @@
+import { createContext, useContext } from 'react';
+import type { Result } from '#kernel';
+import { type ApiError, apiRequest } from '../api/api-request.ts';
+
+/** Sends an authenticated request to the class server's instructor API. */
+export type InstructorApi = <T>(
+  method: 'GET' | 'POST' | 'DELETE',
+  path: string,
+  body?: unknown,
+) => Promise<Result<T, ApiError>>;
+
+/** @param onSignedOut called when the server rejects the token and the instructor must sign in again */
+export function createInstructorApi(token: string, onSignedOut: () => void): InstructorApi {
+  return async <T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown) => {
+    const response = await apiRequest<T>(method, `trainer/${path}`, { token, body });
+    if (!response.ok && response.error.code === 'notTrainer') onSignedOut();
+    return response;
+  };
+}
+
+const ApiContext = createContext<InstructorApi | null>(null);
+
+export const InstructorApiProvider = ApiContext.Provider;
+
+export function useInstructorApi(): InstructorApi {
+  const api = useContext(ApiContext);
+  if (api === null) throw new Error('useInstructorApi requires an InstructorApiProvider');
+  return api;
+}

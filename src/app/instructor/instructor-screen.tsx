@@ -1,0 +1,93 @@
+import { type FormEvent, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type ApiError, apiRequest } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import type { InstructorView } from '../routes/route.ts';
+import { useServices } from '../services/services.ts';
+import { Loading } from '../shell/loading.tsx';
+import { usePromise } from '../shell/use-promise.ts';
+import { ClassList } from './class-list.tsx';
+import { ClassPages } from './class-pages.tsx';
+import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
+import '../class/class.css';
+import './instructor.css';
+
+const KEY = 'trainer';
+
+/** The instructor dashboard. After sign-in, it shows the class list or the selected class. */
+export function InstructorScreen({
+  classId,
+  view,
+}: {
+  readonly classId: string | null;
+  readonly view: InstructorView;
+}) {
+  const { keeper } = useServices();
+  const storedToken = usePromise(async () => String((await keeper.read(KEY)) ?? ''), KEY);
+  const [newToken, setNewToken] = useState<string | null>(null);
+  const token = newToken ?? storedToken;
+  const setToken = useCallback(
+    (next: string) => {
+      void (next === '' ? keeper.remove(KEY) : keeper.write(KEY, next));
+      setNewToken(next);
+    },
+    [keeper],
+  );
+  const api = useMemo(() => createInstructorApi(token ?? '', () => setToken('')), [token, setToken]);
+  if (token === null) return <Loading />;
+  if (token === '') return <SignInForm onToken={setToken} />;
+  return (
+    <InstructorApiProvider value={api}>
+      {classId === null ? (
+        <ClassList onToken={setToken} />
+      ) : (
+        <ClassPages key={classId} classId={classId} view={view} />
+      )}
+    </InstructorApiProvider>
+  );
+}
+
+function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) {
+  const { t } = useTranslation('class');
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const id = useId();
+  useEffect(() => field.current?.focus(), []);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const password = String(new FormData(event.currentTarget).get('password') ?? '');
+    const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body: { password } });
+    if (response.ok) onToken(response.value.token);
+    else setProblem(response.error);
+  };
+  return (
+    <div className="app-screen">
+      <main className="class-join app-card" id="main" tabIndex={-1}>
+        <h1>{t('trainer.title')}</h1>
+        <form onSubmit={(event) => void submit(event)}>
+          <label htmlFor={id}>{t('trainer.password')}</label>
+          <input
+            id={id}
+            ref={field}
+            name="password"
+            type="password"
+            autoComplete="current-password"
+            required
+            aria-describedby={`${id}-hint`}
+          />
+          <p id={`${id}-hint`} className="class-quiet">
+            {t('trainer.passwordHint')}
+          </p>
+          {problem !== null && (
+            <p className="app-notice" data-kind="error" role="alert">
+              {problem.code === 'noServer' ? t('trainer.noServer') : formatApiError(problem, t)}
+            </p>
+          )}
+          <button type="submit" className="app-button" data-kind="primary">
+            {t('trainer.enter')}
+          </button>
+        </form>
+      </main>
+    </div>
+  );
+}

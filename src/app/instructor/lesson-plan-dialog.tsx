@@ -1,0 +1,244 @@
+import { levelIndex } from 'virtual:levels';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import {
+  getCanceledCommandNumbers,
+  getLevelStorageKey,
+  type InstructorCommand,
+  type InstructorCommandBody,
+} from '#classroom';
+import { t as anyText } from '#i18n';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { ConfirmDialog, ModalDialog } from '../shell/confirm-dialog.tsx';
+import { downloadText } from '../shell/download.ts';
+import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { formatLessonFile, toLessonSteps } from './lesson-file.ts';
+import { LessonProblems } from './lesson-problems.tsx';
+import type { Lesson } from './read-lesson.ts';
+import { fetchClassLevel } from './seat-runs.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+type SendCommands = (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => Promise<ApiError | null>;
+
+/** Sends commands and lessons to the class, and tracks the outcome of the latest request. */
+function usePlanActions(now: ClassSnapshot, onGive: SendCommands) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const [outcome, setOutcome] = useState<{ problem?: string; done?: string; rejected?: Lesson }>({});
+  const give = async (bodies: Lesson['orders'], done: string) => {
+    setOutcome({});
+    const error = await onGive(bodies);
+    setOutcome(error === null ? { done } : { problem: formatApiError(error, t) });
+  };
+  const load = ({ orders }: Lesson) => give(orders, t('plan.loaded', { count: orders.length }));
+  const take = async (file: File) => {
+    setOutcome({});
+    const level = await fetchClassLevel(api, getLevelStorageKey(now.class.settings));
+    if (level === null) return setOutcome({ problem: anyText('lesson:noLevel') });
+    const { readLesson } = await import('./read-lesson.ts');
+    const lesson = await readLesson(file, level);
+    if (lesson.errors.length + lesson.warnings.length > 0) setOutcome({ rejected: lesson });
+    else await load(lesson);
+  };
+  return { ...outcome, give, load, take };
+}
+
+/**
+ * Lists a class's instructor commands and their delivery status, and lets the instructor save or load a
+ * lesson.
+ */
+export function LessonPlanDialog(props: {
+  readonly now: ClassSnapshot;
+  readonly orders: readonly InstructorCommand[];
+  readonly onGive: SendCommands;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const { now, orders } = props;
+  const file = useRef<HTMLInputElement>(null);
+  const chooser = useRef<HTMLButtonElement>(null);
+  const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onGive);
+  return (
+    <ModalDialog title={t('plan.title')} onClose={props.onClose} size="wide">
+      {orders.length === 0 ? (
+        <p>{t('plan.none')}</p>
+      ) : (
+        <CommandTable
+          now={now}
+          orders={orders}
+          onWithdraw={(order) =>
+            give(
+              [{ to: order.to, at: null, withdraw: order.n }],
+              `${describeInstructorCommand(order, t)}, ${formatCommandTime(order, t)}: ${t('plan.withdrawn')}`,
+            )
+          }
+        />
+      )}
+      {rejected !== undefined && (
+        <LessonProblems
+          lesson={rejected}
+          onLoad={() => {
+            chooser.current?.focus();
+            void load(rejected);
+          }}
+        />
+      )}
+      {problem !== undefined && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {problem}
+        </p>
+      )}
+      <p role="status">{done}</p>
+      <div className="app-row app-dialog-actions">
+        <input
+          ref={file}
+          type="file"
+          accept=".yaml,.yml"
+          hidden
+          aria-label={t('plan.load')}
+          onChange={(event) => {
+            const chosen = event.target.files?.[0];
+            event.target.value = '';
+            if (chosen !== undefined) void take(chosen);
+          }}
+        />
+        <button ref={chooser} type="button" className="app-button" onClick={() => file.current?.click()}>
+          {t('plan.load')}
+        </button>
+        {orders.length > 0 && <SaveButtons now={now} orders={orders} />}
+        <button type="button" className="app-button" data-kind="primary" onClick={props.onClose}>
+          {anyText('app:shell.close')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}
+
+/** Buttons that save the lesson as a file or as a custom level. */
+function SaveButtons({
+  now,
+  orders,
+}: {
+  readonly now: ClassSnapshot;
+  readonly orders: readonly InstructorCommand[];
+}) {
+  const { t } = useTranslation('class');
+  const services = useServices();
+  const { settings, created } = now.class;
+  const steps = toLessonSteps(orders, created);
+  const hasLocalLevel =
+    levelIndex.some(({ id }) => id === settings.levelId) || settings.levelId in services.ownLevels.get();
+  const makeLevel = async () => {
+    const { createLevelFromLesson } = await import('./level-from-lesson.ts');
+    navigate({ screen: 'editor', levelId: await createLevelFromLesson(services, settings.levelId, steps) });
+  };
+  return (
+    <>
+      {hasLocalLevel && steps.some((step) => 'fault' in step) && (
+        <button type="button" className="app-button" onClick={() => void makeLevel()}>
+          {t('plan.level')}
+        </button>
+      )}
+      <button
+        type="button"
+        className="app-button"
+        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(orders, created))}
+      >
+        {t('plan.save')}
+      </button>
+    </>
+  );
+}
+
+function CommandTable(props: {
+  readonly now: ClassSnapshot;
+  readonly orders: readonly InstructorCommand[];
+  readonly onWithdraw: (order: InstructorCommand) => Promise<void>;
+}) {
+  const { t } = useTranslation('class');
+  const { now, orders } = props;
+  const [canceling, setCanceling] = useState<InstructorCommand | null>(null);
+  const withdrawn = getCanceledCommandNumbers(orders);
+  return (
+    <div className="desk-scroll">
+      <table className="desk-table">
+        <thead>
+          <tr>
+            <th scope="col">{t('plan.when')}</th>
+            <th scope="col">{t('plan.what')}</th>
+            <th scope="col">{t('plan.to')}</th>
+            <th scope="col">{t('plan.received')}</th>
+          </tr>
+        </thead>
+        <tbody>
+          {orders.map((order) =>
+            order.withdraw === undefined ? (
+              <CommandRow
+                key={order.n}
+                order={order}
+                now={now}
+                isWithdrawn={withdrawn.has(order.n)}
+                onWithdraw={() => setCanceling(order)}
+              />
+            ) : null,
+          )}
+        </tbody>
+      </table>
+      {canceling !== null && (
+        <ConfirmDialog
+          title={t('plan.withdrawTitle', {
+            what: `${describeInstructorCommand(canceling, t)}, ${formatCommandTime(canceling, t)}`,
+          })}
+          body={t('plan.withdrawBody')}
+          confirm={t('plan.withdraw')}
+          onConfirm={() => {
+            setCanceling(null);
+            void props.onWithdraw(canceling);
+          }}
+          onCancel={() => setCanceling(null)}
+        />
+      )}
+    </div>
+  );
+}
+
+function CommandRow(props: {
+  readonly order: InstructorCommand;
+  readonly now: ClassSnapshot;
+  readonly isWithdrawn: boolean;
+  readonly onWithdraw: () => void;
+}) {
+  const { t } = useTranslation('class');
+  const { order, now, isWithdrawn } = props;
+  const { desks } = now;
+  const recipients = desks.filter(({ id }) => order.to === 'all' || order.to.includes(id));
+  const nameOf = (seat: string) => desks.find(({ id }) => id === seat)?.name ?? '–';
+  return (
+    <tr>
+      <td>{formatCommandTime(order, t)}</td>
+      <th scope="row">{describeInstructorCommand(order, t)}</th>
+      <td>{order.to === 'all' ? t('plan.all') : order.to.map(nameOf).join(', ')}</td>
+      <td>
+        {isWithdrawn
+          ? t('plan.withdrawn')
+          : t('plan.arrived', {
+              count: recipients.filter(({ have }) => have >= order.n).length,
+              all: recipients.length,
+            })}{' '}
+        {order.at !== null && !isWithdrawn && (
+          <button type="button" className="app-button" data-size="small" onClick={props.onWithdraw}>
+            {t('plan.withdraw')}
+            <span className="u-hidden">
+              {' '}
+              {describeInstructorCommand(order, t)}, {formatCommandTime(order, t)}
+            </span>
+          </button>
+        )}
+      </td>
+    </tr>
+  );
+}

@@ -1,0 +1,54 @@
+import { editYaml, parseYaml } from '#authoring';
+import type { FaultTarget } from '#domain';
+import {
+  compileCustomLevel,
+  encodeFiles,
+  summarizeCustomLevel,
+} from '../custom-levels/compile-custom-level.ts';
+import { createLevel } from '../custom-levels/create-level.ts';
+import { readCustomLevelFiles, saveCustomLevel } from '../custom-levels/level-store.ts';
+import type { Services } from '../services/services.ts';
+import type { LessonStep } from './lesson-file.ts';
+
+const FILE = 'level.yaml';
+
+/** A level file gives a duration with a unit, where the engine uses milliseconds. */
+function levelTarget(target: FaultTarget) {
+  if (target.kind !== 'evs' || target.takesMs === undefined) return target;
+  return { kind: target.kind, evs: target.evs, takes: `${target.takesMs}ms` };
+}
+
+/**
+ * Adds a lesson's faults to the text of `level.yaml`. Each occurs at a fixed time, regardless of the seed.
+ */
+export function addLessonFaults(level: string, steps: readonly LessonStep[]): string {
+  const { faults } = (parseYaml(level, FILE).value ?? {}) as { readonly faults?: unknown };
+  const before = Array.isArray(faults) ? (faults as readonly unknown[]) : [];
+  const planned = steps.flatMap((step, index) => {
+    if (!('fault' in step)) return [];
+    const at = `${Math.round(step.minute * 60)}s`;
+    return [
+      { id: `lesson-${index + 1}`, kind: step.fault, target: levelTarget(step.target), delay: [at, at] },
+    ];
+  });
+  return editYaml(level, ['faults'], [...before, ...planned]);
+}
+
+/** Creates a custom level by copying the lesson's level and adding its faults. Returns the new ID. */
+export async function createLevelFromLesson(
+  services: Services,
+  from: string,
+  steps: readonly LessonStep[],
+): Promise<string> {
+  const levelId = await createLevel(services, from);
+  const files = await readCustomLevelFiles(services.keeper, levelId);
+  if (files === null) throw new Error(`Level ${levelId} could not be saved`);
+  const next = { ...files, [FILE]: addLessonFaults(files[FILE] ?? '', steps) };
+  await saveCustomLevel(
+    services,
+    levelId,
+    next,
+    summarizeCustomLevel(await compileCustomLevel(encodeFiles(next), '')),
+  );
+  return levelId;
+}

@@ -1,0 +1,110 @@
+import { useDeferredValue, useId, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { lostUserMs, usersWithoutMail } from '#domain/selectors';
+import { formatNumber } from '#i18n';
+import { ms } from '#kernel';
+import type { Session } from '#session';
+import { createEventFormatter } from '../debrief/event-formatter.ts';
+import { EventLog } from '../debrief/event-log.tsx';
+import { ClusterSnapshotView } from '../debrief/snapshot-views.tsx';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { formatSimulatedClock } from '../play/clock-text.ts';
+import { Loading } from '../shell/loading.tsx';
+import { usePromise } from '../shell/use-promise.ts';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { replaySeatAttempt, type SeatRun } from './seat-runs.ts';
+import '../debrief/debrief.css';
+
+const STEP_MS = 1000;
+
+/** Compares the event logs and cluster states of two runs at the same simulated time. */
+export function RunComparison(props: {
+  readonly runs: readonly SeatRun[];
+  readonly nameOf: (run: SeatRun) => string;
+}) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const id = useId();
+  const { runs } = props;
+  const sessions = usePromise(async () => {
+    const found = await Promise.all(runs.map((run) => replaySeatAttempt(api, run.id)));
+    return found.map((one) => (one.ok ? one.value.session : null));
+  }, runs.map((run) => run.id).join());
+  const endMs = Math.max(1, ...runs.map((run) => run.endMs));
+  const [at, setAt] = useState(() => Math.min(...runs.map((run) => run.outages[0]?.fromMs ?? run.endMs)));
+  const deferredTime = useDeferredValue(at);
+  if (sessions === null) return <Loading />;
+  const world = sessions[0]?.frame().world;
+  const time = world === undefined ? '' : formatSimulatedClock(world, at);
+  return (
+    <section className="two-runs" aria-labelledby={`${id}-title`}>
+      <h2 id={`${id}-title`}>{t('debrief.compare')}</h2>
+      <label className="two-runs-time">
+        {t('debrief.instant')} <strong className="class-time">{time}</strong>
+        <input
+          type="range"
+          min={0}
+          max={endMs}
+          step={STEP_MS}
+          value={at}
+          aria-valuetext={time}
+          onChange={(event) => setAt(Number(event.target.value))}
+        />
+      </label>
+      <div className="two-runs-columns">
+        {runs.map((run, index) => {
+          const session = sessions[index] ?? null;
+          if (session === null) return null;
+          return (
+            <ComparedRun
+              key={run.id}
+              name={props.nameOf(run)}
+              session={session}
+              at={deferredTime}
+              onAt={setAt}
+            />
+          );
+        })}
+      </div>
+    </section>
+  );
+}
+
+function ComparedRun(props: {
+  readonly name: string;
+  readonly session: Session;
+  readonly at: number;
+  readonly onAt: (at: number) => void;
+}) {
+  const { t, i18n } = useTranslation('class');
+  const { name, session, at } = props;
+  const { world: last } = session.frame();
+  const world = useMemo(() => session.worldAt(ms(Math.min(at, last.now))), [session, at, last]);
+  const text = getLocalizedLevelText(session.level, i18n.language, last);
+  const words = useMemo(
+    () =>
+      createEventFormatter(
+        session.log(),
+        session.frame().world.events,
+        (objective) => text?.objectives[objective]?.title ?? objective,
+      ),
+    [session, text],
+  );
+  return (
+    <article className="two-runs-one" aria-label={name}>
+      <h3>{name}</h3>
+      <p>
+        {t('debrief.then', {
+          users: formatNumber(usersWithoutMail(world)),
+          lost: formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE)),
+        })}
+        {at > last.now && ` · ${t('debrief.cameTo', { time: formatSimulatedClock(last) })}`}
+      </p>
+      <div className="app-card class-card">
+        <EventLog world={last} at={at} onAt={props.onAt} words={words} />
+      </div>
+      <ClusterSnapshotView world={world} title={t('debrief.clusterOf', { name })} />
+    </article>
+  );
+}

@@ -1,0 +1,146 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Result } from '#kernel';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import { DebriefView } from '../debrief/debrief-view.tsx';
+import { RoomScreen } from '../play/room-screen.tsx';
+import { hrefOf } from '../routes/route.ts';
+import { useServices } from '../services/services.ts';
+import { Loading } from '../shell/loading.tsx';
+import { NoticePage } from '../shell/notice-page.tsx';
+import { usePromise } from '../shell/use-promise.ts';
+import { useStore } from '../store/external-store.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { replaySeatAttempt } from './seat-runs.ts';
+import { type WatchedDesk, watchDesk } from './watch-desk.ts';
+
+const RETRY_MS = 2000;
+
+interface SeatProps {
+  readonly classId: string;
+  readonly seatId: string;
+}
+
+/** Shows a trainee's desk live by replaying its log in the instructor's browser. */
+export function WatchDeskScreen({ classId, seatId }: SeatProps) {
+  const services = useServices();
+  const api = useInstructorApi();
+  const [found, setFound] = useState<Result<WatchedDesk, ApiError> | null>(null);
+  useEffect(() => {
+    let isActive = true;
+    let stop = () => {};
+    const connect = async () => {
+      const next = await watchDesk(services, api, classId, seatId);
+      if (next.ok) stop = next.value.stop;
+      else if (next.error.code === 'noServer') {
+        const timer = setTimeout(() => void connect(), RETRY_MS);
+        stop = () => clearTimeout(timer);
+      }
+      if (isActive) setFound(next);
+      else stop();
+    };
+    void connect();
+    return () => {
+      isActive = false;
+      stop();
+    };
+  }, [services, api, classId, seatId]);
+  if (found === null) return <Loading />;
+  if (!found.ok) return <NoSeat problem={found.error} classId={classId} />;
+  return <LiveDesk followed={found.value} classId={classId} />;
+}
+
+function LiveDesk({ followed, classId }: { readonly followed: WatchedDesk; readonly classId: string }) {
+  const problem = useStore(followed.problem);
+  if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={classId} />;
+  return (
+    <RoomScreen
+      game={followed.game}
+      onRestart={() => {}}
+      aside={<WatchPanel followed={followed} classId={classId} problem={problem} />}
+    />
+  );
+}
+
+/** Explains why the desk cannot be shown, and links back to the dashboard. */
+function NoSeat({ problem, classId }: { readonly problem: ApiError; readonly classId: string }) {
+  const { t } = useTranslation('class');
+  return (
+    <NoticePage
+      tone="warning"
+      title={formatApiError(problem, t)}
+      actions={<DashboardLink classId={classId} />}
+    >
+      {problem.code === 'noSeat' && <p>{t('follow.gone')}</p>}
+    </NoticePage>
+  );
+}
+
+function DashboardLink({ classId, size }: { readonly classId: string; readonly size?: 'small' }) {
+  const { t } = useTranslation('class');
+  return (
+    <a className="app-button" data-size={size} href={hrefOf({ screen: 'trainer', classId, view: 'desks' })}>
+      {t('follow.back')}
+    </a>
+  );
+}
+
+function WatchPanel(props: {
+  readonly followed: WatchedDesk;
+  readonly classId: string;
+  readonly problem: ApiError | null;
+}) {
+  const { t } = useTranslation('class');
+  const { followed, classId, problem } = props;
+  const { name } = followed.seat;
+  const controlStatus = useStore(followed.keyboard.status);
+  const hasControl = controlStatus === 'have';
+  return (
+    <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
+      <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
+      <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
+      {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {formatApiError(problem, t)}
+        </p>
+      )}
+      <div className="app-row">
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          onClick={() => void followed.keyboard.setRequested(!hasControl)}
+        >
+          {t(hasControl ? 'follow.giveBack' : 'follow.ask')}
+        </button>
+        <DashboardLink classId={classId} size="small" />
+      </div>
+    </section>
+  );
+}
+
+/** Shows the full debrief of one trainee's attempt. */
+export function SeatDebrief({
+  classId,
+  seatId,
+  attempt,
+}: SeatProps & { readonly attempt: number | undefined }) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const replayed = usePromise(() => replaySeatAttempt(api, seatId, attempt), `${seatId} ${attempt}`);
+  if (replayed === null) return <Loading />;
+  if (!replayed.ok) return <NoSeat problem={replayed.error} classId={classId} />;
+  const { session, log } = replayed.value;
+  const back = (
+    <a
+      className="app-button"
+      data-kind="primary"
+      href={hrefOf({ screen: 'trainer', classId, view: attempt === undefined ? 'debrief' : 'desks' })}
+    >
+      {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
+    </a>
+  );
+  return <DebriefView session={session} back={back} />;
+}

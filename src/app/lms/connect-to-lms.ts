@@ -1,0 +1,118 @@
+import {
+  type LmsPackage,
+  parseSuspendData,
+  ScormConnection,
+  type ScormHost,
+  serializeSuspendData,
+} from '#lms';
+import { createStore } from '../store/external-store.ts';
+import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
+import { openAttempt, sharedStore } from './attempt-store.ts';
+import { type LmsStatus, lmsStatus, updateLmsStatus } from './lms-status.ts';
+import { LmsSyncedRecords } from './lms-synced-records.ts';
+import { createPrefixedStore } from './prefixed-store.ts';
+import { importSuspendData } from './suspend-data.ts';
+
+/**
+ * The sync interval while only time is advancing. It limits how much is lost when resuming on another
+ * computer.
+ */
+const SEND_EVERY_MS = 30_000;
+const CHECK_TIMEOUT_MS = 10_000;
+
+/** Connects to the LMS and returns the game's store for the current attempt. Changes to it are reported to the LMS. */
+export async function connectToLms(lmsPackage: LmsPackage): Promise<KeyValueStore> {
+  const connection = ScormConnection.open(
+    window,
+    lmsPackage.version,
+    browserHost(() => onStatusChange()),
+  );
+  const browser = await openKeyValueStore();
+  updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false });
+  if (connection === null) return sharedStore(browser, '', lmsPackage);
+  const attempt = await openAttempt(browser, connection, lmsPackage);
+  const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData);
+  const records = await LmsSyncedRecords.read(attempt.store, unreadable);
+  updateLmsStatus({ isForeign: Object.keys(unreadable).length > 0 });
+  let sentAt = performance.now();
+
+  const onStatusChange = () => {
+    updateLmsStatus({ line: stateOf(connection) });
+    if (connection.hasCommitted) attempt.markCommitted();
+  };
+  const send = () => {
+    if (!connection.isGraded) return;
+    const { parts, required } = records.packed();
+    const result = records.result(lmsPackage);
+    const isUnscored = result.grade === 0 && connection.grade === 0;
+    const { text, left } = serializeSuspendData(
+      { writer, attempt: attempt.id, isUnscored, parts },
+      connection.limit,
+    );
+    sentAt = performance.now();
+    connection.send(result, text);
+    updateLmsStatus({
+      isLong: required.some((run) => run === null || left.includes(run)) || !connection.isSuspendDataSaved,
+    });
+  };
+
+  // Progress is safe if either the browser or the LMS has it.
+  const isLasting = createStore(true);
+  const updatePersistence = () => isLasting.set(browser.isLasting.get() || !lmsStatus.get().isLong);
+  lmsStatus.subscribe(updatePersistence);
+  browser.isLasting.subscribe(updatePersistence);
+
+  // Register a new attempt, or deliver what an earlier visit could not.
+  const isLastWriter = parseSuspendData(connection.suspendData).writer === writer;
+  if (
+    connection.suspendData === '' ||
+    isLastWriter ||
+    records.result(lmsPackage).grade > connection.recorded.grade
+  )
+    send();
+  watchPage(connection, send);
+  return createPrefixedStore(attempt.store, '', isLasting, (key, value) => {
+    if (records.update(key, value) || performance.now() - sentAt > SEND_EVERY_MS) send();
+  });
+}
+
+function stateOf(connection: ScormConnection | null): LmsStatus['line'] {
+  if (connection === null) return 'none';
+  if (!connection.isGraded) return 'ungraded';
+  if (!connection.isSynced) return 'waiting';
+  return connection.isSending ? 'sending' : 'arrived';
+}
+
+function browserHost(onStatusChange: () => void): ScormHost {
+  return {
+    now: () => performance.now(),
+    schedule(ms, callback) {
+      const timer = setTimeout(callback, ms);
+      return () => clearTimeout(timer);
+    },
+    onStatusChange,
+    checkConnection(done) {
+      // An offline player opens the package from local files and has no server to check.
+      if (!/^https?:/.test(document.URL)) return done(true);
+      const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
+      fetch(document.URL, { cache: 'no-store', redirect: 'manual', signal }).then(
+        // A redirect leads to the sign-in page: the LMS session has expired.
+        ({ status, type }) => done(status < 500 && type !== 'opaqueredirect'),
+        () => done(false),
+      );
+    },
+  };
+}
+
+/** Syncs when the page is hidden or the network returns, and ends the session when the page unloads. */
+function watchPage(connection: ScormConnection, send: () => void): void {
+  window.addEventListener('online', () => connection.retryNow());
+  document.addEventListener('visibilitychange', () => {
+    if (document.hidden) send();
+  });
+  window.addEventListener('pagehide', () => connection.close());
+  // A page restored from the back/forward cache has already ended its SCORM session, so it must reload.
+  window.addEventListener('pageshow', ({ persisted }) => {
+    if (persisted) location.reload();
+  });
+}

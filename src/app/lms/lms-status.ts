@@ -1,0 +1,18 @@
+import { createStore } from '../store/external-store.ts';
+
+/** The LMS connection status that is shown to the trainee. */
+export interface LmsStatus {
+  readonly line: 'none' | 'ungraded' | 'sending' | 'arrived' | 'waiting';
+  /** Whether the run is too large for the LMS to store. */
+  readonly isLong: boolean;
+  /** Whether a run from an earlier visit cannot be resumed. */
+  readonly isForeign: boolean;
+}
+
+export const lmsStatus = createStore<LmsStatus>({ line: 'arrived', isLong: false, isForeign: false });
+
+export const updateLmsStatus = (change: Partial<LmsStatus>): void => {
+  const current = lmsStatus.get();
+  const next = { ...current, ...change };
+  if (JSON.stringify(current) !== JSON.stringify(next)) lmsStatus.set(next);
+};

@@ -1,0 +1,120 @@
+import {
+  computePackageResult,
+  type LmsLevelResult,
+  type LmsPackage,
+  packValue,
+  type ScormResult,
+  toCompactRun,
+} from '#lms';
+import { recordRun, type SaveFile } from '#session';
+import type { ExamRecord } from '../exam/exam-record.ts';
+import { getLevelProgress, parseProgress } from '../progress/progress.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import type { RunRecord } from '../store/runs.ts';
+
+/** Matches the storage keys that are synced to the LMS. */
+const SYNCED_KEY = /^(?:settings|progress|exam:.*|(?:run|exam-room):.*)$/;
+const RUN_KEY = /^(?:run|exam-room):/;
+
+interface SyncedRecord {
+  readonly value: unknown;
+  /** A fingerprint that changes when the trainee acts, but not when time merely advances. */
+  readonly deeds: string;
+  /** The cached packed value, or null if the value cannot be packed. */
+  packed?: string | null;
+}
+
+/** The saved records that are synced to the LMS, and the result that is derived from them. */
+export class LmsSyncedRecords {
+  private readonly records = new Map<string, SyncedRecord>();
+
+  /** Packed runs that could not be replayed, by key. They stay in the suspend data until a new run replaces them. */
+  private readonly unreadable = new Map<string, string>();
+
+  static async read(
+    store: KeyValueStore,
+    unreadable: Readonly<Record<string, string>> = {},
+  ): Promise<LmsSyncedRecords> {
+    const records = new LmsSyncedRecords();
+    for (const key of await store.keys())
+      if (SYNCED_KEY.test(key)) records.update(key, await store.read(key));
+    for (const [key, part] of Object.entries(unreadable)) records.unreadable.set(key, part);
+    return records;
+  }
+
+  /** Updates a record. Returns true if anything other than the elapsed time has changed. */
+  update(key: string, value: unknown): boolean {
+    if (!SYNCED_KEY.test(key)) return false;
+    this.unreadable.delete(key);
+    const before = this.records.get(key);
+    if (value === undefined) return this.records.delete(key);
+    const fingerprint = fingerprintOf(key, value);
+    this.records.set(key, { value, deeds: fingerprint });
+    return before?.deeds !== fingerprint;
+  }
+
+  /** The packed parts, most important first. `required` lists the runs needed to resume; null is one that cannot be packed. */
+  packed(): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
+    const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
+    const others = [...this.records].filter(([key]) => !RUN_KEY.test(key));
+    const parts = [...others, ...runs].map((one) => packedOnce(...one)).filter((part) => part !== null);
+    const required = runs.filter(([key], index) => index === 0 || key.startsWith('exam-room:'));
+    return {
+      parts: [...parts, ...this.unreadable.values()],
+      required: required.map((one) => packedOnce(...one)),
+    };
+  }
+
+  /** Returns the learner's grade and status for the package. */
+  result({ levels, exam }: LmsPackage): ScormResult {
+    if (exam !== null) return examResult(this.records.get(`exam:${exam}`)?.value);
+    const progress = parseProgress(this.records.get('progress')?.value);
+    return computePackageResult(
+      levels.map((id) => {
+        const run = this.records.get(`run:${id}`)?.value as RunRecord | undefined;
+        return levelResult(run, getLevelProgress(progress, id).medal);
+      }),
+    );
+  }
+
+  private runs(): readonly (readonly [string, SyncedRecord])[] {
+    const when = ([, { value }]: readonly [string, SyncedRecord]) => (value as RunRecord).updatedAt;
+    return [...this.records].filter(([key]) => RUN_KEY.test(key)).sort((a, b) => when(b) - when(a));
+  }
+}
+
+function levelResult(run: RunRecord | undefined, medal: LmsLevelResult['medal']): LmsLevelResult {
+  const save = run?.save as Partial<SaveFile> | undefined;
+  const objectives = save?.world?.goal.objectives.map(({ metAt }) => ({ metAtMs: metAt })) ?? [];
+  return { medal, objectives, isLost: run?.outcome === 'lost' };
+}
+
+function examResult(value: unknown): ScormResult {
+  const { past = [] } = (value ?? {}) as Partial<ExamRecord>;
+  const best = past.toSorted((a, b) => b.points - a.points)[0];
+  if (best === undefined) return { grade: 0, status: 'incomplete' };
+  return { grade: best.points / 10, status: best.isPassed ? 'passed' : 'failed' };
+}
+
+function packedOnce(key: string, record: SyncedRecord): string | null {
+  if (record.packed === undefined) record.packed = pack(key, record.value);
+  return record.packed;
+}
+
+function pack(key: string, value: unknown): string | null {
+  if (!RUN_KEY.test(key)) return packValue([key, value]);
+  const { save, outcome, hints, joined } = value as RunRecord & { readonly save: SaveFile };
+  const compact = toCompactRun(save, save.base?.history && recordRun(save));
+  return compact === null ? null : packValue([key, compact, { outcome, hints, joined }]);
+}
+
+function fingerprintOf(key: string, value: unknown): string {
+  if (RUN_KEY.test(key)) {
+    const { save, outcome, hints } = value as RunRecord;
+    const { log, takenBack } = save as SaveFile;
+    return JSON.stringify([log?.length, takenBack, outcome, hints]);
+  }
+  if (!key.startsWith('exam:')) return JSON.stringify(value);
+  const { running, past } = value as Partial<ExamRecord>;
+  return JSON.stringify([running?.sitting, past]);
+}

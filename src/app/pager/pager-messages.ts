@@ -1,0 +1,157 @@
+import { createPagerCard, describeJob, type PagerCard, type PagerTone } from '#content';
+import type { DomainEvent, JobId, MonitoringMode, World } from '#domain';
+import { eventsSinceRunStart } from '#domain/selectors';
+import type { Translate } from '#i18n';
+import type { SimTime } from '#kernel';
+import { listOutageCalls, type OutageCallKey } from './calls.ts';
+import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
+import { createTicketCard, listReportedFaults, type TicketsByFault } from './tickets.ts';
+
+/** A pager message. It reports a symptom or a user complaint, never the cause. */
+export interface PagerMessage {
+  /** Stable for as long as the message is shown. */
+  readonly id: string;
+  readonly at: SimTime;
+  readonly tone: PagerTone;
+  readonly title: string;
+  readonly body: string;
+  /** Whether users are reporting an outage. */
+  readonly isOutage: boolean;
+}
+
+/** Message sources in addition to the cluster and its users. */
+export interface PagerOptions {
+  readonly tickets?: TicketsByFault | undefined;
+  readonly hasManager?: boolean;
+  /** Only `full` monitoring, the default, raises alerts about lost redundancy. */
+  readonly monitoring?: MonitoringMode | undefined;
+}
+
+/** The part of the world that the pager reads: events, the current time and jobs. */
+export type PagerWorldState = Pick<World, 'events' | 'now'> & {
+  readonly entities: Pick<World['entities'], 'job'>;
+};
+
+/** Returns all messages so far, oldest first. It is pure, so it also works on past states. */
+export function listPagerMessages(
+  world: PagerWorldState,
+  translate: Translate,
+  options?: PagerOptions,
+): readonly PagerMessage[] {
+  return createPagerMessageSelector(translate, options)(world);
+}
+
+/** Sorts messages newest first. During an outage, the latest user report is pinned to the top. */
+export function sortMessagesForDisplay(
+  messages: readonly PagerMessage[],
+  hasOutage: boolean,
+): readonly PagerMessage[] {
+  const newest = messages.toReversed();
+  const outageReport = hasOutage ? newest.find(({ isOutage }) => isOutage) : undefined;
+  return outageReport === undefined
+    ? newest
+    : [outageReport, ...newest.filter((message) => message !== outageReport)];
+}
+
+/**
+ * Creates a memoized message selector for one language. It translates each message once and returns the same
+ * array until the messages change.
+ */
+export function createPagerMessageSelector(
+  translate: Translate,
+  options: PagerOptions = {},
+): (world: PagerWorldState) => readonly PagerMessage[] {
+  const cache = new Map<string, CacheEntry>();
+  let shown: readonly PagerMessage[] = [];
+  const toMessage = (alert: Alert, world: PagerWorldState): PagerMessage | null => {
+    const id = alert.turn === '' ? String(alert.event.id) : `${alert.event.id}.${alert.turn}`;
+    const cached = cache.get(id);
+    // Event IDs are reused between runs, so compare the event objects.
+    if (cached?.event === alert.event) return cached.message;
+    const card =
+      alert.turn === 'ticket'
+        ? createTicketCard(alert.event, options.tickets ?? {})
+        : createCard(alert, alert.turn, world, translate);
+    const isOutage = alert.event.type === 'users.lost';
+    const message = card === null ? null : { id, at: alert.at, ...card, isOutage };
+    cache.set(id, { event: alert.event, message });
+    return message;
+  };
+  return (world) => {
+    const found = listAlerts(eventsSinceRunStart(world.events), world.now, options)
+      .map((alert) => toMessage(alert, world))
+      .filter((message) => message !== null)
+      .toSorted((a, b) => a.at - b.at || orderOf(a) - orderOf(b))
+      .filter((message, index, all) => !isDuplicate(message, all[index - 1]));
+    const isSame = found.length === shown.length && found.every((message, at) => message === shown[at]);
+    if (!isSame) shown = found;
+    return shown;
+  };
+}
+
+/** Detects duplicates, because the cluster can report the same group failure several times at once. */
+const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolean =>
+  one.at === other?.at && one.title === other.title && one.body === other.body;
+
+/** An untranslated alert. `turn` distinguishes alerts for the same event and is part of the message ID. */
+interface Alert {
+  readonly event: DomainEvent;
+  readonly at: SimTime;
+  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallKey | 'ticket';
+  /** Placeholder values for the message text. */
+  readonly params?: Readonly<Record<string, string | number>>;
+}
+
+interface CacheEntry {
+  readonly event: DomainEvent;
+  readonly message: PagerMessage | null;
+}
+
+function listAlerts(
+  events: readonly DomainEvent[],
+  now: SimTime,
+  { hasManager = false, monitoring = 'full' }: PagerOptions,
+): readonly Alert[] {
+  const networkAlerts = listNetworkStatusChanges(events).map(
+    ({ event, network, turn }): Alert => ({ event, at: event.at, turn, params: { network } }),
+  );
+  // Every node logs `network.down`, sometimes repeatedly. The status changes above replace those events.
+  const others = events
+    .filter(({ type }) => type !== 'network.down')
+    .filter(({ type }) => monitoring === 'full' || !type.startsWith('risk.'));
+  return [
+    ...listOutageCalls(events, now, hasManager),
+    ...listReportedFaults(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
+    ...networkAlerts,
+    ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
+  ];
+}
+
+function createCard(
+  { event, params = {} }: Alert,
+  turn: Exclude<Alert['turn'], 'ticket'>,
+  world: PagerWorldState,
+  translate: Translate,
+): PagerCard | null {
+  if (turn === '' || turn === 'silent')
+    return createPagerCard(event, translate, getJobParams(event, world, translate));
+  const isRecovery = turn === 'heard';
+  const key = isRecovery ? ('room:pager.networkHeard' as const) : (`room:pager.call.${turn}` as const);
+  return {
+    tone: isRecovery ? 'good' : event.type === 'users.lost' ? 'alarm' : 'info',
+    title: translate(`${key}.title`, params),
+    body: translate(`${key}.body`, params),
+  };
+}
+
+/** For a job event, returns text parameters that describe the operation and its disk. */
+function getJobParams(event: DomainEvent, { entities }: PagerWorldState, translate: Translate) {
+  if (event.type !== 'job.finished' && event.type !== 'job.failed') return {};
+  const job = entities.job[event.data.job as JobId];
+  return job === undefined ? {} : { jobKind: describeJob(job, translate) };
+}
+
+/** Returns the event ID, which orders messages that have the same timestamp. */
+function orderOf({ id }: PagerMessage): number {
+  return Number.parseInt(id, 10);
+}

@@ -1,0 +1,76 @@
+import { useTranslation } from 'react-i18next';
+import type { ConditionProgress, StepCondition } from '#domain';
+import { translate } from '#i18n';
+import type { ObjectiveView } from '#session';
+import { formatProgress, formatRequirementItem } from './progress-text.ts';
+
+/** A live checklist of an objective's steps or, if it has none, its required items. */
+export function ObjectiveChecklist(props: {
+  readonly view: ObjectiveView;
+  readonly names: Readonly<Record<string, string>> | undefined;
+}) {
+  const { view, names } = props;
+  if (view.steps.length === 0) return <RequiredItems need={view.need} progress={view.progress} />;
+  return (
+    <ul className="steps">
+      {view.steps.map(({ id, isDone, need, progress }) => (
+        <ChecklistItem
+          key={id}
+          isThere={isDone}
+          name={names?.[id] ?? id}
+          detail={isDone ? '' : formatProgress(need, progress, translate)}
+        />
+      ))}
+    </ul>
+  );
+}
+
+function RequiredItems({
+  need,
+  progress,
+}: {
+  readonly need: StepCondition;
+  readonly progress: ConditionProgress;
+}) {
+  const { t } = useTranslation('room');
+  const { done, wanted, parts, isAwaited } = progress;
+  if (isAwaited) return <p className="steps-note">{t('progress.awaited')}</p>;
+  return (
+    <>
+      {wanted > 1 && (
+        <p className="steps-note">
+          {t(need.kind === 'redundancyRestored' ? 'progress.mended' : 'progress.count', { done, wanted })}
+        </p>
+      )}
+      {parts.length > 0 && (
+        <ul className="steps steps-parts">
+          {parts.map(({ name, isThere }) => (
+            <ChecklistItem
+              key={name}
+              isThere={isThere}
+              name={formatRequirementItem(need, name, translate)}
+              detail=""
+            />
+          ))}
+        </ul>
+      )}
+    </>
+  );
+}
+
+function ChecklistItem(props: { readonly isThere: boolean; readonly name: string; readonly detail: string }) {
+  const { t } = useTranslation('room');
+  const { isThere, name, detail } = props;
+  return (
+    <li className="step" data-done={isThere}>
+      <span aria-hidden="true" className="step-sign">
+        {isThere ? '✓' : '○'}
+      </span>
+      <span>
+        {name}
+        <span className="u-hidden"> ({t(isThere ? 'progress.there' : 'progress.notThere')})</span>
+        {detail !== '' && <span className="step-detail"> {detail}</span>}
+      </span>
+    </li>
+  );
+}

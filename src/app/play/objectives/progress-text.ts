@@ -1,0 +1,36 @@
+import type { ConditionProgress, StepCondition } from '#domain';
+import type { Translate } from '#i18n';
+
+/** Returns the display name of one item that a requirement counts, such as a disk or node. */
+export function formatRequirementItem(need: StepCondition, name: string, translate: Translate): string {
+  return need.kind === 'volumesReady' ? translate('room:progress.disk', { name }) : name;
+}
+
+/** Lists the missing items of a partly met requirement. Returns an empty string if a count is enough. */
+export function formatMissingItems(
+  need: StepCondition,
+  progress: ConditionProgress,
+  translate: Translate,
+): string {
+  const { done, wanted, parts, isAwaited } = progress;
+  if (isAwaited) return translate('room:progress.awaited', {});
+  const missing = parts
+    .filter(({ isThere }) => !isThere)
+    .map(({ name }) => formatRequirementItem(need, name, translate));
+  // If there are more candidates than required, no particular item is missing.
+  if (done === 0 || done === wanted || missing.length === 0 || parts.length > wanted) return '';
+  return translate('room:progress.missing', { parts: missing.join(', ') });
+}
+
+/** Summarizes progress toward a requirement. Returns an empty string if there is nothing to count. */
+export function formatProgress(
+  need: StepCondition,
+  progress: ConditionProgress,
+  translate: Translate,
+): string {
+  const { done, wanted, isAwaited } = progress;
+  const missing = formatMissingItems(need, progress, translate);
+  if (isAwaited || wanted === 1 || done === wanted) return missing;
+  const count = translate('room:progress.count', { done, wanted });
+  return missing === '' ? count : `${count}, ${missing}`;
+}

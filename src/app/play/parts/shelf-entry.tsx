@@ -1,0 +1,53 @@
+import { type ReactNode, useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { HardwareCertification } from '#domain';
+import { ToneIcon } from '#ui';
+import { PartPicture } from './part-picture.tsx';
+
+/** An expandable parts shelf entry with the part's picture, specifications, support status and stock. */
+export function ShelfEntry(props: {
+  readonly name: string;
+  readonly facts: string;
+  readonly listing: HardwareCertification;
+  readonly left: number | null;
+  readonly picture?: string | undefined;
+  readonly isChosen: boolean;
+  readonly onChoose: () => void;
+  readonly children: ReactNode;
+}) {
+  const { t } = useTranslation('room');
+  const { name, facts, listing, left, picture, isChosen } = props;
+  const button = useRef<HTMLButtonElement>(null);
+  const wasChosen = useRef(isChosen);
+  useEffect(() => {
+    // The form had focus when it was collapsed, so return focus to the button.
+    if (wasChosen.current && !isChosen && document.activeElement === document.body) button.current?.focus();
+    wasChosen.current = isChosen;
+  }, [isChosen]);
+  return (
+    <li className="app-card parts-item">
+      {picture !== undefined && <PartPicture svg={picture} />}
+      <div className="parts-words">
+        <strong>{name}</strong>
+        <span>{facts}</span>
+        <span className="parts-listing" data-listing={listing}>
+          <ToneIcon tone={listing === 'cluster' ? 'good' : listing === 'alone' ? 'warning' : 'alarm'} />{' '}
+          {t(`parts.listing.${listing}`)}
+        </span>
+        <span>{left === null ? t('parts.plenty') : t('parts.left', { left })}</span>
+      </div>
+      <button
+        ref={button}
+        type="button"
+        className="app-button"
+        aria-expanded={isChosen}
+        aria-disabled={left === 0}
+        aria-label={t('parts.takeNamed', { part: name })}
+        onClick={() => left !== 0 && props.onChoose()}
+      >
+        {t('parts.take')}
+      </button>
+      {isChosen && props.children}
+    </li>
+  );
+}

@@ -1,0 +1,36 @@
+import { loadLevel } from 'virtual:levels';
+import { loadSceneModule } from '../rack-room/scene-module.ts';
+import { currentRoute } from '../routes/use-route.ts';
+import type { Services } from '../services/services.ts';
+import { isCustomLevelId } from '../store/custom-level-index.ts';
+
+/** The maximum delay before the first render, so that a slow connection does not leave the page blank. */
+const TIMEOUT_MS = 600;
+
+/** Waits for preloading to finish, so that the rack room appears without a loading screen. */
+type FinishPreload = (services: Services, preloadScreen: () => Promise<void>) => Promise<void>;
+
+/**
+ * If the URL points to the play screen, loads the game code, the level and Phaser in parallel to avoid a
+ * request waterfall. Errors are ignored here because the regular loading path reports them.
+ */
+export function preloadPlayRoute(): FinishPreload {
+  const route = currentRoute();
+  if (route.screen !== 'play') return async () => {};
+  const { levelId, seed } = route;
+  const game = import('../game/active-game.ts');
+  for (const pending of [game, prepareRoom(levelId)]) pending.catch(() => {});
+  return async (services, preloadScreen) => {
+    const entered = game.then(({ openGame }) => openGame(services, levelId, seed));
+    const timeout = new Promise<void>((resolve) => setTimeout(resolve, TIMEOUT_MS));
+    await Promise.race([timeout, Promise.allSettled([entered, preloadScreen()])]);
+  };
+}
+
+/** Loads the level and starts Phaser. Phaser is the slowest part, so rendering does not wait for it. */
+async function prepareRoom(levelId: string): Promise<void> {
+  const fetched = isCustomLevelId(levelId) ? null : loadLevel(levelId);
+  const { prepareRackScene } = await loadSceneModule();
+  prepareRackScene();
+  await fetched;
+}

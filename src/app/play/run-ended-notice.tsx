@@ -1,0 +1,40 @@
+import { useEffect, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Game } from '../game/game.ts';
+import { notify } from '../rack-room/notices.ts';
+import { hrefOf } from '../routes/route.ts';
+import { useWorld } from './use-frame.ts';
+
+/**
+ * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
+ * away from other controls, where it cannot intercept a click.
+ */
+export function RunEndedNotice({ game: { session, tasks } }: { readonly game: Game }) {
+  const { t } = useTranslation('room');
+  const { outcome } = useWorld(session).goal;
+  const previousOutcome = useRef(outcome);
+  useEffect(() => {
+    if (previousOutcome.current === 'running' && outcome !== 'running')
+      notify(
+        outcome === 'won' ? 'done' : 'warning',
+        `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome}`)}`,
+      );
+    previousOutcome.current = outcome;
+  }, [outcome, t]);
+  if (outcome === 'running') return null;
+  const debrief = { screen: 'debrief', levelId: session.level.id } as const;
+  return (
+    <div className="top-ended">
+      <h2 className="u-hidden">{t(`play.ended.${outcome}`)}</h2>
+      <a className="app-button" data-kind="primary" data-size="small" href={hrefOf(tasks ?? debrief)}>
+        {tasks !== null ? <BackToTasksLabel /> : t('play.toDebrief')}
+      </a>
+    </div>
+  );
+}
+
+/** A separate component because the `exam` translations are loaded only during exams. */
+function BackToTasksLabel() {
+  const { t } = useTranslation('exam');
+  return t('run.back');
+}

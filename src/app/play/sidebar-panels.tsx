@@ -1,0 +1,95 @@
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { cableStatusAtPort, computerState, rows } from '#domain/selectors';
+import { formatPortName, getLinkStateKeys } from '../rack-room/port-text.ts';
+
+/** Shows a button for each server that opens its screen. */
+export function ServerScreenButtons(props: {
+  readonly world: World;
+  readonly shown: string | null;
+  readonly onOpen: (node: string) => void;
+}) {
+  const { t } = useTranslation('room');
+  return (
+    <section className="side-part" aria-labelledby="screens-title">
+      <h2 className="app-eyebrow" id="screens-title">
+        {t('kvm.title')}
+      </h2>
+      <ul className="screens">
+        {rows(props.world, 'node').map((node) => {
+          const state = computerState(props.world, node.id);
+          return (
+            <li key={node.id}>
+              <button
+                type="button"
+                className="app-button screen-button"
+                aria-label={t('kvm.open', { node: node.name })}
+                aria-pressed={props.shown === node.name}
+                onClick={() => props.onOpen(node.name)}
+              >
+                <ScreenIcon isLit={state === 'running' || state === 'noSystem' || state === 'setup'} />
+                {node.name}
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </section>
+  );
+}
+
+/** The summary lists at most this many cables without a link. The wiring list shows them all. */
+const MAX_LISTED = 6;
+
+/** Summarizes the cable status, with a button that opens the wiring list. */
+export function WiringSummary({ world, onOpen }: { readonly world: World; readonly onOpen: () => void }) {
+  const { t } = useTranslation('room');
+  const cables = rows(world, 'cable');
+  const down = cables.flatMap((cable) => {
+    const state = cableStatusAtPort(world, cable.from);
+    return state === 'up' || state === 'none' ? [] : [{ cable, state }];
+  });
+  return (
+    <section className="side-part" aria-labelledby="wiring-summary">
+      <h2 className="app-eyebrow" id="wiring-summary">
+        {t('wiring.title')}
+      </h2>
+      <div className="app-card wiring-summary">
+        <p>{t('wiring.summary', { count: cables.length })}</p>
+        {cables.length > 0 && down.length === 0 && <p className="wiring-all">{t('wiring.allLinked')}</p>}
+        {down.length > 0 && (
+          <ul aria-label={t('wiring.darkTitle')}>
+            {down.slice(0, MAX_LISTED).map(({ cable, state }) => (
+              <li key={cable.id}>
+                {formatPortName(world, cable.from)} → {formatPortName(world, cable.to)} ·{' '}
+                <strong className="wiring-dark" data-link={state}>
+                  {t(`wiring.${getLinkStateKeys(cable.cableKind === 'power')[state]}`)}
+                </strong>
+              </li>
+            ))}
+            {down.length > MAX_LISTED && <li>{t('wiring.darkMore', { count: down.length - MAX_LISTED })}</li>}
+          </ul>
+        )}
+        <button type="button" className="app-button" data-size="small" onClick={onOpen}>
+          {t('wiring.open')}
+        </button>
+      </div>
+    </section>
+  );
+}
+
+function ScreenIcon({ isLit }: { readonly isLit: boolean }) {
+  return (
+    <svg
+      width="18"
+      height="15"
+      viewBox="0 0 18 15"
+      aria-hidden="true"
+      className="screen-sign"
+      data-lit={isLit}
+    >
+      <rect x="1" y="1" width="16" height="10" rx="1.5" />
+      <path d="M6 14h6M9 11v3" />
+    </svg>
+  );
+}

@@ -1,0 +1,11 @@
+import { useEffect } from 'react';
+import type { Game } from '../game/game.ts';
+
+/** Pauses the simulation while the component is mounted, then restores the previous speed. */
+export function usePauseWhileMounted({ pacer }: Game): void {
+  useEffect(() => {
+    const previousPace = pacer.pace();
+    pacer.setPace('paused');
+    return () => pacer.setPace(previousPace);
+  }, [pacer]);
+}

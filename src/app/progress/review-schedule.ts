@@ -1,0 +1,87 @@
+import { type Card, createEmptyCard, fsrs, Rating, State } from 'ts-fsrs';
+import type { ExamQuestion } from '#exam';
+import { isRecord } from '../store/parse.ts';
+
+/** The trainee's spaced-repetition cards, one for each question or level that they have attempted. */
+export interface ReviewSchedule {
+  readonly version: 1;
+  readonly cards: Readonly<Record<string, Card>>;
+}
+
+const scheduler = fsrs();
+
+/**
+ * Parses a stored schedule from any release or source. A question with an unrecoverable card is treated as
+ * new.
+ */
+export function parseReviewSchedule(value: unknown): ReviewSchedule {
+  const cards = isRecord(value) && isRecord(value['cards']) ? value['cards'] : {};
+  const recoverable = Object.entries(cards).filter(
+    ([, card]) =>
+      isRecord(card) && (Number.isFinite(card['reps']) || Number.isFinite(timeOf(card['due'] as Date))),
+  );
+  return {
+    version: 1,
+    cards: Object.fromEntries(recoverable.map(([id, card]) => [id, repaired(card as Card)])),
+  };
+}
+
+const timeOf = (date: Date | null | undefined): number => new Date(date ?? Number.NaN).getTime();
+
+/**
+ * A card answered after the clock was set back may be stored with NaN, which JSON turns into null. Its memory state cannot
+ * be recovered, so scheduling starts over. The due date and the answer counts are kept.
+ */
+function repaired(card: Card): Card {
+  const { stability, difficulty, reps, lapses, scheduled_days, learning_steps, state } = card;
+  const hasNumbers = [stability, difficulty, reps, lapses, scheduled_days, learning_steps].every(
+    Number.isFinite,
+  );
+  const hasMemory = stability > 0 && difficulty > 0 && Number.isFinite(timeOf(card.last_review));
+  if (hasNumbers && hasMemory && state in State && Number.isFinite(timeOf(card.due))) return card;
+  const count = (value: number) => (Number.isFinite(value) ? value : 0);
+  return {
+    ...createEmptyCard<Card>(new Date(timeOf(card.due) || 0)),
+    reps: count(reps),
+    lapses: count(lapses),
+  };
+}
+
+/**
+ * Records an answer. A wrong answer makes the card due soon, and each correct answer lengthens the interval.
+ */
+export function recordReview(
+  reviews: ReviewSchedule,
+  id: string,
+  isCorrect: boolean,
+  now: Date,
+): ReviewSchedule {
+  const stored: Card = reviews.cards[id] ?? createEmptyCard(now);
+  // FSRS is undefined for negative elapsed time. If the clock was set back, no time has elapsed.
+  const before = timeOf(stored.last_review) > now.getTime() ? { ...stored, last_review: now } : stored;
+  const { card } = scheduler.next(before, now, isCorrect ? Rating.Good : Rating.Again);
+  return { version: 1, cards: { ...reviews.cards, [id]: card } };
+}
+
+/** A set of questions divided into due and new ones. `known` counts those that are not due yet. */
+export interface ReviewQueue {
+  readonly due: readonly ExamQuestion[];
+  readonly fresh: readonly ExamQuestion[];
+  readonly known: number;
+}
+
+/** Returns the due questions, most overdue first, and the new questions in file order. */
+export function getReviewQueue(
+  questions: readonly ExamQuestion[],
+  { cards }: ReviewSchedule,
+  now: Date,
+): ReviewQueue {
+  const dueOf = ({ id }: ExamQuestion) => new Date(cards[id]?.due ?? now).getTime();
+  const asked = questions.filter(({ id }) => cards[id] !== undefined);
+  const due = asked.filter((item) => dueOf(item) <= now.getTime()).toSorted((a, b) => dueOf(a) - dueOf(b));
+  return {
+    due,
+    fresh: questions.filter(({ id }) => cards[id] === undefined),
+    known: asked.length - due.length,
+  };
+}

@@ -1,0 +1,25 @@
+import type { HotAreaScreenSpec } from '#exam';
+import type { ConsoleId } from '#levels';
+import { buildScenarioLab, createStepRunner, type LabDefinition } from '#scenarios';
+import { createSessionTarget, type Session } from '#session';
+import { loadConsoles } from '../../play/load-consoles.ts';
+import { createSandboxSession } from '../sandbox-session.ts';
+
+/** Creates a session in a question's state, with the relevant console open on the server's desktop. */
+export async function createHotAreaSession({
+  node,
+  console,
+  given,
+  steps = [],
+}: HotAreaScreenSpec): Promise<Session> {
+  const { openOnDesktop } = await loadConsoles();
+  // The cast is safe because the setup and steps were validated with the question.
+  const room = { given, steps, deeds: {}, checks: [] } as unknown as LabDefinition;
+  const built = buildScenarioLab(room);
+  if (!built.ok) throw new Error(built.error);
+  const session = createSandboxSession('screen', built.value, {}, null);
+  const runStep = createStepRunner({ ...built.value, stage: createSessionTarget(session) });
+  for (const step of room.steps) runStep(step);
+  openOnDesktop(session, node, console as ConsoleId);
+  return session;
+}

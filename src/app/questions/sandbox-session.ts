@@ -1,0 +1,56 @@
+import { type Command, simVersion } from '#domain';
+import { type CommandLogEntry, ms } from '#kernel';
+import { type CompiledLevel, consoleIds, type LevelText } from '#levels';
+import type { ScenarioLab } from '#scenarios';
+import { restoreSession, type Session } from '#session';
+
+/** A sandbox's command log and the simulated time that it has reached. */
+export interface SandboxProgress {
+  readonly at: number;
+  readonly log: readonly CommandLogEntry<Command>[];
+}
+
+const DAY_MS = 86_400_000;
+
+/**
+ * Creates a session without objectives from a prepared simulation state, and replays any earlier progress.
+ * `titles` is keyed by language.
+ */
+export function createSandboxSession(
+  id: string,
+  { stage, setup }: ScenarioLab,
+  titles: Readonly<Record<string, string>>,
+  progress: SandboxProgress | null,
+): Session {
+  const world = stage.world();
+  const level: CompiledLevel = {
+    id,
+    hash: '',
+    setup,
+    horizonMs: DAY_MS,
+    tools: consoleIds,
+    objectives: [],
+    certification: [],
+    reference: [],
+    past: null,
+    texts: Object.fromEntries(Object.entries(titles).map(([language, title]) => [language, textOf(title)])),
+  };
+  const begin = ({ log, at }: SandboxProgress) =>
+    restoreSession(level, world.seed, log, ms(at), { base: { world, rules: simVersion } });
+  const initial: SandboxProgress = { log: [], at: world.now };
+  try {
+    return begin(progress ?? initial);
+  } catch {
+    // If the stored log cannot be replayed, discard it and start over.
+    return begin(initial);
+  }
+}
+
+const textOf = (title: string): LevelText => ({
+  title,
+  summary: '',
+  briefing: [],
+  plan: [],
+  objectives: {},
+  lessons: [],
+});

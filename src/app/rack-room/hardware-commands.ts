@@ -1,0 +1,97 @@
+import { describeReason } from '#content';
+import type { Command, DeviceId, PortId, Verdict, World } from '#domain';
+import { cableAt, deviceStatus, portLinkState, recommendCableKind, scsiSetting } from '#domain/selectors';
+import { t, translate } from '#i18n';
+import type { SelectedCableKind } from '#rack/model';
+import type { Session } from '#session';
+import { notify } from './notices.ts';
+import { formatPortName } from './port-text.ts';
+
+/** Submits a command and shows its rejection, its first warning, or an optional success message. */
+export function submitWithFeedback(
+  session: Session,
+  command: Command,
+  successText?: (world: World) => string,
+  isStillTrue?: (world: World) => boolean,
+): Verdict {
+  const verdict = session.submit(command);
+  if (!verdict.ok) {
+    notify('refused', t('room:play.refused', { reason: describeReason(verdict, translate) }));
+    return verdict;
+  }
+  const [warning] = verdict.warnings;
+  if (warning !== undefined)
+    notify('warning', t('room:play.warned', { reason: describeReason(warning, translate) }));
+  else if (successText !== undefined) notify('done', successText(session.frame().world), isStillTrue);
+  return verdict;
+}
+
+/** Connects two ports. `auto` selects the appropriate cable type. */
+export function plugInCable(session: Session, from: PortId, to: PortId, cable: SelectedCableKind): Verdict {
+  const { world } = session.frame();
+  const cableKind = cable === 'auto' ? recommendCableKind(world, from, to) : cable;
+  let link = 'none';
+  return submitWithFeedback(
+    session,
+    { type: 'connectCable', cableKind, from, to },
+    (after) => {
+      link = portLinkState(after, from);
+      const connectedText = t('room:wiring.done.connected', {
+        from: formatPortName(after, from),
+        to: formatPortName(after, to),
+      });
+      return `${connectedText} ${describeLinkState(after, from, to)}`;
+    },
+    (current) => portLinkState(current, from) === link,
+  );
+}
+
+/** Describes the new cable's link or power state, including any visible reason why it is down. */
+function describeLinkState(world: World, from: PortId, to: PortId): string {
+  const isPower = ['inlet', 'outlet'].includes(world.entities.port[from]?.portKind ?? '');
+  if (portLinkState(world, from) === 'up') return t(`room:wiring.done.${isPower ? 'feedUp' : 'linkUp'}`);
+  const inactiveDevices = [from, to].flatMap((id) => {
+    const port = world.entities.port[id];
+    const device = port === undefined ? undefined : world.entities.device[port.device];
+    const status = device === undefined ? 'on' : deviceStatus(world, device.id);
+    const isInactive = status === 'off' || status === 'noPower' || status === 'broken';
+    return device !== undefined && isInactive ? [`${device.name}: ${t(`room:wiring.status.${status}`)}`] : [];
+  });
+  if (inactiveDevices.length > 0)
+    return t(`room:wiring.done.${isPower ? 'feedDown' : 'linkDown'}`, { why: inactiveDevices.join(', ') });
+  const [problem] = [from, to].flatMap((id) => scsiSetting(world, id)?.problem ?? []);
+  if (problem !== undefined) return t(`room:parts.bus.${problem}`);
+  return t(`room:wiring.done.${isPower ? 'feedMissing' : 'linkMissing'}`);
+}
+
+/** Disconnects the cable from a port. */
+export function unplugCable(session: Session, port: PortId): Verdict {
+  return submitWithFeedback(session, { type: 'disconnectCable', port }, (after) =>
+    t('room:wiring.done.disconnected', { port: formatPortName(after, port) }),
+  );
+}
+
+export function pressPower(session: Session, device: DeviceId): void {
+  const name = session.frame().world.entities.device[device]?.name;
+  if (name !== undefined) submitWithFeedback(session, { type: 'pressPowerButton', device: name });
+}
+
+/** Holds a device's power button to force it off. */
+export function holdPower(session: Session, device: DeviceId): void {
+  const name = session.frame().world.entities.device[device]?.name;
+  if (name !== undefined) submitWithFeedback(session, { type: 'holdPowerButton', device: name });
+}
+
+/** Replaces a server's system disk and shows a confirmation, because the LED does not change. */
+export function replaceDisk(session: Session, node: string, device: string): void {
+  submitWithFeedback(session, { type: 'replaceSystemDisk', node }, () =>
+    t('room:wiring.done.diskReplaced', { device }),
+  );
+}
+
+/** Returns the port at the other end of the cable, or null if no cable is connected. */
+export function findConnectedPort(world: World, port: PortId): PortId | null {
+  const cable = cableAt(world, port);
+  if (cable === undefined) return null;
+  return cable.from === port ? cable.to : cable.from;
+}

@@ -1,4 +1,0 @@
-import type { DeviceId, PortId } from '#domain';
-
-/** A port or power button that can be located in the rack room. */
-export type RoomPlace = PortId | { readonly power: DeviceId };

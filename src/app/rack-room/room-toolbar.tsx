@@ -1,0 +1,125 @@
+import { useTranslation } from 'react-i18next';
+import type { DeviceId } from '#domain';
+import type { RackSide, SelectedCableKind } from '#rack/model';
+
+const cableOptions: readonly SelectedCableKind[] = ['auto', 'lan', 'crossover', 'fc', 'scsi', 'power'];
+
+/** The rack room toolbar: cable selector, front/rear toggle and zoom controls. */
+export function RoomToolbar(props: {
+  readonly side: RackSide;
+  readonly hasShelf: boolean;
+  /** Whether the level has SCSI ports, either installed or on the parts shelf. */
+  readonly hasScsi: boolean;
+  readonly cable: SelectedCableKind;
+  readonly hasNames: boolean;
+  /** The devices that the user can zoom to. */
+  readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
+  readonly onFlip: () => void;
+  readonly onCable: (cable: SelectedCableKind) => void;
+  readonly onNames: () => void;
+  readonly onZoom: (factor: number) => void;
+  readonly onFit: () => void;
+  readonly onLookAt: (device: DeviceId) => void;
+  /** Opens the parts shelf. Undefined if the level has none. */
+  readonly onParts?: (() => void) | undefined;
+}) {
+  const { t } = useTranslation('room');
+  const other = t(`rackTools.${props.side === 'rear' ? 'front' : 'rear'}`);
+  return (
+    <div className="room-tools" role="toolbar" aria-label={t('rackTools.label')}>
+      {props.hasShelf && (
+        <CableSelector cable={props.cable} hasScsi={props.hasScsi} onCable={props.onCable} />
+      )}
+      <div className="room-view" data-scroll-x>
+        {props.onParts !== undefined && (
+          <button type="button" className="room-tool" onClick={props.onParts}>
+            {t('parts.title')}
+          </button>
+        )}
+        <button
+          type="button"
+          className="room-tool"
+          onClick={props.onFlip}
+          aria-label={t('rackTools.flip', { side: other })}
+        >
+          ⇄ {other}
+        </button>
+        <button
+          type="button"
+          className="room-tool"
+          onClick={() => props.onZoom(1.35)}
+          aria-label={t('rackTools.zoomIn')}
+        >
+          +
+        </button>
+        <button
+          type="button"
+          className="room-tool"
+          onClick={() => props.onZoom(1 / 1.35)}
+          aria-label={t('rackTools.zoomOut')}
+        >
+          −
+        </button>
+        <button type="button" className="room-tool" onClick={props.onFit}>
+          {t('rackTools.fit')}
+        </button>
+        <ZoomToDeviceSelect devices={props.devices} onLookAt={props.onLookAt} />
+        <button type="button" className="room-tool" aria-pressed={props.hasNames} onClick={props.onNames}>
+          {t('rackTools.portNames')}
+        </button>
+      </div>
+    </div>
+  );
+}
+
+/** Zooms to a device. No selection is retained, because the user can pan away afterward. */
+function ZoomToDeviceSelect(props: {
+  readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
+  readonly onLookAt: (device: DeviceId) => void;
+}) {
+  const { t } = useTranslation('room');
+  return (
+    <select
+      className="room-tool"
+      value=""
+      aria-label={t('rackTools.lookAt')}
+      onChange={(event) => props.onLookAt(event.target.value as DeviceId)}
+    >
+      <option value="" disabled>
+        {t('rackTools.lookAt')}
+      </option>
+      {props.devices.map(({ id, name }) => (
+        <option key={id} value={id}>
+          {name}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+/** Selects the cable type. The color swatches also serve as a legend. */
+function CableSelector(props: {
+  readonly cable: SelectedCableKind;
+  readonly hasScsi: boolean;
+  readonly onCable: (cable: SelectedCableKind) => void;
+}) {
+  const { t } = useTranslation('room');
+  return (
+    <div className="room-shelf" data-scroll-x role="group" aria-label={t('rackTools.shelf')}>
+      {cableOptions
+        .filter((cable) => cable !== 'scsi' || props.hasScsi)
+        .map((cable) => (
+          <button
+            key={cable}
+            type="button"
+            className="room-tool"
+            aria-pressed={props.cable === cable}
+            onClick={() => props.onCable(cable)}
+          >
+            <span className="room-swatch" data-cable={cable} aria-hidden="true" />
+            {t(`rackTools.cable.${cable}`)}
+          </button>
+        ))}
+    </div>
+  );
+}

@@ -1,0 +1,53 @@
+import { useTranslation } from 'react-i18next';
+import { describeSaveError } from '#content';
+import { translate } from '#i18n';
+import type { SaveError } from '#session';
+import { closeAndArchiveRun } from '../game/active-game.ts';
+import { hrefOf } from '../routes/route.ts';
+import { useServices } from '../services/services.ts';
+import { downloadJson } from '../shell/download.ts';
+import { NoticePage } from '../shell/notice-page.tsx';
+
+/** Explains why a save cannot be opened. Offers to export it, or to archive it and restart the level. */
+export function SaveErrorPage(props: {
+  readonly levelId: string;
+  readonly error: SaveError;
+  readonly save: unknown;
+  readonly onStartAnew: () => void;
+}) {
+  const { t } = useTranslation('app');
+  const services = useServices();
+  return (
+    <NoticePage
+      tone="alarm"
+      title={t('problem.title')}
+      actions={
+        <>
+          <button
+            type="button"
+            className="app-button"
+            data-kind="primary"
+            onClick={() => downloadJson(`${props.levelId}-damaged.json`, props.save ?? null)}
+          >
+            {t('problem.export')}
+          </button>
+          <button
+            type="button"
+            className="app-button"
+            onClick={() => void closeAndArchiveRun(services, props.levelId).then(props.onStartAnew)}
+          >
+            {t('problem.startAnew')}
+          </button>
+          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
+            {t('problem.toCourse')}
+          </a>
+        </>
+      }
+    >
+      <p className="notice-problem" role="alert">
+        {t('problem.body', { problem: describeSaveError(props.error, translate) })}
+      </p>
+      <p>{t('problem.kept')}</p>
+    </NoticePage>
+  );
+}

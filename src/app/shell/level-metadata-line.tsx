@@ -1,0 +1,19 @@
+import { levelIndex } from 'virtual:levels';
+import { useTranslation } from 'react-i18next';
+import { useServices } from '../services/services.ts';
+import { useStore } from '../store/external-store.ts';
+
+/** Shows a level's duration, difficulty and skills. */
+export function LevelMetadataLine({ levelId }: { readonly levelId: string }) {
+  const { t } = useTranslation('app');
+  const custom = useStore(useServices().ownLevels)[levelId];
+  const { course = null } = custom ?? levelIndex.find(({ id }) => id === levelId) ?? {};
+  if (course === null) return null;
+  const { minutes, difficulty, skills } = course;
+  return (
+    <p className="course-line">
+      {t('course.minutes', { minutes })} · {t(`course.difficulty.${difficulty}`)} ·{' '}
+      {skills.map((skill) => t(`course.skill.${skill}`)).join(', ')}
+    </p>
+  );
+}

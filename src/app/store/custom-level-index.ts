@@ -1,0 +1,60 @@
+import type { AuthoringMode } from '#authoring';
+import type { CourseMetadata } from '#levels';
+import { isRecord } from './parse.ts';
+
+/** The metadata that the course map shows for a custom level. */
+export interface CustomLevelSummary {
+  readonly text: Readonly<Record<string, { readonly title: string; readonly summary: string }>>;
+  readonly course: CourseMetadata | null;
+  /** Whether the level is playable. False if its files contain errors. */
+  readonly isReady: boolean;
+}
+
+/** Custom level metadata by ID, stored under the key `own-levels`. */
+export type CustomLevelIndex = Readonly<Record<string, CustomLevelSummary>>;
+
+/** Built-in level IDs contain no period, so a prefixed ID never shadows one. */
+const PREFIX = 'own.';
+
+/** Adds the custom level prefix to the ID declared in `level.yaml`. */
+export const toCustomLevelId = (declaredId: string): string => PREFIX + declaredId;
+
+export const isCustomLevelId = (levelId: string): boolean => levelId.startsWith(PREFIX);
+
+/** Removes the custom level prefix, if any, to get the ID declared in `level.yaml`. */
+export const stripCustomPrefix = (levelId: string): string =>
+  isCustomLevelId(levelId) ? levelId.slice(PREFIX.length) : levelId;
+
+/** Returns the level ID for an authoring mode in the editor. Each mode's runs are saved under its own ID. */
+export const toAuthoringLevelId = (levelId: string, mode: AuthoringMode): string => `${levelId}.${mode}`;
+
+/** Returns the authoring mode encoded in a level ID, or null for a regular level. */
+export const parseAuthoringMode = (levelId: string): AuthoringMode | null =>
+  (/\.(build|start|solve)$/.exec(levelId)?.[1] as AuthoringMode | undefined) ?? null;
+
+/** Removes the authoring mode suffix from a level ID, if it has one. */
+export const stripAuthoringSuffix = (levelId: string): string =>
+  levelId.replace(/\.(?:build|start|solve)$/, '');
+
+/** Parses an untrusted custom level index from any release, skipping invalid entries. */
+export function parseCustomLevelIndex(value: unknown): CustomLevelIndex {
+  if (!isRecord(value)) return {};
+  const levels = Object.entries(value).flatMap(([id, level]) =>
+    isCustomLevelId(id) && isRecord(level) ? [[id, parseSummary(level)] as const] : [],
+  );
+  return Object.fromEntries(levels);
+}
+
+function parseSummary(value: Readonly<Record<string, unknown>>): CustomLevelSummary {
+  const text = isRecord(value['text']) ? Object.entries(value['text']) : [];
+  return {
+    text: Object.fromEntries(
+      text.map(([language, localized]) => {
+        const { title, summary } = isRecord(localized) ? localized : {};
+        return [language, { title: String(title ?? ''), summary: String(summary ?? '') }];
+      }),
+    ),
+    course: isRecord(value['course']) ? (value['course'] as unknown as CourseMetadata) : null,
+    isReady: value['isReady'] === true,
+  };
+}

@@ -1,0 +1,197 @@
+import type { DBSchema, IDBPDatabase } from 'idb';
+import { openDB } from 'idb';
+import { createStore, type ReadableStore, type Store } from './external-store.ts';
+
+/** Computes a new value from the stored one. `undefined` represents a missing or deleted value. */
+type Updater = (current: unknown) => unknown;
+
+/**
+ * Persistent storage for small JSON values. Storage errors are never thrown: a failed write stays in memory
+ * and is retried with the next change.
+ */
+export interface KeyValueStore {
+  /** False while browser storage is failing. Unsaved data is then lost when the tab closes. */
+  readonly isLasting: ReadableStore<boolean>;
+  /** Set if the store is one of several on this origin. Tabs share changes only within a scope. */
+  readonly scope?: string;
+  read(key: string): Promise<unknown>;
+  write(key: string, value: unknown): Promise<void>;
+  /** Updates a value atomically with respect to other tabs, and returns the new value. */
+  update(key: string, updater: Updater): Promise<unknown>;
+  remove(key: string): Promise<void>;
+  keys(): Promise<readonly string[]>;
+}
+
+/** The IndexedDB database name. */
+export const DATABASE_NAME = 'cluster-room';
+
+interface Schema extends DBSchema {
+  kept: { key: string; value: unknown };
+}
+
+/** One migration per database version. Append new migrations; never edit a released one. */
+const migrations: readonly ((database: IDBPDatabase<Schema>) => void)[] = [
+  (database) => {
+    database.createObjectStore('kept');
+  },
+];
+
+/** In some browsers, opening IndexedDB hangs without reporting an error. */
+const TIMEOUT_MS = 5000;
+/** Errors that mean another tab or the browser closed the connection. Reconnecting may fix them. */
+const CONNECTION_ERRORS: readonly string[] = ['InvalidStateError', 'UnknownError'];
+
+/** Opens the IndexedDB store, falling back to an in-memory store on an error or timeout. */
+export async function openKeyValueStore(): Promise<KeyValueStore> {
+  const timeout = new Promise<null>((resolve) => setTimeout(() => resolve(null), TIMEOUT_MS));
+  const database = await Promise.race([openDatabase(), timeout]).catch(() => null);
+  return database === null ? createInMemoryStore() : new IndexedDbStore(database);
+}
+
+/** Creates an in-memory store, whose contents are lost when the tab closes. */
+export function createInMemoryStore(): KeyValueStore {
+  return new IndexedDbStore(null);
+}
+
+async function openDatabase(): Promise<IDBPDatabase<Schema>> {
+  return openDB<Schema>(DATABASE_NAME, migrations.length, {
+    upgrade(database, oldVersion) {
+      for (const migrate of migrations.slice(oldVersion)) migrate(database);
+    },
+    // A newer build in another tab needs to migrate. Close now and reconnect on the next access.
+    blocking(_current, _blocked, event) {
+      (event.target as IDBDatabase).close();
+    },
+  });
+}
+
+/** A value that could not be stored, with the updates that still need to be applied to the database. */
+interface PendingWrite {
+  readonly value: unknown;
+  readonly steps: readonly Updater[];
+}
+
+class IndexedDbStore implements KeyValueStore {
+  readonly isLasting: Store<boolean>;
+  private readonly pendingWrites = new Map<string, PendingWrite>();
+  /** Keys that could not be read. They may hold valuable data, so `write` does not overwrite them. */
+  private readonly unreadableKeys = new Set<string>();
+  private database: IDBPDatabase<Schema> | null;
+  private queue: Promise<unknown> = Promise.resolve();
+
+  constructor(database: IDBPDatabase<Schema> | null) {
+    this.database = database;
+    this.isLasting = createStore(database !== null);
+  }
+
+  async read(key: string): Promise<unknown> {
+    const pending = this.pendingWrites.get(key);
+    if (pending !== undefined) return structuredClone(pending.value);
+    try {
+      const value = await this.withDatabase((database) => database.get('kept', key));
+      this.unreadableKeys.delete(key);
+      return value;
+    } catch {
+      this.unreadableKeys.add(key);
+      this.isLasting.set(false);
+      return undefined;
+    }
+  }
+
+  write(key: string, value: unknown): Promise<void> {
+    return this.enqueue(async () => {
+      this.pendingWrites.delete(key);
+      if (this.unreadableKeys.has(key)) await this.bufferWrite(key, () => value);
+      else await this.change(key, () => value);
+    });
+  }
+
+  update(key: string, updater: Updater): Promise<unknown> {
+    return this.enqueue(() => this.change(key, updater));
+  }
+
+  async remove(key: string): Promise<void> {
+    await this.write(key, undefined);
+  }
+
+  async keys(): Promise<readonly string[]> {
+    const stored = await this.withDatabase((database) => database.getAllKeys('kept')).catch(() => {
+      this.isLasting.set(false);
+      return [];
+    });
+    const all = new Set(stored);
+    for (const [key, { value }] of this.pendingWrites) {
+      if (value === undefined) all.delete(key);
+      else all.add(key);
+    }
+    return [...all];
+  }
+
+  /** Serializes changes so that no pending update is applied twice. */
+  private enqueue<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.queue.then(work);
+    this.queue = result.catch(() => {});
+    return result;
+  }
+
+  private async change(key: string, updater: Updater): Promise<unknown> {
+    const steps = [...(this.pendingWrites.get(key)?.steps ?? []), updater];
+    try {
+      const value = await this.withDatabase((database) => applyUpdates(database, key, steps));
+      this.pendingWrites.delete(key);
+      await this.retryPendingWrites();
+      return value;
+    } catch {
+      return this.bufferWrite(key, updater);
+    }
+  }
+
+  private async bufferWrite(key: string, updater: Updater): Promise<unknown> {
+    const stored = await this.withDatabase((database) => database.get('kept', key)).catch(() => undefined);
+    const before = this.pendingWrites.get(key) ?? { value: stored, steps: [] };
+    const value = structuredClone(updater(before.value));
+    this.pendingWrites.set(key, { value, steps: [...before.steps, updater] });
+    this.isLasting.set(false);
+    return value;
+  }
+
+  /** Retries the pending writes after a write has succeeded. */
+  private async retryPendingWrites(): Promise<void> {
+    for (const [key, { steps }] of [...this.pendingWrites]) {
+      if (this.unreadableKeys.has(key)) continue;
+      const wasStored = this.withDatabase((database) => applyUpdates(database, key, steps)).then(
+        () => true,
+        () => false,
+      );
+      if (await wasStored) this.pendingWrites.delete(key);
+    }
+    this.isLasting.set(this.pendingWrites.size === 0 && this.unreadableKeys.size === 0);
+  }
+
+  private async withDatabase<T>(work: (usable: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {
+    if (this.database === null) throw new Error('Browser storage is unavailable');
+    try {
+      return await work(this.database);
+    } catch (error) {
+      if (!(error instanceof DOMException) || !CONNECTION_ERRORS.includes(error.name)) throw error;
+      this.database = await openDatabase();
+      return work(this.database);
+    }
+  }
+}
+
+async function applyUpdates(
+  database: IDBPDatabase<Schema>,
+  key: string,
+  steps: readonly Updater[],
+): Promise<unknown> {
+  const { store, done } = database.transaction('kept', 'readwrite');
+  const change = async () => {
+    const after = steps.reduce((current, updater) => updater(current), (await store.get(key)) as unknown);
+    await (after === undefined ? store.delete(key) : store.put(after, key));
+    return after;
+  };
+  // Only the transaction reports a full disk, so wait for it as well as the request.
+  const [after] = await Promise.all([change(), done]);
+  return after;
+}

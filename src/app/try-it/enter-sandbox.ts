@@ -1,0 +1,111 @@
+import { stock } from 'virtual:items';
+import { rooms } from 'virtual:rooms';
+import { simVersion } from '#domain';
+import { currentLanguage, loadTranslations, translate } from '#i18n';
+import { hashOf } from '#kernel';
+import { buildScenarioLab, type LabDefinition, type ScenarioLab } from '#scenarios';
+import { createPacer, type SaveFile } from '#session';
+import { activateClassSession } from '../game/active-game.ts';
+import type { Game } from '../game/game.ts';
+import { handbookDemos, openHandbookDemo } from '../handbook/demos/handbook-demos.ts';
+import { getDemoRouteName, type HandbookPage, handbookPages } from '../handbook/pages.ts';
+import { createSandboxSession, type SandboxProgress } from '../questions/sandbox-session.ts';
+import type { Route } from '../routes/route.ts';
+import type { Services } from '../services/services.ts';
+
+/** An unscored game for experimenting, and the simulation setup from which it was created. */
+export interface Sandbox {
+  readonly game: Game;
+  /** The question or handbook page that the sandbox illustrates. */
+  readonly about: { readonly question: LabDefinition } | { readonly page: HandbookPage };
+  readonly lab: ScenarioLab;
+}
+
+/** Progress is kept in session storage, so it survives a reload but is not shared with other tabs. */
+interface StoredProgress extends SandboxProgress {
+  /** A hash of the starting state and the rules version. */
+  readonly key: string;
+}
+
+const KEY = 'cluster-room:try';
+
+/** Identifies the active sandbox, so that one that has been closed cannot save its progress. */
+let activeToken: object | null = null;
+
+/**
+ * Opens the sandbox for a question or handbook page, restoring its progress after a reload. Returns null if
+ * the name is unknown.
+ */
+export async function enterSandbox(
+  services: Services,
+  home: Extract<Route, { screen: 'try' }>,
+): Promise<Sandbox | null> {
+  const found = (await buildForPage(home.room)) ?? buildForQuestion(home.room);
+  if (found === null) return null;
+  const { about, room, built, titles } = found;
+  if (!built.ok) throw new Error(`${home.room}: ${built.error}`);
+  const lab = built.value;
+  const key = hashOf({ room, simVersion });
+  const session = createSandboxSession(`try.${home.room}`, lab, titles, readProgress(key));
+  const token = {};
+  activeToken = token;
+  const game = await activateClassSession(
+    services,
+    session,
+    { hints: {}, joined: [] },
+    {
+      isOwn: true,
+      home,
+      createPacer,
+      saveRun: async ({ save }) => {
+        const { at, log } = save as SaveFile;
+        if (activeToken === token) writeProgress({ key, at, log });
+      },
+    },
+  );
+  return { game, about, lab };
+}
+
+/** Discards the progress, so that the next visit starts from the initial state. */
+export function leaveSandbox(): void {
+  activeToken = null;
+  writeProgress(null);
+}
+
+async function buildForPage(name: string) {
+  const page = handbookPages.find(({ id }) => getDemoRouteName(id) === name);
+  if (page === undefined) return null;
+  await loadTranslations('handbook');
+  const room = handbookDemos[page.room];
+  const titles = { [currentLanguage().id]: translate(`handbook:page.${page.id}.title`, {}) };
+  return { about: { page }, room, built: openHandbookDemo(room), titles };
+}
+
+function buildForQuestion(name: string) {
+  const room = Object.hasOwn(rooms, name) ? rooms[name] : undefined;
+  if (room === undefined) return null;
+  return { about: { question: room }, room, built: buildScenarioLab(room), titles: titlesOf(name) };
+}
+
+function titlesOf(room: string): Readonly<Record<string, string>> {
+  const text = stock.items.find(({ id }) => id === room)?.text ?? {};
+  return Object.fromEntries(Object.entries(text).map(([language, { question }]) => [language, question]));
+}
+
+function readProgress(key: string): StoredProgress | null {
+  try {
+    const stored = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as StoredProgress | null;
+    return stored?.key === key ? stored : null;
+  } catch {
+    return null;
+  }
+}
+
+function writeProgress(stored: StoredProgress | null): void {
+  try {
+    if (stored === null) sessionStorage.removeItem(KEY);
+    else sessionStorage.setItem(KEY, JSON.stringify(stored));
+  } catch {
+    // The sandbox still works if storage is unavailable.
+  }
+}

@@ -1,0 +1,47 @@
+import { useTranslation } from 'react-i18next';
+import type { ScenarioStep } from '#scenarios';
+import { handbookDemos, runDemoSteps } from '../handbook/demos/handbook-demos.ts';
+import type { HandbookPage } from '../handbook/pages.ts';
+import { RichText } from '../handbook/rich-text.tsx';
+import { clearNotices, notify } from '../rack-room/notices.ts';
+import type { Sandbox } from './enter-sandbox.ts';
+import { createSandboxStepContext } from './sandbox-step-context.ts';
+import { SuggestedAction } from './suggested-action.tsx';
+
+/** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
+export function HandbookSandboxPanel({
+  trial,
+  page,
+}: {
+  readonly trial: Sandbox;
+  readonly page: HandbookPage;
+}) {
+  const { t } = useTranslation('handbook');
+  const lines = t(`room.${page.room}.acts`).split('\n');
+  const act = (steps: readonly ScenarioStep[]) => {
+    clearNotices();
+    if (runDemoSteps(createSandboxStepContext(trial), steps) !== null)
+      notify('refused', t('trial.otherwise'));
+  };
+  return (
+    <section className="side-part" aria-labelledby="try-page">
+      <h2 className="app-eyebrow" id="try-page">
+        {t(`page.${page.id}.title`)}
+      </h2>
+      <div className="app-card try-panel">
+        <h3>{t('trial.start')}</h3>
+        <RichText text={t(`room.${page.room}.state`)} />
+        <h3>{t('trial.acts')}</h3>
+        <ol>
+          {lines.map((line, index) => (
+            <SuggestedAction
+              key={line}
+              words={`${index + 1}. ${line.replaceAll('`', '')}`}
+              onDo={() => act(handbookDemos[page.room].acts[index] ?? [])}
+            />
+          ))}
+        </ol>
+      </div>
+    </section>
+  );
+}

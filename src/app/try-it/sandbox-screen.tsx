@@ -1,0 +1,70 @@
+import { useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { translate } from '#i18n';
+import { RoomScreen } from '../play/room-screen.tsx';
+import { useServices } from '../services/services.ts';
+import { Loading } from '../shell/loading.tsx';
+import { NoticePage } from '../shell/notice-page.tsx';
+import { usePromise } from '../shell/use-promise.ts';
+import { enterSandbox, leaveSandbox } from './enter-sandbox.ts';
+import { HandbookSandboxPanel } from './handbook-sandbox-panel.tsx';
+import { QuestionSandboxPanel } from './question-sandbox-panel.tsx';
+
+interface SandboxScreenProps {
+  readonly room: string;
+  /** The URL of the page that linked to this sandbox. */
+  readonly back: string | null;
+}
+
+/** An unscored rack room in the state that a question or handbook page describes. */
+export function SandboxScreen({ room, back }: SandboxScreenProps) {
+  const { t } = useTranslation('practice');
+  const services = useServices();
+  const [attempt, setAttempt] = useState(0);
+  const entry = usePromise(
+    async () => ({ trial: await enterSandbox(services, { screen: 'try', room, back }) }),
+    `${room} ${attempt}`,
+  );
+  useEffect(() => leaveSandbox, []);
+  const link = (
+    <a className="app-button" data-kind="primary" data-size="small" href={back ?? '#/practice'}>
+      {t('try.back')}
+    </a>
+  );
+  if (entry === null) return <Loading />;
+  if (entry.trial === null)
+    return (
+      <NoticePage tone="neutral" title={t('try.missing')} actions={link}>
+        <p>{t('try.missingBody')}</p>
+      </NoticePage>
+    );
+  const { trial } = entry;
+  const { about } = trial;
+  const restart = () => {
+    leaveSandbox();
+    setAttempt((count) => count + 1);
+  };
+  return (
+    <RoomScreen
+      key={attempt}
+      game={trial.game}
+      onRestart={restart}
+      goal={
+        <section className="goal try-goal" aria-label={t('try.title')}>
+          <p className="goal-title">{t('try.title')}</p>
+          {link}
+          <p className="goal-next">
+            {'page' in about ? translate('handbook:trial.lead', {}) : t('try.lead')}
+          </p>
+        </section>
+      }
+      aside={
+        'page' in about ? (
+          <HandbookSandboxPanel trial={trial} page={about.page} />
+        ) : (
+          <QuestionSandboxPanel trial={trial} room={about.question} name={room} />
+        )
+      }
+    />
+  );
+}

@@ -1,0 +1,27 @@
+import { describeReason } from '#content';
+import { type Command, canIssueCommand } from '#domain';
+import { translate } from '#i18n';
+import type { ScenarioLab } from '#scenarios';
+import { createSessionTarget } from '#session';
+import { notify } from '../rack-room/notices.ts';
+import type { Sandbox } from './enter-sandbox.ts';
+
+/**
+ * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and
+ * rejections are shown as notifications.
+ */
+export function createSandboxStepContext({ game, lab }: Sandbox): ScenarioLab {
+  const stage = createSessionTarget(game.session, ({ type }) =>
+    canIssueCommand('trainee:1', type) ? 'trainee:1' : 'script',
+  );
+  const notifyingStage = {
+    ...stage,
+    submit: (command: Command) => {
+      const verdict = stage.submit(command);
+      if (!verdict.ok)
+        notify('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
+      return verdict;
+    },
+  };
+  return { ...lab, stage: notifyingStage };
+}

@@ -1,0 +1,20 @@
+import { useTranslation } from 'react-i18next';
+
+/** A suggested action and a button that performs it. */
+export function SuggestedAction({ words, onDo }: { readonly words: string; readonly onDo: () => void }) {
+  const { t } = useTranslation('practice');
+  return (
+    <li>
+      <span>{words}</span>
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        aria-label={`${t('try.do')}: ${words}`}
+        onClick={onDo}
+      >
+        {t('try.do')}
+      </button>
+    </li>
+  );
+}

@@ -1,0 +1,89 @@
+import { type Reason, rows } from '#domain';
+import type {
+  CompiledLevel,
+  LevelError,
+  LevelFileInput,
+  LevelSources,
+  LevelValuePath,
+  SourceLocator,
+} from '#levels';
+import { instantiateLevel, runSetupSteps } from '#session';
+
+/**
+ * Runs a level's setup steps and returns any problems. `step` is a zero-based index, or null if no single
+ * step is the cause.
+ */
+export function findSetupProblems(
+  template: CompiledLevel,
+  seed: number,
+): readonly Omit<SetupProblem, 'seed'>[] {
+  const level = instantiateLevel(template, seed);
+  if (level.past === null) return [];
+  const { run, world } = runSetupSteps(level, seed);
+  const [refused] = run.refused;
+  if (refused !== undefined) {
+    const { command, verdict, step } = refused;
+    return [{ step: step - 1, code: 'past.refused', params: { command: command.type }, because: verdict }];
+  }
+  const { length } = level.past.steps;
+  if (run.given < length)
+    return [{ step: run.given, code: 'past.tooShort', params: { given: run.given, length } }];
+  const isBusy = rows(world, 'job').some(({ state }) => state === 'running');
+  return isBusy ? [{ step: null, code: 'past.busy', params: {} }] : [];
+}
+
+interface SetupProblem {
+  readonly step: number | null;
+  readonly code: 'past.refused' | 'past.tooShort' | 'past.busy';
+  readonly params: LevelError['params'];
+  readonly because?: Reason;
+}
+
+/** Runs the setup steps once and reports failures with their source location, like any other level error. */
+export function checkSetupSteps(
+  level: CompiledLevel,
+  sources: LevelSources,
+  locate: SourceLocator,
+): readonly LevelError[] {
+  const { drawn = [] } = instantiateLevel(level, 1);
+  return findSetupProblems(level, 1).map(({ step, ...problem }) => {
+    const place: LevelValuePath =
+      step === null ? ['level', 'past', 'lasts'] : findStepPath(step, sources, drawn);
+    const [file, ...rest] = place;
+    const shown = file === 'preset' ? rest.slice(1) : rest;
+    const path = shown.map((one, index) =>
+      typeof one === 'number' ? `[${one}]` : `${index === 0 ? '' : '.'}${one}`,
+    );
+    return { ...locate(place), path: path.join(''), ...problem };
+  });
+}
+
+/**
+ * Maps a step index to its source path. Preset steps run first, then the level's own steps, then those of the
+ * selected variants.
+ */
+function findStepPath(
+  step: number,
+  { level, presets = {} }: LevelSources,
+  drawn: readonly string[],
+): LevelValuePath {
+  let remaining = step;
+  const { past, twists = [] } = level as Pick<LevelFileInput, 'twists'> & {
+    past: Partial<NonNullable<LevelFileInput['past']>>;
+  };
+  for (const name of past.presets ?? []) {
+    const { steps } = presets[name] as { steps: readonly unknown[] };
+    if (remaining < steps.length) return ['preset', name, 'steps', remaining];
+    remaining -= steps.length;
+  }
+  const ownStepCount = past.steps?.length ?? 0;
+  if (remaining < ownStepCount) return ['level', 'past', 'steps', remaining];
+  remaining -= ownStepCount;
+  for (const [pool, { from }] of twists.entries())
+    for (const [index, { id, past: steps = [] }] of from.entries()) {
+      if (!drawn.includes(id)) continue;
+      if (remaining < steps.length) return ['level', 'twists', pool, 'from', index, 'past', remaining];
+      remaining -= steps.length;
+    }
+  return ['level', 'twists'];
+}

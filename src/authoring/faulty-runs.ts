@@ -1,0 +1,113 @@
+import type { Medal } from '#domain';
+import {
+  type CompiledLevel,
+  compileSteps,
+  LevelErrorCollector,
+  type LevelWithFaultyRuns,
+  type ScriptStepInput,
+} from '#levels';
+import { createSession, runScript, type Session } from '#session';
+import type { LevelEdit } from './hardware-edits.ts';
+import { recordSolutionSteps } from './recording.ts';
+
+/** An entry in `blunders.yaml`: a faulty run and its expected result. */
+interface FaultyRunEntry {
+  readonly id: string;
+  readonly leaveOut?: readonly string[];
+  readonly insert: readonly { readonly after: 'start'; readonly steps: readonly ScriptStepInput[] }[];
+  readonly expect: { readonly outcome: 'won' | 'lost'; readonly medal?: Medal };
+}
+
+/**
+ * Converts a played session into a `blunders.yaml` entry that replaces the entire solution with the recorded
+ * steps. Steps can only be omitted by name, so `solutionEdits` assigns a name to each unnamed solution step.
+ */
+export function recordFaultyRun(
+  session: Session,
+  id: string,
+  solution: readonly ScriptStepInput[],
+): { readonly mistake: FaultyRunEntry; readonly solutionEdits: readonly LevelEdit[] } {
+  const { outcome, medal } = session.report();
+  const steps = recordSolutionSteps(session).map(({ name: _, ...step }) => step);
+  const names = solution.map(({ name }) => name ?? 'solution');
+  return {
+    mistake: {
+      id,
+      leaveOut: [...new Set(names)],
+      insert: steps.length === 0 ? [] : [{ after: 'start', steps }],
+      expect: outcome === 'won' ? { outcome, medal } : { outcome: 'lost' },
+    },
+    solutionEdits: solution.flatMap(({ name }, index) =>
+      name === undefined ? [{ path: ['steps', index, 'name'], value: 'solution' }] : [],
+    ),
+  };
+}
+
+/**
+ * Disconnection patterns to try, in increasing severity. The cluster does not detect brief disconnections.
+ */
+const DISCONNECT_PATTERNS = [
+  { times: 1, seconds: 3 },
+  { times: 3, seconds: 3 },
+  { times: 10, seconds: 3 },
+  { times: 1, seconds: 30 },
+  { times: 1, seconds: 240 },
+  { times: 1, seconds: 960 },
+] as const;
+const SEEDS = [1, 2, 3] as const;
+
+/**
+ * Searches for faulty runs that still complete the level, one with silver and one with bronze. Each
+ * temporarily unplugs a server's network cable or a LAN switch's power cord. Returns none if no users have
+ * mailbox access when the level starts.
+ */
+export function generateFaultyRuns(level: LevelWithFaultyRuns): readonly FaultyRunEntry[] {
+  const found = new Map<Medal, FaultyRunEntry>();
+  for (const { cableKind, from, to } of listClientAccessCables(level)) {
+    for (const { times, seconds } of DISCONNECT_PATTERNS) {
+      // Start the disconnections exactly one minute apart so that all have the same timing relative to
+      // cluster polling.
+      const steps = Array.from({ length: times }).flatMap((_, index): readonly ScriptStepInput[] => [
+        { wait: index === 0 ? '60s' : `${60 - seconds}s`, do: { type: 'disconnectCable', port: from } },
+        { wait: `${seconds}s`, do: { type: 'connectCable', cableKind, from, to } },
+      ]);
+      const medal = getMedalAfterSteps(level, steps);
+      if (medal === 'bronze' && found.has(medal)) break;
+      if ((medal !== 'silver' && medal !== 'bronze') || found.has(medal)) continue;
+      const id = `pulls-${from.replace(/[^a-z0-9]+/gi, '-').toLowerCase()}-${times === 1 ? 'once' : 'often'}`;
+      found.set(medal, { id, insert: [{ after: 'start', steps }], expect: { outcome: 'won', medal } });
+      if (found.size === 2) return [...found.values()];
+    }
+  }
+  return [...found.values()];
+}
+
+/** Returns the server-to-switch network cables, followed by the switches' power cords. */
+function listClientAccessCables({ setup }: CompiledLevel): CompiledLevel['setup']['cables'] {
+  const kindOf = new Map(setup.devices.map(({ name, deviceKind }) => [name, deviceKind]));
+  const kindAt = (port: string) => kindOf.get(port.split('/')[0] ?? '');
+  const bothDirections = setup.cables.flatMap(({ cableKind, from, to }) => [
+    { cableKind, from, to },
+    { cableKind, from: to, to: from },
+  ]);
+  return [
+    ...bothDirections.filter(({ from, to }) => kindAt(from) === 'server' && kindAt(to) === 'lanSwitch'),
+    ...bothDirections.filter(({ cableKind, from }) => kindAt(from) === 'lanSwitch' && cableKind === 'power'),
+  ];
+}
+
+/**
+ * Returns the medal that the solution earns after `steps`, or null if the run fails or the medal varies by
+ * seed.
+ */
+function getMedalAfterSteps(level: LevelWithFaultyRuns, steps: readonly ScriptStepInput[]): Medal | null {
+  const errors = new LevelErrorCollector(() => ({ file: '', line: 1, column: 1 }));
+  const first = compileSteps([...steps], [], errors);
+  const medals = SEEDS.map((seed) => {
+    const session = createSession({ level, seed });
+    runScript(session, [...first, ...session.level.reference], level.setup.deadlineMs + 1);
+    const { outcome, medal } = session.report();
+    return outcome === 'won' ? medal : null;
+  });
+  return medals.every((medal) => medal === medals[0]) ? (medals[0] ?? null) : null;
+}

@@ -1,0 +1,224 @@
+import { checkInvariants, type Medal, type World } from '#domain';
+import type { CompiledLevel, FaultyRun, LevelWithFaultyRuns, ScriptedCommand } from '#levels';
+import {
+  createSession,
+  filterByVariants,
+  instantiateLevel,
+  runScript,
+  type ScriptResult,
+  type Session,
+} from '#session';
+import { findSetupProblems } from './check-setup-steps.ts';
+import type {
+  LevelValidationOptions,
+  LevelValidationResult,
+  ValidationCode,
+  ValidationFinding,
+  ValidationProgress,
+} from './validation.ts';
+import { watchObjectiveSteps } from './watch-objective-steps.ts';
+
+/** Ordered from worst to best. */
+const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
+
+const isBetter = (medal: Medal, other: Medal): boolean => medals.indexOf(medal) > medals.indexOf(other);
+
+/** Results accumulated across the validation runs. */
+interface ValidationState {
+  readonly medals: Set<Medal>;
+  /**
+   * Medals earned by faulty runs that were expected to complete the level, but not with that specific medal.
+   */
+  readonly unexpected: Set<Medal>;
+  readonly faults: ValidationFinding[];
+  readonly remarks: ValidationFinding[];
+}
+
+/** Records a finding for the current run. */
+type FindingReporter = (
+  code: ValidationCode,
+  params?: ValidationFinding['params'],
+  because?: ValidationFinding['because'],
+) => void;
+
+interface ScriptedSession {
+  readonly session: Session;
+  readonly run: ScriptResult;
+}
+
+/** Runs {@link validateLevelIncrementally} to completion. */
+export function validateLevel(
+  level: LevelWithFaultyRuns,
+  options: LevelValidationOptions,
+): LevelValidationResult {
+  const runs = validateLevelIncrementally(level, options);
+  let step = runs.next();
+  while (step.done !== true) step = runs.next();
+  return step.value;
+}
+
+/**
+ * Validates a level by playing it, and yields progress after each run. Checks that the solution earns gold on
+ * every seed, that doing nothing fails, that each faulty run has its expected result, that every medal is
+ * attainable and that no invariant is violated.
+ */
+export function* validateLevelIncrementally(
+  level: LevelWithFaultyRuns,
+  { seeds, deepSeeds }: LevelValidationOptions,
+): Generator<ValidationProgress, LevelValidationResult> {
+  const state: ValidationState = { medals: new Set(), unexpected: new Set(), faults: [], remarks: [] };
+  const total = seeds + deepSeeds * (1 + level.blunders.length);
+  let done = 0;
+  const setupFindings = validateSetupSteps(level, seeds);
+  if (setupFindings.length > 0) return { faults: setupFindings, remarks: [] };
+  for (let seed = 1; seed <= seeds; seed++) {
+    validateSolution(level, seed, seed <= deepSeeds, state);
+    yield { done: ++done, of: total };
+  }
+  for (let seed = 1; seed <= deepSeeds; seed++) {
+    const addFinding = createReporter(state.faults, seed);
+    const { session } = playOnce(level, seed, [], addFinding);
+    if (session.report().outcome !== 'lost') addFinding('nothingWins');
+    yield { done: ++done, of: total };
+  }
+  for (const faultyRun of level.blunders)
+    for (const seed of findSeedsForVariant(level, faultyRun.for, deepSeeds)) {
+      validateFaultyRun(level, faultyRun, seed, state);
+      yield { done: ++done, of: total };
+    }
+  // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
+  // variant.
+  const requiredMedals = level.twists === undefined ? medals.filter((one) => one !== 'none') : [];
+  for (const medal of requiredMedals.filter((one) => !state.medals.has(one))) {
+    const gotBetter = [...state.unexpected].some((other) => isBetter(other, medal));
+    createReporter(gotBetter ? state.remarks : state.faults, null)('noMedal', { medal });
+  }
+  return { faults: state.faults, remarks: state.remarks };
+}
+
+/**
+ * Returns the first `count` seeds that select the variant, or simply the first `count` seeds if none is
+ * given.
+ */
+function findSeedsForVariant(
+  level: CompiledLevel,
+  variant: string | undefined,
+  count: number,
+): readonly number[] {
+  const found: number[] = [];
+  for (let seed = 1; found.length < count && seed <= MAX_SEEDS; seed++)
+    if (variant === undefined || instantiateLevel(level, seed).drawn?.includes(variant)) found.push(seed);
+  return found;
+}
+
+function createReporter(
+  list: ValidationFinding[],
+  seed: number | null,
+  faultyRun: string | null = null,
+): FindingReporter {
+  return (code, params = {}, because) => {
+    list.push({ code, params, seed, blunder: faultyRun, ...(because === undefined ? {} : { because }) });
+  };
+}
+
+/** Checks that the setup steps succeed on every seed. Otherwise, the level cannot be played at all. */
+function validateSetupSteps(level: CompiledLevel, seeds: number): readonly ValidationFinding[] {
+  const faults: ValidationFinding[] = [];
+  const codes = {
+    'past.refused': 'pastRefused',
+    'past.tooShort': 'pastTooShort',
+    'past.busy': 'pastBusy',
+  } as const;
+  for (let seed = 1; seed <= seeds && faults.length === 0; seed++)
+    for (const { step, code, params, because } of findSetupProblems(level, seed))
+      createReporter(faults, seed)(codes[code], { ...params, step: (step ?? 0) + 1 }, because);
+  return faults;
+}
+
+function validateSolution(level: CompiledLevel, seed: number, deep: boolean, state: ValidationState): void {
+  const addFinding = createReporter(state.faults, seed);
+  const { session, run } = playOnce(
+    level,
+    seed,
+    instantiateLevel(level, seed).reference,
+    deep ? addFinding : null,
+    addFinding,
+  );
+  const report = session.report();
+  state.medals.add(report.medal);
+  if (report.outcome !== 'won') {
+    const open = report.objectives.filter(({ metAtMs }) => metAtMs === null).map(({ id }) => id);
+    addFinding('notWon', { open: open.join(', ') });
+  } else if (report.medal !== 'gold') addFinding('notGold', { medal: report.medal });
+  for (const { step, command, verdict } of run.refused)
+    addFinding('stepRefused', { step, command: command.type, code: verdict.reason }, verdict);
+  const { length } = session.level.reference;
+  if (run.given < length) addFinding('stepSpare', { given: run.given, length });
+  for (const text of checkInvariants(session.frame().world)) addFinding('invariant', { text });
+}
+
+function validateFaultyRun(
+  level: CompiledLevel,
+  faultyRun: FaultyRun,
+  seed: number,
+  state: ValidationState,
+): void {
+  const addFinding = createReporter(state.faults, seed, faultyRun.id);
+  const script = filterByVariants(instantiateLevel(level, seed).drawn ?? [], faultyRun.script);
+  const { session, run } = playOnce(level, seed, script, addFinding);
+  const report = session.report();
+  const { outcome, medal, loss, refused, unmet } = faultyRun.expect;
+  state.medals.add(report.medal);
+  if (report.outcome !== outcome) addFinding('outcome', { is: report.outcome, wanted: outcome });
+  if (outcome === 'won' && report.medal !== medal) state.unexpected.add(report.medal);
+  const both = { is: report.medal, wanted: medal ?? '' };
+  if (medal !== null && isBetter(report.medal, medal))
+    createReporter(state.remarks, seed, faultyRun.id)('betterMedal', both);
+  else if (medal !== null && report.medal !== medal) addFinding('medal', both);
+  if (loss !== null) {
+    const lines = report.causes.filter(({ kind }) => kind === loss.kind);
+    const lostMs = lines.reduce((sum, line) => sum + line.userMs, 0);
+    if (lostMs < loss.userMinutes * 60_000)
+      addFinding('loss', { is: Math.floor(lostMs / 60_000), kind: loss.kind, wanted: loss.userMinutes });
+  }
+  if (refused !== null && !run.refused.some(({ verdict }) => verdict.reason === refused))
+    addFinding('notRefused', { reason: refused });
+  for (const id of unmet) {
+    if (report.objectives.some((objective) => objective.id === id && objective.metAtMs !== null))
+      addFinding('met', { objective: id });
+  }
+}
+
+/** The search limit, which is large enough for every variant to be selected. */
+const MAX_SEEDS = 1000;
+/** Limits the violations reported per run, to keep the output readable. */
+const MAX_VIOLATIONS = 20;
+
+/**
+ * Plays a script. `onViolation` reports invariant violations after each time step, and `onStep` reports
+ * misleading objective steps.
+ */
+function playOnce(
+  level: CompiledLevel,
+  seed: number,
+  script: readonly ScriptedCommand[],
+  onViolation: FindingReporter | null,
+  onStep: FindingReporter | null = null,
+): ScriptedSession {
+  const session = createSession({ level, seed });
+  if (onStep !== null) watchObjectiveSteps(level, session, onStep);
+  if (onViolation !== null) watchInvariants(session, onViolation);
+  return { session, run: runScript(session, script, level.setup.deadlineMs + 1) };
+}
+
+function watchInvariants(session: Session, addFinding: FindingReporter): void {
+  let count = 0;
+  const where = (world: World): string => `${world.now} ms: `;
+  session.subscribe(({ world }) => {
+    if (count >= MAX_VIOLATIONS) return;
+    for (const text of checkInvariants(world)) {
+      addFinding('invariant', { text: where(world) + text });
+      count += 1;
+    }
+  });
+}

@@ -1,0 +1,60 @@
+import type { Reason } from '#domain';
+
+/** The problems that level validation can report. Their messages are in `levels-schema:proof.<code>`. */
+export const validationCodes = [
+  'invariant',
+  'pastRefused',
+  'pastTooShort',
+  'pastBusy',
+  'notWon',
+  'notGold',
+  'stepRefused',
+  'stepSpare',
+  'stepDone',
+  'stepOpen',
+  'nothingWins',
+  'outcome',
+  'medal',
+  'betterMedal',
+  'loss',
+  'notRefused',
+  'met',
+  'noMedal',
+] as const;
+
+export type ValidationCode = (typeof validationCodes)[number];
+
+/** A problem found by level validation, and the run in which it occurred. */
+export interface ValidationFinding {
+  readonly code: ValidationCode;
+  readonly params: Readonly<Record<string, string | number>>;
+  /** Null if the finding applies to the runs as a whole. */
+  readonly seed: number | null;
+  /** The ID of the faulty run. Null for the reference solution and for the run without any commands. */
+  readonly blunder: string | null;
+  /** The reason the engine rejected a step. */
+  readonly because?: Reason;
+}
+
+export interface LevelValidationResult {
+  /** Validation errors. Empty if the level is valid. */
+  readonly faults: readonly ValidationFinding[];
+  /** Warnings about runs that earn a better medal than expected. These do not disadvantage the trainee. */
+  readonly remarks: readonly ValidationFinding[];
+}
+
+/** Controls how many seeds are validated. */
+export interface LevelValidationOptions {
+  /** The solution must complete the level on seeds 1 through this number. */
+  readonly seeds: number;
+  /** The number of seeds on which faulty runs are tested and invariants are checked after every time step. */
+  readonly deepSeeds: number;
+}
+
+export const defaultValidationOptions: LevelValidationOptions = { seeds: 25, deepSeeds: 3 };
+
+/** The number of completed validation runs (`done`) and the total (`of`). */
+export interface ValidationProgress {
+  readonly done: number;
+  readonly of: number;
+}

@@ -1,0 +1,42 @@
+import { lostUserMs, totalUsers, usersWithoutMail } from '#domain/selectors';
+import { fullLog, type Session } from '#session';
+
+/** The summary of a trainee's run that the instructor dashboard shows. */
+export interface DeskProgress {
+  readonly now: number;
+  readonly outcome: 'running' | 'won' | 'lost';
+  readonly withoutMail: number;
+  /** The number of users who can access their mailboxes, out of `users`. */
+  readonly served: number;
+  readonly users: number;
+  readonly lostUserMs: number;
+  /** The ID of the current objective, or null if all objectives are met. */
+  readonly objective: string | null;
+  readonly met: number;
+  readonly objectives: number;
+  /** The number of commands that the instructor issued while controlling the desk. */
+  readonly helped: number;
+}
+
+export function getDeskProgress(session: Session): DeskProgress {
+  const { world } = session.frame();
+  const { objectives, outcome } = world.goal;
+  const met = new Set(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
+  const open = objectives.find(({ id, after }) => !met.has(id) && after.every((other) => met.has(other)));
+  const withoutMail = usersWithoutMail(world);
+  const users = totalUsers(world);
+  return {
+    now: world.now,
+    outcome,
+    withoutMail,
+    served: users - withoutMail,
+    users,
+    lostUserMs: outcome === 'running' ? lostUserMs(world) : session.report().lostUserMs,
+    objective: open?.id ?? null,
+    met: met.size,
+    objectives: objectives.length,
+    helped: fullLog(session).filter(
+      ({ actor, command }) => actor === 'instructor' && command.type !== 'injectFault',
+    ).length,
+  };
+}

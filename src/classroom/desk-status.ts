@@ -1,0 +1,49 @@
+import type { AttemptResult, DeskOverview } from './messages.ts';
+
+/** Desk statuses, sorted by how urgently they need the instructor's attention. */
+export const DESK_STATUSES = [
+  'hand',
+  'doubt',
+  'outage',
+  'offline',
+  'idle',
+  'fine',
+  'verifying',
+  'new',
+  'won',
+  'lost',
+] as const;
+export type DeskStatus = (typeof DESK_STATUSES)[number];
+
+/** A desk that has sent no message for this long is considered offline. */
+const OFFLINE_AFTER_MS = 25_000;
+/** A trainee who has done nothing for this long may be stuck. */
+const IDLE_MS = 5 * 60_000;
+
+/** @param clock the server's wall-clock time in ms */
+export function getDeskStatus(desk: DeskOverview, clock: number): DeskStatus {
+  if (desk.isHandRaised) return 'hand';
+  if (desk.doubt !== null) return 'doubt';
+  if (desk.row === null && desk.isVerifying) return 'verifying';
+  if (desk.row === null || desk.heard === null) return 'new';
+  if (desk.row.outcome !== 'running') return desk.row.outcome;
+  if (desk.row.withoutMail > 0) return 'outage';
+  if (clock - desk.heard > OFFLINE_AFTER_MS) return 'offline';
+  return clock - (desk.acted ?? desk.heard) > IDLE_MS ? 'idle' : 'fine';
+}
+
+/** Sorts desks by urgency, then by downtime. Desks with a pending seat request come first. */
+export function sortDesksByUrgency(desks: readonly DeskOverview[], clock: number): readonly DeskOverview[] {
+  const lost = ({ row }: DeskOverview) => row?.lostUserMs ?? 0;
+  return desks.toSorted(
+    (one, other) =>
+      Number(other.isAskedFor) - Number(one.isAskedFor) ||
+      DESK_STATUSES.indexOf(getDeskStatus(one, clock)) - DESK_STATUSES.indexOf(getDeskStatus(other, clock)) ||
+      lost(other) - lost(one),
+  );
+}
+
+export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: DeskOverview) {
+  if (doubt !== null || row === null) return 'unverified';
+  return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;
+}

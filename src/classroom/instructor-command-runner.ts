@@ -1,0 +1,87 @@
+import { ms, type SimTime } from '#kernel';
+import { type AdvanceableSession, fullLog, type Session } from '#session';
+import type { InstructorCommand } from './messages.ts';
+import {
+  getAppliedCommandNumbers,
+  listScheduledCommands,
+  type ScheduledCommand,
+} from './scheduled-commands.ts';
+
+/**
+ * Wraps a session and runs each instructor command at its scheduled time. Pending commands are derived from
+ * the log, so they run again after a rewind.
+ */
+export class InstructorCommandRunner implements AdvanceableSession {
+  private readonly session: Session;
+  private readonly getCommands: () => readonly InstructorCommand[];
+  private cache: {
+    readonly orders: readonly InstructorCommand[];
+    readonly deeds: readonly ScheduledCommand[];
+  } | null = null;
+  /**
+   * The numbers of the commands that are already in the log. Null if they must be recomputed, as after a
+   * rewind.
+   */
+  private applied: Set<number> | null = null;
+
+  constructor(session: Session, orders: () => readonly InstructorCommand[]) {
+    this.session = session;
+    this.getCommands = orders;
+    session.subscribe(({ jump }) => {
+      if (jump) this.applied = null;
+    });
+  }
+
+  frame() {
+    return this.session.frame();
+  }
+
+  subscribe(listener: Parameters<Session['subscribe']>[0]): () => void {
+    return this.session.subscribe(listener);
+  }
+
+  advanceTo(at: SimTime): void {
+    for (let next = this.next(); next !== null && this.dueTime(next) <= at; next = this.next()) {
+      this.session.advanceTo(this.dueTime(next));
+      if (this.hasEnded()) return;
+      this.session.submit(next.command, 'instructor');
+      this.applied?.add(next.n);
+    }
+    this.session.advanceTo(at);
+  }
+
+  nextEventAt(): SimTime | null {
+    const own = this.session.nextEventAt();
+    const next = this.next();
+    if (next === null) return own;
+    return own === null ? this.dueTime(next) : ms(Math.min(own, this.dueTime(next)));
+  }
+
+  /** Runs the commands that are due at the current simulated time. */
+  runDueCommands(): void {
+    this.advanceTo(this.session.frame().world.now);
+  }
+
+  private next(): ScheduledCommand | null {
+    if (this.hasEnded()) return null;
+    const orders = this.getCommands();
+    if (this.cache?.orders !== orders) {
+      this.cache = { orders, deeds: listScheduledCommands(orders) };
+      // A browser that takes over a seat receives the log before the instructor commands that appear in it.
+      const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
+      if (this.applied?.size !== logged) this.applied = null;
+    }
+    const { deeds } = this.cache;
+    this.applied ??= getAppliedCommandNumbers(fullLog(this.session), deeds);
+    const { applied } = this;
+    return deeds.find(({ n, isWithdrawn }) => !isWithdrawn && !applied.has(n)) ?? null;
+  }
+
+  private dueTime({ at }: ScheduledCommand): SimTime {
+    return ms(Math.max(this.session.frame().world.now, at));
+  }
+
+  private hasEnded(): boolean {
+    return this.session.frame().world.goal.outcome !== 'running';
+  }
+}

@@ -1,5 +1,0 @@
-/** Returns a language-neutral name for a trainee who has not provided one. */
-export const numberedName = (count: number): string => `#${count}`;
-
-/** Whether a name is a placeholder, which the trainee is allowed to replace. */
-export const isNumberedName = (name: string): boolean => /^#\d+$/.test(name);

@@ -1,0 +1,17 @@
+import { loadLevel } from './load-level.ts';
+import { formatLevelError } from './output.ts';
+
+/**
+ * Compiles a level folder to the JSON that the browser loads, which omits faulty runs. If the level is
+ * invalid, throws an error that lists every problem with its file, line and suggested fix.
+ */
+export function compileLevelToJson(folder: string): string {
+  const level = loadLevel(folder);
+  if (level.ok) {
+    const { blunders: _, ...playable } = level.value;
+    return JSON.stringify(playable);
+  }
+  const { error } = level;
+  if (error.kind === 'usage') throw new Error(`${error.error.message}\n  ${error.error.remedy}`);
+  throw new Error(error.errors.map(formatLevelError).join('\n'));
+}

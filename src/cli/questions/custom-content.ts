@@ -1,0 +1,105 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import type { QuestionBank } from '#exam';
+import { isYamlName } from '#files';
+import { err, ok, type Result } from '#kernel';
+import type { LevelError, SourceLocation } from '#levels';
+import { customLevelFolders } from '../custom-levels.ts';
+import { findSkippedFiles, joinIgnoringCase, listFolderEntries, listYamlFiles } from '../folders.ts';
+import { listBuiltInLevelIds } from '../load-level.ts';
+import { readYamlFile } from '../yaml-source.ts';
+import { listExamFiles, readExam, readExamLab } from './read-exams.ts';
+import { toPracticeQuestion } from './read-question-bank.ts';
+import { OBJECTIVES_FILE, readObjectives, readQuestions } from './read-questions.ts';
+
+type ReadResult<T> = Result<T, readonly LevelError[]>;
+
+/** Lists the custom question files in a class server's data folder. */
+export const listCustomQuestionFiles = (folder: string): readonly string[] =>
+  listYamlFiles(joinIgnoringCase(folder, 'items'));
+
+/** Reads the custom exam objectives in a data folder. */
+export function readCustomObjectives(folder: string): ReturnType<typeof readObjectives> {
+  const exams = joinIgnoringCase(folder, 'exams');
+  return existsSync(joinIgnoringCase(exams, OBJECTIVES_FILE)) ? readObjectives(exams) : ok([]);
+}
+
+interface CustomContent {
+  /** The valid custom exams and everything they draw from. Null if questions or objectives have errors, because any exam might use them. */
+  readonly stock: QuestionBank | null;
+  readonly errors: readonly LevelError[];
+  /** Files and entries that were left out, with the reason for each. */
+  readonly skipped: readonly LevelError[];
+}
+
+/** Reads the custom exams in a data folder. They draw from both custom and built-in questions and levels. */
+export function readCustomContent(builtIn: QuestionBank, folder: string): CustomContent {
+  const skipped = [...skippedFiles(folder)];
+  const added = readCustomObjectives(folder);
+  if (!added.ok) return { stock: null, errors: added.error, skipped };
+  const objectives = [...builtIn.objectives, ...added.value];
+  const files = listCustomQuestionFiles(folder).map((path) => readQuestions(path, objectives));
+  const errors = files.flatMap((file) => (file.ok ? [] : file.error));
+  if (errors.length > 0) return { stock: null, errors, skipped };
+  const claimItemId = idRegistry(builtIn.items, skipped);
+  const items = files
+    .flatMap((file) => (file.ok ? file.value : []))
+    .filter(({ item, locate }) => claimItemId(item.id, () => locate([])));
+  const stock = {
+    objectives,
+    items: [...builtIn.items, ...items.map(toPracticeQuestion)],
+    rooms: [...builtIn.rooms, ...listAddedLevelFolders(folder).flatMap(readExamLab)],
+  };
+  const claimExamId = idRegistry(builtIn.exams, skipped);
+  const exams = listExamFiles(joinIgnoringCase(folder, 'exams')).flatMap((path) => {
+    const exam = readExam(path, stock);
+    if (!exam.ok) errors.push(...exam.error);
+    return exam.ok && claimExamId(exam.value.id, () => readYamlFile(path).locate(['id'])) ? [exam.value] : [];
+  });
+  return { stock: { ...stock, exams }, errors, skipped };
+}
+
+/** Like `readCustomContent`, but fails if any file has an error. */
+export function readCustomQuestionBank(builtIn: QuestionBank, folder: string): ReadResult<QuestionBank> {
+  const { stock, errors } = readCustomContent(builtIn, folder);
+  return stock === null || errors.length > 0 ? err(errors) : ok(stock);
+}
+
+/** Returns a function that claims an id. If the id is taken, it adds the reason to `skipped` and returns false. */
+function idRegistry(builtIn: readonly { readonly id: string }[], skipped: LevelError[]) {
+  const taken = new Map<string, LevelError['code']>(builtIn.map(({ id }) => [id, 'name.builtIn']));
+  return (name: string, locate: () => SourceLocation): boolean => {
+    const code = taken.get(name);
+    if (code === undefined) taken.set(name, 'name.duplicate');
+    else skipped.push({ ...locate(), path: 'id', code, params: { name } });
+    return code === undefined;
+  };
+}
+
+function skippedFiles(folder: string): readonly LevelError[] {
+  const levels = joinIgnoringCase(folder, 'levels');
+  const levelFolders = listFolderEntries(levels)
+    .map((name) => join(levels, name))
+    .filter((path) => listFolderEntries(path).length > 0);
+  return [
+    joinIgnoringCase(folder, 'exams'),
+    joinIgnoringCase(folder, 'items'),
+    levels,
+    ...levelFolders,
+  ].flatMap((path) => findSkippedFiles(path, isYamlName));
+}
+
+/** Lists the custom level folders, except those that have the ID of a built-in level. */
+export function listAddedLevelFolders(folder: string): readonly string[] {
+  const builtIn = listBuiltInLevelIds();
+  return [...customLevelFolders(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
+}
+
+/** Returns the question bank for an exam. Built-in exams never draw from custom content. */
+export function selectQuestionBank(
+  examId: string,
+  builtIn: QuestionBank,
+  custom: QuestionBank | null,
+): QuestionBank {
+  return custom?.exams.some(({ id }) => id === examId) === true ? custom : builtIn;
+}

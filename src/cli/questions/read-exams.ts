@@ -1,0 +1,103 @@
+import { basename, join } from 'node:path';
+import { type Exam, type ExamLab, examSchema, listCaseStudies, type QuestionBank } from '#exam';
+import { normalizeFileName } from '#files';
+import { err, ok, type Result } from '#kernel';
+import { type LevelError, LevelErrorCollector, type LevelFileInput, parseWithSchema } from '#levels';
+import { joinIgnoringCase, listYamlFiles } from '../folders.ts';
+import { levelsRoot, listBuiltInLevelIds } from '../load-level.ts';
+import { readYamlFile } from '../yaml-source.ts';
+import { examsRoot, OBJECTIVES_FILE } from './read-questions.ts';
+
+type ReadResult<T> = Result<T, readonly LevelError[]>;
+
+/** Lists the built-in levels that can be exam labs. Levels that start with the coach on are excluded. */
+export const listBuiltInLabs = (): readonly ExamLab[] =>
+  listBuiltInLevelIds().flatMap((level) => readExamLab(join(levelsRoot, level)));
+
+/** Returns a level folder as a list with one exam lab, or an empty list if the level is not eligible. */
+export function readExamLab(folder: string): readonly ExamLab[] {
+  // Errors in the level are reported when it is compiled.
+  const {
+    id,
+    coach,
+    certification = [],
+    course,
+  } = (readYamlFile(joinIgnoringCase(folder, 'level.yaml')).value ?? {}) as Partial<LevelFileInput>;
+  // Exam tasks look up a level by folder name, so the ID must match it.
+  return id !== basename(folder) ||
+    coach === 'on' ||
+    typeof course?.minutes !== 'number' ||
+    !Array.isArray(certification)
+    ? []
+    : [{ level: id, objectives: certification, minutes: course.minutes }];
+}
+
+export const listExamFiles = (folder: string): readonly string[] =>
+  listYamlFiles(folder).filter((path) => normalizeFileName(basename(path)) !== OBJECTIVES_FILE);
+
+/** The built-in exams, or their errors. */
+export function readExams(stock: Omit<QuestionBank, 'exams'>): ReadResult<readonly Exam[]> {
+  const exams: Exam[] = [];
+  const errors: LevelError[] = [];
+  for (const path of listExamFiles(examsRoot)) {
+    const read = readExam(path, stock);
+    if (read.ok) exams.push(read.value);
+    else errors.push(...read.error);
+  }
+  return errors.length > 0 ? err(errors) : ok(exams);
+}
+
+/** The time allowed for reading a case study and answering its questions. */
+const CASE_STUDY_MINUTES = 5;
+
+/** Reads an exam and checks that it has enough questions, labs and time. */
+export function readExam(
+  path: string,
+  { objectives, items, rooms }: Omit<QuestionBank, 'exams'>,
+): ReadResult<Exam> {
+  const file = readYamlFile(path);
+  if (file.problems.length > 0) return err(file.problems);
+  const errors = new LevelErrorCollector(([, ...rest]) => file.locate(rest));
+  const exam = parseWithSchema(examSchema, file.value, ['exam'], errors);
+  if (exam === null) return err(errors.list);
+  const id = basename(normalizeFileName(path), '.yaml');
+  if (exam.id !== id) errors.add(['exam', 'id'], 'name.folder', { id: exam.id, folder: id });
+  if (Object.keys(exam.text).length === 0) errors.add(['exam', 'text'], 'key.missing', { key: 'en' });
+  if (exam.tasks.every((task) => task.items + task.rooms + (task.cases ?? 0) === 0))
+    errors.add(['exam', 'tasks', 0, 'items'], 'value.range', { bound: '≥', limit: 1, found: 0 });
+  const known = objectives.map((objective) => objective.id);
+  let requiredMinutes = 0;
+  for (const [index, task] of exam.tasks.entries()) {
+    const at = ['exam', 'tasks', index] as const;
+    const { objective } = task;
+    if (!known.includes(objective)) {
+      const params = { what: 'objective', name: objective, known: known.join(', ') };
+      errors.add([...at, 'objective'], 'name.unknown', params);
+      continue;
+    }
+    const eligibleLabs = rooms.filter((room) => room.objectives.includes(objective));
+    const available = {
+      items: items.filter((item) => item.objective === objective && item.study === undefined).length,
+      cases: listCaseStudies(items, objective).length,
+      rooms: eligibleLabs.length,
+    };
+    for (const kind of ['items', 'cases', 'rooms'] as const)
+      if ((task[kind] ?? 0) > available[kind])
+        errors.add([...at, kind], 'value.range', {
+          bound: '≤',
+          limit: available[kind],
+          found: task[kind] ?? 0,
+        });
+    const minutes = eligibleLabs.map((room) => room.minutes).toSorted((a, b) => b - a);
+    requiredMinutes += minutes.slice(0, task.rooms).reduce((sum, one) => sum + one, 0);
+    requiredMinutes += task.items / 2 + (task.cases ?? 0) * CASE_STUDY_MINUTES;
+  }
+  // A prepared candidate must be able to finish, assuming 30 seconds per question and the longest labs.
+  if (exam.minutes < requiredMinutes)
+    errors.add(['exam', 'minutes'], 'value.range', {
+      bound: '≥',
+      limit: Math.ceil(requiredMinutes),
+      found: exam.minutes,
+    });
+  return errors.list.length > 0 ? err(errors.list) : ok(exam);
+}

@@ -1,0 +1,60 @@
+import type { ExamQuestion, QuestionBank, QuestionDefinition } from '#exam';
+import type { Result } from '#kernel';
+import type { LevelError } from '#levels';
+import { formatLevelError } from '../output.ts';
+import { listBuiltInLabs, readExams } from './read-exams.ts';
+import {
+  type LocatedQuestion,
+  listBuiltInQuestionFiles,
+  readQuestions,
+  readSyllabus,
+} from './read-questions.ts';
+
+/** Converts a question to the form that the browser uses, without the steps that validate its answer key. */
+export function toPracticeQuestion({ item }: LocatedQuestion): ExamQuestion {
+  const { id, kind, objective, point, study, screen, given, steps = [], options, text } = item;
+  return {
+    id,
+    kind,
+    objective,
+    ...(point === undefined ? {} : { point }),
+    ...(study === undefined ? {} : { study: study.id }),
+    ...(screen === undefined ? {} : { screen: { ...screen, given, steps } }),
+    options: options.map(({ id: option, right, at }) => ({
+      id: option,
+      isRight: right === true,
+      ...(at === undefined ? {} : { at }),
+    })),
+    text: study === undefined ? text : withCaseStudy(text, study),
+  };
+}
+
+/** Copies the case study text into the question, because the question can be asked on its own. */
+const withCaseStudy = (
+  text: QuestionDefinition['text'],
+  study: NonNullable<QuestionDefinition['study']>,
+): ExamQuestion['text'] =>
+  Object.fromEntries(
+    Object.entries(text).map(([language, translation]) => {
+      const story = study.text[language];
+      return [language, story === undefined ? translation : { ...translation, story }];
+    }),
+  );
+
+/**
+ * Reads the built-in questions, labs and exams in the form that the browser uses. Throws if any are invalid.
+ */
+export function readQuestionBank(): QuestionBank {
+  const { objectives, outside } = unwrapOrThrow(readSyllabus());
+  const items = listBuiltInQuestionFiles().flatMap((path) =>
+    unwrapOrThrow(readQuestions(path, objectives)).map(toPracticeQuestion),
+  );
+  const questionBank = { objectives, outside, items, rooms: listBuiltInLabs() };
+  return { ...questionBank, exams: unwrapOrThrow(readExams(questionBank)) };
+}
+
+/** Returns the result's value, or throws an error that lists all of its errors. */
+export function unwrapOrThrow<T>(read: Result<T, readonly LevelError[]>): T {
+  if (!read.ok) throw new Error(read.error.map(formatLevelError).join('\n'));
+  return read.value;
+}

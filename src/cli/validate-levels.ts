@@ -1,0 +1,47 @@
+import { defaultValidationOptions, validateLevel } from '#authoring';
+import { describeValidationFinding } from '#content';
+import { translateEnglish } from '#i18n/english';
+import type { CompiledLevel } from '#levels';
+import { instantiateLevel } from '#session';
+import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
+import { exitCodes, type Output } from './output.ts';
+import { reportLoadError } from './play.ts';
+
+/**
+ * Runs `sim levels`, which compiles and validates the specified levels, or all built-in levels by default.
+ */
+export function validateLevels(levels: readonly string[], seeds: number | undefined, output: Output): number {
+  const names = levels.length > 0 ? levels : listBuiltInLevelIds();
+  let code: number = exitCodes.ok;
+  for (const name of names)
+    code = Math.max(code, validateAndReport(name, seeds ?? defaultValidationOptions.seeds, output));
+  return code;
+}
+
+/** Describes how many variant combinations the seeds select. Empty if the level has no variants. */
+function describeVariantCount(level: CompiledLevel, seeds: number): string {
+  if (level.twists === undefined) return '';
+  const drawn = Array.from({ length: seeds }, (_, index) =>
+    instantiateLevel(level, index + 1).drawn?.join(' '),
+  );
+  return `variant combinations: ${new Set(drawn).size}, `;
+}
+
+function validateAndReport(name: string, seeds: number, output: Output): number {
+  const level = loadLevel(name);
+  if (!level.ok) return reportLoadError(output, level.error);
+  const { faults, remarks } = validateLevel(level.value, {
+    seeds,
+    deepSeeds: Math.min(seeds, defaultValidationOptions.deepSeeds),
+  });
+  const { blunders, objectives } = level.value;
+  const isValid = faults.length === 0;
+  if (isValid) {
+    output.line(
+      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level, an idle run fails, and each faulty run produces its expected result.`,
+    );
+  } else output.error(`${name}: Validation failed.`);
+  for (const error of faults) output.error(`  ${describeValidationFinding(error, translateEnglish)}`);
+  for (const remark of remarks) output.line(`  Note: ${describeValidationFinding(remark, translateEnglish)}`);
+  return isValid ? exitCodes.ok : exitCodes.notWon;
+}

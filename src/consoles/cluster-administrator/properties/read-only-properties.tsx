@@ -1,0 +1,7 @@
+import type { ReactNode } from 'react';
+import { type LabelValuePairs, PropertyList } from '../../shared/property-list.tsx';
+
+/** A read-only list of labels and values on a property page. */
+export function ReadOnlyProperties({ lines }: { readonly lines: LabelValuePairs }): ReactNode {
+  return <PropertyList className="wizard-facts" facts={lines} />;
+}

@@ -1,0 +1,34 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Session } from '#session';
+import { MessageBox } from '#ui';
+import { useCommands } from '../shared/use-commands.tsx';
+
+/** Asks for confirmation and then logs the user off the server. */
+export function LogOffDialog({
+  session,
+  node,
+  user,
+  onClose,
+}: {
+  session: Session;
+  node: string;
+  user: string;
+  onClose: () => void;
+}): ReactNode {
+  const { t } = useTranslation('consoles-cluadmin');
+  const { submit } = useCommands(session);
+  return (
+    <MessageBox
+      kind="question"
+      title={t('desktop.logon.logOffTitle')}
+      buttons={['yes', 'no']}
+      onAnswer={(answer) => {
+        onClose();
+        if (answer === 'yes') submit({ type: 'logOff', node });
+      }}
+    >
+      {t('desktop.logon.logOffQuestion', { user, node })}
+    </MessageBox>
+  );
+}

@@ -1,0 +1,51 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { RadioGroup, Select, TextField } from '#ui';
+
+/** Assigns or removes a volume's drive letter or mount point (L-14). `remove` removes the mount point. */
+export type MountAction = 'letter' | 'folder' | 'removeLetter' | 'remove';
+
+export interface DriveLetterOrPathFieldsProps {
+  readonly kinds: readonly MountAction[];
+  readonly kind: MountAction;
+  readonly onKind: (kind: MountAction) => void;
+  readonly letters: readonly string[];
+  readonly letter: string;
+  readonly onLetter: (letter: string) => void;
+  readonly path: string;
+  readonly onPath: (path: string) => void;
+}
+
+/** The inputs for choosing a drive letter or mount point, for both new and existing volumes. */
+export function DriveLetterOrPathFields(props: DriveLetterOrPathFieldsProps): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  const { kind } = props;
+  return (
+    <div className="k-stack">
+      <RadioGroup
+        label={t('disk.place.label')}
+        labelPlacement="hidden"
+        value={kind}
+        onChange={(id) => props.onKind(id as MountAction)}
+        options={props.kinds.map((id) => ({ id, label: t(`disk.place.${id}`) }))}
+      />
+      {kind === 'letter' ? (
+        <Select
+          label={t('disk.place.letterLabel')}
+          value={props.letter}
+          onChange={props.onLetter}
+          options={props.letters.map((each) => ({ id: each, label: `${each}:` }))}
+          placeholder={t('disk.partitionWizard.noLetters')}
+        />
+      ) : null}
+      {kind === 'folder' ? (
+        <TextField
+          label={t('disk.place.pathLabel')}
+          value={props.path}
+          onChange={props.onPath}
+          description={t('disk.place.pathHint')}
+        />
+      ) : null}
+    </div>
+  );
+}

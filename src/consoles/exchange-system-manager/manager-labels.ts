@@ -1,0 +1,56 @@
+import { useTranslation } from 'react-i18next';
+import type { DismountReason, MailProtocol, MonitoredService, ServerStatus } from '#domain';
+import type { TreeLocation } from './tree-location.ts';
+
+/** Label formatters shared by the tree, the list and the dialogs. */
+export interface ManagerLabels {
+  readonly place: (place: TreeLocation) => string;
+  readonly serverState: (state: ServerStatus['state']) => string;
+  readonly storeState: (problem: DismountReason | null) => string;
+  readonly service: (service: MonitoredService) => string;
+  readonly protocol: (protocol: MailProtocol) => string;
+  readonly member: (kind: 'master' | 'member') => string;
+}
+
+type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
+
+export function createManagerLabels(t: Translate): ManagerLabels {
+  const named: Partial<Record<TreeLocation['kind'], (place: TreeLocation) => string>> = {
+    adminGroup: ({ adminGroup }) => adminGroup,
+    server: ({ server }) => server,
+    protocolFolder: ({ protocol }) => t(`protocol.${protocol}`),
+    protocol: ({ protocol }) => t(`protocolServer.${protocol}`),
+    storageGroup: ({ storageGroup }) => storageGroup,
+    store: ({ store }) => store,
+    routingGroup: ({ routingGroup }) => routingGroup,
+    member: ({ server }) => server,
+    connector: ({ routingGroup }) => t('roles.connector', { routingGroup }),
+  };
+  return {
+    place: (place) => named[place.kind]?.(place) ?? t(`place.${place.kind as FixedLabelKind}`),
+    serverState: (state) => t(`serverState.${state}`),
+    storeState: (problem) => t(`storeState.${problem ?? 'mounted'}`),
+    service: (service) => t(`service.${service}`),
+    protocol: (protocol) => t(`protocol.${protocol}`),
+    member: (kind) => t(`roles.${kind}`),
+  };
+}
+
+type FixedLabelKind = Exclude<
+  TreeLocation['kind'],
+  | 'adminGroup'
+  | 'server'
+  | 'protocolFolder'
+  | 'protocol'
+  | 'storageGroup'
+  | 'store'
+  | 'routingGroup'
+  | 'member'
+  | 'connector'
+>;
+
+/** Returns the label formatters for the current language. */
+export function useManagerLabels(): ManagerLabels {
+  const { t } = useTranslation('consoles-esm');
+  return createManagerLabels(t);
+}

@@ -1,0 +1,158 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Command, ExchangeVirtualServer, StorageGroup, World } from '#domain';
+import { listDataDriveLetters, logsShareDatabaseDisk } from '#domain/selectors';
+import { PropertySheet, TextField } from '#ui';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
+import { buildCreateStorageGroupCommand } from './store-forms.ts';
+import { WarningNotes } from './warning-notes.tsx';
+
+export interface StorageGroupSheetProps {
+  readonly evs: ExchangeVirtualServer;
+  /** Null when creating a storage group. */
+  readonly group: StorageGroup | null;
+  readonly world: World;
+  readonly node: string;
+  readonly commands: CommandRunner;
+  readonly onClose: () => void;
+}
+
+/** Creates or edits a storage group, including its transaction log and system paths (L-5, E-4, A-37). */
+export function StorageGroupSheet({
+  evs,
+  group,
+  world,
+  node,
+  commands,
+  onClose,
+}: StorageGroupSheetProps): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  const [fields, setFields] = useState<GroupFields>(
+    () => group ?? toGroup(buildCreateStorageGroupCommand(world, evs, node)),
+  );
+  const [isConfirming, setConfirming] = useState(false);
+  const change = (patch: Partial<GroupFields>) => setFields({ ...fields, ...patch });
+  const names = { node, server: evs.name, storageGroup: fields.name };
+  const paths = { logPath: fields.logPath.trim(), systemPath: fields.systemPath.trim() };
+  const command: Command = {
+    type: group === null ? 'createStorageGroup' : 'setStorageGroupPaths',
+    ...names,
+    ...paths,
+  };
+  const isChanged =
+    group === null || group.logPath !== paths.logPath || group.systemPath !== paths.systemPath;
+  const verdict = commands.query(command);
+  const canOk = !isChanged || verdict.ok;
+  const title = group === null ? t('group.new') : t('properties', { name: group.name });
+  const send = () => commands.submit(command).ok && onClose();
+  const handleAnswer = (isYes: boolean) => (isYes ? send() : setConfirming(false));
+  const ok = () => {
+    if (!isChanged) onClose();
+    else if (group !== null && warningTexts(verdict).length > 0) setConfirming(true);
+    else send();
+  };
+  const rename = (name: string) => {
+    const previous = buildCreateStorageGroupCommand(world, evs, node, fields.name);
+    const isProposed = fields.logPath === previous.logPath && fields.systemPath === previous.systemPath;
+    change({ name, ...(isProposed ? toGroup(buildCreateStorageGroupCommand(world, evs, node, name)) : {}) });
+  };
+  return (
+    <>
+      <PropertySheet
+        title={title}
+        width={32}
+        onOk={ok}
+        onCancel={onClose}
+        canOk={canOk}
+        blockedReason={getRejectionMessage(verdict)}
+        tabs={[
+          {
+            id: 'general',
+            label: t('general'),
+            content: (
+              <GroupPage
+                evs={evs}
+                group={group}
+                world={world}
+                fields={fields}
+                rename={rename}
+                change={change}
+              >
+                <WarningNotes verdict={verdict} isShown={isChanged} />
+              </GroupPage>
+            ),
+          },
+        ]}
+      />
+      {isConfirming ? (
+        <MoveFilesConfirmation title={title} verdict={verdict} onAnswer={handleAnswer} />
+      ) : null}
+    </>
+  );
+}
+
+type GroupFields = Pick<StorageGroup, 'name' | 'logPath' | 'systemPath'>;
+
+interface GroupPageProps extends Pick<StorageGroupSheetProps, 'evs' | 'group' | 'world'> {
+  readonly fields: GroupFields;
+  readonly rename: (name: string) => void;
+  readonly change: (patch: Partial<GroupFields>) => void;
+  readonly children: ReactNode;
+}
+
+function GroupPage({ evs, group, world, fields, rename, change, children }: GroupPageProps): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  return (
+    <div className="k-stack">
+      <TextField
+        label={t('group.name')}
+        value={fields.name}
+        onChange={rename}
+        isReadOnly={group !== null}
+        shouldFocus={group === null}
+      />
+      <TextField
+        label={t('group.logPath')}
+        value={fields.logPath}
+        onChange={(logPath) => change({ logPath })}
+      />
+      <TextField
+        label={t('group.systemPath')}
+        value={fields.systemPath}
+        onChange={(systemPath) => change({ systemPath })}
+      />
+      <TextField
+        label={t('group.prefix')}
+        labelPlacement="side"
+        value={getLogFilePrefix(evs, group)}
+        isReadOnly
+      />
+      <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
+      {group !== null && logsShareDatabaseDisk(group) ? <p className="k-note">{t('group.beside')}</p> : null}
+      {children}
+    </div>
+  );
+}
+
+const toGroup = (
+  command: ReturnType<typeof buildCreateStorageGroupCommand>,
+): Pick<StorageGroup, 'name' | 'logPath' | 'systemPath'> => ({
+  name: command.storageGroup,
+  logPath: command.logPath,
+  systemPath: command.systemPath,
+});
+
+/** Returns the log file prefix: E00 for the first storage group, E01 for the second, and so on. */
+function getLogFilePrefix(evs: ExchangeVirtualServer, group: StorageGroup | null): string {
+  const index = group === null ? -1 : evs.storageGroups.indexOf(group);
+  return `E0${index < 0 ? evs.storageGroups.length : index}`;
+}
+
+/** Formats the drive letters on which a virtual server can store data. */
+export function formatDataDriveLetters(world: World, evs: ExchangeVirtualServer): string {
+  return listDataDriveLetters(world, evs)
+    .map((letter) => `${letter}:`)
+    .join(' ');
+}

@@ -1,0 +1,74 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { Button, GroupBox, Icon, ListBox, PropertySheet } from '#ui';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { buildSetBindingOrderCommand, moveAdapter } from './binding-order.ts';
+import type { ConnectionRow } from './connection-list.ts';
+
+export interface BindingOrderDialogProps {
+  readonly node: string;
+  /** The connections in their current binding order. */
+  readonly rows: readonly ConnectionRow[];
+  readonly commands: CommandRunner;
+  readonly onClose: () => void;
+}
+
+/**
+ * The Adapters and Bindings dialog. On a cluster node, the public connection should be bound first (W-37).
+ */
+export function BindingOrderDialog({ node, rows, commands, onClose }: BindingOrderDialogProps): ReactNode {
+  const { t } = useTranslation(['consoles-windows', 'ui']);
+  const before = rows.map((row) => row.adapter);
+  const [order, setOrder] = useState<readonly string[]>(before);
+  const [selected, setSelected] = useState<string | null>(before[0] ?? null);
+  const verdict = commands.query(buildSetBindingOrderCommand(node, order));
+  const isChanged = order.some((adapter, index) => adapter !== before[index]);
+  const ok = () => {
+    if (!isChanged || commands.submit(buildSetBindingOrderCommand(node, order)).ok) onClose();
+  };
+  const listed = order.flatMap((adapter) => rows.find((row) => row.adapter === adapter) ?? []);
+  const move = (step: -1 | 1) => (
+    <Button
+      keepsFocus
+      isDisabled={selected === null || moveAdapter(order, selected, step) === order}
+      reason={selected === null ? t('network.bindings.selectOne') : undefined}
+      onPress={() => selected !== null && setOrder(moveAdapter(order, selected, step))}
+    >
+      <span aria-hidden="true">{step < 0 ? '▲ ' : '▼ '}</span>
+      {t(step < 0 ? 'ui:dual.moveUp' : 'ui:dual.moveDown')}
+    </Button>
+  );
+  const page = (
+    <GroupBox label={t('network.bindings.connections')}>
+      <div className="k-stack">
+        <p>{t('network.bindings.intro')}</p>
+        <ListBox
+          label={t('network.bindings.order')}
+          options={listed.map(({ adapter, nic, portLabel }) => ({
+            id: adapter,
+            label: t('network.bindings.connection', { name: nic.name, port: portLabel }),
+            icon: <Icon name="interface" />,
+          }))}
+          selectedIds={selected === null ? [] : [selected]}
+          onSelect={([id]) => setSelected(id ?? null)}
+          rows={5}
+        />
+        <div className="k-row">
+          {move(-1)}
+          {move(1)}
+        </div>
+      </div>
+    </GroupBox>
+  );
+  return (
+    <PropertySheet
+      title={t('network.bindings.title')}
+      tabs={[{ id: 'bindings', label: t('network.bindings.tab'), content: page }]}
+      canOk={verdict.ok}
+      blockedReason={verdict.ok ? undefined : getRejectionMessage(verdict)}
+      onOk={ok}
+      onCancel={onClose}
+    />
+  );
+}

@@ -1,0 +1,69 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ComputerNode, Verdict, World } from '#domain';
+import { listEvssOnNode } from '#domain/selectors';
+import { NumberField, RadioGroup, WizardError, type WizardPage } from '#ui';
+import { getRejectionMessage, warningTexts } from './reason-text.ts';
+import type { CommandRunner } from './use-commands.tsx';
+import { WarningList } from './warning-list.tsx';
+
+/**
+ * Returns the virtual server selection page and its command, shared by GOexchange Setup and the license
+ * wizard (GX-43).
+ */
+export function useLicensePage(
+  type: 'installGoExchange' | 'licenseGoExchange',
+  world: World,
+  computer: ComputerNode,
+  commands: CommandRunner,
+) {
+  const { t } = useTranslation('consoles-goexchange');
+  const [picked, setPicked] = useState(computer.goexchange?.evs);
+  const [typed, setTyped] = useState<number | null>(null);
+  const node = computer.name;
+  const offered = listEvssOnNode(world, computer);
+  const chosen = offered.find(({ name }) => offered.length === 1 || name === picked);
+  const bought = world.boughtLicences;
+  const mailboxes = bought?.mailboxes ?? typed ?? chosen?.users ?? 0;
+  const command = { type, node, mailboxes, ...(chosen === undefined ? {} : { evs: chosen.name }) };
+  const verdict = commands.query(command);
+  const fields = (
+    <div className="k-stack">
+      <RadioGroup
+        label={t('licence.offered', { node })}
+        value={chosen?.name ?? null}
+        onChange={setPicked}
+        options={offered.map(({ name, users }) => ({
+          id: name,
+          label: name,
+          description: t('licence.mailboxes', { count: users }),
+        }))}
+      />
+      {bought === undefined ? (
+        <NumberField label={t('licence.size')} value={mailboxes} min={0} max={100_000} onChange={setTyped} />
+      ) : (
+        <p className="k-status">{t('licence.bought', { count: bought.licences, mailboxes })}</p>
+      )}
+      <ValidationMessages verdict={verdict} />
+    </div>
+  );
+  const page: WizardPage = {
+    id: 'server',
+    title: t('licence.page'),
+    subtitle: t('licence.pageSub'),
+    content: offered.length === 0 ? <p role="status">{getRejectionMessage(verdict)}</p> : fields,
+    canNext: verdict.ok,
+    nextDisabledReason: getRejectionMessage(verdict),
+  };
+  return { page, command };
+}
+
+/** Shows the engine's warnings or rejection reason below a form. */
+export function ValidationMessages({ verdict }: { readonly verdict: Verdict }): ReactNode {
+  return (
+    <>
+      <WarningList texts={warningTexts(verdict)} />
+      <WizardError reason={getRejectionMessage(verdict)} />
+    </>
+  );
+}

@@ -1,0 +1,83 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { listDomainAccounts } from '#domain/selectors';
+import { type MenuEntry, type MenuItem, MessageBox } from '#ui';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { AccountProperties } from './account-properties.tsx';
+import { ResetPasswordDialog } from './reset-password.tsx';
+
+/** An action on a user account. Each opens its own dialog. */
+export type AccountAction = 'resetPassword' | 'delete' | 'properties';
+
+/** A menu builder, a function that starts an action, and the currently open dialog. */
+export interface AccountActions {
+  readonly entriesFor: (account: string | null) => readonly MenuEntry[];
+  readonly begin: (action: AccountAction, account: string) => void;
+  readonly dialog: ReactNode;
+}
+
+/** Provides the Reset Password, Delete and Properties commands for user accounts. */
+export function useAccountActions(world: World, commands: CommandRunner): AccountActions {
+  const { t } = useTranslation('consoles-windows');
+  const [open, setOpen] = useState<{ readonly action: AccountAction; readonly id: string } | null>(null);
+  const account = listDomainAccounts(world).find((each) => each.id === open?.id);
+  const close = () => setOpen(null);
+  const begin = (action: AccountAction, id: string) => setOpen({ action, id });
+  const entriesFor = (id: string | null): readonly MenuEntry[] => {
+    const target = listDomainAccounts(world).find((each) => each.id === id);
+    const getDisabledReason = (action: AccountAction) =>
+      target === undefined
+        ? t('users.menu.onlyAccounts')
+        : getRejectionMessage(
+            commands.query(
+              action === 'delete'
+                ? { type: 'deleteUser', name: target.name }
+                : { type: 'setUserProperties', name: target.name },
+            ),
+          );
+    const item = (action: AccountAction, label: string): MenuItem => ({
+      id: action,
+      label,
+      isDisabled: getDisabledReason(action) !== '',
+      reason: getDisabledReason(action),
+      onAction: () => target !== undefined && begin(action, target.id),
+    });
+    return [
+      item('resetPassword', t('users.menu.resetPassword')),
+      { ...item('delete', t('users.menu.delete')), shortcut: t('users.menu.deleteKey') },
+      { id: 'deeds', kind: 'separator' },
+      { ...item('properties', t('users.menu.properties')), isDefault: true },
+    ];
+  };
+  const dialogs: Readonly<Record<AccountAction, () => ReactNode>> = {
+    resetPassword: () =>
+      account && <ResetPasswordDialog account={account} commands={commands} onClose={close} />,
+    properties: () =>
+      account && (
+        <AccountProperties
+          account={account}
+          domain={world.directory.domain}
+          commands={commands}
+          onClose={close}
+        />
+      ),
+    delete: () =>
+      account && (
+        <MessageBox
+          kind="warning"
+          title={t('users.title')}
+          buttons={['yes', 'no']}
+          defaultButton="no"
+          onAnswer={(answer) => {
+            close();
+            if (answer === 'yes') commands.submit({ type: 'deleteUser', name: account.name });
+          }}
+        >
+          {t('users.deleteQuestion', { name: account.displayName || account.name })}
+        </MessageBox>
+      ),
+  };
+  return { entriesFor, begin, dialog: open === null ? null : dialogs[open.action]() };
+}

@@ -1,0 +1,442 @@
+// Names that earlier releases exported. In new code, use the name before `as`.
+
+export {
+  /** @deprecated */
+  findNlbHostByName as nlbHostNamed,
+  /** @deprecated */
+  getHostPortSettings as hostPort,
+  /** @deprecated */
+  hostTrafficShare as shareOfHost,
+  /** @deprecated */
+  listActiveNlbHosts as nlbLive,
+  /** @deprecated */
+  lostWebTrafficFraction as lostWebShare,
+  /** @deprecated */
+  nlbHostStatus as nlbStatus,
+  /** @deprecated */
+  trafficSharesForPort as sharesForPort,
+} from './balancing/hosts.ts';
+export {
+  /** @deprecated */
+  analyzeConfiguration as analyseConfiguration,
+  /** @deprecated */
+  hasAnalysisErrors as analysisBlocks,
+} from './cluster/analysis/analysis.ts';
+export { /** @deprecated */ detectNetworks as detectedNetworks } from './cluster/analysis/networks.ts';
+export {
+  /** @deprecated */
+  arePartitionedOnNetwork as isCut,
+  /** @deprecated */
+  canExchangeHeartbeats as canHear,
+  /** @deprecated */
+  canReachOverNetwork as reachOn,
+  /** @deprecated */
+  diagnoseInterface as interfaceVerdict,
+  /** @deprecated */
+  findNicOnNetwork as nicOn,
+  /** @deprecated */
+  hasUnreachableMembers as isSplit,
+  /** @deprecated */
+  isInterfaceIsolated as isCutOff,
+  /** @deprecated */
+  isNodeOperational as isServing,
+  /** @deprecated */
+  listClusterPartitions as partitions,
+  /** @deprecated */
+  listOperationalMembers as servingMembers,
+} from './cluster/connectivity.ts';
+export { /** @deprecated */ defaultFailoverPolicy as newGroupPolicy } from './cluster/groups/group-policy.ts';
+export { /** @deprecated */ shouldBeOnline as shallBeOnline } from './cluster/groups/persistent-state.ts';
+export { /** @deprecated */ listMissingHardware as missingParts } from './cluster/missing-hardware.ts';
+export {
+  /** @deprecated */ findMissingRequirement as missingPart,
+} from './cluster/resources/completeness.ts';
+export {
+  /** @deprecated */ findMountPointProblem as mountProblem,
+} from './cluster/resources/mount-points.ts';
+export {
+  /** @deprecated */
+  canCreateResourceOfType as mayBeMade,
+  /** @deprecated */
+  findResourceTypeByName as resourceTypeNamed,
+  /** @deprecated */
+  getTypePollIntervals as pollsOfType,
+  /** @deprecated */
+  INFORMATION_STORE_TYPE as storeType,
+  /** @deprecated */
+  isInformationStore as isStore,
+  /** @deprecated */
+  isResourceTypeAtLimit as isOnlyOneThere,
+  /** @deprecated */
+  isSystemAttendant as isAttendant,
+  /** @deprecated */
+  MTA_TYPE as mtaType,
+  /** @deprecated */
+  SYSTEM_ATTENDANT_TYPE as attendantType,
+} from './cluster/resources/resource-types.ts';
+export {
+  /** @deprecated */
+  interfaceChartId as interfaceChart,
+  /** @deprecated */
+  isClusterServiceActive as isActive,
+  /** @deprecated */
+  isGroupBusy as groupBusy,
+  /** @deprecated */
+  isGroupStopping as groupLeaves,
+  /** @deprecated */
+  resourceChartId as resourceChart,
+  /** @deprecated */
+  resourceIdFromChartId as resourceIn,
+  /** @deprecated */
+  resourceStateFromPath as stateOfPath,
+} from './cluster/states.ts';
+export { /** @deprecated */ chartStatePath as chartPath } from './core/charts.ts';
+export { /** @deprecated */ nameFromId as nameOf } from './core/ids.ts';
+export {
+  /** @deprecated */
+  allowedVerdict as allowed,
+  /** @deprecated */
+  rejectedVerdict as refused,
+} from './core/reasons.ts';
+export {
+  /** @deprecated */
+  findDeviceByName as deviceNamed,
+  /** @deprecated */
+  findDiskByLetter as diskWithLetter,
+  /** @deprecated */
+  findEvsByName as evsNamed,
+  /** @deprecated */
+  findGroupByName as groupNamed,
+  /** @deprecated */
+  findNetworkByName as networkNamed,
+  /** @deprecated */
+  findNodeByName as nodeNamed,
+  /** @deprecated */
+  findResourceByName as resourceNamed,
+  /** @deprecated */
+  memoizeByIdentity as keptWith,
+} from './core/tables.ts';
+export { /** @deprecated */ CopyOnWriteTables as OwnTables } from './core/tx.ts';
+export { /** @deprecated */ canIssueCommand as mayGive } from './engine/command-specs.ts';
+export { /** @deprecated */ createBaseWorld as bareWorld } from './engine/create-world.ts';
+export { /** @deprecated */ withSourceComputer as atDesk } from './engine/source-computer.ts';
+export {
+  /** @deprecated */
+  countUnavailableMailboxes as mailboxesMissing,
+  /** @deprecated */
+  getClientUserCounts as clientService,
+  /** @deprecated */
+  hasMailServiceStarted as hasServed,
+  /** @deprecated */
+  isAffectedOnlyByMailboxMoves as onlyMovesAffect,
+  /** @deprecated */
+  listScoredEvss as servingEvss,
+  /** @deprecated */
+  lostUserMsForEvs as lostUserMsOf,
+  /** @deprecated */
+  weightedUserCount as countedIn,
+  /** @deprecated */
+  weightedUsersAffected as usersCounted,
+} from './exchange/availability.ts';
+export { /** @deprecated */ meetsSslRequirement as securelyAnswers } from './exchange/certificates.ts';
+export {
+  /** @deprecated */
+  computeClientUserCounts as clientsOf,
+  /** @deprecated */
+  isInboundMailDelayed as mailWaitsOutside,
+  /** @deprecated */
+  splitUsersByClient as usersByClient,
+  /** @deprecated */
+  sumAffectedUsers as usersWithout,
+  /** @deprecated */
+  sumWeightedUsers as countedUsers,
+} from './exchange/clients.ts';
+export { /** @deprecated */ connectedUsersOnNode as connectedHere } from './exchange/connected-users.ts';
+export { /** @deprecated */ isDiskIoStalled as disksWait } from './exchange/disk-stalls.ts';
+export {
+  /** @deprecated */
+  findEvsInGroup as evsOf,
+  /** @deprecated */
+  findInformationStore as storeOf,
+  /** @deprecated */
+  findSystemAttendant as attendantOf,
+  /** @deprecated */
+  listEvssWithResources as builtServers,
+} from './exchange/exchange-resources.ts';
+export {
+  /** @deprecated */
+  defaultMonitoredServices as watchedServices,
+  /** @deprecated */
+  findEvsResource as instanceOf,
+  /** @deprecated */
+  getEvsIpAddress as addressOf,
+  /** @deprecated */
+  isMonitoredServiceRunning as serviceRuns,
+  /** @deprecated */
+  listMonitoredServices as watchedOn,
+  /** @deprecated */
+  protocolForResourceType as protocolOfType,
+  /** @deprecated */
+  resourceTypeByProtocol as resourceTypeOfProtocol,
+} from './exchange/exchange-servers.ts';
+export { /** @deprecated */ mailServiceState as mailState } from './exchange/mail-state.ts';
+export { /** @deprecated */ serviceForResourceType as serviceBehind } from './exchange/protocol-services.ts';
+export {
+  /** @deprecated */
+  assignableRoles as givenRoles,
+  /** @deprecated */
+  findDefaultPublicServer as publicServerOf,
+  /** @deprecated */
+  isRoutingGroupRole as isOfRoutingGroup,
+  /** @deprecated */
+  listRoleSuccessors as successorsOf,
+  /** @deprecated */
+  listStoresUsingPublicStore as usersOfPublicStore,
+} from './exchange/server-roles.ts';
+export {
+  /** @deprecated */
+  countDismountedMailboxes as mailboxesNotMounted,
+  /** @deprecated */
+  countMailboxes as mailboxesOf,
+  /** @deprecated */
+  countMailboxesInTransit as mailboxesOnTheirWay,
+  /** @deprecated */
+  countStorageGroupsAfterFailover as storageGroupsThatMayMeet,
+  /** @deprecated */
+  driveLetterOfPath as letterOfPath,
+  /** @deprecated */
+  findMailboxMoveFromStore as moveOutOf,
+  /** @deprecated */
+  findStorageGroupByName as storageGroupNamed,
+  /** @deprecated */
+  findStoreByName as storeNamed,
+  /** @deprecated */
+  getDismountReason as storeProblem,
+  /** @deprecated */
+  isStorageGroupBeingMoved as isBeingMoved,
+  /** @deprecated */
+  listDataDriveLetters as dataLettersOf,
+  /** @deprecated */
+  logsShareDatabaseDisk as logsBesideData,
+} from './exchange/stores.ts';
+export {
+  /** @deprecated */
+  findDesignatedEvs as designatedServer,
+  /** @deprecated */
+  findLicenseProblem as licenceProblem,
+  /** @deprecated */
+  findMaintenanceJobByName as maintenanceJobNamed,
+  /** @deprecated */
+  findNodeLicense as licenceOf,
+  /** @deprecated */
+  hostsDesignatedEvs as hasDesignatedServer,
+  /** @deprecated */
+  listEvssOnNode as activeServers,
+  /** @deprecated */
+  listIgnoredEvsNames as ignoredServers,
+  /** @deprecated */
+  listJobStoreNames as storesOfJob,
+  /** @deprecated */
+  resolveStoreNames as storesCalled,
+} from './goexchange/agents.ts';
+export {
+  /** @deprecated */ buildMaintenanceSchedule as maintenancePlanOf,
+} from './goexchange/commands/plan-maintenance-job.ts';
+export { /** @deprecated */ predictMaintenanceResult as prospect } from './goexchange/readiness.ts';
+export {
+  /** @deprecated */
+  estimateMaintenanceImpact as maintenanceCost,
+  /** @deprecated */
+  maintenanceEndTime as maintenanceEnd,
+  /** @deprecated */
+  repeatIntervals as repetitions,
+} from './goexchange/scripts.ts';
+export { /** @deprecated */ portLinkState as portLink } from './hardware/devices.ts';
+export { /** @deprecated */ listFreeRackPositions as freePlaces } from './hardware/parts.ts';
+export {
+  /** @deprecated */
+  checkCableFits as plugFits,
+  /** @deprecated */
+  compatibleCableKinds as cablesInto,
+  /** @deprecated */
+  listPlugTargets as plugTargets,
+  /** @deprecated */
+  recommendCableKind as cableFor,
+} from './hardware/wiring.ts';
+export { /** @deprecated */ hasPowerButton as hasButton } from './hardware/wiring-graph.ts';
+export { /** @deprecated */ MAX_CLUSTER_LOG_LINES as CLUSTER_LOG_LINES } from './records/cluster-log.ts';
+export {
+  /** @deprecated */
+  freeDiskSpaceMb as freeMb,
+  /** @deprecated */
+  requiredDiskSizeMb as diskSizeFor,
+} from './records/free-space.ts';
+export { /** @deprecated */ listFailoverTests as triesOf } from './run/failover-tests.ts';
+export { /** @deprecated */ listDetectedNodeFailures as noticedFailures } from './run/failure-detection.ts';
+export { /** @deprecated */ getFaultOutcome as happened } from './run/fault-outcome.ts';
+export { /** @deprecated */ pinFaultTarget as sameTarget } from './run/faults/pin-faults.ts';
+export {
+  /** @deprecated */ listTechnicianCallOptions as technicianCalls,
+} from './run/faults/technician-calls.ts';
+export { /** @deprecated */ listUnrepairedFaults as unhealedFaults } from './run/faults/unrepaired-faults.ts';
+export {
+  /** @deprecated */
+  listReportedRisks as knownRisks,
+  /** @deprecated */
+  monitoringModes as monitoringGrades,
+} from './run/monitoring.ts';
+export { /** @deprecated */ getConditionProgress as progressOf } from './run/progress.ts';
+export {
+  /** @deprecated */
+  eventsSinceRunStart as runEvents,
+  /** @deprecated */
+  faultIdStartedBy as troubleBegunBy,
+} from './run/run-events.ts';
+export {
+  /** @deprecated */
+  getRemedyCommands as remedyOf,
+  /** @deprecated */
+  hasWeakness as standsWeak,
+  /** @deprecated */
+  listWeaknesses as weaknesses,
+} from './run/weaknesses/weaknesses.ts';
+export {
+  /** @deprecated */
+  DEFAULT_ADMIN_PASSWORD as givenPassword,
+  /** @deprecated */
+  findAccountByName as accountNamed,
+  /** @deprecated */
+  isBuiltInAccount as isBuiltIn,
+  /** @deprecated */
+  listDomainAccounts as accounts,
+} from './windows/accounts.ts';
+export {
+  /** @deprecated */
+  backupDriveLetter as driveOfMedia,
+  /** @deprecated */
+  findBackupByNumber as backupNumbered,
+  /** @deprecated */
+  findLatestAsrSet as newestRecoverySet,
+  /** @deprecated */
+  hasCompleteAsrSet as hasRecoverySet,
+  /** @deprecated */
+  TAPE_MEDIA as tape,
+} from './windows/backups.ts';
+export {
+  /** @deprecated */
+  clockSkewErrorParams as skewParams,
+  /** @deprecated */
+  exceedsKerberosSkew as isSkewed,
+  /** @deprecated */
+  MAX_KERBEROS_SKEW_MS as kerberosSkewMs,
+  /** @deprecated */
+  parseTimeOfDaySeconds as secondsOfDay,
+  /** @deprecated */
+  secondsAheadOfDomain as secondsAhead,
+  /** @deprecated */
+  withLocalTimestamps as byOwnClock,
+} from './windows/clock.ts';
+export {
+  /** @deprecated */
+  isIisInstalled as hasInternetServices,
+  /** @deprecated */
+  missingExchangePrerequisites as missingForExchange,
+  /** @deprecated */
+  withComponentDependencies as withNeededComponents,
+} from './windows/components.ts';
+export {
+  /** @deprecated */
+  findComputerByDevice as computerOn,
+  /** @deprecated */
+  isWindowsRunning as isRunning,
+  /** @deprecated */
+  listJobsByKind as jobsOf,
+} from './windows/computers.ts';
+export { /** @deprecated */ cableStatusAtPort as lineState } from './windows/device-status.ts';
+export { /** @deprecated */ supportsClustering as canCluster } from './windows/editions.ts';
+export {
+  /** @deprecated */
+  findIscsiTarget as iscsiTarget,
+  /** @deprecated */
+  initiatorIqn as initiatorName,
+  /** @deprecated */
+  listDiscoveredTargets as knownTargets,
+  /** @deprecated */
+  reachablePortals as reachedPortals,
+  /** @deprecated */
+  targetIqn as targetName,
+} from './windows/iscsi.ts';
+export {
+  /** @deprecated */
+  canReachDomainController as reachesDirectory,
+  /** @deprecated */
+  domainControllerSegments as directorySegments,
+  /** @deprecated */
+  findConflictingNic as addressConflict,
+  /** @deprecated */
+  isNicOperational as nicWorks,
+  /** @deprecated */
+  isReachableByUsers as reachesUsers,
+  /** @deprecated */
+  isWindowsResponsive as windowsAlive,
+  /** @deprecated */
+  nicHasLink as nicLinked,
+  /** @deprecated */
+  nicReachesDomainController as nicReachesDirectory,
+  /** @deprecated */
+  usesDomainDns as asksDirectoryDns,
+} from './windows/network.ts';
+export {
+  /** @deprecated */
+  activeNicPort as livePort,
+  /** @deprecated */
+  findTeamByPort as teamWith,
+  /** @deprecated */
+  nicAddresses as addressesOf,
+  /** @deprecated */
+  nicSegment as wireOf,
+} from './windows/nic-teams.ts';
+export {
+  /** @deprecated */
+  findCanonicalRegistryKey as registryKeySpelled,
+  /** @deprecated */
+  isKeyOrSubkey as isWithin,
+} from './windows/registry.ts';
+export {
+  /** @deprecated */
+  domainGroupsOf as groupsOf,
+  /** @deprecated */
+  hasUserRight as hasRight,
+  /** @deprecated */
+  isServiceAccountLocalAdmin as serviceIsAdministrator,
+  /** @deprecated */
+  listUserRightHolders as holdersOfRight,
+  /** @deprecated */
+  localAdministratorName as localAdministrator,
+  /** @deprecated */
+  normalizePrincipalName as principalName,
+  /** @deprecated */
+  qualifiedUserName as qualifiedName,
+  /** @deprecated */
+  requiredServiceRights as serviceRights,
+} from './windows/security.ts';
+export {
+  /** @deprecated */
+  canModifyDisk as ownsDisk,
+  /** @deprecated */
+  diskUnreachableReason as blindReason,
+  /** @deprecated */
+  findDiskResource as diskResource,
+  /** @deprecated */
+  isDiskVisible as seesDisk,
+  /** @deprecated */
+  nodesMountingDisk as diskHolders,
+} from './windows/storage.ts';
+export {
+  /** @deprecated */
+  diskLetterOrMountPath as placeOfDisk,
+  /** @deprecated */
+  findDiskByLetterOrMountPath as diskAt,
+  /** @deprecated */
+  findDiskContainingPath as diskOfPath,
+} from './windows/volumes.ts';

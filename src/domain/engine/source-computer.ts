@@ -1,0 +1,37 @@
+import { sameName } from '../core/tables.ts';
+import type { Command } from './command-specs.ts';
+
+/**
+ * Whether the command depends on the logged-on user's permissions but does not identify that user's computer.
+ */
+function needsSourceComputer(command: Command, node: string): boolean {
+  switch (command.type) {
+    case 'createCluster':
+    case 'addNode':
+      return !sameName(command.node, node);
+    case 'createResource':
+      return command.resourceType === 'Microsoft Exchange System Attendant';
+    case 'configureApplication':
+      return command.application?.resourceType === 'Microsoft Exchange System Attendant';
+    case 'createUser':
+    case 'setUserProperties':
+    case 'resetPassword':
+    case 'deleteUser':
+    case 'delegateExchange':
+      return true;
+    case 'addToGroup':
+    case 'removeFromGroup':
+      return command.node === undefined || !sameName(command.node, node);
+    default:
+      return false;
+  }
+}
+
+/**
+ * Records the computer that issues a command, so that the permissions of its logged-on user apply (E-35,
+ * L-47).
+ */
+export function withSourceComputer(command: Command, node: string): Command {
+  if ('from' in command || !needsSourceComputer(command, node)) return command;
+  return { ...command, from: node } as Command;
+}

@@ -1,0 +1,117 @@
+import type { EvsId } from '../core/ids.ts';
+import { rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import {
+  type ClientUserCounts,
+  computeClientUserCounts,
+  sumAffectedUsers,
+  sumWeightedUsers,
+} from './clients.ts';
+import { countUsersUnableToLogOn } from './directory-outage.ts';
+import { isDiskIoStalled } from './disk-stalls.ts';
+import { mailServiceState } from './mail-state.ts';
+import { countDismountedMailboxes, countMailboxesInTransit } from './stores.ts';
+import type { ExchangeVirtualServer } from './world.ts';
+
+/**
+ * Counts the unavailable mailboxes of an EVS. All are unavailable if the EVS is down or its disk I/O is
+ * stalled (T-16). Otherwise, the count covers dismounted stores (F-19, L-6), mailboxes in transit, and users
+ * who cannot log on without a domain controller (O-53).
+ */
+export function countUnavailableMailboxes(world: World, row: ExchangeVirtualServer): number {
+  if (mailServiceState(world, row.id) === 'down' || isDiskIoStalled(world, row)) return row.users;
+  const missing = countDismountedMailboxes(world, row) + countMailboxesInTransit(world, row);
+  return Math.min(row.users, missing + countUsersUnableToLogOn(row));
+}
+
+/** Returns the total and currently affected users of an EVS for each client kind. */
+export function getClientUserCounts(world: World, evs: EvsId): readonly ClientUserCounts[] {
+  const row = world.entities.evs[evs];
+  return row === undefined ? [] : computeClientUserCounts(world, evs, countUnavailableMailboxes(world, row));
+}
+
+/** Counts the users of an EVS who currently cannot access their mailboxes. */
+export function usersAffected(world: World, evs: EvsId): number {
+  return sumAffectedUsers(getClientUserCounts(world, evs));
+}
+
+/** Counts the affected users of an EVS, weighted by how much service each one has lost. */
+export function weightedUsersAffected(world: World, evs: EvsId): number {
+  return sumWeightedUsers(world, evs, getClientUserCounts(world, evs));
+}
+
+/** Whether mailbox moves are the only reason that mailboxes are unavailable. This is not a server outage. */
+export function isAffectedOnlyByMailboxMoves(world: World, evs: EvsId): boolean {
+  const row = world.entities.evs[evs];
+  if (row === undefined || mailServiceState(world, evs) === 'down' || isDiskIoStalled(world, row))
+    return false;
+  return (
+    countMailboxesInTransit(world, row) > 0 &&
+    countDismountedMailboxes(world, row) === 0 &&
+    countUsersUnableToLogOn(row) === 0
+  );
+}
+
+/** Lists the EVSs that have entered service, even if they are down now. Only these are scored. */
+export function listScoredEvss(world: World): readonly ExchangeVirtualServer[] {
+  return rows(world, 'evs').filter((evs) => evs.inServiceSince !== null);
+}
+
+/** Counts the users of all EVSs that have entered service. */
+export function totalUsers(world: World): number {
+  return listScoredEvss(world).reduce((sum, evs) => sum + evs.users, 0);
+}
+
+/** Whether any EVS has ever entered service. Until then, availability is undefined. */
+export function hasMailServiceStarted(world: World): boolean {
+  return listScoredEvss(world).length > 0 || world.ledger.entries.length > 0;
+}
+
+/** Counts the users across all EVSs who currently cannot access their mailboxes. */
+export function usersWithoutMail(world: World): number {
+  return Object.values(world.ledger.open).reduce((sum, loss) => sum + loss.users, 0);
+}
+
+/** Returns the weighted user count of a ledger interval. */
+export function weightedUserCount(loss: { readonly users: number; readonly counted?: number }): number {
+  return loss.counted ?? loss.users;
+}
+
+/** Returns the downtime of one EVS so far, in user-milliseconds. */
+export function lostUserMsForEvs(world: World, evs: EvsId): number {
+  const open = world.ledger.open[evs];
+  return world.ledger.entries
+    .filter((entry) => entry.evs === evs)
+    .reduce(
+      (sum, entry) => sum + weightedUserCount(entry) * (entry.to - entry.from),
+      open === undefined ? 0 : weightedUserCount(open) * (world.now - open.from),
+    );
+}
+
+/**
+ * Returns the total downtime in user-milliseconds, including ongoing outages. Integer values keep the sums
+ * exact.
+ */
+export function lostUserMs(world: World): number {
+  const closed = world.ledger.entries.reduce(
+    (sum, entry) => sum + weightedUserCount(entry) * (entry.to - entry.from),
+    0,
+  );
+  const open = Object.values(world.ledger.open).reduce(
+    (sum, loss) => sum + weightedUserCount(loss) * (world.now - loss.from),
+    0,
+  );
+  return closed + open;
+}
+
+/** Returns the total time at risk in ms, including the current interval. */
+export function timeAtRiskMs(world: World): number {
+  const { riskMs, riskSince } = world.ledger;
+  return riskMs + (riskSince === null ? 0 : world.now - riskSince);
+}
+
+/** Returns the availability over a period of `horizonMs`, as a fraction from 0 to 1. */
+export function currentAvailability(world: World, horizonMs: number): number {
+  const users = totalUsers(world);
+  return users === 0 ? 1 : Math.max(0, 1 - lostUserMs(world) / (users * horizonMs));
+}

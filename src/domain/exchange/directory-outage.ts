@@ -1,0 +1,117 @@
+import type { QueuedEvent } from '#kernel';
+import type { EvsId } from '../core/ids.ts';
+import { rows } from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
+import { canReachDomainController } from '../windows/network.ts';
+import { findSystemAttendant } from './exchange-resources.ts';
+import { mailServiceState } from './mail-state.ts';
+import type { ExchangeVirtualServer } from './world.ts';
+
+const minuteMs = 60_000;
+/** Thresholds, in minutes since a domain controller was last reachable [SIM]. */
+const FIRST_LOOKUP_MINUTES = 1; // O-52
+const RETRY_MINUTES = 5; // O-53, O-47: also the retry interval
+const REDISCOVERY_MINUTES = 15; // O-55, O-56
+const TICKET_LIFETIME_MINUTES = 600; // O-57
+/** The fraction of users who start a new session each hour (O-53). */
+const NEW_SESSIONS_PER_HOUR = 0.1;
+
+/**
+ * Counts the users who cannot authenticate without a domain controller. At first only new sessions fail.
+ * After Kerberos tickets expire, all users are affected (O-53, O-57).
+ */
+export function countUsersUnableToLogOn({ users, directoryAway: outage }: ExchangeVirtualServer): number {
+  if (outage === undefined) return 0;
+  if (outage.minutes >= TICKET_LIFETIME_MINUTES) return users;
+  const hours = Math.max(0, outage.minutes - FIRST_LOOKUP_MINUTES) / 60;
+  return Math.min(users, Math.ceil(users * NEW_SESSIONS_PER_HOUR * hours));
+}
+
+/** Whether delivery has stopped because new mail is queued awaiting a directory lookup (O-54, O-55). */
+export function isMailAwaitingDirectoryLookup({ directoryAway: outage }: ExchangeVirtualServer): boolean {
+  return outage !== undefined && outage.minutes >= REDISCOVERY_MINUTES;
+}
+
+/** Whether the EVS is up on a node that cannot reach a domain controller. */
+function runsWithoutDirectory(world: World, { id, group }: ExchangeVirtualServer): boolean {
+  const owner = world.entities.group[group]?.owner;
+  return (
+    owner !== undefined && !canReachDomainController(world, owner) && mailServiceState(world, id) === 'up'
+  );
+}
+
+const timerOf = (id: EvsId): string => `directory:${id}`;
+
+const scheduleTick = (tx: Tx, id: EvsId): void =>
+  tx.schedule('directory', { type: 'MINUTE', evs: id }, minuteMs, timerOf(id));
+
+function clearOutage(tx: Tx, { directoryAway: _away, ...evs }: ExchangeVirtualServer): void {
+  tx.cancel('directory', timerOf(evs.id));
+  tx.put('evs', evs.id, evs);
+}
+
+/**
+ * Whether the transaction could affect domain controller connectivity, or an outage is already being tracked.
+ */
+function affectsDirectory(tx: Tx): boolean {
+  return (
+    tx.changed('device', 'port', 'cable', 'node', 'nic') ||
+    tx.ran('computer', 'link', 'power') ||
+    tx.changedAround() ||
+    rows(tx.world, 'evs').some(({ directoryAway }) => directoryAway !== undefined)
+  );
+}
+
+/**
+ * Starts tracking a directory outage for each EVS that has lost its domain controller. Tracking is canceled
+ * if connectivity returns before the first lookup or the EVS goes down.
+ */
+export function settleDirectoryOutages(tx: Tx): void {
+  if (!affectsDirectory(tx)) return;
+  for (const evs of rows(tx.world, 'evs')) {
+    const outage = evs.directoryAway;
+    const isCutOff = runsWithoutDirectory(tx.world, evs);
+    if (isCutOff && outage === undefined) {
+      tx.patch('evs', evs.id, { directoryAway: { minutes: 0 } });
+      scheduleTick(tx, evs.id);
+    } else if (
+      outage !== undefined &&
+      !isCutOff &&
+      (outage.minutes === 0 || mailServiceState(tx.world, evs.id) === 'down')
+    )
+      clearOutage(tx, evs);
+  }
+}
+
+function namesOf({ world }: Tx, evs: ExchangeVirtualServer): { resource: string; node: string } {
+  const owner = world.entities.group[evs.group]?.owner;
+  const node = owner === undefined ? undefined : world.entities.node[owner];
+  return { resource: findSystemAttendant(world, evs)?.name ?? evs.name, node: node?.name ?? '' };
+}
+
+function emitOutageEvents(tx: Tx, evs: ExchangeVirtualServer, minutes: number): void {
+  const data = namesOf(tx, evs);
+  if (minutes === FIRST_LOOKUP_MINUTES || minutes === RETRY_MINUTES)
+    tx.emit('directory.silent', evs.id, { ...data, again: minutes === RETRY_MINUTES }, 'error');
+  else if (minutes % REDISCOVERY_MINUTES === 0) tx.emit('directory.notFound', evs.id, data, 'error');
+}
+
+/**
+ * Advances a directory outage by one minute. A restored domain controller is not detected until the next
+ * retry (O-58).
+ */
+export function tickDirectoryOutage(tx: Tx, event: QueuedEvent): void {
+  const evs = tx.find('evs', event.evs as EvsId);
+  if (evs?.directoryAway === undefined) return;
+  const minutes = evs.directoryAway.minutes + 1;
+  const isCutOff = runsWithoutDirectory(tx.world, evs);
+  if (!isCutOff && minutes % RETRY_MINUTES === 0) {
+    clearOutage(tx, evs);
+    tx.emit('directory.found', evs.id, namesOf(tx, evs));
+    return;
+  }
+  tx.patch('evs', evs.id, { directoryAway: { minutes } });
+  if (isCutOff) emitOutageEvents(tx, evs, minutes);
+  scheduleTick(tx, evs.id);
+}

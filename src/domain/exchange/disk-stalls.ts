@@ -1,0 +1,41 @@
+import { resourcesOf } from '../cluster/resources/resources.ts';
+import type { DeviceId, NodeId } from '../core/ids.ts';
+import { memoizeByIdentity } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import { reachableArraysByPort } from '../hardware/storage-reachability.ts';
+import { wiringGraph } from '../hardware/wiring-graph.ts';
+import type { Device } from '../hardware/world.ts';
+import { iscsiPathCount } from '../windows/iscsi.ts';
+import type { ExchangeVirtualServer } from './world.ts';
+
+/** Returns the Fibre Channel hubs whose loop is initializing (T-16). */
+const initializingHubs = memoizeByIdentity(
+  (table: object): ReadonlySet<DeviceId> =>
+    new Set(
+      (Object.values(table) as Device[]).flatMap(({ id, silentUntil }) =>
+        silentUntil === undefined ? [] : [id],
+      ),
+    ),
+);
+
+/** Whether I/O from a node to an array is stalled because every path uses a loop that is initializing. */
+function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
+  const initializing = initializingHubs(world.entities.device);
+  const server = world.entities.device[world.entities.node[node]?.device ?? array];
+  if (initializing.size === 0 || server === undefined || iscsiPathCount(world, node, array) > 0) return false;
+  const { cableAt: cables, link, reach } = wiringGraph(world);
+  const usable = reachableArraysByPort(world.entities, [server], cables, link, initializing);
+  const reachesArray = (paths: typeof reach) =>
+    server.ports.some((port) => paths.get(port)?.has(array) === true);
+  return reachesArray(reach) && !reachesArray(usable);
+}
+
+/** Whether a loop initialization is stalling I/O to any of the EVS's disks (T-16). */
+export function isDiskIoStalled(world: World, evs: ExchangeVirtualServer): boolean {
+  const group = world.entities.group[evs.group];
+  if (group === undefined || initializingHubs(world.entities.device).size === 0) return false;
+  return resourcesOf(world, group).some(({ parameters }) => {
+    const array = world.entities.disk[parameters.disk ?? 'disk:']?.array;
+    return array !== undefined && waitsForLoop(world, group.owner, array);
+  });
+}

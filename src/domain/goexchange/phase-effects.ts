@@ -1,0 +1,82 @@
+import { hours, type SimTime } from '#kernel';
+import { databaseMb } from '../exchange/stores.ts';
+import type { MessageStore } from '../exchange/world.ts';
+import type { MaintenancePass, MaintenancePhase, StoreReport } from './world.ts';
+
+/** A store and its entry in the run report. Maintenance phases update them together. */
+export interface StoreWithReport {
+  readonly store: MessageStore;
+  readonly report: StoreReport;
+}
+
+/**
+ * Returns the unused space in a database: 15% of its size, unless it is empty or has been defragmented [SIM].
+ */
+export const unusedMb = (store: MessageStore): number =>
+  store.defragmented === true || store.mailboxes === 0 ? 0 : Math.trunc((databaseMb(store) * 15) / 100);
+
+/**
+ * A database accumulates one error per GB per month since its last correction, for up to three months. Damage
+ * from an interrupted correction adds 200 [SIM].
+ */
+function errorsIn(store: MessageStore, now: SimTime): number {
+  const days = store.correctedAt === undefined ? 90 : Math.min(90, (now - store.correctedAt) / hours(24));
+  return Math.trunc((databaseMb(store) * days) / (1024 * 30)) + (store.damaged === true ? 200 : 0);
+}
+
+/**
+ * Repeats passes until one finds no errors (GX-29). Each pass finds one-eighth as many as the previous pass
+ * corrected [SIM].
+ */
+function passesOver(phase: MaintenancePhase, errors: number): readonly MaintenancePass[] {
+  const corrections = phase === 'diagnose' ? 0 : errors;
+  const pass = { phase, errors, warnings: Math.trunc((errors * 5) / 2), corrections };
+  return corrections === 0 ? [pass] : [pass, ...passesOver(phase, Math.trunc(errors / 8))];
+}
+
+function withPasses(report: StoreReport, phase: MaintenancePhase, errors: number): StoreReport {
+  return { ...report, passes: [...report.passes, ...passesOver(phase, errors)] };
+}
+
+/** The changes that each phase applies to a store and its report when the phase completes. */
+export const phaseEffects: Readonly<
+  Partial<Record<MaintenancePhase, (before: StoreWithReport, now: SimTime) => StoreWithReport>>
+> = {
+  diagnose: ({ store, report }, now) => ({
+    store,
+    report: withPasses(report, 'diagnose', errorsIn(store, now)),
+  }),
+  correct({ store, report }, now) {
+    const { damaged: _damaged, ...repaired } = store;
+    return {
+      store: { ...repaired, correctedAt: now },
+      report: withPasses(report, 'correct', errorsIn(store, now)),
+    };
+  },
+  // GX-30: The new file replaces the old one only when the phase completes.
+  defragment({ store: { halfFileMb: _half, ...old }, report }) {
+    const store = { ...old, defragmented: true, extraMb: (old.extraMb ?? 0) - unusedMb(old) };
+    return { store, report: { ...report, afterMb: databaseMb(store) } };
+  },
+  // GX-31: Rebuilding the database exposes more errors.
+  correctAgain: ({ store, report }) => ({
+    store,
+    report: withPasses(report, 'correctAgain', Math.trunc((report.passes[0]?.errors ?? 0) / 5)),
+  }),
+};
+
+/**
+ * Records an interrupted defragmentation, which leaves a partial file next to the intact database (GX-48).
+ * `fraction` is the progress from 0 to 1.
+ */
+export function withPartialDefragFile({ store, report }: StoreWithReport, fraction: number): StoreWithReport {
+  const halfFileMb = Math.ceil((databaseMb(store) - unusedMb(store)) * fraction);
+  return { store: { ...store, halfFileMb }, report: { ...report, left: 'halfFile' } };
+}
+
+/**
+ * Marks a store as damaged by an interrupted error correction, which modifies the database in place (GX-48).
+ */
+export function withDamagedStore({ store, report }: StoreWithReport): StoreWithReport {
+  return { store: { ...store, damaged: true }, report: { ...report, left: 'damage' } };
+}

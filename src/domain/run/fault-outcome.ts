@@ -1,0 +1,28 @@
+import { findGroupByName, rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+
+/** The outcome of a planned fault, expressed with display names. */
+export interface FaultOutcome {
+  /** The name of the affected object, or null if the fault has not occurred. */
+  readonly hit: string | null;
+  /** The node that took over the EVS, or null if none has. */
+  readonly taker: string | null;
+}
+
+/** Returns the outcome of the planned fault that has this ID in the level. */
+export function getFaultOutcome(world: World, fault: string): FaultOutcome {
+  const row = world.entities.fault[`fault:${fault}`];
+  const hit = row?.hit ?? null;
+  const strikesAt = row?.strikesAt ?? null;
+  if (hit === null || strikesAt === null) return { hit: null, taker: null };
+  const mailGroups = new Set(rows(world, 'evs').map(({ group }) => group));
+  let newOwner: string | null = null;
+  for (const event of world.events) {
+    if (event.at <= strikesAt) continue;
+    // Use the last node that tried before access was restored, because any earlier attempts failed.
+    if (event.type === 'users.restored') break;
+    if (event.type !== 'group.bringingOnline' || event.data.node === hit) continue;
+    if (mailGroups.has(findGroupByName(world, event.data.group)?.id ?? 'grp:')) newOwner = event.data.node;
+  }
+  return { hit, taker: newOwner };
+}

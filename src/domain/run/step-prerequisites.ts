@@ -1,0 +1,117 @@
+import { members } from '../cluster/members.ts';
+import { resourceState } from '../cluster/states.ts';
+import { cableAt, rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import { powerFeeds } from '../hardware/devices.ts';
+import type { Device } from '../hardware/world.ts';
+import { isBuiltInAccount } from '../windows/accounts.ts';
+import { isValidAddress, networkAddress } from '../windows/network.ts';
+import { storagePorts } from '../windows/storage.ts';
+import type { ComputerNode } from '../windows/world.ts';
+
+/**
+ * An intermediate condition on the way to an objective. Only steps use prerequisites, to show progress. They
+ * do not affect the outcome and are not stored in the world.
+ */
+export type StepPrerequisite =
+  /**
+   * At least `devices` devices have `each` cables. Power counts separate feeds on servers and arrays. The
+   * other cable kinds apply only to servers.
+   */
+  | {
+      readonly kind: 'cabled';
+      readonly cables: 'power' | 'network' | 'storage';
+      readonly each: number;
+      readonly devices: number;
+    }
+  | { readonly kind: 'windowsInstalled'; readonly nodes: number }
+  /** The nodes have static IP addresses on two networks. */
+  | { readonly kind: 'addressesSet'; readonly nodes: number }
+  | { readonly kind: 'domainJoined'; readonly nodes: number }
+  /** At least `disks` shared disks have a volume that a cluster can use. */
+  | { readonly kind: 'volumesReady'; readonly disks: number }
+  | { readonly kind: 'serviceAccountMade' }
+  | { readonly kind: 'resourcesOnline'; readonly resourceType: string; readonly count: number };
+
+const kinds = {
+  cabled: true,
+  windowsInstalled: true,
+  addressesSet: true,
+  domainJoined: true,
+  volumesReady: true,
+  serviceAccountMade: true,
+  resourcesOnline: true,
+} satisfies Readonly<Record<StepPrerequisite['kind'], true>>;
+
+/** Whether a condition is a step-only prerequisite rather than an objective predicate. */
+export const isStepPrerequisite = (condition: { readonly kind: string }): condition is StepPrerequisite =>
+  Object.hasOwn(kinds, condition.kind);
+
+/** A named item that a condition counts. `isThere` is true if the item satisfies the condition. */
+export interface ProgressItem {
+  readonly name: string;
+  readonly isThere: boolean;
+}
+
+/** Returns a progress item for each server, evaluated with the given test. */
+export function serverProgressItems(
+  world: World,
+  isThere: (node: ComputerNode) => boolean,
+): readonly ProgressItem[] {
+  return rows(world, 'node').map((node) => ({ name: node.name, isThere: isThere(node) }));
+}
+
+/** Returns a progress item for each resource of this type. An item is satisfied if the resource is online. */
+export function resourceProgressItems(world: World, resourceType: string): readonly ProgressItem[] {
+  return rows(world, 'resource')
+    .filter((row) => row.resourceType === resourceType)
+    .map((row) => ({ name: row.name, isThere: resourceState(world, row.id) === 'Online' }));
+}
+
+type Cabled = Extract<StepPrerequisite, { kind: 'cabled' }>;
+
+function countCables(world: World, device: Device, cables: Cabled['cables']): number {
+  if (cables === 'power') return powerFeeds(world, device.id).length;
+  const ports =
+    cables === 'storage'
+      ? storagePorts(world, device.id)
+      : device.ports.filter((id) => world.entities.port[id]?.portKind === 'rj45');
+  return ports.filter((port) => cableAt(world, port) !== undefined).length;
+}
+
+/** Returns a progress item for each device that needs cables: servers and, for power, storage arrays. */
+export function cablingProgressItems(world: World, { cables, each }: Cabled): readonly ProgressItem[] {
+  const computers = new Set(rows(world, 'node').map(({ device }) => device));
+  const needsCables = ({ id, deviceKind }: Device): boolean =>
+    computers.has(id) || (cables === 'power' && deviceKind === 'storageArray');
+  return rows(world, 'device')
+    .filter(needsCables)
+    .map((device) => ({ name: device.name, isThere: countCables(world, device, cables) >= each }));
+}
+
+/**
+ * Whether the server has static IP addresses on two subnets, as the public and private networks require
+ * (W-28, W-40).
+ */
+export function hasAddressesOnTwoSubnets(world: World, node: ComputerNode): boolean {
+  const nics = rows(world, 'nic').filter((nic) => nic.node === node.id && isValidAddress(nic.address));
+  return new Set(nics.map(({ address, mask }) => networkAddress(address, mask))).size >= 2;
+}
+
+/**
+ * Returns a progress item for each shared disk. An item is satisfied if the disk has a volume that a cluster
+ * can use (L-31, L-33).
+ */
+export function volumeProgressItems(world: World): readonly ProgressItem[] {
+  return rows(world, 'disk').map(({ number, volume, dynamic, gpt }) => ({
+    name: String(number),
+    isThere: volume?.fileSystem === 'NTFS' && dynamic !== true && gpt !== true,
+  }));
+}
+
+/**
+ * Whether an account has been created that the Cluster service could use, or a cluster already exists (F-26).
+ */
+export function hasServiceAccount(world: World): boolean {
+  return members(world).length > 0 || rows(world, 'account').some((account) => !isBuiltInAccount(account));
+}

@@ -1,0 +1,25 @@
+import { quorumResource } from '../../cluster/members.ts';
+import { resourcesOf } from '../../cluster/resources/resources.ts';
+import type { Group, Resource } from '../../cluster/world.ts';
+import type { DiskId } from '../../core/ids.ts';
+import type { World } from '../../core/world.ts';
+import { listScoredEvss } from '../../exchange/availability.ts';
+
+/** Lists the cluster groups of the EVSs that have entered service and have users. */
+export function listCriticalGroups(world: World): readonly Group[] {
+  return listScoredEvss(world)
+    .filter(({ users }) => users > 0)
+    .flatMap(({ group }) => world.entities.group[group] ?? []);
+}
+
+/** Lists all resources in the critical groups. */
+export function listCriticalResources(world: World): readonly Resource[] {
+  return listCriticalGroups(world).flatMap((group) => resourcesOf(world, group));
+}
+
+/** Lists the disks in the critical groups, and the quorum disk. */
+export function listCriticalDisks(world: World): readonly DiskId[] {
+  const quorum = quorumResource(world);
+  const all = [...listCriticalResources(world), ...(quorum === undefined ? [] : [quorum])];
+  return all.flatMap(({ parameters }) => parameters.disk ?? []);
+}

@@ -1,0 +1,58 @@
+import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { findNodeByName } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import type { DomainGroup } from '../principals.ts';
+import { exchangeRoleOf, isInDomainGroup, isLocalAdministrator, loggedOnUser } from '../security.ts';
+import { checkNodeExists, getNodeByName } from './computer-checks.ts';
+
+/** Returns the user logged on at `from`, or the domain Administrator if no computer is specified. */
+function userAt(world: World, from: string | undefined): string | null {
+  if (from === undefined) return 'Administrator';
+  const node = findNodeByName(world, from);
+  return node === undefined ? null : loggedOnUser(node);
+}
+
+/** Checks that a user is logged on at `from`, and then runs `check` for that user. */
+function checkLoggedOnUser(
+  world: World,
+  from: string | undefined,
+  check: (user: string) => Rejection,
+): Rejection {
+  const user = userAt(world, from);
+  return (
+    (from === undefined ? null : checkNodeExists(world, from)) ??
+    rejectIf(user === null, 'logon.nobody', { node: from ?? '' }) ??
+    check(user ?? '')
+  );
+}
+
+/** Checks that the user at `from` is a local administrator on `node`, which must exist (L-47, E-35). */
+export function checkLocalAdmin(world: World, from: string | undefined, node: string): Rejection {
+  return checkLoggedOnUser(world, from, (user) =>
+    rejectIf(!isLocalAdministrator(world, getNodeByName(world, node), user), 'logon.notLocalAdministrator', {
+      account: user,
+      node,
+    }),
+  );
+}
+
+/** Checks that the user at `from` belongs to all of the groups (E-39b). */
+export function checkUserInGroups(
+  world: World,
+  from: string | undefined,
+  groups: readonly DomainGroup[],
+): Rejection {
+  return checkLoggedOnUser(world, from, (user) => {
+    const missing = groups.find((group) => !isInDomainGroup(world, user, group));
+    return rejectIf(missing !== undefined, 'logon.notInGroup', { account: user, group: missing ?? '' });
+  });
+}
+
+/** Checks that the user at `from` is an Exchange Full Administrator (E-35). */
+export function checkExchangeFullAdmin(world: World, from: string | undefined): Rejection {
+  return checkLoggedOnUser(world, from, (user) =>
+    rejectIf(exchangeRoleOf(world, user) !== 'fullAdministrator', 'exchange.notFullAdministrator', {
+      account: user,
+    }),
+  );
+}

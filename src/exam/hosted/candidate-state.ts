@@ -1,0 +1,38 @@
+import type { CandidateRow } from './hosted-types.ts';
+
+/** Candidate states, sorted by how urgently they need the instructor's attention. */
+export const candidateStates = [
+  'unverified',
+  'asked',
+  'late',
+  'offline',
+  'working',
+  'new',
+  'ended',
+  'absent',
+] as const;
+export type CandidateState = (typeof candidateStates)[number];
+
+/** A browser that has not synced for this long is considered offline. */
+const OFFLINE_AFTER_MS = 15_000;
+
+/** @param clock the server's wall-clock time in ms */
+export function getCandidateState(
+  { unverified, isAskedFor, now, heard }: CandidateRow,
+  clock: number,
+): CandidateState {
+  if (unverified.length > 0) return 'unverified';
+  if (isAskedFor) return 'asked';
+  if (now.late > 0) return 'late';
+  if (now.isOver) return now.begunAt === null ? 'absent' : 'ended';
+  if (now.begunAt === null) return 'new';
+  return heard !== null && clock - heard > OFFLINE_AFTER_MS ? 'offline' : 'working';
+}
+
+export function sortCandidatesByUrgency(
+  candidates: readonly CandidateRow[],
+  clock: number,
+): readonly CandidateRow[] {
+  const rank = (one: CandidateRow) => candidateStates.indexOf(getCandidateState(one, clock));
+  return candidates.toSorted((one, other) => rank(one) - rank(other));
+}

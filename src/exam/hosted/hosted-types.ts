@@ -1,0 +1,174 @@
+import type { RecordedRun } from '#session';
+import type { Evidence } from '../evidence.ts';
+import type { ExamAttempt } from '../exam-attempt.ts';
+import type { Exam } from '../exam-schema.ts';
+import type { ExamObjective, ExamQuestion } from '../question-schema.ts';
+import type { ExamWindow, TimedExamAction } from './hosted-time.ts';
+
+/** The settings that an instructor chooses when creating an exam session. */
+export interface ExamSessionSettings extends ExamWindow {
+  readonly title: string;
+  readonly examId: string;
+  /** The password that candidates enter in addition to the PIN. Empty if none is required. */
+  readonly password: string;
+  /** Whether all candidates get the same tasks or each gets a separate draw. */
+  readonly draw: 'same' | 'own';
+  /** How many days results and certificates are retained after the session closes. */
+  readonly keptDays: number;
+  /** Withholds the review and the evidence until the session closes or the instructor releases them. */
+  readonly holdReview?: boolean;
+}
+
+/** A lab run submitted by a candidate's browser. The server replays it to determine the result. */
+export interface LabRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlier'>> {
+  readonly entries: readonly unknown[];
+  readonly now: number;
+  readonly hash: string | null;
+}
+
+/** The status of a candidate's hosted exam. All times are in ms, by the server's wall clock. */
+export interface HostedExamStatus {
+  readonly clock: number;
+  readonly extraMinutes: number;
+  readonly begunAt: number | null;
+  /** The deadline, or null if the candidate has not started. */
+  readonly endsAt: number | null;
+  /** Whether the exam has ended. Later submissions count only if the instructor accepts them. */
+  readonly isOver: boolean;
+  /** The number of actions that the server has stored. */
+  readonly kept: number;
+  /** The number of answers and lab runs that arrived late and do not count. */
+  readonly late: number;
+}
+
+/** The details that a candidate can see before starting. */
+export interface HostedExamInfo extends ExamWindow {
+  readonly title: string;
+  readonly name: string;
+  readonly exam: Exam;
+}
+
+/** The tasks that are sent to a candidate. Lab levels have no solution, hints or coach. */
+export interface ExamPaper<Level = unknown> {
+  readonly sitting: ExamAttempt;
+  readonly items: readonly ExamQuestion[];
+  readonly levels: readonly Level[];
+  /** The estimated duration of each lab, by level ID. */
+  readonly minutes: Readonly<Record<string, number>>;
+}
+
+/** The data that a candidate's browser loads when it opens the exam. */
+export interface HostedExamSeat<Level = unknown> {
+  readonly facts: HostedExamInfo;
+  readonly now: HostedExamStatus;
+  /** Null until the candidate starts. */
+  readonly paper: ExamPaper<Level> | null;
+  /** The actions that the server has already received, possibly from another computer. */
+  readonly acts: readonly TimedExamAction[];
+  readonly rooms: Readonly<Record<string, LabRun>>;
+}
+
+/**
+ * An update from a candidate's browser: the actions starting at zero-based index `from`, and any changed lab
+ * runs.
+ */
+export interface ExamProgressUpdate {
+  readonly from: number;
+  readonly acts: readonly TimedExamAction[];
+  readonly rooms: Readonly<Record<string, LabRun>>;
+}
+
+/** A candidate's objection to how a task was graded. `answer` is null until the instructor replies. */
+export interface Appeal {
+  readonly task: string;
+  readonly said: string;
+  readonly answer: string | null;
+}
+
+/** A task that is excluded from grading for all candidates, with the reason. */
+export interface WithdrawnTask {
+  readonly task: string;
+  readonly why: string;
+}
+
+/** The parts of a result that can change after it is issued. */
+export interface ExamResultUpdate {
+  readonly code: string;
+  readonly appeals: readonly Appeal[];
+  readonly withdrawn: readonly WithdrawnTask[];
+}
+
+/** The result and review that a candidate sees after finishing. */
+export interface HostedExamResult {
+  /** The public verification code for this result. */
+  readonly code: string;
+  readonly evidence: Evidence;
+  /** The questions in the exam, including answer keys and explanations. */
+  readonly items: readonly ExamQuestion[];
+  readonly objectives: readonly ExamObjective[];
+}
+
+/** The server's response to a certificate lookup. */
+export interface CertificateLookupResult {
+  /** Whether the exam has been regraded, in which case these values supersede the printed certificate. */
+  readonly isChanged: boolean;
+  readonly name: string;
+  /** The exam's title, by language. */
+  readonly titles: Readonly<Record<string, string>>;
+  readonly finishedAt: number;
+  readonly points: number;
+  readonly isPassed: boolean;
+  /** When the record expires and the certificate can no longer be verified. */
+  readonly keptUntil: number;
+}
+
+/** A candidate as shown on the instructor dashboard. */
+export interface CandidateRow {
+  readonly id: string;
+  readonly name: string;
+  /** Whether another browser has requested this seat. */
+  readonly isAskedFor: boolean;
+  readonly now: HostedExamStatus;
+  /** When the candidate's browser last synced, or null if it never has. */
+  readonly heard: number | null;
+  readonly done: number;
+  readonly tasks: number;
+  readonly points: number | null;
+  readonly isPassed: boolean;
+  /** Labs that could not be verified. No new result is issued until the instructor has decided on each. */
+  readonly unverified: readonly UnverifiedLab[];
+}
+
+export interface UnverifiedLab {
+  readonly task: string;
+  /** The level's title, by language. */
+  readonly titles: Readonly<Record<string, string>>;
+}
+
+/** `exclude` grades the candidate on the remaining tasks. `noCredit` counts the lab as not attempted. */
+export type LabDecision = 'exclude' | 'noCredit';
+
+/** All that a candidate can see while the review is withheld. */
+export type ExamScore = Pick<Evidence['result'], 'points' | 'isPassed'>;
+
+/** An exam session as shown on the instructor dashboard. */
+export interface ExamSessionOverview {
+  readonly facts: Omit<HostedExamInfo, 'name'> & Pick<ExamSessionSettings, 'password' | 'draw'>;
+  readonly pin: string;
+  readonly isLocked: boolean;
+  readonly isReviewHeld: boolean;
+  readonly clock: number;
+  readonly candidates: readonly CandidateRow[];
+  readonly appeals: readonly (Appeal & { readonly seat: string })[];
+  readonly withdrawn: readonly WithdrawnTask[];
+}
+
+/** The result of validating an answer key by running each option in the simulator. */
+export interface AnswerKeyValidation {
+  readonly holds: boolean;
+  /** One message for each problem with the answer key. */
+  readonly faults: readonly string[];
+}
+
+/** An exam for which an instructor can create a session. */
+export type AvailableExam = Pick<Exam, 'id' | 'minutes' | 'text'>;

@@ -1,0 +1,19 @@
+import type { Exam } from './exam-schema.ts';
+import type { ExamObjective, ExamQuestion, Syllabus } from './question-schema.ts';
+
+/** A level that can be used as an exam task. */
+export interface ExamLab {
+  readonly level: string;
+  readonly objectives: readonly string[];
+  /** The estimated duration. */
+  readonly minutes: number;
+}
+
+/** The questions, labs and exam definitions, as delivered to the browser. */
+export interface QuestionBank {
+  readonly objectives: readonly ExamObjective[];
+  readonly outside?: Syllabus['outside'];
+  readonly items: readonly ExamQuestion[];
+  readonly rooms: readonly ExamLab[];
+  readonly exams: readonly Exam[];
+}

@@ -1,0 +1,134 @@
+import { z } from 'zod';
+
+const name = z.string().min(1);
+const id = z.string().regex(/^[a-z0-9-]+$/);
+
+/** Steps in test scenario syntax. The scenario parser validates them. */
+const steps = z.array(z.record(z.string(), z.unknown())).min(1);
+
+/**
+ * The question type: single choice, multiple choice, ordering (the file order is correct), matching, or
+ * selecting a control in a console.
+ */
+const kindSchema = z.enum(['single', 'multiple', 'sequence', 'match', 'hotArea']);
+
+/** Identifies a control or row by its label, which is either a cluster object's name or a translation key. */
+const control = name;
+
+/** A console on a server screen, and the actions that bring the relevant controls into view. */
+const screenSchema = z.strictObject({
+  node: name,
+  console: name,
+  open: z
+    .array(
+      z.union([
+        z.strictObject({ press: control }),
+        /** `select` clicks a row in a tree or list. `open` double-clicks it. */
+        z.strictObject({ select: control }),
+        z.strictObject({ open: control }),
+      ]),
+    )
+    .default([]),
+});
+
+const optionSchema = z.strictObject({
+  id,
+  right: z.literal(true).optional(),
+  /**
+   * Assertions that pass after the question's steps only if this option is correct. In a matching question,
+   * they describe the result of this option's `do` steps.
+   */
+  holds: steps.optional(),
+  /**
+   * Steps to run after the question's steps. Only the correct options, or the correct order, reach `goal`.
+   */
+  do: steps.optional(),
+  /** The control that represents this option. */
+  at: control.optional(),
+});
+
+const textSchema = z.strictObject({
+  question: name,
+  /** Each option's text and explanation (`why`), by option ID. */
+  options: z.record(id, name),
+  why: z.record(id, name),
+  /** The text that pairs with each option in a matching question. */
+  partners: z.record(id, name).optional(),
+});
+
+const given = z.record(z.string(), z.unknown());
+
+/** A question whose answer key is validated in the simulator. */
+const questionSchema = z.strictObject({
+  id,
+  kind: kindSchema.default('single'),
+  objective: name,
+  /** A topic ID shared by questions that test the same thing or reveal each other's answers. */
+  point: id.optional(),
+  cites: z.array(name).min(1),
+  given,
+  steps: steps.optional(),
+  goal: steps.optional(),
+  screen: screenSchema.optional(),
+  options: z.array(optionSchema).min(2).max(6),
+  text: z.record(z.string(), textSchema),
+});
+
+/** A case study's background text, as headings with a few lines each. */
+const storySchema = z.strictObject({
+  title: name,
+  parts: z.array(z.strictObject({ heading: name, lines: z.array(name).min(1) })).min(1),
+});
+
+/** A case study: a company, its cluster and a group of questions that share this setup. */
+const caseSchema = z.strictObject({
+  id,
+  objective: name,
+  given,
+  text: z.record(z.string(), storySchema),
+  items: z
+    .array(questionSchema.omit({ objective: true, point: true, given: true }))
+    .min(3)
+    .max(5),
+});
+
+export const questionFileSchema = z
+  .strictObject({ items: z.array(questionSchema).default([]), cases: z.array(caseSchema).default([]) })
+  .refine(
+    ({ items, cases }) => items.length + cases.length > 0,
+    'must contain at least one question or case study',
+  );
+
+export const syllabusSchema = z.strictObject({
+  objectives: z.array(
+    z.strictObject({ id: name, exam: name, source: name, text: z.record(z.string(), name) }),
+  ),
+  /** Topics in the real exam that no question covers. */
+  outside: z.array(z.strictObject({ exam: name, text: z.record(z.string(), name) })).default([]),
+});
+
+export type QuestionKind = z.output<typeof kindSchema>;
+export type CaseStudyText = z.output<typeof storySchema>;
+/** A question as authored, with its case study if it belongs to one. */
+export type QuestionDefinition = z.output<typeof questionSchema> & {
+  readonly study?: Pick<z.output<typeof caseSchema>, 'id' | 'text'>;
+};
+export type QuestionOption = z.output<typeof optionSchema>;
+/** A console screen and the simulation state in which to render it. */
+export type HotAreaScreenSpec = z.output<typeof screenSchema> & Pick<QuestionDefinition, 'given' | 'steps'>;
+export type QuestionText = z.output<typeof textSchema> & { readonly story?: CaseStudyText };
+export type Syllabus = z.output<typeof syllabusSchema>;
+export type ExamObjective = Syllabus['objectives'][number];
+
+/** A question as delivered to the browser, without the steps that validate its answer key. */
+export interface ExamQuestion {
+  readonly id: string;
+  readonly kind: QuestionKind;
+  readonly objective: string;
+  readonly point?: string;
+  /** The ID of the case study that contains the question. */
+  readonly study?: string;
+  readonly screen?: HotAreaScreenSpec;
+  readonly options: readonly { readonly id: string; readonly isRight: boolean; readonly at?: string }[];
+  readonly text: Readonly<Record<string, QuestionText>>;
+}

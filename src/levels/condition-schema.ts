@@ -1,0 +1,109 @@
+import { z } from 'zod';
+import { evsNameSchema, groupNameSchema, machineNameSchema, slugSchema } from './field-schemas.ts';
+
+const resourceTypes = [
+  'IP Address',
+  'Network Name',
+  'Physical Disk',
+  'Distributed Transaction Coordinator',
+  'Microsoft Exchange System Attendant',
+  'Microsoft Exchange Information Store',
+] as const;
+
+const count = z.int().min(1).max(8);
+
+/** A condition that completes an objective or triggers a fault. */
+export const objectiveConditionSchema = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.literal('clusterFormed'), nodes: count }),
+  z.strictObject({ kind: z.literal('resourceTypeOnline'), resourceType: z.enum(resourceTypes) }),
+  z.strictObject({ kind: z.literal('exchangeInstalled'), nodes: count }),
+  z.strictObject({ kind: z.literal('evsOnline'), count }),
+  z.strictObject({ kind: z.literal('everyoneServed') }),
+  z.strictObject({ kind: z.literal('shiftOver') }),
+  z.strictObject({
+    kind: z.literal('groupOnline'),
+    group: groupNameSchema,
+    on: z
+      .array(machineNameSchema)
+      .min(1)
+      .max(8)
+      .optional()
+      .describe('The nodes that can host the group. By default, any node is accepted.'),
+  }),
+  z.strictObject({
+    kind: z.literal('groupsOnline'),
+    groups: z.array(groupNameSchema).min(2).max(20).describe('The groups that must be online.'),
+    atMost: count
+      .optional()
+      .describe('The maximum number of these groups per node. By default, there is no limit.'),
+  }),
+  z.strictObject({ kind: z.literal('evsRemoved'), evs: z.string().min(1).max(15) }),
+  z.strictObject({ kind: z.literal('exchangeRemoved'), node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('nodeEvicted'), node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('nodesBackedUp'), nodes: count }),
+  z.strictObject({ kind: z.literal('faultSurvived'), fault: slugSchema }),
+  z.strictObject({ kind: z.literal('faultMended'), fault: slugSchema }),
+  z.strictObject({ kind: z.literal('redundancyRestored') }),
+  z.strictObject({ kind: z.literal('failbackAllowed'), group: z.string().min(1).max(100) }),
+  z.strictObject({ kind: z.literal('mailboxesOn'), evs: evsNameSchema, atLeast: z.int().min(1) }),
+  z.strictObject({ kind: z.literal('separateStorageGroup'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('serverAvailable'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('storesMaintained'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('maintenancePlanned'), evs: evsNameSchema }),
+]);
+
+/** A condition for a checklist step: any objective condition, or a prerequisite such as cabling. */
+export const stepConditionSchema = z.discriminatedUnion('kind', [
+  ...objectiveConditionSchema.options,
+  z.strictObject({
+    kind: z.literal('cabled'),
+    cables: z.enum(['power', 'network', 'storage']),
+    each: count.describe(
+      'The number of cables required per device. Each power cable must use a different feed.',
+    ),
+    devices: count.describe(
+      'The number of servers that must be cabled. For power cables, storage arrays also count.',
+    ),
+  }),
+  z.strictObject({ kind: z.literal('windowsInstalled'), nodes: count }),
+  z.strictObject({ kind: z.literal('addressesSet'), nodes: count }),
+  z.strictObject({ kind: z.literal('domainJoined'), nodes: count }),
+  z.strictObject({ kind: z.literal('volumesReady'), disks: count }),
+  z.strictObject({ kind: z.literal('serviceAccountMade') }),
+  z.strictObject({ kind: z.literal('resourcesOnline'), resourceType: z.enum(resourceTypes), count }),
+]);
+
+export const objectiveConditionKinds = [
+  'clusterFormed',
+  'resourceTypeOnline',
+  'exchangeInstalled',
+  'evsOnline',
+  'everyoneServed',
+  'shiftOver',
+  'groupOnline',
+  'groupsOnline',
+  'evsRemoved',
+  'exchangeRemoved',
+  'nodeEvicted',
+  'nodesBackedUp',
+  'faultSurvived',
+  'faultMended',
+  'redundancyRestored',
+  'failbackAllowed',
+  'mailboxesOn',
+  'separateStorageGroup',
+  'serverAvailable',
+  'storesMaintained',
+  'maintenancePlanned',
+] as const;
+
+/** The condition kinds that only checklist steps can use. */
+export const stepOnlyConditionKinds = [
+  'cabled',
+  'windowsInstalled',
+  'addressesSet',
+  'domainJoined',
+  'volumesReady',
+  'serviceAccountMade',
+  'resourcesOnline',
+] as const;

@@ -1,0 +1,13 @@
+// Names that earlier releases exported. In new code, use the name before `as`.
+
+export { /** @deprecated */ findDeviceModel as deviceModel } from './device-models.ts';
+export { /** @deprecated */ getFaultTargetKinds as targetsOf } from './forms.ts';
+export { /** @deprecated */ describeSchemaFields as fieldsOf } from './json-schema.ts';
+export { /** @deprecated */ LevelErrorCollector as LevelErrors } from './level-error.ts';
+export { /** @deprecated */ parseWithSchema as checkShape } from './parse-with-schema.ts';
+export {
+  /** @deprecated */
+  sizeToMb as sizeMb,
+  /** @deprecated */
+  timeOfDayToMs as timeOfDayMs,
+} from './units.ts';

@@ -1,0 +1,170 @@
+import { z } from 'zod';
+import { findClosestMatch } from '#kernel';
+import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
+import { kindsByUnion } from './level-schema.ts';
+import { suggestValue } from './suggest-value.ts';
+
+type Issue = z.core.$ZodIssue;
+/** The core types cover schemas from both `zod` and `zod/mini`. */
+type Schema = z.core.$ZodType;
+
+/** Parses a value with a schema. On failure, adds an error for each issue and returns null. */
+export function parseWithSchema<S extends Schema>(
+  schema: S,
+  value: unknown,
+  base: LevelValuePath,
+  errors: LevelErrorCollector,
+): z.output<S> | null {
+  const parsed = z.safeParse(schema, value);
+  if (parsed.success) return parsed.data;
+  const { issues } = parsed.error;
+  const misspelled = new Set<string>();
+  for (const issue of issues) {
+    if (issue.code === 'unrecognized_keys') addUnknownKeys(issue, schema, value, base, errors, misspelled);
+  }
+  for (const issue of issues) {
+    // Do not also report a misspelled key as missing.
+    const isReported = misspelled.has(issue.path.join('/')) && valueAt(value, issue.path) === undefined;
+    if (issue.code !== 'unrecognized_keys' && !isReported) addIssue(issue, value, base, errors);
+  }
+  return null;
+}
+
+/** Returns the nested value at `path`, or undefined if there is none. */
+export function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
+  let current: unknown = value;
+  for (const step of path) {
+    if (typeof current !== 'object' || current === null || !Object.hasOwn(current, step)) return undefined;
+    current = (current as Record<PropertyKey, unknown>)[step];
+  }
+  return current;
+}
+
+function addIssue(issue: Issue, value: unknown, base: LevelValuePath, errors: LevelErrorCollector): void {
+  const path = [...base, ...stepsOf(issue)];
+  const found = valueAt(value, issue.path);
+  if (found === undefined && issue.path.length > 0 && typeof issue.path.at(-1) === 'string') {
+    errors.add(path.slice(0, -1), 'key.missing', { key: String(issue.path.at(-1)) });
+    return;
+  }
+  if (issue.code === 'invalid_value') addNotOneOf(found, issue.values.map(String), path, errors);
+  else if (issue.code === 'invalid_union') addNotOneOf(found, unionKinds(issue.path), path, errors);
+  else if (issue.code === 'custom') errors.add(path, 'value.rule', { rule: issue.message });
+  else if (issue.code === 'invalid_format') {
+    const meant = suggestValue(issue.message, String(found));
+    const params = { format: issue.message, found: formatValue(found) };
+    if (meant === null) errors.add(path, 'value.format', params);
+    else errors.add(path, 'value.formatMeant', { ...params, meant });
+  } else if (issue.code === 'too_small') {
+    errors.add(path, 'value.range', { bound: '≥', limit: Number(issue.minimum), found: sizeOf(found) });
+  } else if (issue.code === 'too_big') {
+    errors.add(path, 'value.range', { bound: '≤', limit: Number(issue.maximum), found: sizeOf(found) });
+  } else addWrongType(issue.code === 'invalid_type' ? issue.expected : issue.code, found, path, errors);
+}
+
+/**
+ * Reports a type error. Numbers, booleans and strings are easily confused in YAML, so they get specific
+ * advice.
+ */
+function addWrongType(
+  expected: string,
+  found: unknown,
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
+): void {
+  const isText = typeof found === 'string';
+  if ((isText || typeof found === 'number') && (expected === 'number' || expected === 'int'))
+    errors.add(path, 'value.number', { found: formatValue(found) });
+  else if (isText && expected === 'boolean') errors.add(path, 'value.boolean', { found: formatValue(found) });
+  else if (expected === 'string' && (typeof found === 'number' || typeof found === 'boolean'))
+    errors.add(path, 'value.text', { found: formatValue(found), kind: typeName(found) });
+  else errors.add(path, 'value.type', { expected, found: typeName(found) });
+}
+
+function stepsOf(issue: Issue): readonly (string | number)[] {
+  return issue.path.map((step) => (typeof step === 'number' ? step : String(step)));
+}
+
+/** Reports unknown keys and records the key that each one is probably a misspelling of. */
+function addUnknownKeys(
+  issue: Extract<Issue, { code: 'unrecognized_keys' }>,
+  schema: Schema,
+  value: unknown,
+  base: LevelValuePath,
+  errors: LevelErrorCollector,
+  misspelled: Set<string>,
+): void {
+  const known = knownKeys(schema, issue.path, value);
+  for (const key of issue.keys) {
+    const path = [...base, ...stepsOf(issue), key];
+    const meant = findClosestMatch(key, known);
+    if (meant === null) errors.add(path, 'key.unknown', { key, known: known.join(', ') });
+    else {
+      errors.add(path, 'key.unknownMeant', { key, meant });
+      misspelled.add([...issue.path, meant].join('/'));
+    }
+  }
+}
+
+function addNotOneOf(
+  found: unknown,
+  allowed: readonly string[],
+  path: LevelValuePath,
+  errors: LevelErrorCollector,
+): void {
+  const meant = typeof found === 'string' ? findClosestMatch(found, allowed) : null;
+  const params = { found: formatValue(found), allowed: allowed.join(', ') };
+  if (meant === null) errors.add(path, 'value.notOneOf', params);
+  else errors.add(path, 'value.notOneOfMeant', { ...params, meant });
+}
+
+/** Returns the allowed `kind` values for the condition or fault target at `path`. */
+function unionKinds(path: readonly PropertyKey[]): readonly string[] {
+  if (path.includes('target')) return kindsByUnion.target;
+  return path.includes('steps') ? kindsByUnion.step : kindsByUnion.need;
+}
+
+/** Returns the keys that the schema allows at `path`. For unions, the value's `kind` selects the member. */
+function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown): readonly string[] {
+  let current: Schema | undefined = unwrapSchema(schema, value);
+  let at = value;
+  for (const step of path) {
+    at = valueAt(at, [step]);
+    if (current instanceof z.core.$ZodObject) current = current._zod.def.shape[String(step)];
+    else if (current instanceof z.core.$ZodArray) current = current._zod.def.element;
+    else if (current instanceof z.core.$ZodRecord) current = current._zod.def.valueType;
+    else return [];
+    if (current === undefined) return [];
+    current = unwrapSchema(current, at);
+  }
+  return current instanceof z.core.$ZodObject ? Object.keys(current._zod.def.shape) : [];
+}
+
+/** Removes default and optional wrappers. For a union, returns the member that matches the value's `kind`. */
+function unwrapSchema(schema: Schema, value: unknown): Schema {
+  if (schema instanceof z.core.$ZodDefault || schema instanceof z.core.$ZodOptional) {
+    return unwrapSchema(schema._zod.def.innerType, value);
+  }
+  if (!(schema instanceof z.core.$ZodDiscriminatedUnion)) return schema;
+  const kind = valueAt(value, ['kind']);
+  const member = schema._zod.def.options.find(
+    (option) =>
+      option instanceof z.core.$ZodObject && option._zod.def.shape.kind?._zod.values?.has(kind as string),
+  );
+  return member ?? schema;
+}
+
+function typeName(value: unknown): string {
+  if (value === null) return 'null';
+  if (Array.isArray(value)) return 'array';
+  return typeof value;
+}
+
+function formatValue(value: unknown): string {
+  return typeof value === 'string' ? value.slice(0, 60) : (JSON.stringify(value) ?? 'undefined').slice(0, 60);
+}
+
+function sizeOf(value: unknown): string | number {
+  if (typeof value === 'number') return value;
+  return typeof value === 'string' || Array.isArray(value) ? value.length : formatValue(value);
+}

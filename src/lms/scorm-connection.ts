@@ -1,0 +1,223 @@
+import {
+  findScormApi,
+  SCORM_DIALECTS,
+  type ScormApi,
+  type ScormDialect,
+  type ScormResult,
+  type ScormVersion,
+} from './scorm-api.ts';
+import { parseSuspendData } from './suspend-data.ts';
+
+/** Successive retry delays. The last one repeats. */
+const RETRY_DELAYS_MS = [2000, 5000, 15_000, 30_000] as const;
+
+/** A flag that is set on the API object when the session ends. It survives a reload of the content frame. */
+const ENDED = 'clusterRoomEnded';
+
+/** The page functions that the connection depends on. */
+export interface ScormHost {
+  /** Returns a monotonic time in ms. */
+  now(): number;
+  /** Schedules a callback and returns a function that cancels it. */
+  schedule(ms: number, callback: () => void): () => void;
+  /** Called after each successful or failed attempt to send data. */
+  onStatusChange(): void;
+  /** Checks whether the LMS server responds. Without this check, the result of a commit is trusted. */
+  checkConnection?(done: (isReachable: boolean) => void): void;
+}
+
+/**
+ * A SCORM session that resends its data until the LMS has it.
+ *
+ * Moodle reports a successful commit while offline, so each commit is followed by a connection check. Its SCORM 1.2 runtime
+ * also sends a value only once, even if that request fails. To resend a value, we commit a placeholder and then the value.
+ */
+export class ScormConnection {
+  /** The learner's ID in the LMS. */
+  readonly learner: string;
+  /** The suspend data from the previous visit. */
+  readonly suspendData: string;
+  /** False in review, browse and no-credit modes, in which nothing is reported. */
+  readonly isGraded: boolean;
+  /** The result that the LMS had at launch. */
+  readonly recorded: ScormResult;
+  /** Whether the LMS has accepted any commit in this session. */
+  hasCommitted = false;
+  /** Whether the LMS has received everything that was sent. */
+  isSynced = true;
+  /** Whether the LMS accepted the suspend data. */
+  isSuspendDataSaved = true;
+  private readonly api: ScormApi;
+  private readonly names: ScormDialect;
+  private readonly host: ScormHost;
+  private readonly startedAt: number;
+  /** The highest grade reported in this attempt. */
+  grade: number;
+  private last: { readonly standing: ScormResult; readonly text: string } | null = null;
+  private isPassed: boolean;
+  private readonly values = new Map<string, string>();
+  /** Elements that have changed since the last confirmed commit. */
+  private readonly unconfirmed = new Set<string>();
+  private needsResend = false;
+  private pendingChecks = 0;
+  private isClosed = false;
+  private failures = 0;
+  private cancelRetry = () => {};
+
+  private constructor(api: ScormApi, names: ScormDialect, host: ScormHost) {
+    this.api = api;
+    this.names = names;
+    this.host = host;
+    this.startedAt = host.now();
+    this.learner = this.call(names.get, names.learner);
+    const isFirst = names.entry !== null && this.call(names.get, names.entry) === 'ab-initio';
+    this.suspendData = isFirst ? '' : this.call(names.get, names.kept);
+    const isUnscored = isFirst || (names.entry !== null && parseSuspendData(this.suspendData).isUnscored);
+    this.grade = isUnscored ? 0 : Number(this.call(names.get, names.grade)) || 0;
+    const status = this.call(names.get, names.status);
+    this.isPassed = status === 'passed';
+    this.recorded = {
+      grade: this.grade,
+      status: status === 'passed' || status === 'failed' ? status : 'incomplete',
+    };
+    this.values.set(names.status, status);
+    if (this.grade > 0) this.values.set(names.grade, String(this.grade));
+    this.isGraded =
+      !['review', 'browse'].includes(this.call(names.get, names.mode)) &&
+      this.call(names.get, names.credit) !== 'no-credit';
+  }
+
+  /** Finds the SCORM API and starts a session. Returns null if there is no API or it rejects the session. */
+  static open(page: Window, version: ScormVersion, host: ScormHost): ScormConnection | null {
+    const names = SCORM_DIALECTS[version];
+    const api = findScormApi(page, names.api);
+    if (api === null) return null;
+    const isOpen =
+      callApi(api, names.start, ['']) === 'true' ||
+      // After a reload, the session is already initialized. Check the flag, because some LMSs appear to
+      // accept data after the session has ended.
+      ((Reflect.get(api, ENDED) as unknown) !== true && callApi(api, names.set, names.stay) === 'true');
+    return isOpen ? new ScormConnection(api, names, host) : null;
+  }
+
+  /** The maximum length of the suspend data. */
+  get limit(): number {
+    // The placeholder is one character longer.
+    return this.names.limit - 1;
+  }
+
+  /** Whether a new score or status is waiting for its connection check. */
+  get isSending(): boolean {
+    return this.unconfirmed.has(this.names.grade) || this.unconfirmed.has(this.names.status);
+  }
+
+  /** Sends the learner's result and suspend data. */
+  send(standing: ScormResult, text: string): void {
+    if (!this.isGraded) return;
+    this.isPassed ||= standing.status === 'passed';
+    this.grade = Math.max(this.grade, standing.grade);
+    this.last = { standing: { grade: this.grade, status: this.isPassed ? 'passed' : standing.status }, text };
+    this.flush();
+  }
+
+  /** Resends any undelivered data immediately. */
+  retryNow(): void {
+    if (!this.isSynced) this.flush();
+  }
+
+  /** Ends the session. Nothing can be sent afterward. */
+  close(): void {
+    this.cancelRetry();
+    this.isClosed = true;
+    if (this.last !== null) this.write(this.last);
+    else this.preserveAttempt();
+    this.call(this.names.end, '');
+    Reflect.set(this.api, ENDED, true);
+  }
+
+  /** Keeps the LMS from completing or discarding the attempt when a session ends without having reported anything. */
+  private preserveAttempt(): void {
+    if (this.values.get(this.names.status) === 'not attempted') this.set(this.names.status, 'browsed');
+    if (this.suspendData !== '') this.set(...this.names.stay);
+  }
+
+  private flush(): void {
+    if (this.last === null || this.isClosed) return;
+    this.cancelRetry();
+    if (!this.write(this.last)) this.retryLater();
+    else this.commit(() => (this.needsResend ? this.resend() : this.confirm()));
+    this.host.onStatusChange();
+  }
+
+  /** Calls `onDelivered` if the commit succeeds, unless another commit is still being checked. */
+  private commit(onDelivered: () => void): void {
+    if (this.call(this.names.commit, '') !== 'true') {
+      this.retryLater();
+      return;
+    }
+    this.hasCommitted = true;
+    this.pendingChecks += 1;
+    const done = (isReachable: boolean) => {
+      this.pendingChecks -= 1;
+      if (this.isClosed) return;
+      if (!isReachable) this.retryLater();
+      else if (this.pendingChecks === 0) onDelivered();
+      this.host.onStatusChange();
+    };
+    if (this.host.checkConnection === undefined) done(true);
+    else this.host.checkConnection(done);
+  }
+
+  private confirm(): void {
+    this.unconfirmed.clear();
+    this.isSynced = true;
+    this.failures = 0;
+  }
+
+  private resend(): void {
+    this.needsResend = false;
+    for (const [name, placeholder] of Object.entries(this.names.placeholders))
+      if (this.unconfirmed.has(name))
+        this.call(this.names.set, name, placeholder(this.values.get(name) ?? ''));
+    // A hidden tab commits asynchronously, so wait for a round trip before the real values follow.
+    this.commit(() => this.flush());
+  }
+
+  private retryLater(): void {
+    const wait = RETRY_DELAYS_MS[Math.min(this.failures, RETRY_DELAYS_MS.length - 1)] ?? 0;
+    this.failures += 1;
+    this.isSynced = false;
+    this.needsResend = true;
+    this.cancelRetry();
+    this.cancelRetry = this.host.schedule(wait, () => this.flush());
+  }
+
+  /** Sets all elements. Returns whether the LMS accepted the result. */
+  private write({ standing, text }: { readonly standing: ScormResult; readonly text: string }): boolean {
+    const values = this.names.standing(standing, this.host.now() - this.startedAt);
+    const accepted = [...Object.entries(values), this.names.stay].map(([name, value]) =>
+      this.set(name, value),
+    );
+    this.isSuspendDataSaved = this.set(this.names.kept, text);
+    return accepted.every(Boolean);
+  }
+
+  private set(name: string, value: string): boolean {
+    if (this.values.get(name) !== value) this.unconfirmed.add(name);
+    this.values.set(name, value);
+    return this.call(this.names.set, name, value) === 'true';
+  }
+
+  private call(name: string, ...args: readonly string[]): string {
+    return callApi(this.api, name, args);
+  }
+}
+
+/** Returns an empty string if the call throws, because the window that provides the API may have closed. */
+function callApi(api: ScormApi, name: string, args: readonly string[]): string {
+  try {
+    return String(api[name]?.(...args) ?? '');
+  } catch {
+    return '';
+  }
+}

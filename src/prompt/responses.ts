@@ -1,0 +1,111 @@
+import { type Command, parseCommand, type Verdict, type World } from '#domain';
+import { toWindowsErrorCode, type WindowsErrorCode } from './errors.ts';
+import type {
+  ProgramResponse,
+  PromptColumn,
+  PromptLine,
+  PromptParams,
+  PromptText,
+  PromptWait,
+} from './prompt-types.ts';
+import type { PromptMessageKey } from './text-keys.ts';
+
+/** Creates an output line from a translation key. */
+export function messageLine(key: PromptMessageKey, params: PromptParams = {}): PromptText {
+  return { kind: 'text', key, params };
+}
+
+/** Creates an output line that is printed without translation, such as a name, an address or `echo` text. */
+export function rawLine(text: string): PromptText {
+  return { kind: 'raw', text };
+}
+
+export const blankLine: PromptLine = rawLine('');
+
+/** Creates a table in the style of cluster.exe. */
+export function tableOutput(
+  columns: readonly PromptColumn[],
+  rows: readonly (readonly string[])[],
+): PromptLine {
+  return { kind: 'table', columns, rows };
+}
+
+/** Creates a response that prints output and issues no commands. */
+export function outputResponse(output: readonly PromptLine[], exitCode = 0): ProgramResponse {
+  return { output, exitCode };
+}
+
+/**
+ * Returns a heading such as `System error 5013 has occurred (0x00001395).`, followed by the error's
+ * description.
+ */
+export function systemErrorLines(code: WindowsErrorCode): readonly PromptLine[] {
+  const hex = code.toString(16).padStart(8, '0');
+  return [messageLine('error.heading', { code, hex }), messageLine(`error.e${code}`)];
+}
+
+/** Creates a response that prints a Windows error and optional details, and exits with that error code. */
+export function systemErrorResponse(
+  code: WindowsErrorCode,
+  ...details: readonly PromptLine[]
+): ProgramResponse {
+  return outputResponse([...systemErrorLines(code), ...details], code);
+}
+
+/** The engine commands that a command line issues, and how to report their result. */
+export interface CommandPlan {
+  readonly commands: readonly Command[];
+  readonly opening?: readonly PromptLine[];
+  readonly wait?: PromptWait | null;
+  /** Whether the user explicitly requested the wait. Only then is a timeout reported. */
+  readonly waitWasAsked?: boolean;
+  /** Returns the output to print after the commands are accepted. */
+  readonly getOutput?: (world: World) => readonly PromptLine[];
+  /** Whether to print the commands' warnings after the output. */
+  readonly tellsWarnings?: boolean;
+  /** Returns an error code if the operation failed even though its commands were accepted. */
+  readonly getFailureCode?: (world: World) => WindowsErrorCode | null;
+  /** Formats a rejection or failure. Defaults to the cluster.exe format. */
+  readonly formatError?: (code: WindowsErrorCode) => readonly PromptLine[];
+  /** Maps a rejection's error code to a program-specific one. */
+  readonly mapErrorCode?: (code: WindowsErrorCode) => WindowsErrorCode;
+}
+
+/** Creates the response for a command line that changes the world. */
+export function commandResponse(plan: CommandPlan): ProgramResponse {
+  const { commands, opening = [], wait = null, getOutput, getFailureCode } = plan;
+  const { formatError = systemErrorLines, mapErrorCode = (code) => code } = plan;
+  return {
+    commands,
+    opening,
+    waitFor: wait,
+    outcome: (verdicts, world) => {
+      const rejected = verdicts.find((verdict) => !verdict.ok);
+      if (rejected !== undefined && !rejected.ok) {
+        const { reason, params } = rejected;
+        const code = mapErrorCode(toWindowsErrorCode(reason));
+        return { output: [...formatError(code), { kind: 'reason', reason, params }], exitCode: code };
+      }
+      const failed = getFailureCode?.(world) ?? null;
+      const warned = plan.tellsWarnings === true ? verdicts.flatMap(warningLines) : [];
+      const shown = [...(getOutput?.(world) ?? []), ...warned];
+      if (failed !== null) return { output: [...formatError(failed), ...shown], exitCode: failed };
+      const isStillPending = plan.waitWasAsked === true && wait !== null && !wait.done(world);
+      return isStillPending
+        ? { output: [...systemErrorLines(997), ...shown], exitCode: 997 }
+        : { output: shown, exitCode: 0 };
+    },
+  };
+}
+
+function warningLines(verdict: Verdict): readonly PromptLine[] {
+  return verdict.ok ? verdict.warnings.map((warning) => ({ kind: 'reason' as const, ...warning })) : [];
+}
+
+/** Builds an engine command from user input. Returns null if it fails schema validation. */
+export function tryBuildCommand(
+  fields: { readonly type: string } & Readonly<Record<string, unknown>>,
+): Command | null {
+  const parsed = parseCommand(fields);
+  return parsed.ok ? parsed.value : null;
+}

@@ -1,0 +1,170 @@
+import type { Cable, ComputerNode, Device, Disk, Port, World } from '#domain';
+import {
+  cableAt,
+  cableStatusAtPort,
+  deviceStatus as engineStatus,
+  findComputerByDevice,
+  hasPower,
+  hasPowerButton,
+  isDeviceOn,
+  isWindowsRunning,
+  portLinkState,
+  portsOf,
+  rows,
+  scsiSetting,
+} from '#domain/selectors';
+import type {
+  CableView,
+  DeviceStatus,
+  DeviceView,
+  DiskView,
+  LedState,
+  PortView,
+  RackView,
+  RackViewModel,
+} from './view-model.ts';
+
+const MIN_RACK_UNITS = 8;
+
+/** The UPS load shown for each connected device. It is an estimate that does not affect the simulation. */
+const LOAD_PER_DEVICE_PERCENT = 14;
+
+/** Builds the rack room's view model from the world. This function is pure. */
+export function buildRackViewModel(world: World): RackViewModel {
+  const devices = rows(world, 'device').map((device) => deviceView(world, device));
+  return {
+    racks: buildRacks(devices, world.shelf?.units ?? 0),
+    devices,
+    cables: rows(world, 'cable').map(cableView),
+  };
+}
+
+/**
+ * Gives every rack the smallest height that fits the topmost device and the space reserved for installing
+ * more. Shorter racks can be displayed at a larger scale.
+ */
+function buildRacks(devices: readonly DeviceView[], minUnits: number): readonly RackView[] {
+  const tops = devices.map((device) => device.unit + device.heightUnits - 1);
+  const units = Math.max(MIN_RACK_UNITS, minUnits, ...tops);
+  const ids = new Set(devices.map((device) => device.rack));
+  return [...ids].toSorted().map((id) => ({ id, units }));
+}
+
+function cableView(cable: Cable): CableView {
+  return { id: cable.id, cableKind: cable.cableKind, from: cable.from, to: cable.to };
+}
+
+function deviceView(world: World, device: Device): DeviceView {
+  const status = statusOf(world, device);
+  const powered = hasPower(world, device.id);
+  return {
+    id: device.id,
+    name: device.name,
+    deviceKind: device.deviceKind,
+    model: device.model,
+    rack: device.rack,
+    unit: device.unit,
+    heightUnits: device.heightUnits,
+    status,
+    lamp: getStatusLed(status),
+    powered,
+    hasPowerButton: hasPowerButton(device),
+    hasConsole: findComputerByDevice(world, device.id) !== undefined,
+    ports: portsOf(world, device).map((port) => portView(world, port)),
+    slots: slotsOf(device),
+    disks: rows(world, 'disk')
+      .filter((disk) => disk.array === device.id)
+      .map((disk) => diskView(world, disk, device)),
+    systemDisk: systemDiskOf(world, device),
+    loadPercent: device.deviceKind === 'ups' ? getUpsLoad(world, device) : null,
+  };
+}
+
+function systemDiskOf(world: World, device: Device): DeviceView['systemDisk'] {
+  if (device.deviceKind !== 'server' && device.deviceKind !== 'domainController') return 'none';
+  return findComputerByDevice(world, device.id)?.systemDisk === 'dead' ? 'dead' : 'good';
+}
+
+function slotsOf({ slots = 0, cards = [] }: Device): readonly string[] {
+  return Array.from({ length: slots }, (_, index) => {
+    const port = cards.find(({ slot }) => slot === index + 1)?.port;
+    return port === undefined ? '' : port.slice(port.indexOf('/') + 1);
+  });
+}
+
+/** Maps the engine's status to the name plate status. A running server is UP, and any other device is ON. */
+function statusOf(world: World, device: Device): DeviceStatus {
+  const status = engineStatus(world, device.id);
+  if (status === 'broken') return 'fault';
+  if (status === 'shuttingDown') return 'stopping';
+  if (status === 'on' && findComputerByDevice(world, device.id) !== undefined) return 'up';
+  return status;
+}
+
+const STATUS_LEDS: Readonly<Record<DeviceStatus, LedState>> = {
+  up: 'good',
+  on: 'good',
+  setup: 'activity',
+  starting: 'activity',
+  stopping: 'activity',
+  hung: 'fault',
+  noSystem: 'fault',
+  off: 'off',
+  noPower: 'fault',
+  fault: 'fault',
+};
+
+function getStatusLed(status: DeviceStatus): LedState {
+  return STATUS_LEDS[status];
+}
+
+function portView(world: World, port: Port): PortView {
+  const cable = cableAt(world, port.id);
+  const link = cableStatusAtPort(world, port.id);
+  const isData = port.portKind !== 'inlet' && port.portKind !== 'outlet';
+  return {
+    id: port.id,
+    key: port.id.slice(port.id.indexOf('/') + 1),
+    label: formatPortLabel(world, port),
+    connection: rows(world, 'nic').find((nic) => nic.port === port.id)?.name ?? '',
+    portKind: port.portKind,
+    cable: cable?.id ?? null,
+    link: link === 'none' ? 'empty' : link,
+    active: isData && link === 'up' && cable !== undefined && hasTraffic(world, cable),
+    broken: port.broken,
+  };
+}
+
+/** Appends the SCSI ID to a SCSI port's label, followed by a bar if the port terminates the bus (T-15). */
+function formatPortLabel(world: World, { id, label }: Port): string {
+  const scsi = scsiSetting(world, id);
+  return scsi === null ? label : `${label} ID${scsi.id}${scsi.terminated ? ' ▮' : ''}`;
+}
+
+/** A cable carries traffic if either end is a running computer, or if neither end is a computer. */
+function hasTraffic(world: World, cable: Cable): boolean {
+  const computers = [cable.from, cable.to]
+    .map((end) => world.entities.port[end])
+    .map((port): ComputerNode | undefined =>
+      port === undefined ? undefined : findComputerByDevice(world, port.device),
+    )
+    .filter((computer) => computer !== undefined);
+  return computers.length === 0 || computers.some((computer) => isWindowsRunning(world, computer.id));
+}
+
+function diskView(world: World, disk: Disk, array: Device): DiskView {
+  const lamp: LedState = disk.broken
+    ? 'fault'
+    : isDeviceOn(world, array.id)
+      ? disk.volume === null
+        ? 'good'
+        : 'activity'
+      : 'off';
+  return { number: disk.number, letter: disk.volume?.letter ?? '', lamp };
+}
+
+/** Returns the UPS load as a percentage. Every connected device contributes equally. */
+function getUpsLoad(world: World, ups: Device): number {
+  const fed = portsOf(world, ups).filter((port) => portLinkState(world, port.id) === 'up').length;
+  return Math.min(100, fed * LOAD_PER_DEVICE_PERCENT);
+}

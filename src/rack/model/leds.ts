@@ -1,0 +1,75 @@
+import { getDeviceAnchors } from './device-anchors.ts';
+import type { RoomLayout } from './layout.ts';
+import type { DeviceView, LedState, PortView, RackViewModel } from './view-model.ts';
+
+/** An LED's position, radius and state. `key` has the form `<device id>#<LED name>`. */
+export interface Led {
+  readonly key: string;
+  readonly x: number;
+  readonly y: number;
+  readonly r: number;
+  readonly state: LedState;
+}
+
+/** Lists the steady and blinking LEDs on the visible side. Unlit LEDs are part of the device drawings. */
+export function listActiveLeds(viewModel: RackViewModel, layout: RoomLayout): readonly Led[] {
+  return viewModel.devices.flatMap((device) => {
+    const box = layout.devices.get(device.id);
+    if (box === undefined) return [];
+    const ports = new Map(device.ports.map((port) => [port.key, port]));
+    return Object.entries(getDeviceAnchors(device, layout.side).leds).flatMap(([key, led]): Led[] => {
+      const state = getLedState(device, ports, key);
+      if (state === 'off') return [];
+      return [{ key: `${device.id}#${key}`, x: box.x + led.x, y: box.y + led.y, r: led.r, state }];
+    });
+  });
+}
+
+function getLedState(device: DeviceView, ports: ReadonlyMap<string, PortView>, key: string): LedState {
+  if (key === 'status') return device.lamp;
+  if (key === 'systemDisk') return getSystemDiskLed(device);
+  if (key.startsWith('disk'))
+    return device.powered ? (device.disks[Number(key.slice(4)) - 1]?.lamp ?? 'off') : 'off';
+  if (key.startsWith('psu')) return getPowerSupplyLed(device, ports.get(key));
+  const dash = key.indexOf('-');
+  const port = ports.get(key.slice(dash + 1));
+  if (port === undefined || !device.powered) return 'off';
+  if (port.broken) return key.startsWith('link-') ? 'fault' : 'off';
+  if (port.link !== 'up') return 'off';
+  if (key.startsWith('link-')) return 'good';
+  return port.active ? 'activity' : 'off';
+}
+
+/**
+ * A failed system disk shows amber even while the server is off, because it must be off for the replacement.
+ */
+function getSystemDiskLed(device: DeviceView): LedState {
+  if (!device.powered || device.systemDisk === 'none') return 'off';
+  if (device.systemDisk === 'dead') return 'warning';
+  return device.lamp === 'off' ? 'off' : 'good';
+}
+
+/** A power supply shows green if it has power, and red if it is broken or only another supply has power. */
+function getPowerSupplyLed(device: DeviceView, port: PortView | undefined): LedState {
+  if (port === undefined) return 'off';
+  if (port.link === 'up') return port.broken ? 'fault' : 'good';
+  return device.powered ? 'fault' : 'off';
+}
+
+/** Duration of one blink step. It keeps blinking below four frames per second. */
+export const BLINK_STEP_MS = 320;
+
+/**
+ * Whether an LED is lit at a blink step. Activity LEDs flicker, and fault LEDs flash twice and then pause.
+ */
+export function isLit(led: Led, step: number): boolean {
+  if (led.state === 'fault') return step % 6 === 0 || step % 6 === 2;
+  if (led.state !== 'activity') return true;
+  let mix = step * 7;
+  for (let index = 0; index < led.key.length; index += 1) mix = (mix * 31 + led.key.charCodeAt(index)) | 0;
+  return ((mix ^ (mix >>> 9)) & 7) < 5;
+}
+
+export function hasBlinkingLeds(leds: readonly Led[]): boolean {
+  return leds.some((led) => led.state === 'activity' || led.state === 'fault');
+}

@@ -1,0 +1,45 @@
+import type { CableKind, DeviceStatus, LedState } from '#rack/model';
+
+/** The base, highlight and shadow colors of a cable jacket. */
+export interface CableColors {
+  readonly body: string;
+  readonly gloss: string;
+  readonly dark: string;
+}
+
+/** Jacket colors by cable type. */
+export const cableColors: Readonly<Record<CableKind, CableColors>> = {
+  lan: { body: '#2d7fd1', gloss: '#8cc4f7', dark: '#154a82' },
+  crossover: { body: '#e8742a', gloss: '#ffbd8c', dark: '#8d3f0e' },
+  fc: { body: '#7d5bd6', gloss: '#c0abff', dark: '#452d8b' },
+  scsi: { body: '#c9a227', gloss: '#f3dc8d', dark: '#77600f' },
+  power: { body: '#8b98a2', gloss: '#dbe5ec', dark: '#3d474f' },
+};
+
+/** The core and glow colors of a lit LED. */
+export const ledColors: Readonly<Record<Exclude<LedState, 'off'>, { core: string; glow: string }>> = {
+  good: { core: '#7dffb0', glow: '#2fe07f' },
+  activity: { core: '#ffe0a0', glow: '#ffab2e' },
+  warning: { core: '#ffd27a', glow: '#ff9d1c' },
+  fault: { core: '#ff9b9b', glow: '#ff3b3b' },
+};
+
+/** Status text colors. The text conveys the status without relying on color. */
+export const statusColors: Readonly<Record<DeviceStatus, string>> = {
+  up: '#57e389',
+  on: '#57e389',
+  setup: '#ffc866',
+  starting: '#ffc866',
+  stopping: '#ffc866',
+  hung: '#ff8080',
+  noSystem: '#ff8080',
+  off: '#8fa1ad',
+  noPower: '#ff8080',
+  fault: '#ff8080',
+};
+
+/** Highlight ring colors for a valid target port, an invalid one and the port under the pointer. */
+export const ringColors = { legal: '#3fb6ff', illegal: '#ff8080', hover: '#ffffff' } as const;
+
+/** The font for device labels. The application shell loads it. */
+export const MONO_FONT = '"IBM Plex Mono", "DejaVu Sans Mono", monospace';

@@ -1,0 +1,129 @@
+import type {
+  CableView,
+  ConnectionTarget,
+  DeviceId,
+  DeviceView,
+  HitTestResult,
+  PortView,
+  RackViewModel,
+} from '#rack/model';
+import { statusColors } from './colors.ts';
+import type { RackTranslator } from './rack-text.ts';
+import type { TooltipLine } from './tooltip-layer.ts';
+
+const PLAIN = '#dbe5ec';
+const MUTED = '#a8bac7';
+const GOOD = '#57e389';
+const BAD = '#ff8080';
+const WARN = '#ffc866';
+
+/** Returns the tooltip for the object under the pointer. */
+export function getHoverTooltip(
+  hit: HitTestResult,
+  viewModel: RackViewModel,
+  text: RackTranslator,
+): readonly TooltipLine[] {
+  if (hit.kind === 'background') return [];
+  const device = viewModel.devices.find((each) => each.id === hit.device);
+  if (device === undefined) return [];
+  if (hit.kind !== 'port')
+    return [deviceLine(device, text), { text: describeClickAction(hit, device, text), colour: MUTED }];
+  const port = device.ports.find((each) => each.id === hit.port);
+  if (port === undefined) return [];
+  return getPortTooltip(device, port, viewModel, text);
+}
+
+/** Returns a line with the device's name and status. */
+function deviceLine(device: DeviceView, text: RackTranslator): TooltipLine {
+  const status = text(`status.${device.status}`);
+  return { text: text('tip.device', { device: device.name, status }), colour: statusColors[device.status] };
+}
+
+function describeClickAction(hit: HitTestResult, device: DeviceView, text: RackTranslator): string {
+  if (hit.kind === 'systemDisk') return text('tip.systemDisk');
+  if (hit.kind === 'console') return text('tip.console', { device: device.name });
+  if (hit.kind === 'power') return text('tip.power', { device: device.name });
+  return text('tip.closer');
+}
+
+/** Returns the tooltip shown while a power button is held. `seconds` is the time remaining. */
+export function getPowerHoldTooltip(
+  device: DeviceId,
+  seconds: number,
+  viewModel: RackViewModel,
+  text: RackTranslator,
+): readonly TooltipLine[] {
+  const held = viewModel.devices.find((each) => each.id === device);
+  if (held === undefined) return [];
+  return [deviceLine(held, text), { text: text('tip.holding', { seconds }), colour: WARN }];
+}
+
+/** Returns the tooltip shown while a plug is dragged over a port. */
+export function getDropTooltip(
+  { port, note, ok }: ConnectionTarget,
+  viewModel: RackViewModel,
+  text: RackTranslator,
+): readonly TooltipLine[] {
+  const title = { text: text('tip.drop', { port: formatPortName(port, viewModel) }), colour: PLAIN };
+  return note === '' ? [title] : [title, { text: note, colour: ok ? WARN : BAD }];
+}
+
+/** Returns the device name and the port's printed label, such as `NODE1 · NIC1`. */
+function formatPortName(id: string, viewModel: RackViewModel): string {
+  for (const device of viewModel.devices) {
+    const port = device.ports.find((each) => each.id === id);
+    if (port !== undefined) return `${device.name} · ${port.label}`;
+  }
+  return formatPortId(id);
+}
+
+/** Formats `NODE1/nic1` as `NODE1 · nic1`. Used when the device's view model is not available. */
+function formatPortId(port: string): string {
+  return port.replace('/', ' · ');
+}
+
+function getPortTooltip(
+  device: DeviceView,
+  port: PortView,
+  viewModel: RackViewModel,
+  text: RackTranslator,
+): readonly TooltipLine[] {
+  const lines: TooltipLine[] = [
+    { text: text('tip.port', { device: device.name, port: port.label }), colour: PLAIN },
+  ];
+  if (port.connection !== '')
+    lines.push({ text: text('tip.connection', { name: port.connection }), colour: MUTED });
+  if (port.broken) lines.push({ text: text('tip.broken'), colour: BAD });
+  const cable = viewModel.cables.find((each) => each.id === port.cable);
+  if (cable === undefined) {
+    lines.push({ text: text('tip.free'), colour: MUTED });
+    return lines;
+  }
+  const other = otherEnd(cable, port);
+  const far = viewModel.devices
+    .flatMap((each) => each.ports.map((each2) => ({ device: each, port: each2 })))
+    .find((each) => each.port.id === other);
+  const name = far === undefined ? formatPortId(other) : `${far.device.name} ${far.port.label}`;
+  lines.push({
+    text: text('tip.connected', { cable: text(`cable.${cable.cableKind}`), port: name }),
+    colour: MUTED,
+  });
+  lines.push({
+    text: `${port.link === 'up' ? '●' : '○'} ${text(`link.${port.link}`)}`,
+    colour: linkColors[port.link],
+  });
+  return lines;
+}
+
+/** A link that is down because a device is turned off is not shown as an error. */
+const linkColors: Readonly<Record<PortView['link'], string>> = {
+  up: GOOD,
+  down: BAD,
+  noPower: WARN,
+  off: MUTED,
+  empty: MUTED,
+};
+
+function otherEnd(cable: CableView, port: PortView): string {
+  return cable.from === port.id ? cable.to : cable.from;
+}

@@ -1,0 +1,273 @@
+import { beginRun, createBaseWorld, findNetworkByName, type World, type WorldSetup } from '#domain';
+import { err, ms, ok, type Result } from '#kernel';
+import { createWorldTarget, type ScriptTarget } from '#session';
+import { buildEvs } from './build-evs.ts';
+import { buildNlb } from './build-nlb.ts';
+import { LabBuildError, LabBuilder } from './lab-builder.ts';
+import { createLabSetup, ISCSI_NETWORK_NAME, LAB_BUILD_START_MS, type LabPlan } from './lab-setup.ts';
+import { expandNlbHosts } from './nlb-schema.ts';
+import { groupPropertiesCommand, omitUndefined, resourceBehaviorCommand } from './properties.ts';
+import type {
+  GivenEvs,
+  GivenGroup,
+  GivenResource,
+  GivenVirtualServer,
+  InitialState,
+  ScenarioStep,
+  TestScenario,
+} from './scenario-schema.ts';
+import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
+import { stepToCommands } from './step-commands.ts';
+import { computeStoreSizes } from './store-sizes.ts';
+
+/** A simulated environment in a scenario's initial state, at time 0. */
+export interface ScenarioLab {
+  readonly stage: ScriptTarget;
+  readonly plan: LabPlan;
+  /** The hardware setup, before any commands were run. */
+  readonly setup: WorldSetup;
+}
+
+/**
+ * Builds a scenario's `given` state using only commands, so that it is always a state a trainee could reach.
+ */
+export function buildInitialState(
+  scenario: Pick<TestScenario, 'given' | 'steps'>,
+): Result<ScenarioLab, string> {
+  const { given } = scenario;
+  const plan = createLabPlan(scenario);
+  const groups = (given.groups ?? []).flatMap(expandGroupTemplate);
+  try {
+    const builder = new LabBuilder(createWorldTarget(buildBaseCluster(plan, given.seed ?? 1)), plan);
+    if (plan.members > 0) setNetworks(builder, given);
+    for (const group of groups) buildGroup(builder, group);
+    for (const evs of given.evs ?? []) {
+      buildEvs(builder, evs);
+      builder.awaitOnline(evs.name);
+    }
+    setStates(builder, given, groups);
+    if (given.nlb !== undefined) buildNlb(builder, given.nlb);
+    for (const step of given.longAgo ?? [])
+      for (const command of stepToCommands(step, builder.world, plan)) builder.submitWhenAllowed(command);
+    if (builder.world.now > 0) throw new LabBuildError('building the initial cluster took too long');
+    builder.stage.advanceTo(ms(0));
+    const setup = createLabSetup(plan);
+    return ok({ stage: createWorldTarget(beginRun(builder.world, setup)), plan, setup });
+  } catch (problem) {
+    if (problem instanceof LabBuildError) return err(problem.message);
+    throw problem;
+  }
+}
+
+/** Base clusters from earlier scenarios. Worlds are immutable, so they are safe to reuse. */
+const clusterCache = new Map<string, World>();
+const MAX_CACHED_CLUSTERS = 24;
+
+/** Builds the plan's cluster without any scenario-specific groups or resources. */
+function buildBaseCluster(plan: LabPlan, seed: number): World {
+  const key = JSON.stringify([plan, seed]);
+  const known = clusterCache.get(key);
+  if (known !== undefined) return known;
+  const builder = new LabBuilder(
+    createWorldTarget(createBaseWorld(createLabSetup(plan), seed, ms(LAB_BUILD_START_MS))),
+    plan,
+  );
+  builder.prepareWindows();
+  builder.buildCluster();
+  if (plan.exchange) builder.installExchange();
+  const [oldest] = clusterCache.keys();
+  if (clusterCache.size >= MAX_CACHED_CLUSTERS && oldest !== undefined) clusterCache.delete(oldest);
+  clusterCache.set(key, builder.world);
+  return builder.world;
+}
+
+/**
+ * Determines the hardware and software needed for the initial state and for everything that the steps create.
+ */
+function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>): LabPlan {
+  const created = steps.map(({ create }) => create);
+  const evs: readonly GivenEvs[] = [
+    ...(given.evs ?? []),
+    ...created.map((part) => expandNameShorthand(part?.evs)),
+  ].filter((part) => part !== undefined);
+  const resources = [
+    ...[...(given.groups ?? []), ...created.map((part) => expandNameShorthand<GivenGroup>(part?.group))]
+      .filter((group) => group !== undefined)
+      .flatMap(expandGroupTemplate)
+      .flatMap((group) => group.resources ?? []),
+    ...created.map((part) => expandNameShorthand(part?.resource)).filter((part) => part !== undefined),
+    ...created
+      .map((part) =>
+        expandNameShorthand<GivenResource>(
+          expandNameShorthand<GivenVirtualServer>(part?.virtualServer)?.application,
+        ),
+      )
+      .filter((part) => part !== undefined),
+  ];
+  const quorum = typeof given.quorum === 'string' ? { kind: given.quorum } : given.quorum;
+  const kind = quorum?.kind ?? 'disk';
+  const ownDisks = resources.filter(needsNewDisk).length + evs.length;
+  const forDtc = evs.length > 0 && kind !== 'disk' ? 1 : 0;
+  return {
+    nodes: listComputerNames({ given, steps }),
+    members: given.nodes.length,
+    networks: Object.keys(given.networks ?? { public: {}, private: {} }),
+    quorum: kind,
+    witness: typeof given.quorum === 'object' && given.quorum.witness === true,
+    disks: given.nodes.length === 0 ? 0 : ownDisks + forDtc + 1,
+    exchange: evs.length > 0,
+    version: given.profile === 'exchange2000' ? '2000' : null,
+    recipientPolicies: given.recipientPolicies ?? [],
+    prepared: given.prepared ?? 'all',
+    editions: given.editions ?? {},
+    components: componentsOf(given),
+    ...storesPlan({ given, steps }, evs, forDtc + 1),
+    startsAt: given.startsAt ?? '09:00',
+    clients: given.clients ?? null,
+    storage: given.storage ?? 'fabric',
+    hardware: hardwareOf(given),
+    nlbHosts: listDedicatedNlbHosts({ given, steps }),
+    spareDisks: given.spareDisks ?? [],
+    outsideDomain: (given.computers ?? []).flatMap((each) =>
+      typeof each === 'object' && each.domain === false ? [each.name] : [],
+    ),
+    shelf: steps.some(
+      (step) => usesPartsShelf(step) || (step.refused !== undefined && usesPartsShelf(step.refused.step)),
+    ),
+  };
+}
+
+/**
+ * Plans each EVS's mailboxes and disk. Disks are assigned first to the cluster, then to groups, then to EVSs.
+ */
+function storesPlan(
+  { given, steps }: Pick<TestScenario, 'given' | 'steps'>,
+  evs: readonly GivenEvs[],
+  clusterDisks: number,
+): Pick<LabPlan, 'mailboxes' | 'disksMb'> {
+  const all: readonly ScenarioStep[] = [...(given.longAgo ?? []), ...steps];
+  const isMaintained = all.some((step) => (step.colleague?.step ?? step).install !== undefined);
+  const sizes = evs.map((one) => computeStoreSizes(one, isMaintained));
+  const ofGroups = (given.groups ?? [])
+    .flatMap(expandGroupTemplate)
+    .flatMap(({ resources = [] }) => resources);
+  const first = clusterDisks + ofGroups.filter(needsNewDisk).length + 1;
+  return {
+    mailboxes: Object.fromEntries(
+      evs.map(({ name, users = 500, storageGroups = 1 }, index) => [
+        name,
+        { users, storageGroups, ...omitUndefined({ storeMb: sizes[index]?.storeMb }) },
+      ]),
+    ),
+    disksMb: Object.fromEntries(
+      sizes.flatMap((size, index) => (size === null ? [] : [[first + index, size.diskMb]])),
+    ),
+  };
+}
+
+/** Lists all computer names: those in `given`, followed by those that steps add. */
+export function listComputerNames({
+  given,
+  steps,
+}: Pick<TestScenario, 'given' | 'steps'>): readonly string[] {
+  const added = steps.map((step) => step.add ?? step.refused?.step.add ?? step.expect?.analysis?.node);
+  const known = [...given.nodes, ...(given.computers ?? [])];
+  const all = [...known.map((node) => (typeof node === 'string' ? node : node.name)), ...added];
+  return [...new Set([...all, ...listNlbHostNames({ given, steps })])].filter((name) => name !== undefined);
+}
+
+/** Lists the computers that are NLB hosts initially or become NLB hosts in a step. */
+function listNlbHostNames({ given, steps }: Pick<TestScenario, 'given' | 'steps'>): readonly string[] {
+  const added = steps.flatMap((step) => step.nlb ?? step.refused?.step.nlb ?? []);
+  return [
+    ...(given.nlb === undefined ? [] : expandNlbHosts(given.nlb).map(({ name }) => name)),
+    ...added.flatMap((step) => (step.do === 'addHost' ? [step.host] : [])),
+  ];
+}
+
+/** Lists the NLB hosts that have no other role in the scenario. */
+function listDedicatedNlbHosts(scenario: Pick<TestScenario, 'given' | 'steps'>): readonly string[] {
+  const { nodes, computers = [] } = scenario.given;
+  const clustered = [...nodes, ...computers].map((node) => (typeof node === 'string' ? node : node.name));
+  const added = scenario.steps.map(({ add }) => add);
+  return listNlbHostNames(scenario).filter((name) => !clustered.includes(name) && !added.includes(name));
+}
+
+/** Whether a step uses the parts shelf. */
+function usesPartsShelf({ place, fit, takeOut }: Pick<ScenarioStep, 'place' | 'fit' | 'takeOut'>): boolean {
+  return place !== undefined || fit !== undefined || takeOut !== undefined;
+}
+
+/** Returns the hardware overrides, by node name. */
+function hardwareOf({ nodes }: InitialState): LabPlan['hardware'] {
+  const overrides = nodes.flatMap((node) =>
+    typeof node === 'string' || node.hardware === undefined ? [] : [[node.name, node.hardware] as const],
+  );
+  return Object.fromEntries(overrides);
+}
+
+/** Returns the Windows component overrides, by node name. */
+function componentsOf({ nodes }: InitialState): LabPlan['components'] {
+  const overrides = nodes.flatMap((node) =>
+    typeof node === 'string' || node.components === undefined ? [] : [[node.name, node.components] as const],
+  );
+  return Object.fromEntries(overrides);
+}
+
+/** Whether the resource is a Physical Disk without an explicit disk, and therefore needs a new one. */
+function needsNewDisk({ type, disk }: GivenResource): boolean {
+  return type === 'Physical Disk' && disk === undefined;
+}
+
+/**
+ * Sets network roles and internal communication priority. By default, the private network is first (W-38).
+ */
+function setNetworks(builder: LabBuilder, { networks = {} }: InitialState): void {
+  const all = builder.plan.networks;
+  for (const network of all) {
+    const role = networks[network]?.role ?? (network === 'private' ? 'internal' : 'all');
+    if (findNetworkByName(builder.world, network)?.role !== role)
+      builder.submitWhenAllowed({ type: 'setNetworkProperties', network, role });
+  }
+  const rank = (network: string): number => networks[network]?.priority ?? (network === 'private' ? 1 : 2);
+  const others = builder.plan.storage === 'iscsi' ? [ISCSI_NETWORK_NAME] : [];
+  const order = [...all.toSorted((a, b) => rank(a) - rank(b)), ...others];
+  builder.submitWhenAllowed({ type: 'setNetworkPriority', networks: order });
+}
+
+function buildGroup(builder: LabBuilder, group: GivenGroup): void {
+  const { name, preferredOwners = [] } = group;
+  builder.submitWhenAllowed({ type: 'createGroup', group: name, description: '', preferredOwners });
+  for (const resource of sortByDependencies(group.resources ?? [])) builder.addResource(name, resource);
+  builder.submitIfPresent(groupPropertiesCommand(name, group));
+}
+
+/** Sets node states and group owners, and brings the groups online. */
+function setStates(builder: LabBuilder, given: InitialState, groups: readonly GivenGroup[]): void {
+  const states = given.nodes.map((node) => (typeof node === 'string' ? { name: node } : node));
+  for (const { name, state } of states) {
+    if (state === 'off') builder.submitWhenAllowed({ type: 'shutDownComputer', node: name });
+    else if (state === 'serviceStopped')
+      builder.submitWhenAllowed({ type: 'stopClusterService', node: name });
+    else continue;
+    builder.waitUntil(`node ${name} is Down`, () => builder.stateOf(name) === 'Down');
+  }
+  if (typeof given.quorum === 'object') builder.moveTo('Cluster Group', given.quorum.owner);
+  const [first] = builder.plan.nodes;
+  for (const { name, owner } of groups) builder.moveTo(name, owner ?? first);
+  for (const { name, owner } of given.evs ?? []) {
+    builder.moveTo(name, owner);
+    builder.awaitOnline(name);
+  }
+  for (const { name, resources = [] } of groups) {
+    if (resources.length === 0) continue;
+    builder.submitWhenAllowed({ type: 'onlineGroup', group: name });
+    builder.awaitOnline(name);
+  }
+  for (const { name, state } of states)
+    if (state === 'paused') builder.submitWhenAllowed({ type: 'pauseNode', node: name });
+  // Apply scripted behavior last, so that even a resource that is scripted to fail starts the scenario
+  // online.
+  for (const resource of groups.flatMap(({ resources = [] }) => resources))
+    builder.submitIfPresent(resourceBehaviorCommand(resource.name, resource));
+}

@@ -1,0 +1,57 @@
+import { z } from 'zod';
+import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
+import { timeSpanPattern } from './time-spans.ts';
+
+const name = z.string().min(1);
+
+/** Scenario-only fault kinds, which are shorthand for a device failure or for disconnected cables. */
+const labFaults = ['array', 'domainController', 'hba', 'path'] as const;
+
+export type ScenarioFaultKind = FaultKind | (typeof labFaults)[number];
+
+const scenarioFaultKinds: readonly ScenarioFaultKind[] = [
+  ...(Object.keys(faultSpecs) as FaultKind[]),
+  ...labFaults,
+];
+
+/** A fault as written in a scenario. */
+export const faultSchema = z.strictObject({
+  kind: z.enum(scenarioFaultKinds),
+  node: name.optional(),
+  network: name.optional(),
+  resource: name.optional(),
+  between: z.array(z.array(name).min(1)).min(2).optional(),
+  seenBy: z.enum(['looksAlive', 'isAlive']).optional(),
+  inDirectoryOnly: z.boolean().optional(),
+  evs: name.optional(),
+  takes: z.string().regex(timeSpanPattern, 'span').optional(),
+});
+
+/** The value of a `fault` or `heal` step. */
+export type ScenarioFault = z.output<typeof faultSchema>;
+
+type Field = 'node' | 'network' | 'resource' | 'evs' | 'between';
+
+/**
+ * The fields that identify each kind of target. For example, a port is identified by its node and network.
+ */
+const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
+  node: ['node'],
+  ownerOfEvs: [],
+  ownerOfGroup: [],
+  port: ['node', 'network'],
+  device: ['network'],
+  disk: ['resource'],
+  resource: ['resource'],
+  network: ['network'],
+  evs: ['evs'],
+  cluster: [],
+};
+
+const fieldsOfLabFaults: Readonly<Record<string, readonly Field[]>> = { hba: ['node'], path: ['node'] };
+
+export function requiredFaultFields(faultKind: ScenarioFaultKind): readonly Field[] {
+  const spec = Object.entries(faultSpecs).find(([kind]) => kind === faultKind)?.[1];
+  if (spec === undefined) return fieldsOfLabFaults[faultKind] ?? [];
+  return [...fieldsByTarget[spec.hits[0]], ...(spec.needs ?? [])];
+}

@@ -1,0 +1,337 @@
+import {
+  type DomainEvent,
+  deviceId,
+  deviceStatus,
+  nodeId,
+  nodeState,
+  type ReasonCode,
+  type Verdict,
+  type World,
+} from '#domain';
+import { eventsSinceRunStart } from '#domain/selectors';
+import { timeOfDayToMs } from '#levels';
+import { initialShellState, interpretCommandLine, isFailureExitCode, toWindowsErrorCode } from '#prompt';
+import { createWorldTarget, simulateUntil } from '#session';
+import { buildEvs } from './build-evs.ts';
+import { buildInitialState, type ScenarioLab } from './build-initial-state.ts';
+import {
+  checkStateHistory,
+  type ExpectationBaseline,
+  type ExpectationMismatch,
+  findMismatch,
+  getDowntimeByEvs,
+} from './expectations.ts';
+import { formatRejection } from './format-rejection.ts';
+import { LabBuildError, LabBuilder } from './lab-builder.ts';
+import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
+import { expandNameShorthand } from './shorthand.ts';
+import { stepToCommands } from './step-commands.ts';
+import { StepScheduler } from './step-scheduler.ts';
+import { timeSpanToMs } from './time-spans.ts';
+
+/** Details of the step at which a scenario failed. */
+export interface StepFailure {
+  /** The 1-based step number, or 0 if the initial state could not be built. */
+  readonly step: number;
+  /** The step as written in the file. */
+  readonly wanted: unknown;
+  /** A description of the actual result. */
+  readonly was: string;
+  /** The time since the start of the scenario. */
+  readonly atMs: number;
+  /** The last ten events. */
+  readonly events: readonly ScenarioEvent[];
+}
+
+/** An event, timed relative to the start of the scenario. */
+export interface ScenarioEvent {
+  readonly atMs: number;
+  readonly type: DomainEvent['type'];
+  readonly data: Readonly<Record<string, string | number | boolean>>;
+}
+
+export interface ScenarioResult {
+  readonly id: string;
+  readonly cites: readonly string[];
+  readonly failure: StepFailure | null;
+  /** All events since the start of the scenario. */
+  readonly trace: readonly ScenarioEvent[];
+}
+
+const RECENT_EVENT_COUNT = 10;
+const dayMs = 86_400_000;
+
+/** Runs a scenario in a new lab, or in a copy of `built`, and stops at the first step that fails. */
+export function runScenario(scenario: TestScenario, built = buildInitialState(scenario)): ScenarioResult {
+  const { id, cites = [] } = scenario;
+  if (!built.ok) {
+    const failure = { step: 0, wanted: scenario.given, was: built.error, atMs: 0, events: [] };
+    return { id, cites, failure, trace: [] };
+  }
+  const runner = new StepRunner({ ...built.value, stage: createWorldTarget(built.value.stage.world()) });
+  for (const [index, step] of scenario.steps.entries()) {
+    const actual = runner.run(step);
+    if (actual === null) continue;
+    const trace = runner.trace();
+    const events = trace.slice(-RECENT_EVENT_COUNT);
+    return {
+      id,
+      cites,
+      failure: { step: index + 1, wanted: step, was: actual, atMs: runner.atMs, events },
+      trace,
+    };
+  }
+  return { id, cites, failure: null, trace: runner.trace() };
+}
+
+/** Returns a function that runs one step in the lab and returns a failure description, or null on success. */
+export function createStepRunner(lab: ScenarioLab): (step: ScenarioStep) => ExpectationMismatch {
+  const runner = new StepRunner(lab);
+  return (step) => runner.run(step);
+}
+
+/** Whether an expected code matches a rejection, either by reason name or by Windows error number. */
+function matchesCode(reason: ReasonCode, code: string | number | undefined): boolean {
+  return code === undefined || code === reason || Number(code) === toWindowsErrorCode(reason);
+}
+
+/**
+ * Whether a rejection only means that there is nothing to do. For example, the fault has already cleared, the
+ * new group is already on its owner, or the cable is already unplugged.
+ */
+function isAlreadyDone(step: ScenarioStep, verdict: Verdict): boolean {
+  if (verdict.ok) return false;
+  const { reason } = verdict;
+  return (
+    step.heal !== undefined ||
+    reason === 'goexchange.idle' ||
+    (step.uninstall !== undefined && reason === 'goexchange.notInstalled') ||
+    (step.create !== undefined && reason === 'group.sameOwner') ||
+    (step.fault !== undefined && reason === 'port.empty')
+  );
+}
+
+class StepRunner {
+  readonly #lab: ScenarioLab;
+  readonly #lostAtStart: ExpectationBaseline['lostAtStart'];
+  #lastFault: number;
+  #lastRequest: number;
+  /** The number of events before the latest action step. */
+  #eventsBefore = 0;
+  readonly #toStart = new Set<string>();
+  readonly #scheduler = new StepScheduler();
+
+  constructor(lab: ScenarioLab) {
+    this.#lab = lab;
+    this.#lastFault = lab.stage.world().now;
+    this.#lastRequest = this.#lastFault;
+    this.#lostAtStart = getDowntimeByEvs(lab.stage.world());
+  }
+
+  /** The time since the start of the scenario. */
+  get atMs(): number {
+    return this.#world.now;
+  }
+
+  trace(): readonly ScenarioEvent[] {
+    return eventsSinceRunStart(this.#world.events).map(({ at, type, data }) => ({
+      atMs: at,
+      type,
+      data: data as ScenarioEvent['data'],
+    }));
+  }
+
+  /** Runs one step. Returns a failure description, or null on success. */
+  run(step: ScenarioStep): ExpectationMismatch {
+    const { wait, at, clock, expect, within, never, always, refused, colleague, fault } = step;
+    if (wait !== undefined) return this.#advanceTo(this.atMs + timeSpanToMs(wait));
+    if (at !== undefined) return this.#advanceTo(timeSpanToMs(at));
+    if (clock !== undefined) return this.#advanceTo(this.atMs + this.#msUntil(clock));
+    if (expect !== undefined) return findMismatch(this.#world, expect, this.#since);
+    if (within !== undefined) return this.#within(within);
+    if (always !== undefined) return this.#always(always);
+    if (never !== undefined) return this.#never(never);
+    if (refused !== undefined) return this.#expectRejection(refused);
+    if (colleague !== undefined) this.#scheduler.schedule(colleague.step, colleague, this.atMs);
+    else if (fault?.in !== undefined || fault?.when !== undefined)
+      this.#scheduler.schedule({ fault: { ...fault, in: undefined, when: undefined } }, fault, this.atMs);
+    else return this.#runAction(step);
+    return null;
+  }
+
+  get #world() {
+    return this.#lab.stage.world();
+  }
+
+  get #since(): ExpectationBaseline {
+    return {
+      start: 0,
+      lastFault: this.#lastFault,
+      lastRequest: this.#lastRequest,
+      lostAtStart: this.#lostAtStart,
+    };
+  }
+
+  /** Also accepts a transient state that the previous step entered and left at the current time. */
+  #within({ time, expect }: NonNullable<ScenarioStep['within']>): ExpectationMismatch {
+    const { events, now } = this.#world;
+    const sinceEvent = now === this.#lastRequest ? this.#eventsBefore : events.length;
+    const wasMet = this.#advanceUntil(time, () => this.#checkStates(expect, sinceEvent).includes(null));
+    return wasMet ? null : findMismatch(this.#world, expect, this.#since);
+  }
+
+  #always({ for: span, expect }: NonNullable<ScenarioStep['always']>): ExpectationMismatch {
+    const sinceEvent = this.#world.events.length;
+    const findViolation = () =>
+      this.#checkStates(expect, sinceEvent).find((result) => result !== null) ?? null;
+    this.#advanceUntil(span, () => findViolation() !== null);
+    return findViolation();
+  }
+
+  #never({ for: span, expect }: NonNullable<ScenarioStep['never']>): ExpectationMismatch {
+    const sinceEvent = this.#world.events.length;
+    const wasMet = this.#advanceUntil(span, () => this.#checkStates(expect, sinceEvent).includes(null));
+    return wasMet ? 'the condition became true' : null;
+  }
+
+  /** Checks the current state and every state since event index `sinceEvent`. */
+  #checkStates(expect: Expectation, sinceEvent: number): readonly ExpectationMismatch[] {
+    return [
+      findMismatch(this.#world, expect, this.#since),
+      ...checkStateHistory(this.#world, expect, sinceEvent),
+    ];
+  }
+
+  #runAction(step: ScenarioStep): ExpectationMismatch {
+    this.#eventsBefore = this.#world.events.length;
+    if (step.fault !== undefined) this.#lastFault = this.#world.now;
+    if (step.fault?.flapping !== undefined)
+      this.#scheduler.startFlapping(step.fault, step.fault.flapping, this.atMs);
+    if (step.heal !== undefined) this.#scheduler.stopFlapping(step.heal);
+    this.#lastRequest = this.#world.now;
+    const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
+    if (evs !== undefined) return this.#createEvs(evs);
+    if (step.run !== undefined) {
+      const { exitCode } = runCommandLine(this.#lab, step.run);
+      return isFailureExitCode(exitCode) ? `the command failed with error ${exitCode}` : null;
+    }
+    if (step.powerOn !== undefined && this.#isShuttingDown(step.powerOn)) {
+      this.#toStart.add(step.powerOn);
+      return null;
+    }
+    const { stage, plan } = this.#lab;
+    for (const command of stepToCommands(step, this.#world, plan)) {
+      if (isAlreadyDone(step, stage.query(command))) continue;
+      const verdict = stage.submit(command);
+      if (!verdict.ok) return `the step was rejected: ${formatRejection(verdict)}`;
+    }
+    return null;
+  }
+
+  /** Takes a few simulated seconds, because the network name and disk must come online first (E-29). */
+  #createEvs(evs: GivenEvs): ExpectationMismatch {
+    try {
+      buildEvs(new LabBuilder(this.#lab.stage, this.#lab.plan), evs);
+      return null;
+    } catch (problem) {
+      if (problem instanceof LabBuildError) return `the step was rejected: ${problem.message}`;
+      throw problem;
+    }
+  }
+
+  /** Runs the step on a copy of the lab, so that commands accepted before the rejection have no effect. */
+  #expectRejection({ step, code }: NonNullable<ScenarioStep['refused']>): ExpectationMismatch {
+    const trial: ScenarioLab = { ...this.#lab, stage: createWorldTarget(this.#world) };
+    if (step.run !== undefined) return expectCommandLineFailure(trial, step.run, code);
+    const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
+    if (evs !== undefined)
+      return new StepRunner(trial).#createEvs(evs) === null ? 'the step was accepted' : null;
+    const commands = stepToCommands(step, this.#world, this.#lab.plan);
+    if (commands.length === 0) return 'the step produced no commands';
+    for (const command of commands) {
+      if (isAlreadyDone(step, trial.stage.query(command))) continue;
+      const verdict = trial.stage.submit(command);
+      if (!verdict.ok)
+        return matchesCode(verdict.reason, code)
+          ? null
+          : `the step was rejected: ${formatRejection(verdict)}`;
+    }
+    return 'the step was accepted';
+  }
+
+  #isShuttingDown(node: string): boolean {
+    return deviceStatus(this.#world, deviceId(node)) === 'shuttingDown';
+  }
+
+  /** Starts computers whose `powerOn` step was deferred because they were still shutting down. */
+  #startPendingComputers(): void {
+    for (const node of this.#toStart) {
+      if (this.#isShuttingDown(node)) continue;
+      this.#toStart.delete(node);
+      for (const command of stepToCommands({ powerOn: node }, this.#world, this.#lab.plan))
+        this.#lab.stage.submit(command);
+    }
+  }
+
+  /** Runs the scheduled steps that are due. Rejections are ignored. */
+  #runDueSteps(): void {
+    const isMet = (expected: Expectation) => findMismatch(this.#world, expected, this.#since) === null;
+    for (const step of this.#scheduler.takeDue(this.atMs, isMet)) this.#runAction(step);
+  }
+
+  #advanceTo(atMs: number): ExpectationMismatch {
+    if (atMs < this.atMs) return `the specified time has already passed (current time: ${this.atMs} ms)`;
+    this.#advanceUntilMs(atMs, () => false);
+    return null;
+  }
+
+  #advanceUntil(span: string, done: () => boolean): boolean {
+    return this.#advanceUntilMs(this.#world.now + timeSpanToMs(span), done);
+  }
+
+  #advanceUntilMs(untilMs: number, done: () => boolean): boolean {
+    const poll = () => {
+      this.#startPendingComputers();
+      this.#runDueSteps();
+      return done();
+    };
+    for (let next = this.#scheduler.nextAtMs; next < untilMs; next = this.#scheduler.nextAtMs) {
+      if (simulateUntil(this.#lab.stage, next, poll)) return true;
+      if (this.atMs < next) return false;
+    }
+    return simulateUntil(this.#lab.stage, untilMs, poll);
+  }
+
+  #msUntil(clock: string): number {
+    const now = (this.#world.startsAtMs + this.#world.now) % dayMs;
+    return (timeOfDayToMs(clock) - now + dayMs) % dayMs || dayMs; // Always the next occurrence, never now.
+  }
+}
+
+/** Runs a command line on the specified node, or on the first node that is Up, and submits its commands. */
+function runCommandLine(
+  { stage, plan }: ScenarioLab,
+  given: NonNullable<ScenarioStep['run']>,
+): { exitCode: number; verdicts: readonly Verdict[] } {
+  const { line, on = firstUp(stage.world(), plan.nodes) } =
+    typeof given === 'string' ? { line: given } : given;
+  const run = interpretCommandLine(stage.world(), initialShellState(on), line);
+  const verdicts = run.commands.map((command) => stage.submit(command));
+  return { exitCode: run.outcome(verdicts, stage.world()).exitCode, verdicts };
+}
+
+function firstUp(world: World, nodes: readonly string[]): string {
+  return nodes.find((name) => nodeState(world, nodeId(name)) === 'Up') ?? nodes[0] ?? '';
+}
+
+function expectCommandLineFailure(
+  lab: ScenarioLab,
+  line: NonNullable<ScenarioStep['run']>,
+  code: string | number | undefined,
+): ExpectationMismatch {
+  const { exitCode, verdicts } = runCommandLine(lab, line);
+  if (!isFailureExitCode(exitCode)) return 'the step was accepted';
+  const reasons = verdicts.flatMap((verdict) => (verdict.ok ? [] : [verdict.reason]));
+  const matches = code === exitCode || reasons.some((reason) => matchesCode(reason, code));
+  return matches || code === undefined ? null : `the command failed with error ${exitCode}`;
+}

@@ -1,0 +1,77 @@
+import type { ScenarioFault } from './fault-schema.ts';
+import type { Expectation, ScenarioStep } from './scenario-schema.ts';
+import { timeSpanToMs } from './time-spans.ts';
+
+/** Triggers a step after a delay or as soon as a condition is met. */
+interface Trigger {
+  readonly in?: string | undefined;
+  readonly when?: Expectation | undefined;
+}
+
+interface ScheduledStep {
+  readonly step: ScenarioStep;
+  readonly atMs: number | null;
+  readonly when: Expectation | null;
+  /** The alternating failed and healthy durations of an intermittent fault. */
+  readonly flapping: Flapping | null;
+}
+
+type Flapping = NonNullable<NonNullable<ScenarioStep['fault']>['flapping']>;
+
+/** Schedules steps that run in the background while a scenario continues. */
+export class StepScheduler {
+  #waiting: readonly ScheduledStep[] = [];
+
+  /** The time of the next timed step, or infinity if there is none. */
+  get nextAtMs(): number {
+    return Math.min(...this.#waiting.flatMap(({ atMs }) => atMs ?? []), Number.POSITIVE_INFINITY);
+  }
+
+  schedule(step: ScenarioStep, trigger: Trigger, nowMs: number): void {
+    const atMs = trigger.when === undefined ? nowMs + timeSpanToMs(trigger.in ?? '0s') : null;
+    this.#add({ step, atMs, when: trigger.when ?? null, flapping: null });
+  }
+
+  /** Makes an injected fault clear and recur until it is repaired. */
+  startFlapping(fault: ScenarioFault, flapping: Flapping, nowMs: number): void {
+    this.#add({ step: { heal: fault }, atMs: nowMs + timeSpanToMs(flapping.bad), when: null, flapping });
+  }
+
+  /** Stops an intermittent fault from recurring. */
+  stopFlapping(fault: ScenarioFault): void {
+    const name = faultKey(fault);
+    this.#waiting = this.#waiting.filter(
+      ({ flapping, step }) => flapping === null || faultKey(step.heal ?? step.fault) !== name,
+    );
+  }
+
+  /** Removes and returns the steps that are due, and schedules the next phase of any intermittent fault. */
+  takeDue(nowMs: number, isMet: (expected: Expectation) => boolean): readonly ScenarioStep[] {
+    const ready = this.#waiting.filter(({ atMs, when }) =>
+      when === null ? (atMs ?? 0) <= nowMs : isMet(when),
+    );
+    if (ready.length === 0) return [];
+    this.#waiting = this.#waiting.filter((entry) => !ready.includes(entry));
+    for (const entry of ready)
+      if (entry.flapping !== null) this.#add(nextPhase(entry, entry.flapping, nowMs));
+    return ready.map(({ step }) => step);
+  }
+
+  #add(entry: ScheduledStep): void {
+    this.#waiting = [...this.#waiting, entry];
+  }
+}
+
+function nextPhase({ step }: ScheduledStep, flapping: Flapping, nowMs: number): ScheduledStep {
+  const { heal, fault } = step;
+  const isCleared = heal !== undefined;
+  return {
+    step: isCleared ? { fault: heal } : { heal: fault },
+    atMs: nowMs + timeSpanToMs(isCleared ? flapping.good : flapping.bad),
+    when: null,
+    flapping,
+  };
+}
+
+const faultKey = (fault: ScenarioFault | undefined): string =>
+  [fault?.kind, fault?.node, fault?.network, fault?.resource, fault?.evs].join(' ');

@@ -1,0 +1,171 @@
+import type { FastifyBaseLogger } from 'fastify';
+import { type AttemptResult, getLevelStorageKey, type Seat } from '#classroom';
+import { simVersion } from '#domain';
+import { serializeCanonical } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { FIRST_RECORDED_RULES } from '#session';
+import type { ClassStore, DeskState } from './store/class-store.ts';
+import type { VerificationSummary } from './verifier/run-verifier.ts';
+import { ReplayError, type VerifierProcess } from './verifier/verifier-process.ts';
+import { UNSUPPORTED_RULES_FAILURE } from './verifier/verify-run.ts';
+
+/** Seats that have not been requested for this long are dropped from memory. */
+const IDLE_MS = 15 * 60_000;
+
+interface SeatCache {
+  readonly levelKey: string;
+  /** The results of attempts that have ended, by attempt number. */
+  readonly ended: Map<number, AttemptResult>;
+  /** The state that the verifier process last replayed. */
+  latest: { readonly state: DeskState; readonly result: AttemptResult } | null;
+  /** Serializes verification, because the verifier follows one attempt per seat. */
+  queue: Promise<unknown>;
+  usedAt: number;
+  lastResults: readonly AttemptResult[];
+}
+
+/** Verifies class attempts. Once an attempt has ended, its result is stored and is never computed again. */
+export class AttemptVerifier {
+  private readonly store: ClassStore;
+  private readonly verifier: VerifierProcess;
+  private readonly log: Pick<FastifyBaseLogger, 'error'>;
+  private readonly seats = new Map<string, SeatCache>();
+  private readonly levels = new Map<string, Promise<unknown>>();
+  private generation = 0;
+
+  constructor(store: ClassStore, verifier: VerifierProcess, log: Pick<FastifyBaseLogger, 'error'>) {
+    this.store = store;
+    this.verifier = verifier;
+    this.log = log;
+  }
+
+  /** The results of a seat's attempts, from the first through the one that `state` describes. */
+  verifyThrough(seat: Seat, state: DeskState): Promise<readonly AttemptResult[]> {
+    const cache = this.cacheOf(seat);
+    const results = cache.queue.then(() => this.collect(seat, state, cache));
+    cache.queue = results.then(
+      (value) => {
+        cache.lastResults = value;
+      },
+      () => {},
+    );
+    return results;
+  }
+
+  /** The results of the last completed verification, without waiting for one that is in progress. */
+  lastKnown(seat: Seat): readonly AttemptResult[] {
+    return this.cacheOf(seat).lastResults;
+  }
+
+  /** Frees the memory of idle and deleted seats, and of levels that no remaining seat uses. */
+  evictIdle(): void {
+    const evict = (cache: Map<string, unknown>, key: string) => {
+      cache.delete(key);
+      // A process that has exited has nothing left to free.
+      this.verifier.request({ t: 'forget', key }).catch(() => {});
+    };
+    for (const [id, { usedAt }] of this.seats) if (Date.now() - usedAt > IDLE_MS) evict(this.seats, id);
+    const used = new Set([...this.seats.values()].map(({ levelKey }) => levelKey));
+    for (const key of this.levels.keys()) if (!used.has(key)) evict(this.levels, key);
+  }
+
+  private cacheOf({ id, settings }: Seat): SeatCache {
+    if (this.generation !== this.verifier.generation) {
+      this.generation = this.verifier.generation;
+      this.levels.clear();
+      this.seats.clear();
+    }
+    const cache = this.seats.get(id) ?? {
+      levelKey: getLevelStorageKey(settings),
+      ended: new Map(),
+      latest: null,
+      queue: Promise.resolve(),
+      usedAt: 0,
+      lastResults: [],
+    };
+    cache.usedAt = Date.now();
+    this.seats.set(id, cache);
+    return cache;
+  }
+
+  private async collect(seat: Seat, state: DeskState, cache: SeatCache): Promise<readonly AttemptResult[]> {
+    const { ended } = cache;
+    if (cache.latest?.state.attempt !== state.attempt && !ended.has(state.attempt)) {
+      for (const result of await this.store.results.ofSeat(seat.id)) ended.set(result.attempt, result);
+      for (const past of await this.store.pastStates(seat.id, 1, state.attempt))
+        if (!ended.has(past.attempt)) await this.finalize(seat, await this.verify(seat, past, cache), cache);
+    }
+    const current = ended.get(state.attempt) ?? (await this.verify(seat, state, cache));
+    const isFinished = current.doubt === null && current.row?.outcome !== 'running';
+    if (isFinished && !ended.has(state.attempt)) await this.finalize(seat, current, cache);
+    const earlier = [...ended.values()].filter(({ attempt }) => attempt < state.attempt);
+    return [...earlier.sort((a, b) => a.attempt - b.attempt), current];
+  }
+
+  /** A failed verification is not stored, so that a later release can try again. */
+  private async finalize(seat: Seat, result: AttemptResult, { ended }: SeatCache): Promise<void> {
+    if (result.doubt === null) await this.store.results.add(seat, result);
+    ended.set(result.attempt, result);
+  }
+
+  private async verify(seat: Seat, state: DeskState, cache: SeatCache): Promise<AttemptResult> {
+    const previous = cache.latest !== null && isSameSegment(cache.latest.state, state) ? cache.latest : null;
+    // A run that has failed is replayed again only when its log grows, not on every heartbeat.
+    const isUnchanged =
+      previous?.state.seq === state.seq &&
+      previous.state.isFinished === state.isFinished &&
+      (previous.result.doubt !== null ||
+        (previous.state.now === state.now && previous.state.hash === state.hash));
+    if (isUnchanged) return { ...previous.result, hints: state.hints };
+    cache.latest = null;
+    const canContinue =
+      previous?.result.doubt === null && previous.state.seq <= state.seq && state.simVersion === simVersion;
+    const continued = canContinue ? await this.replay(seat, state, previous.state.seq) : null;
+    // A reloaded page resumes from its last autosave, which can be earlier than the state already replayed.
+    const finding = continued?.doubt === null ? continued : await this.replay(seat, state, null);
+    const result = { ...finding, attempt: state.attempt, simVersion: state.simVersion, hints: state.hints };
+    cache.latest = { state, result };
+    return result;
+  }
+
+  /** Replays the entries after number `after`, or the whole attempt if it is null. */
+  private async replay(seat: Seat, state: DeskState, after: number | null): Promise<VerificationSummary> {
+    const levelKey = getLevelStorageKey(seat.settings);
+    await this.loadLevel(levelKey);
+    const run = await this.store.run(seat.id, state, after ?? 0);
+    const needsOrders = run.entries.some(({ actor }) => actor === 'instructor');
+    const orders = needsOrders ? await this.store.commandsAfter(seat.classId, 0) : [];
+    const update = {
+      seat: seat.id,
+      seed: seat.seed,
+      levelKey,
+      oldestRules: seat.settings.simVersion ?? FIRST_RECORDED_RULES,
+      orders: orders.filter(({ to }) => to === 'all' || to.includes(seat.id)),
+      isWhole: after === null,
+      run,
+    };
+    return this.verifier.request<VerificationSummary>({ t: 'verify', update }).catch((error: unknown) => {
+      if (!(error instanceof ReplayError)) throw error;
+      this.log.error({ err: error, seat: seat.id }, 'A class run could not be replayed');
+      return { row: null, doubt: UNSUPPORTED_RULES_FAILURE, score: null, faults: 0 };
+    });
+  }
+
+  private loadLevel(key: string): Promise<unknown> {
+    const known = this.levels.get(key);
+    if (known !== undefined) return known;
+    const loading = this.store
+      .level(key)
+      .then((body) =>
+        this.verifier.request({ t: 'loadLevel', key, level: JSON.parse(body ?? 'null') as CompiledLevel }),
+      );
+    this.levels.set(key, loading);
+    loading.catch(() => this.levels.delete(key));
+    return loading;
+  }
+}
+
+const isSameSegment = (a: DeskState, b: DeskState): boolean =>
+  a.attempt === b.attempt &&
+  a.simVersion === b.simVersion &&
+  serializeCanonical(a.earlier) === serializeCanonical(b.earlier);

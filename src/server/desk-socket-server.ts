@@ -1,0 +1,277 @@
+import type { FastifyBaseLogger } from 'fastify';
+import type { WebSocket } from 'ws';
+import {
+  clientMessageSchema,
+  type InstructorCommand,
+  type LogAck,
+  type LogMessage,
+  MAX_MESSAGE_LENGTH,
+  type Seat,
+  type ServerMessage,
+} from '#classroom';
+import { simVersion } from '#domain';
+import { hashToken, newId } from './secrets.ts';
+import type { ClassStore, DeskState, LogChunk } from './store/class-store.ts';
+
+/** Log chunks that arrive within this interval are written in one transaction. */
+const BATCH_MS = 15;
+/** A connection that is silent for this long is closed. The desk reconnects if it has not already done so. */
+const IDLE_TIMEOUT_MS = 30_000;
+
+interface Client {
+  readonly socket: WebSocket;
+  /** Published to the other servers, so that they drop any older connection to the same seat. */
+  readonly id: string;
+  seat: Seat | null;
+  /** The number of the last instructor command that was sent. */
+  sent: number;
+  kept: LogAck;
+  heard: number;
+  acted: number;
+}
+
+/**
+ * Manages the desks' WebSockets, sending instructor commands and receiving logs. Log entries are acknowledged
+ * only after they are committed.
+ */
+export class DeskSocketServer {
+  private readonly store: ClassStore;
+  private readonly clients = new Map<string, Client>();
+  private waiting: { readonly line: Client; readonly piece: LogChunk }[] = [];
+  private writing: Promise<void> | null = null;
+  private readonly heartbeatTimer: ReturnType<typeof setInterval>;
+  private readonly log: FastifyBaseLogger;
+  private readonly onAttemptEnded: (seat: Seat, state: DeskState) => void;
+
+  constructor(
+    store: ClassStore,
+    log: FastifyBaseLogger,
+    onAttemptEnded: (seat: Seat, state: DeskState) => void,
+  ) {
+    this.store = store;
+    this.log = log;
+    this.onAttemptEnded = onAttemptEnded;
+    store.database.subscribe((notification) => {
+      const [topic, subject = '', detail] = notification.split(' ');
+      if (topic === 'orders') this.deliverCommands(subject);
+      // Notifications were missed. Reconnecting revalidates each seat and fetches its pending commands.
+      if (topic === 'reconnected') this.disconnectAll();
+      if (topic === 'line') this.dropSuperseded(subject, detail ?? '');
+    });
+    this.heartbeatTimer = setInterval(() => this.checkHeartbeats(), IDLE_TIMEOUT_MS / 3);
+  }
+
+  /** Registers a newly opened socket. */
+  add(socket: WebSocket): void {
+    const client: Client = {
+      socket,
+      id: newId(),
+      seat: null,
+      sent: 0,
+      kept: { attempt: 1, seq: 0 },
+      heard: Date.now(),
+      acted: Date.now(),
+    };
+    // Handle messages in order, so that `hello` identifies the seat before its log is processed.
+    let last = Promise.resolve();
+    socket.on('message', (data) => {
+      client.heard = Date.now();
+      last = last
+        .then(() => this.handleMessage(client, String(data)))
+        .catch((error: unknown) => {
+          this.log.warn({ err: error }, 'A trainee could not be connected and will retry');
+          socket.close(1011);
+        });
+    });
+    socket.on('pong', () => {
+      client.heard = Date.now();
+    });
+    socket.on('close', () => {
+      if (client.seat !== null && this.clients.get(client.seat.id) === client)
+        this.clients.delete(client.seat.id);
+    });
+    socket.on('error', () => socket.terminate());
+  }
+
+  /** Disconnects the desks and waits until everything received has been written. */
+  async close(): Promise<void> {
+    clearInterval(this.heartbeatTimer);
+    this.disconnectAll();
+    while (this.writing !== null) await this.writing;
+  }
+
+  private disconnectAll(): void {
+    for (const { socket } of this.clients.values()) socket.terminate();
+  }
+
+  private async handleMessage(client: Client, data: string): Promise<void> {
+    const message =
+      data.length > MAX_MESSAGE_LENGTH ? null : clientMessageSchema.safeParse(tryParseJson(data));
+    if (message === null || !message.success) {
+      client.socket.close(1008, 'malformed');
+      return;
+    }
+    if (message.data.t === 'hello') await this.handleHello(client, message.data);
+    else if (client.seat === null) client.socket.close(1008, 'no hello');
+    else if (client.socket.readyState === client.socket.OPEN)
+      this.handleLog(client, client.seat, message.data as unknown as LogMessage);
+  }
+
+  private async handleHello(
+    client: Client,
+    hello: { readonly token: string; readonly have: number; readonly simVersion: number },
+  ) {
+    const seat = await this.store.seatBy('token', hashToken(hello.token));
+    if (seat === null) return send(client, { t: 'over', why: 'unknown' });
+    if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
+    client.seat = seat;
+    client.sent = hello.have;
+    client.kept = await this.store.logPosition(seat.id);
+    if (client.socket.readyState !== client.socket.OPEN) return;
+    // The seat may have an older connection to this server or to another one.
+    this.dropSuperseded(seat.id, client.id);
+    this.clients.set(seat.id, client);
+    await this.store.database.publish(`line ${seat.id} ${client.id}`);
+    send(client, { t: 'welcome', kept: client.kept, clock: Date.now() });
+    this.sendNewer(client, seat, await this.store.commandsAfter(seat.classId, client.sent));
+  }
+
+  private handleLog(client: Client, seat: Seat, { t: _, from, entries, ...state }: LogMessage): void {
+    const isAnew = state.attempt > client.kept.attempt;
+    const before = isAnew ? { attempt: state.attempt, seq: 0 } : client.kept;
+    const isGap = from > before.seq + 1 || state.attempt < before.attempt;
+    const isContiguous = entries.every(({ seq }, index) => seq === from + index);
+    if (isGap || !isContiguous) {
+      send(client, { t: 'kept', ...client.kept });
+      return;
+    }
+    const newer = entries.slice(before.seq + 1 - from);
+    const seq = before.seq + newer.length;
+    client.kept = { attempt: state.attempt, seq };
+    if (newer.some(({ actor }) => actor !== 'instructor')) client.acted = client.heard;
+    const { heard, acted } = client;
+    const piece = {
+      simVersion,
+      ...state,
+      seat: seat.id,
+      classId: seat.classId,
+      entries: newer,
+      seq,
+      heard,
+      acted,
+      isAnew,
+    };
+    this.waiting.push({ line: client, piece });
+    this.writing ??= this.write();
+  }
+
+  /** Acknowledges only what has been written. */
+  private async write(): Promise<void> {
+    await new Promise((done) => setTimeout(done, BATCH_MS));
+    const batch = this.waiting;
+    this.waiting = [];
+    try {
+      await this.store.addChunks(batch.map(({ piece }) => piece));
+      for (const { line: client, piece } of batch) {
+        send(client, { t: 'kept', attempt: piece.attempt, seq: piece.seq });
+        if (client.seat !== null && (piece.isFinished || piece.isAnew))
+          this.onAttemptEnded(client.seat, piece);
+      }
+    } catch (error) {
+      const failed = new Set(batch.map(({ line: client }) => client));
+      this.log.error(
+        { err: error, trainees: failed.size },
+        'Progress could not be saved; the browsers will resend it',
+      );
+      // Storing later chunks from these connections would leave a gap in the log.
+      this.waiting = this.waiting.filter(({ line: client }) => !failed.has(client));
+      for (const { socket } of failed) socket.close(1013, 'not kept');
+    }
+    this.writing = this.waiting.length > 0 ? this.write() : null;
+  }
+
+  private deliverCommands(classId: string): void {
+    this.sendCommands(classId).catch((error: unknown) => {
+      this.log.warn(
+        { err: error, classId },
+        'Instructor commands could not be read; the browsers will reconnect',
+      );
+      this.disconnectClass(classId);
+    });
+  }
+
+  private async sendCommands(classId: string): Promise<void> {
+    const clients = [...this.clients.values()].filter(({ seat }) => seat?.classId === classId);
+    if (clients.length === 0) return;
+    const orders = await this.store.commandsAfter(classId, Math.min(...clients.map(({ sent }) => sent)));
+    const cache = new Map<number, string>();
+    for (const client of clients)
+      if (client.seat !== null) this.sendNewer(client, client.seat, orders, cache);
+  }
+
+  /** Disconnects a class's desks, which makes them reconnect and request any missing commands. */
+  private disconnectClass(classId: string): void {
+    for (const { seat, socket } of this.clients.values()) if (seat?.classId === classId) socket.terminate();
+  }
+
+  /** @param cache serialized broadcast messages, keyed by the last command number that the recipient has */
+  private sendNewer(
+    client: Client,
+    { id }: Seat,
+    orders: readonly InstructorCommand[],
+    cache = new Map<number, string>(),
+  ): void {
+    const newer = orders.filter(({ n }) => n > client.sent);
+    const upTo = newer.at(-1)?.n;
+    if (upTo === undefined) return;
+    const write = () => {
+      // Do not reveal a command's other recipients.
+      const own = newer.flatMap((order) =>
+        order.to === 'all' ? [order] : order.to.includes(id) ? [{ ...order, to: [id] }] : [],
+      );
+      return serialize({ t: 'orders', after: client.sent, upTo, orders: own });
+    };
+    const isForAll = newer.every(({ to }) => to === 'all');
+    const text = (isForAll ? cache.get(client.sent) : undefined) ?? write();
+    if (isForAll) cache.set(client.sent, text);
+    sendText(client, text);
+    client.sent = upTo;
+  }
+
+  /** Drops the seat's connection unless it is the newest one. No further logs are accepted from it. */
+  private dropSuperseded(seat: string, newest: string): void {
+    const client = this.clients.get(seat);
+    if (client === undefined || client.id === newest) return;
+    this.clients.delete(seat);
+    client.seat = null;
+    send(client, {
+      t: 'over',
+      why: newest === 'removed' ? newest : newest === 'given' ? 'unknown' : 'elsewhere',
+    });
+  }
+
+  private checkHeartbeats(): void {
+    for (const { socket, heard } of this.clients.values())
+      if (Date.now() - heard > IDLE_TIMEOUT_MS) socket.terminate();
+      else socket.ping();
+    // A server can fail between storing a command and publishing the notification.
+    const classIds = new Set([...this.clients.values()].flatMap(({ seat }) => seat?.classId ?? []));
+    for (const classId of classIds) this.deliverCommands(classId);
+  }
+}
+
+const serialize = (message: ServerMessage): string => JSON.stringify(message);
+
+function sendText({ socket }: Client, text: string): void {
+  if (socket.readyState === socket.OPEN) socket.send(text);
+}
+
+const send = (client: Client, message: ServerMessage): void => sendText(client, serialize(message));
+
+function tryParseJson(text: string): unknown {
+  try {
+    return JSON.parse(text);
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,65 @@
+import { simVersion } from '#domain';
+import type { AnswerKeyValidation, Exam, ExamLab, QuestionBank } from '#exam';
+import type { CompiledLevel } from '#levels';
+
+/** Provides the exams, questions and levels from which exam sessions are created. */
+export interface ExamSource {
+  exams(): readonly Exam[];
+  getQuestionBank(examId: string): QuestionBank;
+  level(id: string): CompiledLevel | null;
+  /** Validates a question's answer key in the simulator. Returns null if the question no longer exists. */
+  validateQuestion(id: string): Promise<AnswerKeyValidation | null>;
+}
+
+/**
+ * Everything needed to draw and grade an exam session's tasks. It is stored with the session, so that a later
+ * release cannot change it.
+ */
+export interface ExamContent {
+  /** The rules version when the exam session was created. */
+  readonly simVersion: number;
+  readonly exam: Exam;
+  readonly stock: QuestionBank;
+  readonly levels: Readonly<Record<string, CompiledLevel>>;
+}
+
+/**
+ * Collects an exam's questions and labs. Returns null if the exam does not exist or a level cannot be loaded.
+ */
+export function collectExamContent(
+  { getQuestionBank, level }: ExamSource,
+  examId: string,
+): ExamContent | null {
+  const stock = getQuestionBank(examId);
+  const exam = stock.exams.find(({ id }) => id === examId);
+  if (exam === undefined) return null;
+  const asked = exam.tasks.filter(({ rooms }) => rooms > 0).map(({ objective }) => objective);
+  const isAsked = ({ objectives }: ExamLab) => objectives.some((one) => asked.includes(one));
+  const levels: Record<string, CompiledLevel> = {};
+  for (const { level: id } of stock.rooms.filter(isAsked)) {
+    const found = level(id);
+    if (found === null) return null;
+    levels[id] = found;
+  }
+  return { simVersion, exam, stock: { ...stock, exams: [exam] }, levels };
+}
+
+/** Returns a level for use in an exam, without its solution, hints, coach or lessons. */
+export function stripSolutionAndHints({
+  coach: _coach,
+  tempting: _answers,
+  ...level
+}: CompiledLevel): CompiledLevel {
+  const texts = Object.entries(level.texts).map(([language, { twists: _, tempting: __, ...text }]) => {
+    const objectives = Object.entries(text.objectives).map(([id, { title }]) => [id, { title, hints: [] }]);
+    return [language, { ...text, objectives: Object.fromEntries(objectives), lessons: [] }];
+  });
+  return {
+    ...level,
+    isTest: true,
+    reference: [],
+    objectives: level.objectives.map(({ id }) => ({ id, hints: 0 })),
+    texts: Object.fromEntries(texts),
+    ...('blunders' in level ? { blunders: [] } : {}),
+  };
+}

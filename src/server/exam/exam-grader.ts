@@ -1,0 +1,190 @@
+import type { FastifyBaseLogger } from 'fastify';
+import type { Seat } from '#classroom';
+import {
+  createExamAttempt,
+  createSignedEvidence,
+  type Evidence,
+  type ExamAttempt,
+  filterAcceptedSubmissions,
+  finalizeExamAttempt,
+  getCandidateDeadline,
+  gradeExam,
+  type LabDecision,
+  type ReceivedExamAction,
+  unmaskAnswer,
+} from '#exam';
+import { hashOf } from '#kernel';
+import { HttpError } from '../requests.ts';
+import { newVerificationCode } from '../secrets.ts';
+import type { VerifierProcess } from '../verifier/verifier-process.ts';
+import type { ExamContent } from './exam-content.ts';
+import type { CandidateRecord, ResultRecord } from './exam-store.ts';
+import type { HostedExamService } from './hosted-exam-service.ts';
+import type { SigningKey } from './signing.ts';
+import { verifyLabs } from './verify-labs.ts';
+
+type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
+
+export interface GradingOutcome {
+  /** The latest signed result, or null if there is none yet. */
+  readonly result: ResultRecord | null;
+  /** Labs that could not be verified and await the instructor's decision. */
+  readonly unverified: readonly string[];
+}
+
+/** The inputs to a candidate's result. */
+interface Submission {
+  readonly title: string;
+  readonly candidate: CandidateRecord;
+  readonly time: { readonly begunAt: number; readonly endsAt: number };
+  readonly acts: readonly ReceivedExamAction[];
+  readonly withdrawn: readonly string[];
+  readonly decisions: ReadonlyMap<string, LabDecision>;
+  /** A hash of the inputs that can change. It is stored with each result, so its formula must stay compatible. */
+  readonly basis: string;
+}
+
+/** Grades and signs finished exams. A stored result stays valid until one of its inputs changes. */
+export class ExamGrader {
+  private readonly exams: HostedExamService;
+  private readonly verifier: VerifierProcess;
+  private readonly key: SigningKey;
+  private readonly log: FastifyBaseLogger;
+  private readonly pending = new Map<string, Promise<GradingOutcome>>();
+  /** Failed verifications by seat, so that polling does not replay them again. */
+  private readonly failures = new Map<
+    string,
+    { readonly basis: string; readonly unverified: readonly string[] }
+  >();
+
+  constructor(exams: HostedExamService, verifier: VerifierProcess, key: SigningKey, log: FastifyBaseLogger) {
+    this.exams = exams;
+    this.verifier = verifier;
+    this.key = key;
+    this.log = log;
+  }
+
+  gradingOf(seat: ExamSeat): Promise<GradingOutcome> {
+    const grading = this.pending.get(seat.id) ?? this.grade(seat).finally(() => this.pending.delete(seat.id));
+    this.pending.set(seat.id, grading);
+    return grading;
+  }
+
+  /** The signed result. Rejects the request, with the reason, if there is none yet. */
+  async requireResult(seat: ExamSeat): Promise<ResultRecord> {
+    const { result, unverified } = await this.gradingOf(seat);
+    if (result === null) throw new HttpError(409, unverified.length > 0 ? 'labUnverified' : 'noResult');
+    return result;
+  }
+
+  private async grade(seat: ExamSeat): Promise<GradingOutcome> {
+    const submission = await this.submissionOf(seat);
+    if (submission === null) return { result: null, unverified: [] };
+    const previous = await this.exams.store.result(seat.id);
+    if (previous?.basis === submission.basis)
+      return { result: previous, unverified: undecided(omittedLabs(previous.evidence), submission) };
+    const failure = this.failures.get(seat.id);
+    if (failure?.basis === submission.basis) return { result: previous, unverified: failure.unverified };
+    this.failures.delete(seat.id);
+    return this.issueResult(seat, submission, previous);
+  }
+
+  /** Null if the candidate has not started or is still working. */
+  private async submissionOf(seat: ExamSeat): Promise<Submission | null> {
+    const { store } = this.exams;
+    const [candidate, settings, { exam }, arrived] = await Promise.all([
+      this.exams.candidate(seat.id),
+      this.exams.settings(seat.classId),
+      this.exams.getContent(seat.classId),
+      this.exams.getSubmissions(seat.id),
+    ]);
+    const { begunAt, extraMinutes, countsLate } = candidate;
+    if (begunAt === null || !this.exams.getStatus(candidate, settings, exam, arrived).isOver) return null;
+    const endsAt = getCandidateDeadline({ begunAt, extraMinutes }, exam, settings);
+    const acts = filterAcceptedSubmissions(arrived.acts, endsAt, countsLate);
+    const arrivals = filterAcceptedSubmissions(arrived.arrivals, endsAt, countsLate);
+    const withdrawn = (await store.withdrawn(seat.classId)).map(({ task }) => task);
+    const decisions = await store.labDecisions(seat.id);
+    const basis = hashOf([acts.length, arrivals, withdrawn, extraMinutes, countsLate, ...decisions]);
+    return { title: settings.title, candidate, time: { begunAt, endsAt }, acts, withdrawn, decisions, basis };
+  }
+
+  private async issueResult(
+    seat: ExamSeat,
+    submission: Submission,
+    previous: ResultRecord | null,
+  ): Promise<GradingOutcome> {
+    const { store } = this.exams;
+    const { title, time, acts, decisions, basis } = submission;
+    const { extraMinutes, countsLate } = submission.candidate;
+    const paper = await this.exams.getContent(seat.classId);
+    const sitting = finalAttempt(paper, submission);
+    const runs = filterAcceptedSubmissions(await store.runs(seat.id), time.endsAt, countsLate);
+    const labs = await verifyLabs(this.verifier, this.log, {
+      paper,
+      sitting,
+      runs,
+      previous: previous?.evidence,
+    });
+    const unverified = undecided(labs.failed, submission);
+    if (unverified.length > 0) {
+      this.failures.set(seat.id, { basis, unverified });
+      return { result: previous, unverified };
+    }
+    const excluded = labs.failed.filter((lab) => decisions.get(lab) === 'exclude');
+    const withdrawn = [...new Set([...submission.withdrawn, ...excluded])];
+    const arrived = {
+      ...getAnswerArrivalTimes(sitting, acts),
+      ...Object.fromEntries(runs.map((run) => [run.room, run.arrived])),
+    };
+    const content = {
+      begunAt: time.begunAt,
+      finishedAt: time.begunAt + (sitting.finishedAt ?? 0),
+      sitting,
+      rooms: labs.saves,
+      result: gradeExam(paper.exam, sitting, paper.stock, labs.reports, withdrawn),
+      held: { title, candidate: seat.name, extraMinutes, countsLate, withdrawn, arrived },
+    };
+    const evidence = createSignedEvidence(paper.exam, paper.stock, content, (text) => this.key.sign(text));
+    const record = { version: (previous?.version ?? 0) + 1, code: newVerificationCode(), basis, evidence };
+    await store.addResult({ classId: seat.classId, seat: seat.id }, record, this.exams.now());
+    // Another server may have stored its result first.
+    return { result: await store.result(seat.id), unverified: [] };
+  }
+}
+
+const undecided = (labs: readonly string[], { withdrawn, decisions }: Submission): readonly string[] =>
+  labs.filter((lab) => !withdrawn.includes(lab) && !decisions.has(lab));
+
+/** Labs that were submitted but are missing from the evidence. Release 8a3d0fce scored them 0 without a warning. */
+function omittedLabs(evidence: Evidence): readonly string[] {
+  const arrived = evidence.version === 2 ? evidence.held.arrived : {};
+  return Object.keys(evidence.result.rooms).filter((lab) => lab in arrived && !(lab in evidence.rooms));
+}
+
+/** The candidate's finished exam, with the shuffled option letters mapped back to option ids. */
+function finalAttempt({ exam, stock }: ExamContent, { candidate, acts, time }: Submission): ExamAttempt {
+  const ended = finalizeExamAttempt(createExamAttempt(exam, stock, candidate.seed), acts, time);
+  const tasks = ended.tasks.map((task) => {
+    const item = stock.items.find(({ id }) => id === task.id);
+    return task.kind === 'room' || item === undefined
+      ? task
+      : { ...task, answer: [...unmaskAnswer(item, task.answer, candidate.salt)] };
+  });
+  return { ...ended, tasks };
+}
+
+/** Returns when the latest answer to each question was received. */
+function getAnswerArrivalTimes(
+  { tasks }: ExamAttempt,
+  acts: readonly ReceivedExamAction[],
+): Readonly<Record<string, number>> {
+  const arrived: Record<string, number> = {};
+  let now = 0;
+  for (const { act, arrived: at } of acts) {
+    if (act.act === 'goTo' && tasks[act.task] !== undefined) now = act.task;
+    const task = tasks[now];
+    if (act.act === 'answer' && task?.kind === 'item') arrived[task.id] = at;
+  }
+  return arrived;
+}

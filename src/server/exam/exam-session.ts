@@ -1,0 +1,94 @@
+import type { ClassRecord } from '#classroom';
+import {
+  applyExamActions,
+  type CandidateRow,
+  type ExamSessionOverview,
+  type ExamSessionSettings,
+  isTaskComplete,
+} from '#exam';
+import { getTitlesByLanguage } from '../new-class.ts';
+import { HttpError } from '../requests.ts';
+import { newId, newPin } from '../secrets.ts';
+import type { ClassStore } from '../store/class-store.ts';
+import { collectExamContent, type ExamSource } from './exam-content.ts';
+import type { ExamGrader } from './exam-grader.ts';
+import type { HostedExamService } from './hosted-exam-service.ts';
+
+const DAY_MS = 24 * 3_600_000;
+
+/** Creates an exam session, which is stored as a class with exam settings. */
+export async function createExamSession(
+  store: ClassStore,
+  exams: HostedExamService,
+  source: ExamSource,
+  request: ExamSessionSettings,
+): Promise<ClassRecord> {
+  if (request.until <= request.from || request.until <= exams.now()) throw new HttpError(400, 'wrongWindow');
+  const paper = collectExamContent(source, request.examId);
+  if (paper === null) throw new HttpError(404, 'noExam', request.examId);
+  const settings = {
+    title: request.title,
+    levelId: request.examId,
+    levelHash: '',
+    levelTitles: getTitlesByLanguage(paper.exam.text),
+    seeds: request.draw,
+    clock: 'own' as const,
+    exam: { keptUntil: request.until + request.keptDays * DAY_MS },
+  };
+  const id = newId();
+  await exams.store.addExam(id, request, JSON.stringify(paper));
+  for (;;) {
+    const record = { id, pin: newPin(), created: exams.now(), settings };
+    if (await store.addClass(record)) return record;
+  }
+}
+
+/** Returns the status of every candidate in an exam session, and grades those who have finished. */
+export async function getExamSessionOverview(
+  store: ClassStore,
+  exams: HostedExamService,
+  grader: ExamGrader,
+  { id, pin, isLocked }: ClassRecord,
+): Promise<ExamSessionOverview> {
+  const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
+  const [seats, requested, records] = await Promise.all([
+    store.seatsOf(id),
+    store.requestedSeats(id),
+    exams.store.candidates(id),
+  ]);
+  const candidates: CandidateRow[] = [];
+  for (const seat of seats) {
+    const record = records.get(seat.id);
+    if (record === undefined) continue;
+    const arrived = await exams.getSubmissions(seat.id);
+    const { sitting, items } = await exams.getCandidatePaper(id, record);
+    const { result, unverified } = await grader.gradingOf(seat);
+    candidates.push({
+      id: seat.id,
+      name: seat.name,
+      isAskedFor: requested.has(seat.id),
+      now: exams.getStatus(record, settings, exam, arrived),
+      heard: record.heard,
+      done: applyExamActions(sitting, arrived.acts).tasks.filter((task) => isTaskComplete(task, items))
+        .length,
+      tasks: sitting.tasks.length,
+      points: result?.evidence.result.points ?? null,
+      isPassed: result?.evidence.result.isPassed ?? false,
+      unverified: unverified.map((task) => ({
+        task,
+        titles: getTitlesByLanguage(levels[task]?.texts ?? {}),
+      })),
+    });
+  }
+  const { title, from, until, password, draw } = settings;
+  return {
+    facts: { title, exam, from, until, password, draw },
+    pin,
+    clock: exams.now(),
+    candidates,
+    isLocked: isLocked === true,
+    isReviewHeld: await exams.isReviewHeld(id),
+    appeals: await exams.store.appeals(id),
+    withdrawn: await exams.store.withdrawn(id),
+  };
+}

@@ -1,0 +1,242 @@
+import { randomInt } from 'node:crypto';
+import type { Seat } from '#classroom';
+import {
+  applyExamActions,
+  createExamAttempt,
+  type ExamPaper,
+  type ExamProgressUpdate,
+  type ExamSessionSettings,
+  filterAcceptedSubmissions,
+  GRACE_MS,
+  getCandidateDeadline,
+  type HostedExamSeat,
+  type HostedExamStatus,
+  type LabRun,
+  maskQuestion,
+  type ReceivedExamAction,
+  type TimedExamAction,
+} from '#exam';
+import type { CompiledLevel } from '#levels';
+import { HttpError } from '../requests.ts';
+import type { Statement } from '../store/sql.ts';
+import { type ExamContent, stripSolutionAndHints } from './exam-content.ts';
+import {
+  type CandidateRecord,
+  type ExamStore,
+  insertCandidateStatement,
+  type LabRunReceipt,
+} from './exam-store.ts';
+
+/** Seeds are unsigned 32-bit numbers. */
+const SEED_RANGE = 2 ** 32;
+/** The number of exam sessions whose content is cached. Others are reloaded from the database. */
+const CACHE_SIZE = 8;
+
+/** The actions and lab runs that have been received from a candidate. */
+interface Submissions {
+  readonly acts: readonly ReceivedExamAction[];
+  readonly arrivals: readonly LabRunReceipt[];
+}
+
+type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
+
+/** Runs hosted exams: tracks each candidate's time, serves their tasks and records their submissions. */
+export class HostedExamService {
+  readonly store: ExamStore;
+  readonly now: () => number;
+  private readonly contentCache = new Map<string, Promise<ExamContent>>();
+
+  /** @param now returns the authoritative wall-clock time in ms */
+  constructor(store: ExamStore, now: () => number) {
+    this.store = store;
+    this.now = now;
+  }
+
+  getContent(classId: string): Promise<ExamContent> {
+    const known = this.contentCache.get(classId);
+    if (known !== undefined) return known;
+    const read = this.store.paper(classId).then((body) => JSON.parse(body) as ExamContent);
+    read.catch(() => this.contentCache.delete(classId));
+    this.contentCache.set(classId, read);
+    const [oldest = ''] = this.contentCache.keys();
+    if (this.contentCache.size > CACHE_SIZE) this.contentCache.delete(oldest);
+    return read;
+  }
+
+  async settings(classId: string): Promise<ExamSessionSettings> {
+    const found = await this.store.settings(classId);
+    if (found === null) throw new HttpError(404, 'noClass');
+    return found;
+  }
+
+  async candidate(seat: string): Promise<CandidateRecord> {
+    const found = await this.store.candidate(seat);
+    if (found === null) throw new HttpError(404, 'noSeat');
+    return found;
+  }
+
+  /** The statement that enrolls a candidate. It belongs in the transaction that creates the seat. */
+  enrollment({ id, seed }: Pick<Seat, 'id' | 'seed'>, draw: ExamSessionSettings['draw']): Statement {
+    return insertCandidateStatement(
+      id,
+      draw === 'same' ? seed : randomInt(SEED_RANGE),
+      randomInt(SEED_RANGE),
+    );
+  }
+
+  /**
+   * A withheld review opens when the session has closed and no candidate with extra time is still working.
+   */
+  async isReviewHeld(classId: string): Promise<boolean> {
+    const settings = await this.settings(classId);
+    if (settings.holdReview !== true) return false;
+    if (this.now() < settings.until) return true;
+    const { exam } = await this.getContent(classId);
+    for (const { seat, begunAt, extraMinutes } of (await this.store.candidates(classId)).values()) {
+      const hasTime =
+        begunAt !== null &&
+        this.now() <= getCandidateDeadline({ begunAt, extraMinutes }, exam, settings) + GRACE_MS;
+      if (hasTime && !hasFinished(await this.store.actions(seat))) return true;
+    }
+    return false;
+  }
+
+  /** Returns everything that a candidate needs to resume the exam in any browser. */
+  async seat(seat: ExamSeat): Promise<HostedExamSeat<CompiledLevel>> {
+    const [candidate, settings, { exam }] = await Promise.all([
+      this.candidate(seat.id),
+      this.settings(seat.classId),
+      this.getContent(seat.classId),
+    ]);
+    const { title, from, until } = settings;
+    const acts = await this.store.actions(seat.id);
+    const runs = await this.store.runs(seat.id);
+    return {
+      facts: { title, name: seat.name, exam, from, until },
+      now: this.getStatus(candidate, settings, exam, { acts, arrivals: runs }),
+      paper: candidate.begunAt === null ? null : await this.getCandidatePaper(seat.classId, candidate),
+      acts: acts.map(({ at, act }) => ({ at, act })),
+      rooms: Object.fromEntries(runs.map(({ room, run }): [string, LabRun] => [room, run])),
+    };
+  }
+
+  /** Starts a candidate's exam if the session is open. */
+  async begin(seat: ExamSeat): Promise<HostedExamSeat<CompiledLevel>> {
+    const { from, until } = await this.settings(seat.classId);
+    const now = this.now();
+    const { begunAt } = await this.candidate(seat.id);
+    if (begunAt === null && now < from) throw new HttpError(409, 'examNotOpen');
+    if (begunAt === null && now >= until) throw new HttpError(409, 'examClosed');
+    await this.store.begin(seat.id, now);
+    return this.seat(seat);
+  }
+
+  /**
+   * Stores a progress update. Late submissions are also stored, but count only if the instructor accepts
+   * them.
+   */
+  async receiveUpdate(seat: ExamSeat, update: ExamProgressUpdate): Promise<HostedExamStatus> {
+    const [candidate, settings, { exam, simVersion }] = await Promise.all([
+      this.candidate(seat.id),
+      this.settings(seat.classId),
+      this.getContent(seat.classId),
+    ]);
+    if (candidate.begunAt === null) throw new HttpError(409, 'examNotOpen');
+    const before = await this.getSubmissions(seat.id);
+    const { acts } = before;
+    const { isOver: isLate } = this.getStatus(candidate, settings, exam, before);
+    const newer = update.from > acts.length ? [] : update.acts.slice(acts.length - update.from);
+    const open = await this.listOpenLabs(seat.classId, candidate, acts);
+    // A reloaded page resends its runs. One that has not changed is not a late submission.
+    const stored = isLate && Object.keys(update.rooms).length > 0 ? await this.store.runs(seat.id) : [];
+    const isNew = (room: string, { hash }: LabRun) =>
+      !stored.some((one) => one.room === room && one.run.hash === hash);
+    await this.store.addUpdate(
+      { classId: seat.classId, seat: seat.id },
+      {
+        from: acts.length,
+        acts: newer,
+        rooms: Object.fromEntries(
+          Object.entries(update.rooms)
+            .filter(([room, run]) => open.includes(room) && isNew(room, run))
+            .map(([room, run]) => [room, { simVersion, ...run }]),
+        ),
+      },
+      { arrived: this.now(), isLate },
+    );
+    return this.getStatus(candidate, settings, exam, await this.getSubmissions(seat.id));
+  }
+
+  async getSubmissions(seat: string): Promise<Submissions> {
+    const [acts, arrivals] = await Promise.all([this.store.actions(seat), this.store.runArrivals(seat)]);
+    return { acts, arrivals };
+  }
+
+  /**
+   * Returns the labs that still accept runs. A lab's final run arrives in the same update as the action that
+   * ends it.
+   */
+  private async listOpenLabs(
+    classId: string,
+    { seed }: CandidateRecord,
+    acts: readonly TimedExamAction[],
+  ): Promise<readonly string[]> {
+    const { exam, stock } = await this.getContent(classId);
+    const { finishedAt, tasks } = applyExamActions(createExamAttempt(exam, stock, seed), acts);
+    if (finishedAt !== null) return [];
+    return tasks.flatMap((task) => (task.kind === 'room' && task.endedAt === null ? [task.id] : []));
+  }
+
+  /** Computes a candidate's deadline, whether their exam has ended, and how many submissions were late. */
+  getStatus(
+    { begunAt, extraMinutes, countsLate }: CandidateRecord,
+    settings: ExamSessionSettings,
+    exam: ExamContent['exam'],
+    { acts, arrivals }: Submissions,
+  ): HostedExamStatus {
+    const clock = this.now();
+    const endsAt = begunAt === null ? null : getCandidateDeadline({ begunAt, extraMinutes }, exam, settings);
+    const isOver =
+      endsAt === null
+        ? clock >= settings.until + extraMinutes * 60_000
+        : hasFinished(acts) || clock > endsAt + GRACE_MS;
+    const submitted = [...acts.filter(({ act }) => act.act === 'answer'), ...arrivals];
+    const late =
+      endsAt === null
+        ? 0
+        : submitted.length - filterAcceptedSubmissions(submitted, endsAt, countsLate).length;
+    return { clock, extraMinutes, begunAt, endsAt, isOver, kept: acts.length, late };
+  }
+
+  /** Returns a candidate's tasks, without any data that could reveal the answers. */
+  async getCandidatePaper(
+    classId: string,
+    { seed, salt }: Pick<CandidateRecord, 'seed' | 'salt'>,
+  ): Promise<ExamPaper<CompiledLevel>> {
+    const { exam, stock, levels } = await this.getContent(classId);
+    const drawn = createExamAttempt(exam, stock, seed);
+    const sentId = (index: number) => `q${index + 1}`;
+    return {
+      // Hide the seed, because it would reveal the original order of the options.
+      sitting: {
+        ...drawn,
+        seed: 0,
+        tasks: drawn.tasks.map((task, index) =>
+          task.kind === 'item' ? { ...task, id: sentId(index) } : task,
+        ),
+      },
+      items: drawn.tasks.flatMap(({ id }, index) => {
+        const item = stock.items.find((one) => one.id === id);
+        return item === undefined ? [] : [maskQuestion(item, sentId(index), salt)];
+      }),
+      levels: drawn.tasks.flatMap(({ id }) =>
+        levels[id] === undefined ? [] : [stripSolutionAndHints(levels[id])],
+      ),
+      minutes: Object.fromEntries(stock.rooms.map(({ level, minutes }) => [level, minutes])),
+    };
+  }
+}
+
+/** Whether the candidate has submitted the exam. */
+const hasFinished = (acts: readonly TimedExamAction[]): boolean =>
+  acts.some(({ act }) => act.act === 'finish');

@@ -1,0 +1,177 @@
+import type { FastifyInstance } from 'fastify';
+import {
+  admissionSchema,
+  getLevelStorageKey,
+  type InstructorCommandBody,
+  instructorCommandSchema,
+  newClassSchema,
+  seatSelectionSchema,
+} from '#classroom';
+import { createWorld } from '#domain';
+import { type CompiledLevel, levelHashOf } from '#levels';
+import { getOrCreateClass } from './new-class.ts';
+import type { ClassOverviewService } from './overview.ts';
+import { HttpError, parseRequest } from './requests.ts';
+import { newId } from './secrets.ts';
+import type { ClassStore } from './store/class-store.ts';
+
+/** The levels that the server can load by id. */
+export interface LevelProvider {
+  /** Lists only the custom levels in the data folder. `load` also finds built-in levels. */
+  ids(): readonly string[];
+  load(id: string): CompiledLevel | null;
+}
+
+/** The live overview waits only this long, so that one slow run does not freeze the whole table. */
+const LIVE_WAIT_MS = 400;
+
+/** Large enough for a level with all its texts. */
+const MAX_LEVEL_BYTES = 2_000_000;
+
+/** Validates an uploaded level by checking its hash and creating a world from it. */
+function validateUploadedLevel(uploaded: unknown): CompiledLevel {
+  const level = uploaded as CompiledLevel;
+  try {
+    if (levelHashOf(level) === level.hash && level.objectives.length > 0) {
+      createWorld(level.setup, 1);
+      return level;
+    }
+  } catch {
+    // A level that throws is rejected in the same way as any other invalid level.
+  }
+  throw new HttpError(400, 'noLevel', String(level.id).slice(0, 80));
+}
+
+/** Finds a level by its key. A level hash is also accepted, and selects the level of the newest class with that hash. */
+async function storedLevel(store: ClassStore, key: string): Promise<string | null> {
+  const level = await store.level(key);
+  if (level !== null) return level;
+  const match = (await store.classes()).find(({ settings }) => settings.levelHash === key);
+  return match === undefined ? null : store.level(getLevelStorageKey(match.settings));
+}
+
+interface ById {
+  readonly Params: { readonly id: string };
+}
+
+/** Adds the instructor's routes for managing classes. */
+export function addClassRoutes(
+  app: FastifyInstance,
+  store: ClassStore,
+  overview: ClassOverviewService,
+  levels: LevelProvider,
+): void {
+  app.get('/classes', async () => ({ classes: await store.classes(), levels: levels.ids() }));
+
+  app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
+    const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
+    const level = uploaded === undefined ? levels.load(options.levelId) : validateUploadedLevel(uploaded);
+    if (level === null) {
+      const exists = levels.ids().includes(options.levelId);
+      throw new HttpError(exists ? 400 : 404, exists ? 'brokenLevel' : 'noLevel', options.levelId);
+    }
+    return getOrCreateClass(store, newId(), level, options);
+  });
+
+  app.delete<ById>('/classes/:id', async ({ params }) => {
+    for (const { id } of await store.seatsOf(params.id)) await store.database.publish(`line ${id} removed`);
+    await store.removeClass(params.id);
+    return {};
+  });
+
+  app.post<ById>('/classes/:id/admission', async ({ params, body }) => {
+    if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
+    await store.setLocked(params.id, parseRequest(admissionSchema, body).isLocked);
+    return {};
+  });
+
+  app.get<ById & { readonly Querystring: { readonly live?: string } }>(
+    '/classes/:id/desks',
+    async ({ params, query }) => {
+      const found = await store.classBy('id', params.id);
+      if (found === null) throw new HttpError(404, 'noClass');
+      return {
+        class: found,
+        desks: await overview.desks(found.id, query.live === undefined ? undefined : LIVE_WAIT_MS),
+        clock: Date.now(),
+      };
+    },
+  );
+
+  addCommandRoutes(app, store);
+
+  app.post<ById>('/classes/:id/faults', async ({ params, body }) => ({
+    faults: await overview.faults(params.id, parseRequest(seatSelectionSchema, body).seats),
+  }));
+
+  app.get<{ Params: { readonly hash: string } }>('/levels/:hash', async ({ params }) =>
+    JSON.parse((await storedLevel(store, params.hash)) ?? 'null'),
+  );
+}
+
+function addCommandRoutes(app: FastifyInstance, store: ClassStore): void {
+  app.get<ById>('/classes/:id/orders', async ({ params }) => ({
+    orders: await store.commandsAfter(params.id, 0),
+  }));
+
+  app.post<ById>('/classes/:id/orders', async ({ params, body }) => {
+    const command = parseRequest(instructorCommandSchema, body) as unknown as InstructorCommandBody;
+    if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
+    const { withdraw } = command;
+    if (withdraw !== undefined) {
+      const [planned] = await store.commandsAfter(params.id, withdraw - 1);
+      if (planned?.n !== withdraw || planned.at === null) throw new HttpError(400, 'malformed', 'withdraw');
+    }
+    const n = await store.addCommand(params.id, command, Date.now());
+    // The command is stored and will be delivered anyway. Reporting an error would make the instructor repeat
+    // it.
+    await store.database
+      .publish(`orders ${params.id}`)
+      .catch((error: unknown) =>
+        app.log.warn({ err: error }, 'An instructor command will be delivered late'),
+      );
+    return { n };
+  });
+}
+
+/** Adds the instructor's routes for managing individual seats. */
+export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore): void {
+  app.post<ById>('/seats/:id/deny', async ({ params }) => {
+    await store.clearSeatRequest('id', params.id);
+    return {};
+  });
+
+  app.post<ById>('/seats/:id/give', async ({ params }) => {
+    if (await store.grantSeatRequest(params.id)) await store.database.publish(`line ${params.id} given`);
+    return {};
+  });
+
+  app.delete<ById>('/seats/:id', async ({ params }) => {
+    await store.database.publish(`line ${params.id} removed`);
+    await store.removeSeat(params.id);
+    return {};
+  });
+
+  app.get<ById & { readonly Querystring: { readonly attempt?: string; readonly seq?: string } }>(
+    '/seats/:id/log',
+    async ({ params, query }) => {
+      const seat = await store.seatBy('id', params.id);
+      if (seat === null) throw new HttpError(404, 'noSeat');
+      const state = await store.state(seat.id);
+      const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
+      return { seat, state, entries: state === null ? [] : (await store.run(seat.id, state, after)).entries };
+    },
+  );
+
+  app.get<{ Params: { readonly id: string; readonly attempt: string } }>(
+    '/seats/:id/attempts/:attempt',
+    async ({ params }) => {
+      const [seat, current] = await Promise.all([store.seatBy('id', params.id), store.state(params.id)]);
+      if (seat === null || current === null) throw new HttpError(404, 'noSeat');
+      const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
+      const state = states.find(({ attempt }) => attempt === Number(params.attempt));
+      if (state === undefined) throw new HttpError(404, 'noSeat');
+      return { seat, state, entries: (await store.run(seat.id, state)).entries };
+    },
+  );
+}

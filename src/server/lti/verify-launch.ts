@@ -1,0 +1,193 @@
+import { createHmac } from 'node:crypto';
+import { decodeJwt, errors, type JWTPayload, jwtVerify } from 'jose';
+import { z } from 'zod/mini';
+import { constantTimeEquals } from '../secrets.ts';
+import { describeError } from './call-platform.ts';
+import type { LtiClient } from './lti-client.ts';
+import { getRegistrationId, type Platform } from './platforms.ts';
+import { isLearner } from './roles.ts';
+
+/** The time allowed for signing in to the platform between login initiation and launch. */
+export const LOGIN_TIMEOUT_MS = 10 * 60_000;
+/** The permitted clock skew between the platform and this server, in seconds. */
+const TOLERANCE_S = 60;
+
+/** The reason that a launch was rejected. The client has a localized message for each code. */
+export type LaunchProblem =
+  | 'old'
+  | 'wrongBrowser'
+  | 'malformed'
+  | 'unknownPlatform'
+  | 'wrongAudience'
+  | 'wrongDeployment'
+  | 'wrongKey'
+  | 'platformAway'
+  | 'noLearner'
+  | 'noLevel';
+
+/** A rejected launch. `remedy` tells the server administrator how to fix the problem. */
+export class LaunchError extends Error {
+  readonly problem: LaunchProblem;
+  readonly remedy: string;
+
+  constructor(problem: LaunchProblem, remedy = '') {
+    super(problem);
+    this.problem = problem;
+    this.remedy = remedy;
+  }
+}
+
+const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
+const GRADES = 'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint';
+
+/** An optional string. Values of any other type are treated as missing. */
+const text = z.catch(z.optional(z.string()), undefined);
+
+const launchSchema = z.object({
+  nonce: z.string().check(z.minLength(1), z.maxLength(200)),
+  sub: text,
+  name: text,
+  given_name: text,
+  family_name: text,
+  type: z.literal('LtiResourceLinkRequest'),
+  version: z.literal('1.3.0'),
+  deployment: z.string(),
+  roles: z.catch(z.array(z.string()), []),
+  link: z.object({ id: z.string(), title: text }),
+  custom: z.catch(z.object({ level: text }), { level: undefined }),
+  grades: z.catch(z.object({ lineitem: text }), { lineitem: undefined }),
+});
+
+/** Adds short aliases for the namespaced LTI claims. */
+const namedClaims = (payload: JWTPayload) => ({
+  ...payload,
+  type: payload[`${CLAIM}message_type`],
+  version: payload[`${CLAIM}version`],
+  deployment: payload[`${CLAIM}deployment_id`],
+  roles: payload[`${CLAIM}roles`],
+  link: payload[`${CLAIM}resource_link`],
+  custom: payload[`${CLAIM}custom`],
+  grades: payload[GRADES],
+});
+
+/** A verified LTI launch. Values that the platform omitted are empty strings. */
+export interface Launch {
+  readonly line: LtiClient;
+  readonly isLearner: boolean;
+  readonly nonce: string;
+  readonly deployment: string;
+  readonly link: { readonly id: string; readonly title?: string | undefined };
+  readonly learner: string;
+  readonly name: string;
+  readonly level: string;
+  /** The URL of the gradebook column. */
+  readonly lineItem: string;
+}
+
+const signState = (secret: string, platform: Platform, nonce: string, until: string): string =>
+  createHmac('sha256', secret)
+    .update(JSON.stringify([getRegistrationId(platform), nonce, until]))
+    .digest('base64url');
+
+/** Signs the start of a launch, so that the server does not have to store it. */
+export function createLoginState(secret: string, platform: Platform, nonce: string): string {
+  const until = String(Date.now() + LOGIN_TIMEOUT_MS);
+  return `${until}.${signState(secret, platform, nonce, until)}`;
+}
+
+/** The log message for a launch that matches no registered platform. */
+export function unregisteredPlatformMessage(issuer: unknown, clientId: unknown): string {
+  const quote = (value: unknown) => JSON.stringify(value ?? '').slice(0, 200);
+  return `A launch with issuer ${quote(issuer)} and client ID ${quote(clientId)} was rejected. If this is your platform, correct "issuer" and "clientId" in lti.json.`;
+}
+
+/** Decodes a token without verifying its signature. */
+function decodeUnverified(token: string): JWTPayload {
+  try {
+    return decodeJwt(token);
+  } catch {
+    throw new LaunchError('malformed');
+  }
+}
+
+/** Finds the registered platform that matches a token's issuer and audience. */
+function findClient(clients: readonly LtiClient[], { iss, aud = [] }: JWTPayload): LtiClient {
+  const ofIssuer = clients.filter(({ platform }) => platform.issuer === iss);
+  if (ofIssuer.length === 0) throw new LaunchError('unknownPlatform', unregisteredPlatformMessage(iss, aud));
+  const found = ofIssuer.find(({ platform }) => [aud].flat().includes(platform.clientId));
+  if (found === undefined) throw new LaunchError('wrongAudience', unregisteredPlatformMessage(iss, aud));
+  return found;
+}
+
+function problemOf(error: unknown): LaunchProblem {
+  if (error instanceof errors.JWTExpired) return 'old';
+  if (error instanceof errors.JWTClaimValidationFailed) return 'malformed';
+  if (error instanceof errors.JWSSignatureVerificationFailed || error instanceof errors.JWKSNoMatchingKey)
+    return 'wrongKey';
+  const isInvalidToken =
+    error instanceof errors.JWSInvalid ||
+    error instanceof errors.JWTInvalid ||
+    error instanceof errors.JOSEAlgNotAllowed;
+  return isInvalidToken ? 'malformed' : 'platformAway';
+}
+
+/** Verifies that the platform signed the token for this tool, and returns its claims. */
+async function verifyClaims({ platform, keys }: LtiClient, token: string): Promise<JWTPayload> {
+  try {
+    const { payload } = await jwtVerify(token, keys, {
+      issuer: platform.issuer,
+      audience: platform.clientId,
+      algorithms: ['RS256'],
+      requiredClaims: ['exp', 'iat'],
+      clockTolerance: TOLERANCE_S,
+    });
+    return payload;
+  } catch (error) {
+    const problem = problemOf(error);
+    const remedy = problem === 'old' ? 'Check the clocks of both servers' : 'Check "keys" in lti.json';
+    throw new LaunchError(
+      problem,
+      `A launch could not be verified with the keys at ${platform.keys}: ${describeError(error)}. ${remedy}.`,
+    );
+  }
+}
+
+/**
+ * Accepts a launch only if the platform signed it for this tool in response to a login that this server
+ * started.
+ */
+export async function verifyLaunch(
+  clients: readonly LtiClient[],
+  secret: string,
+  { token, state }: { readonly token: string; readonly state: string },
+): Promise<Launch> {
+  const line = findClient(clients, decodeUnverified(token));
+  const { platform } = line;
+  const payload = await verifyClaims(line, token);
+  if (Array.isArray(payload.aud) && payload.aud.length > 1 && payload['azp'] !== platform.clientId)
+    throw new LaunchError('wrongAudience', unregisteredPlatformMessage(payload.iss, payload['azp']));
+  const parsed = launchSchema.safeParse(namedClaims(payload));
+  if (!parsed.success) throw new LaunchError('malformed');
+  const { nonce, sub = '', deployment, link, custom, grades, roles, ...names } = parsed.data;
+  const { lineitem = '' } = grades;
+  const [until = '', signature = ''] = state.split('.');
+  if (!constantTimeEquals(signature, signState(secret, platform, nonce, until)) || Number(until) < Date.now())
+    throw new LaunchError('old');
+  if (!platform.deployments.includes(deployment))
+    throw new LaunchError(
+      'wrongDeployment',
+      `${platform.issuer} sent a launch from the unregistered deployment ${JSON.stringify(deployment.slice(0, 200))}. If it is yours, add it to "deployments" in lti.json.`,
+    );
+  if (sub === '') throw new LaunchError('noLearner');
+  return {
+    line,
+    nonce,
+    deployment,
+    link,
+    isLearner: isLearner(roles),
+    learner: sub,
+    name: names.name ?? [names.given_name, names.family_name].filter(Boolean).join(' '),
+    level: custom.level ?? '',
+    lineItem: URL.canParse(lineitem) ? lineitem : '',
+  };
+}

@@ -1,0 +1,38 @@
+import type { LogEntry, VerificationFailure } from '#classroom';
+import type { LabReport, LabRun } from '#exam';
+import type { CompiledLevel } from '#levels';
+import { FIRST_RECORDED_RULES } from '#session';
+import { verifyFromStart } from './verify-run.ts';
+
+/** The result of replaying an exam lab: its save and report, or the reason that verification failed. */
+export type LabReplayResult =
+  | { readonly ok: true; readonly save: unknown; readonly report: LabReport }
+  | { readonly ok: false; readonly doubt: VerificationFailure };
+
+/**
+ * Every valid run ends within this time after the level's deadline. Longer runs are rejected without a
+ * replay.
+ */
+const MAX_OVERRUN_MS = 3_600_000;
+
+/**
+ * Verifies an exam lab, in which only the candidate may act. `oldestRules` is the exam session's rules
+ * version.
+ */
+export async function replayExamLab(
+  level: CompiledLevel,
+  seed: number,
+  run: LabRun,
+  oldestRules = FIRST_RECORDED_RULES,
+): Promise<LabReplayResult> {
+  const entries = run.entries as readonly LogEntry[];
+  if (Math.max(run.now, entries.at(-1)?.at ?? 0) > level.setup.deadlineMs + MAX_OVERRUN_MS)
+    return { ok: false, doubt: { seq: null, why: 'time' } };
+  const { follower, doubt } = await verifyFromStart(
+    { level, seed, orders: [], oldestRules },
+    { simVersion: oldestRules, ...run, entries },
+  );
+  if (doubt !== null) return { ok: false, doubt };
+  const { medal, objectives } = follower.session.report();
+  return { ok: true, save: follower.session.save(), report: { medal, objectives } };
+}

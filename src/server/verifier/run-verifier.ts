@@ -1,0 +1,82 @@
+import { type AttemptResult, getDeskProgress, type InjectableFault, type LogReplayer } from '#classroom';
+import { possibleFaults } from '#domain';
+import { gradeRun } from '#exam';
+import { serializeCanonical } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { fullLog, type RecordedRun } from '#session';
+import { continueVerification, type RunContext, type Verification, verifyFromStart } from './verify-run.ts';
+
+export interface LogUpdate extends Omit<RunContext, 'level'> {
+  readonly seat: string;
+  readonly levelKey: string;
+  /** If false, `run.entries` holds only the entries since the previous update for this seat. */
+  readonly isWhole: boolean;
+  readonly run: RecordedRun;
+}
+
+export type VerificationSummary = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults'>;
+
+/** A run's grade, from 0 to 100. */
+export interface Grade {
+  readonly points: number;
+  readonly isOver: boolean;
+}
+
+/** Replays class runs, and keeps unfinished ones in memory so that each entry is replayed only once. */
+export class RunVerifier {
+  private readonly levels = new Map<string, CompiledLevel>();
+  private readonly replayers = new Map<string, LogReplayer>();
+
+  loadLevel(key: string, level: CompiledLevel): void {
+    this.levels.set(key, level);
+  }
+
+  async verify(update: LogUpdate): Promise<VerificationSummary> {
+    const { seat, levelKey, orders, run } = update;
+    const level = this.levels.get(levelKey);
+    const known = this.replayers.get(seat);
+    this.replayers.delete(seat);
+    if (level === undefined) throw new Error(`Level ${levelKey} has not been loaded`);
+    const verification =
+      update.isWhole || known === undefined
+        ? await verifyFromStart({ ...update, level }, run)
+        : continueVerification(known, orders, run);
+    const summary = summarize(verification);
+    if (verification.doubt === null && summary.row?.outcome === 'running')
+      this.replayers.set(seat, verification.follower);
+    return summary;
+  }
+
+  /** The faults that could be injected now, and the number of these seats that each applies to. */
+  faults(seats: readonly string[]): readonly InjectableFault[] {
+    const found = new Map<string, InjectableFault>();
+    for (const seat of seats) {
+      const world = this.replayers.get(seat)?.session.frame().world;
+      for (const possible of world === undefined ? [] : possibleFaults(world)) {
+        const key = serializeCanonical(possible);
+        found.set(key, { ...possible, seats: (found.get(key)?.seats ?? 0) + 1 });
+      }
+    }
+    return [...found.values()];
+  }
+
+  /** Frees the memory held for a seat or a level. */
+  forget(key: string): void {
+    this.replayers.delete(key);
+    this.levels.delete(key);
+  }
+}
+
+function summarize({ follower, doubt }: Verification): VerificationSummary {
+  if (follower === null) return { row: null, doubt, score: null, faults: 0 };
+  const { session } = follower;
+  const report = session.report();
+  return {
+    row: getDeskProgress(session),
+    doubt,
+    score: doubt === null ? { points: gradeRun(report), medal: report.medal } : null,
+    faults: fullLog(session).filter(
+      ({ actor, command }) => actor === 'instructor' && command.type === 'injectFault',
+    ).length,
+  };
+}

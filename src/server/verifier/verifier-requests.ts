@@ -1,0 +1,32 @@
+import type { LabRun } from '#exam';
+import type { CompiledLevel } from '#levels';
+import { replayExamLab } from './replay-exam-lab.ts';
+import type { LogUpdate, RunVerifier } from './run-verifier.ts';
+
+export type VerifierRequest =
+  | { readonly t: 'loadLevel'; readonly key: string; readonly level: CompiledLevel }
+  | { readonly t: 'verify'; readonly update: LogUpdate }
+  | { readonly t: 'faults'; readonly seats: readonly string[] }
+  | { readonly t: 'forget'; readonly key: string }
+  | {
+      readonly t: 'room';
+      readonly level: CompiledLevel;
+      readonly seed: number;
+      readonly run: LabRun;
+      readonly oldestRules: number;
+    };
+
+export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRequest): unknown {
+  switch (request.t) {
+    case 'loadLevel':
+      return verifier.loadLevel(request.key, request.level);
+    case 'verify':
+      return verifier.verify(request.update);
+    case 'faults':
+      return verifier.faults(request.seats);
+    case 'forget':
+      return verifier.forget(request.key);
+    case 'room':
+      return replayExamLab(request.level, request.seed, request.run, request.oldestRules);
+  }
+}

@@ -1,0 +1,44 @@
+import { type InstructorCommand, LogReplayer, type VerificationFailure } from '#classroom';
+import { simVersion } from '#domain';
+import type { CompiledLevel } from '#levels';
+import { replayEarlierRules } from '#released';
+import { listRunSegments, type RecordedRun } from '#session';
+import { prepareSetup } from './setup-scheduler.ts';
+
+export type Verification =
+  | { readonly follower: LogReplayer; readonly doubt: null }
+  | { readonly follower: LogReplayer | null; readonly doubt: VerificationFailure };
+
+export interface RunContext {
+  readonly level: CompiledLevel;
+  readonly seed: number;
+  readonly orders: readonly InstructorCommand[];
+  /** The rules version when the class or exam session was created. */
+  readonly oldestRules: number;
+}
+
+export const UNSUPPORTED_RULES_FAILURE: VerificationFailure = { seq: null, why: 'rules' };
+
+/** Verifies a run from its start. The returned replayer can then continue with later entries. */
+export async function verifyFromStart(
+  { level, seed, orders, oldestRules }: RunContext,
+  run: RecordedRun,
+): Promise<Verification> {
+  if (listRunSegments(run).some((segment) => segment.simVersion < oldestRules))
+    return { follower: null, doubt: UNSUPPORTED_RULES_FAILURE };
+  if (listRunSegments(run)[0]?.simVersion === simVersion) await prepareSetup(level, seed);
+  const started = await replayEarlierRules(level, seed, run);
+  if (!started.ok) return { follower: null, doubt: started.error };
+  // A hash made under earlier rules has just been checked by the engine for those rules.
+  const hash = run.simVersion === simVersion ? run.hash : null;
+  return continueVerification(new LogReplayer(level, seed, started.value), orders, { ...run, hash });
+}
+
+export function continueVerification(
+  follower: LogReplayer,
+  orders: readonly InstructorCommand[],
+  update: RecordedRun,
+): Verification {
+  const replayed = follower.replay(update.entries, orders, update);
+  return replayed.ok ? { follower, doubt: null } : { follower, doubt: replayed.error };
+}

@@ -1,0 +1,37 @@
+import type { Weakness } from '#domain';
+
+/** A weakness that was present when an outage began. */
+export interface ExistingWeakness extends Weakness {
+  /**
+   * The simulated time since which it had been continuously present, or the start of the run if it was
+   * present initially.
+   */
+  readonly since: number;
+  /** The time of the root cause of the first outage during which this weakness was present. */
+  readonly outage: number;
+}
+
+/** The whole run's downtime with and without a fix. */
+interface DowntimeComparison {
+  /** The actual downtime. */
+  readonly lostUserMinutes: number;
+  /** The downtime without the weakness, in user-minutes. */
+  readonly without: number;
+}
+
+/** The effect of fixing a single weakness. */
+export interface SingleFixCounterfactual extends ExistingWeakness, DowntimeComparison {}
+
+/**
+ * The effect of fixing all weaknesses. `parts` lists the fixes that are needed to achieve it, because some
+ * only help in combination.
+ */
+export interface AllFixesCounterfactual extends Omit<ExistingWeakness, 'weakness'>, DowntimeComparison {
+  readonly weakness: 'all';
+  readonly parts: readonly ExistingWeakness[];
+}
+
+/**
+ * Sorted by downtime saved, largest first, with the combined result last. Empty if no fix would have helped.
+ */
+export type CounterfactualList = readonly (SingleFixCounterfactual | AllFixesCounterfactual)[];

@@ -1,0 +1,141 @@
+import {
+  type Command,
+  type FaultOccurrence,
+  getRemedyCommands,
+  hasWeakness,
+  pinFaults,
+  pinFaultTarget,
+  type World,
+} from '#domain';
+import { type Actor, type CommandLogEntry, ms, serializeCanonical } from '#kernel';
+import { createWorldTarget } from '../play-script.ts';
+import type { ScriptTarget } from '../script-runner.ts';
+import type { Session } from '../session-types.ts';
+import type { ExistingWeakness } from './counterfactual-types.ts';
+
+/**
+ * During this period, a fix that cannot be applied yet is retried after every event. Later, it is retried at
+ * a fixed interval.
+ */
+const EAGER_RETRY_PERIOD_MS = 600_000;
+const RETRY_INTERVAL_MS = 60_000;
+
+/** The simulation in which a run is replayed: a plain world, or a session that the trainee can continue. */
+export interface ReplayTarget extends Omit<ScriptTarget, 'submit'> {
+  submit(command: Command, actor: Actor): unknown;
+}
+
+/** Fixes weaknesses as soon as they arise, using ordinary administrator commands. */
+class WeaknessFixer {
+  private pending: readonly ExistingWeakness[];
+  private readonly submitted = new Set<string>();
+  private readonly target: ReplayTarget;
+
+  constructor(target: ReplayTarget, toFix: readonly ExistingWeakness[]) {
+    this.target = target;
+    this.pending = toFix;
+  }
+
+  /** Advances to `at`, applying fixes as they become possible. */
+  passTo(at: number): void {
+    this.applyFixes();
+    for (let next = this.nextAttemptAt(); next < at; next = this.nextAttemptAt()) {
+      this.target.advanceTo(ms(next));
+      this.applyFixes();
+    }
+    this.target.advanceTo(ms(at));
+    this.applyFixes();
+  }
+
+  /** Returns the next time at which to attempt a fix. */
+  private nextAttemptAt(): number {
+    const { now } = this.target.world();
+    const soon = this.target.nextEventAt() ?? Number.POSITIVE_INFINITY;
+    return Math.min(
+      ...this.pending.map(({ since }) => {
+        if (since > now) return since;
+        return now - since < EAGER_RETRY_PERIOD_MS
+          ? Math.min(soon, now + RETRY_INTERVAL_MS)
+          : now + RETRY_INTERVAL_MS;
+      }),
+    );
+  }
+
+  private applyFixes(): void {
+    for (const weakness of this.pending) {
+      if (weakness.since > this.target.world().now) continue;
+      if (hasWeakness(this.target.world(), weakness)) this.remedy(weakness);
+      if (!hasWeakness(this.target.world(), weakness))
+        this.pending = this.pending.filter((other) => other !== weakness);
+    }
+  }
+
+  private remedy(weakness: ExistingWeakness): void {
+    for (const command of getRemedyCommands(this.target.world(), weakness)) {
+      const key = serializeCanonical(command);
+      if (this.submitted.has(key) || !this.target.query(command).ok) continue;
+      this.submitted.add(key);
+      this.target.submit(command, 'script');
+    }
+  }
+}
+
+/**
+ * Replays the log entries after the target's current time up to `until`, while fixing the given weaknesses.
+ * Commands that are now rejected are skipped.
+ */
+export function replayLogWithFixes(
+  target: ReplayTarget,
+  log: readonly CommandLogEntry<Command>[],
+  toFix: readonly ExistingWeakness[],
+  until: number,
+): void {
+  const from = target.world().now;
+  const fixer = new WeaknessFixer(target, toFix);
+  for (const { at, command, actor } of log) {
+    if (at <= from || at > until) continue;
+    fixer.passTo(at);
+    if (target.query(command).ok) target.submit(command, actor);
+  }
+  fixer.passTo(until);
+}
+
+/** Returns the time and target of each fault that occurred. */
+const listFaultOccurrences = ({ events }: World): readonly FaultOccurrence[] =>
+  events.flatMap(({ type, at, data }) =>
+    type === 'fault.struck' ? [{ fault: data.fault, at, hit: data.hit }] : [],
+  );
+
+/** Pins an injected fault to its original target, even if a different node now hosts the EVS. */
+function pinInjectedFault({ events }: World, envelope: CommandLogEntry<Command>): CommandLogEntry<Command> {
+  const { command, at } = envelope;
+  if (command.type !== 'injectFault') return envelope;
+  const strike = events.find(
+    (event) => event.type === 'fault.struck' && event.at === at && event.data.faultKind === command.fault,
+  );
+  if (strike?.type !== 'fault.struck') return envelope;
+  return { ...envelope, command: { ...command, target: pinFaultTarget(command.target, strike.data.hit) } };
+}
+
+/** Returns the time at which the earliest of these weaknesses arose. */
+export const earliestWeaknessTime = (toFix: readonly ExistingWeakness[]): number =>
+  Math.min(...toFix.map(({ since }) => since));
+
+/**
+ * Returns the final world as it would have been if these weaknesses had been fixed when they arose. The
+ * trainee's commands and the faults' targets and times are unchanged.
+ */
+export function replayWithFixes(session: Session, toFix: readonly ExistingWeakness[]): World {
+  const end = session.frame().world;
+  const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
+  // Remove the objectives so that the replay cannot end before the original run did.
+  const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
+  const target = createWorldTarget(pinFaults({ ...start, goal }, listFaultOccurrences(end)));
+  replayLogWithFixes(
+    target,
+    session.log().map((envelope) => pinInjectedFault(end, envelope)),
+    toFix,
+    end.now,
+  );
+  return target.world();
+}

@@ -1,0 +1,39 @@
+// Names that earlier releases exported. In new code, use the name before `as`.
+
+export { /** @deprecated */ compareApproaches as answersTo } from './compare-approaches.ts';
+export {
+  /** @deprecated */
+  computeCounterfactuals as sparedIn,
+  /** @deprecated */
+  computeCounterfactualsStepwise as findSpared,
+} from './counterfactual/compute-counterfactuals.ts';
+export { /** @deprecated */ forkWithFixes as tryMended } from './counterfactual/fork-with-fixes.ts';
+export {
+  /** @deprecated */
+  getInitialWorld as startWorld,
+  /** @deprecated */
+  runSetupSteps as pastOf,
+} from './initial-world.ts';
+export {
+  /** @deprecated */
+  filterByVariants as stepsFor,
+  /** @deprecated */
+  instantiateLevel as dealLevel,
+  /** @deprecated */
+  listEncounteredVariants as twistsMet,
+} from './instantiate-level.ts';
+export { /** @deprecated */ createObjectiveTracker as createDirector } from './objective-tracker.ts';
+export {
+  /** @deprecated */
+  createSessionTarget as stageOf,
+  /** @deprecated */
+  createWorldTarget as bareStage,
+} from './play-script.ts';
+export { /** @deprecated */ upgradeVersion1Save as laterSave } from './save-file.ts';
+export {
+  /** @deprecated */
+  hasUnresolvedPlaceholders as namesNobody,
+  /** @deprecated */
+  resolvePlaceholders as withNames,
+} from './script-placeholders.ts';
+export { /** @deprecated */ simulateUntil as passUntil } from './script-runner.ts';

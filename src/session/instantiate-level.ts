@@ -1,0 +1,111 @@
+import { faultIdStartedBy, type World } from '#domain';
+import { shuffled } from '#kernel';
+import {
+  type CompiledLevel,
+  type LevelText,
+  type LevelVariant,
+  levelHashOf,
+  type VariantPool,
+} from '#levels';
+import { memoizeByLevelAndSeed } from './memoize.ts';
+
+/**
+ * Selects a level's variants for a seed. Merges in their setup steps and faults, and removes solution steps
+ * that belong to other variants. A level without variants is returned unchanged.
+ */
+export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, seed: number): CompiledLevel => {
+  const { twists, ...rest } = level;
+  if (twists === undefined) return level;
+  const drawn = twists.flatMap((pool, index) => selectVariants(pool, seed, `twists:${index}`));
+  const ids = drawn.map(({ id }) => id);
+  const faults = [level.setup, ...drawn].flatMap((one) => one.faults);
+  const colleagues = [level.setup, ...drawn].flatMap((one) => one.colleagues ?? []);
+  const setup = { ...level.setup, faults, ...(colleagues.length === 0 ? {} : { colleagues }) };
+  const tempting = filterByVariants(ids, level.tempting ?? []).map((one) => ({
+    ...one,
+    script: filterByVariants(ids, one.script),
+  }));
+  const steps = drawn.flatMap(({ past }) => past);
+  const past = level.past === null ? null : { ...level.past, steps: [...level.past.steps, ...steps] };
+  return {
+    ...rest,
+    hash: levelHashOf({ setup, horizonMs: level.horizonMs, past }),
+    setup,
+    past,
+    drawn: ids,
+    brings: firstIncidentByVariant(drawn.filter((one) => one.past.length === 0)),
+    reference: filterByVariants(ids, level.reference),
+    tempting,
+    texts: mapValues(level.texts, (text) => applyVariantsToText(text, drawn)),
+  };
+});
+
+/** Removes items that apply only to a variant that was not selected. */
+export function filterByVariants<T extends { readonly for?: string }>(
+  drawn: readonly string[],
+  script: readonly T[],
+): readonly T[] {
+  return script.filter((step) => step.for === undefined || drawn.includes(step.for));
+}
+
+/** Selects variants from a pool. Preserves file order, so setup steps run in the order they were written. */
+function selectVariants({ draw, from }: VariantPool, seed: number, stream: string) {
+  const chosen = new Set(shuffled(from, seed, stream).slice(0, draw));
+  return from.filter((variant) => chosen.has(variant));
+}
+
+/**
+ * A hint placeholder that expands to the selected variants' misconfigurations. Variants without setup steps
+ * are not listed.
+ */
+const VARIANTS_PLACEHOLDER = '{twists}';
+
+/** Adapts a level's hints and tickets to the selected variants. */
+function applyVariantsToText(text: LevelText, drawn: readonly LevelVariant[]): LevelText {
+  const mistakes = drawn.flatMap(({ id, past }) => (past.length > 0 ? (text.twists?.[id] ?? []) : []));
+  const filled = (hint: LevelText['objectives'][string]['hints'][number]) =>
+    typeof hint === 'string'
+      ? hint
+      : hint.flatMap((line) => (line === VARIANTS_PLACEHOLDER ? mistakes : line));
+  return {
+    ...text,
+    objectives: mapValues(text.objectives, ({ hints, ...one }) => ({ ...one, hints: hints.map(filled) })),
+    ...(text.tickets === undefined ? {} : { tickets: indexTicketsByFault(text.tickets, drawn) }),
+  };
+}
+
+/** Maps each variant to the ID of its first fault or colleague action, if it has one. */
+function firstIncidentByVariant(drawn: readonly LevelVariant[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(
+    drawn.flatMap(({ id, faults, colleagues = [] }) =>
+      [...faults, ...colleagues].slice(0, 1).map((first) => [id, first.id]),
+    ),
+  );
+}
+
+/**
+ * Makes each variant's ticket also available under the ID of the variant's first fault or colleague action.
+ */
+function indexTicketsByFault(tickets: NonNullable<LevelText['tickets']>, drawn: readonly LevelVariant[]) {
+  const variantTickets = Object.entries(firstIncidentByVariant(drawn)).flatMap(([variant, fault]) => {
+    const ticket = tickets[variant];
+    return ticket === undefined ? [] : [[fault.replace('fault:', ''), ticket] as const];
+  });
+  return { ...tickets, ...Object.fromEntries(variantTickets) };
+}
+
+/**
+ * Returns the selected variants that took effect. A fault might never occur, and a colleague's command might
+ * be rejected.
+ */
+export function listEncounteredVariants(
+  { drawn = [], brings = {} }: CompiledLevel,
+  { events }: World,
+): readonly string[] {
+  const startedIncidents = new Set(events.map(faultIdStartedBy));
+  return drawn.filter((id) => brings[id] === undefined || startedIncidents.has(brings[id]));
+}
+
+function mapValues<T, U>(record: Readonly<Record<string, T>>, change: (value: T) => U): Record<string, U> {
+  return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, change(value)]));
+}

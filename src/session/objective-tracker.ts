@@ -1,0 +1,116 @@
+import { type ConditionProgress, getConditionProgress, type StepCondition, type World } from '#domain';
+import { ms, type SimTime } from '#kernel';
+import type { LevelObjective } from '#levels';
+import { getWorldAtLogStart } from './initial-world.ts';
+import type { Session } from './session-types.ts';
+
+/** An objective's status as shown to the trainee. */
+export interface ObjectiveView {
+  readonly id: string;
+  readonly state: 'met' | 'open' | 'later';
+  /** The simulated time at which the objective was met, or null if it has not been met. */
+  readonly metAtMs: number | null;
+  /** The number of hints revealed so far, out of `hints`. */
+  readonly hintsShown: number;
+  readonly hints: number;
+  /** The objective's condition. */
+  readonly need: StepCondition;
+  readonly progress: ConditionProgress;
+  /** The objective's steps, in order. Empty if it is not divided into steps. */
+  readonly steps: readonly StepView[];
+}
+
+/** The status of an objective step. It reverts to incomplete if its condition stops being true. */
+export interface StepView {
+  readonly id: string;
+  readonly isDone: boolean;
+  readonly need: StepCondition;
+  readonly progress: ConditionProgress;
+}
+
+/** Tracks objective progress and reveals hints one at a time. Hints do not affect the score. */
+export interface ObjectiveTracker {
+  objectives(): readonly ObjectiveView[];
+  /** Returns the first open objective, or null if all are met. */
+  current(): ObjectiveView | null;
+  /** Reveals the objective's next hint. Returns false if there are no more. */
+  revealHint(objective: string): boolean;
+  subscribe(listener: () => void): () => void;
+  /** Returns the number of revealed hints per objective, for storing with the run. */
+  shown(): Readonly<Record<string, number>>;
+}
+
+/** Creates a tracker for a session. `hintCounts` restores the hints revealed before the run was saved. */
+export function createObjectiveTracker(
+  session: Session,
+  hintCounts: Readonly<Record<string, number>> = {},
+): ObjectiveTracker {
+  const revealed = new Map(Object.entries(hintCounts));
+  const listeners = new Set<() => void>();
+  const objectivesById = new Map(session.level.objectives.map((objective) => [objective.id, objective]));
+  let last: { readonly world: World; readonly views: readonly ObjectiveView[] } | null = null;
+  const worldCache = new Map<SimTime, World>();
+  /**
+   * Returns the world just before `at`. This excludes all commands issued at `at`, of which there can be many
+   * while the game is paused.
+   */
+  const worldBefore = (at: SimTime): World => {
+    const world =
+      worldCache.get(at) ?? (at === 0 ? getWorldAtLogStart(session) : session.worldAt(ms(at - 1)));
+    worldCache.set(at, world);
+    return world;
+  };
+  const views = () => {
+    const { world } = session.frame();
+    if (last?.world !== world)
+      last = { world, views: objectiveViews(world, revealed, objectivesById, worldBefore) };
+    return last.views;
+  };
+  return {
+    objectives: views,
+    current: () => views().find(({ state }) => state === 'open') ?? null,
+    revealHint: (objective) => {
+      const next = (revealed.get(objective) ?? 0) + 1;
+      if (next > (objectivesById.get(objective)?.hints ?? 0)) return false;
+      revealed.set(objective, next);
+      last = null;
+      for (const listener of [...listeners]) listener();
+      return true;
+    },
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
+    },
+    shown: () => Object.fromEntries(revealed),
+  };
+}
+
+function objectiveViews(
+  world: World,
+  revealed: ReadonlyMap<string, number>,
+  objectivesById: ReadonlyMap<string, LevelObjective>,
+  worldBefore: (at: SimTime) => World,
+): readonly ObjectiveView[] {
+  const { objectives } = world.goal;
+  const met = new Map(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [[id, metAt]])));
+  return objectives.map(({ id, metAt, after, predicate }) => {
+    const { hints = 0, steps = [] } = objectivesById.get(id) ?? {};
+    const isOpen = metAt === null && after.every((other) => met.has(other));
+    // Repair progress is measured against the state when the objective opened.
+    const opened = () => worldBefore(ms(Math.max(0, ...after.map((other) => met.get(other) ?? 0))));
+    const before = isOpen ? opened : () => world;
+    return {
+      id,
+      state: metAt !== null ? 'met' : isOpen ? 'open' : 'later',
+      metAtMs: metAt,
+      hintsShown: Math.min(revealed.get(id) ?? 0, hints),
+      hints,
+      need: predicate,
+      progress: getConditionProgress(world, predicate, before),
+      steps: steps.map((step) => {
+        const progress = getConditionProgress(world, step.need, before);
+        return { ...step, progress, isDone: progress.done === progress.wanted };
+      }),
+    };
+  });
+}

@@ -1,4 +1,0 @@
-/** Returns the key of the list or tree row that contains an element. Cell keys are ignored. */
-export function keyOf(target: Element): string | null {
-  return target.closest('[role=row][data-key]')?.getAttribute('data-key') ?? null;
-}

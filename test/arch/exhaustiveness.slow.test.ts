@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import { getTypeErrors } from '../support/type-errors.ts';
+
+const ENGINE = ['src/domain', 'src/kernel', 'node_modules/zod'];
+const CONSOLES = 'src/consoles/consoles.ts';
+const CONSOLE_ID_FILES = ['src/levels/index.ts', 'src/levels/console-ids.ts'];
+
+describe("a command field that is missing from the command's schema", () => {
+  const path = 'src/domain/cluster/commands/rename-group.ts';
+
+  it('causes a compile error', () => {
+    const mutation = {
+      path,
+      find: "readonly type: 'renameGroup';",
+      replace: "readonly type: 'renameGroup';\n  readonly comment?: string;",
+    };
+    expect(getTypeErrors(path, ENGINE, mutation)).toContainEqual(expect.stringContaining("'comment'"));
+    expect(getTypeErrors(path, ENGINE)).toEqual([]);
+  });
+});
+
+describe('a new fault kind', () => {
+  const mutation = {
+    path: 'src/domain/run/faults/hardware-faults.ts',
+    find: 'readonly power: true;',
+    replace: 'readonly power: true; readonly flood: true;',
+  };
+
+  it('does not compile without a fault spec', () => {
+    const path = 'src/domain/run/faults/fault-specs.ts';
+    expect(getTypeErrors(path, ENGINE, mutation)).toContainEqual(expect.stringContaining("'flood'"));
+    expect(getTypeErrors(path, ENGINE)).toEqual([]);
+  });
+
+  it('does not compile without its translation keys', () => {
+    const path = 'src/content/values.ts';
+    const includedPaths = [...ENGINE, 'src/content', 'src/i18n'];
+    expect(getTypeErrors(path, includedPaths, mutation)).toContainEqual(
+      expect.stringContaining('faultKind.flood'),
+    );
+    expect(getTypeErrors(path, includedPaths)).toEqual([]);
+  });
+});
+
+describe('the console registry', () => {
+  it('does not compile if a console ID has no entry', () => {
+    const mutation = {
+      path: 'src/levels/console-ids.ts',
+      find: '] as const',
+      replace: "  'regedit',\n] as const",
+    };
+    expect(getTypeErrors(CONSOLES, CONSOLE_ID_FILES, mutation)).toContainEqual(
+      expect.stringContaining("Property 'regedit' is missing"),
+    );
+  });
+
+  it('does not compile if an entry has no console ID', () => {
+    const mutation = { path: CONSOLES, find: '  services: {', replace: '  regedit: {},\n  services: {' };
+    expect(getTypeErrors(CONSOLES, CONSOLE_ID_FILES, mutation)).toContainEqual(
+      expect.stringContaining("'regedit' does not exist in type"),
+    );
+  });
+
+  it('compiles if the entries match the console IDs', () => {
+    const errors = getTypeErrors(CONSOLES, CONSOLE_ID_FILES);
+    expect(errors.filter((text) => !text.startsWith('Cannot find module'))).toEqual([]);
+  });
+});

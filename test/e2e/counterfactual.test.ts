@@ -1,0 +1,31 @@
+import { expect, inject, it } from 'vitest';
+import { createSession, runScript } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { importRun, openGamePage } from '../support/screens/game-page.ts';
+
+it('the debrief lists the paused node first and replays the failure with that weakness fixed', async () => {
+  const level = getBuiltInLevel('06-somebody-elses-cluster');
+  const withoutResume = level.reference.filter(({ command }) => command.type !== 'resumeNode');
+  const session = createSession({ level, seed: 1 });
+  runScript(session, withoutResume, level.setup.deadlineMs + 1);
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
+  const first = page.getByRole('region', { name: 'Avoidable downtime' }).getByRole('listitem');
+  await first
+    .getByText('A timely fix would have reduced downtime from 103,247 to 856 user-minutes.')
+    .waitFor();
+  expect(await first.first().textContent()).toContain('NODE2 was paused (from the start).');
+  await first.getByRole('button', { name: 'Try it' }).click();
+  await page.getByRole('button', { name: 'Next event' }).waitFor();
+  // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
+  const debrief = page.getByRole('link', { name: 'View debrief' });
+  while (!(await debrief.isVisible())) {
+    await page.getByRole('button', { name: 'Next event' }).click();
+    await page.waitForTimeout(50);
+  }
+  await debrief.click();
+  await page.getByRole('region', { name: 'Result' }).getByText('856.1', { exact: true }).waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});

@@ -1,0 +1,48 @@
+import { expect, inject, it } from 'vitest';
+import { ms } from '#kernel';
+import { createSession, runScript } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { exportRun, importText, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+it('gives everyone the same daily challenge and includes its link in a shared result', async () => {
+  const browser = await workerBrowser();
+  const page = await openGamePage(browser, inject('baseUrl'), '#/course');
+  await page.getByRole('link', { name: 'Start challenge' }).click();
+  await page.waitForURL(/#\/play\/\d\d-[a-z-]+\?seed=\d{8}$/);
+  const other = await newPage(browser, { reducedMotion: true });
+  await other.goto(page.url());
+  const [mine, theirs] = [await exportRun(page), await exportRun(other)];
+  expect(theirs.levelHash).toBe(mine.levelHash);
+  // The two clocks may differ, so compare each run with a Node.js session advanced to the same time.
+  for (const { at, hash } of [mine, theirs]) {
+    const same = createSession({ level: getBuiltInLevel(mine.levelId), seed: mine.seed });
+    same.advanceTo(ms(at));
+    expect(hash).toBe(same.hash());
+  }
+
+  const session = createSession({ level: getBuiltInLevel('26-another-colleague'), seed: 7 });
+  runScript(session, session.level.reference, session.level.setup.deadlineMs);
+  const third = await openGamePage(browser, inject('baseUrl'), '#/course');
+  await importText(third, JSON.stringify(session.save()));
+  const findings = third
+    .getByRole('region', { name: 'Incident analysis' })
+    .getByRole('list')
+    .first()
+    .getByRole('listitem');
+  await findings.first().waitFor();
+  expect(await findings.count()).toBe(session.level.drawn?.length);
+  const costs = third.getByRole('list', { name: 'Downtime by approach' });
+  await costs.getByText('Common mistake: 3,468 user-minutes').waitFor();
+  expect(await findScreenProblems(third, 'this case', '[aria-labelledby=case]')).toEqual([]);
+  await third.getByRole('button', { name: 'Copy', exact: true }).click();
+  await third.getByText('Copied.').waitFor();
+  expect(await third.getByRole('textbox', { name: 'Share your result' }).inputValue()).toMatch(
+    /Gold.*\n.*#\/play\/26-another-colleague\?seed=7$/,
+  );
+  for (const one of [page, other, third]) {
+    expect(pageProblems(one)).toEqual([]);
+    await one.context().close();
+  }
+});

@@ -1,0 +1,124 @@
+import type { Browser, Page } from 'playwright-core';
+import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
+import { workerBrowser } from '../support/browser.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { DEFAULT_LEVEL_ID, importRun, openGamePage, reloadAtRoute } from '../support/screens/game-page.ts';
+import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
+
+/** Aborts requests for the matching files until `restore` is called, as if the browser were offline. */
+async function blockFiles(page: Page, files: RegExp): Promise<{ restore: () => Promise<void> }> {
+  let aborted = 0;
+  await page.route(files, (route) => {
+    aborted += 1;
+    return route.abort('internetdisconnected');
+  });
+  return {
+    restore: async () => {
+      // The test proves nothing unless a request was actually blocked.
+      expect(aborted).toBeGreaterThan(0);
+      await page.unroute(files);
+    },
+  };
+}
+
+/**
+ * Browsers may cache a failed module import permanently. Every kind of file must still load after
+ * reconnecting.
+ */
+describe('after a failed download', () => {
+  let browser: Browser;
+  let page: Page;
+  beforeAll(async () => {
+    browser = await workerBrowser();
+  });
+  beforeEach(async () => {
+    page = await openGamePage(browser, inject('baseUrl'));
+  });
+  afterEach(() => page.context().close());
+
+  const go = (hash: string) => page.evaluate(`location.hash = ${JSON.stringify(hash)}`);
+  const reloadView = () => page.getByRole('button', { name: 'Reload view' }).click();
+
+  const waitForPlayableRoom = () =>
+    page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
+
+  it.each([
+    { kind: 'a screen', files: /briefing-screen[^/]*\.js$/ },
+    { kind: 'a locale file', files: /en-game[^/]*\.js$/ },
+    { kind: 'the level', files: /01-first-cluster[^/]*\.js$/ },
+    { kind: 'a shared chunk', files: /room[^/]*\.js$/ },
+  ])('$kind loads when the view is reloaded', async ({ files }) => {
+    const blocked = await blockFiles(page, files);
+    await go(`#/brief/${DEFAULT_LEVEL_ID}`);
+    await page.getByRole('button', { name: 'Reload view' }).waitFor();
+    await blocked.restore();
+    await reloadView();
+    await page.getByText('Enter the rack room').waitFor();
+  });
+
+  it.each([
+    { kind: 'the code', files: /consoles[^/]*\.js$/ },
+    { kind: 'the style sheet', files: /console-[^/]*\.css$/ },
+  ])('$kind for the server screens loads when the view is reloaded', async ({ files }) => {
+    await importRun(
+      page,
+      until((command) => command.type === 'createCluster'),
+    );
+    const blocked = await blockFiles(page, files);
+    await page.getByRole('complementary').getByRole('button', { name: 'NODE1 screen' }).click();
+    await page.getByRole('button', { name: 'Reload view' }).waitFor();
+    await blocked.restore();
+    await reloadView();
+    await new DesktopDriver(page).start('Administrative Tools', 'Disk Management');
+    await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
+    const styles = await page.evaluate('Array.from(document.styleSheets, ({ href }) => href)');
+    expect(styles).toContainEqual(expect.stringMatching(/console-[^/]*\.css$/));
+  });
+
+  it('the rack room code loads when the room is reentered', async () => {
+    const blocked = await blockFiles(page, /scene[^/]*\.js$/);
+    await go(`#/play/${DEFAULT_LEVEL_ID}?seed=7`);
+    await page.locator('.room-unavailable').waitFor();
+    await blocked.restore();
+    await go('#/course');
+    await page.locator('.room-unavailable').waitFor({ state: 'detached' });
+    await go(`#/play/${DEFAULT_LEVEL_ID}`);
+    await waitForPlayableRoom();
+  });
+
+  it('the rack room code for a direct link loads when the page is reloaded', async () => {
+    const blocked = await blockFiles(page, /scene[^/]*\.js$/);
+    await reloadAtRoute(page, inject('baseUrl'), `#/play/${DEFAULT_LEVEL_ID}?seed=7`);
+    const reload = page.locator('.room-unavailable').getByRole('button', { name: 'Reload page' });
+    await reload.waitFor();
+    await blocked.restore();
+    // Use the keyboard, because the fallback wiring list covers the button.
+    await reload.press('Enter');
+    await waitForPlayableRoom();
+  });
+
+  it.each([
+    { kind: 'the code', files: /howler[^/]*\.js$/ },
+    { kind: 'the file', files: /sprite\.wav$/ },
+  ])('$kind for audio loads on the next user gesture', async ({ files }) => {
+    await go(`#/play/${DEFAULT_LEVEL_ID}?seed=7`);
+    await page.getByRole('radiogroup').waitFor();
+    const blocked = await blockFiles(page, files);
+    const failed = page.waitForEvent('requestfailed', (request) => files.test(request.url()));
+    const audioLoaded = page.waitForResponse(
+      (response) => response.ok() && response.url().endsWith('sprite.wav'),
+    );
+    await page.keyboard.press('Shift');
+    await failed;
+    await blocked.restore();
+    await expect
+      .poll(
+        async () => {
+          await page.keyboard.press('Shift');
+          return Promise.race([audioLoaded.then(() => true), page.waitForTimeout(200).then(() => false)]);
+        },
+        { timeout: 30_000 },
+      )
+      .toBe(true);
+  });
+});

@@ -1,0 +1,163 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, inject, it } from 'vitest';
+import type { ClassRecord } from '#classroom';
+import type { ExamSessionOverview, HostedExamResult } from '#exam';
+import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { Candidate } from '../support/class/candidate.ts';
+import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { signInAsInstructor } from '../support/class/pages.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { solvedLab } from '../support/class/solution.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+
+/** The time available to candidates without extra time. */
+const WINDOW_MS = 60_000;
+
+const { items } = readQuestionBank();
+const folder = mkdtempSync(join(tmpdir(), 'cluster-room-exam-'));
+let server: ServerProcess;
+let browser: Browser;
+const createApi = () => new InstructorClient(server.url);
+
+beforeAll(async () => {
+  // Global setup has already built the game files that the server hosts.
+  expect(inject('baseUrl')).not.toBe('');
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  [browser] = await Promise.all([launchBrowser(), server.start()]);
+});
+
+afterAll(async () => {
+  await browser.close();
+  await server.kill();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+
+async function joinAndStartExam(pin: string, name: string): Promise<Page> {
+  const page = await newPage(browser);
+  await page.goto(`${server.url}/#/class/${pin}`);
+  await page.getByLabel('Your name').fill(name);
+  await page.keyboard.press('Enter');
+  await button(page, 'Start exam').press('Enter');
+  await page.getByText('Task 1 of 27').waitFor();
+  return page;
+}
+
+/** Selects an option in the first question that has check boxes or radio buttons. */
+async function answerOne(page: Page): Promise<void> {
+  const options = page.locator('.question input');
+  while ((await options.count()) === 0) await button(page, 'Next').press('Enter');
+  await options.first().press('Space');
+}
+
+/** Answers all questions but one. The first candidate also solves a lab. */
+async function takeExam(pin: string, index: number): Promise<Candidate> {
+  const candidate = new Candidate(server.url, `Candidate ${index}`);
+  await candidate.join(pin);
+  const { paper } = await candidate.begin();
+  const missed = paper?.items[0]?.text['en']?.question;
+  await candidate.answerAll(
+    1000,
+    items.filter(({ text }) => text['en']?.question !== missed),
+  );
+  const room = paper?.sitting.tasks.find(({ kind }) => kind === 'room');
+  if (index === 0 && room?.kind === 'room') {
+    await candidate.act(2000, { act: 'goTo', task: 25 }, { act: 'beginRoom' });
+    await candidate.send(0, { [room.id]: solvedLab(getBuiltInLevel(room.id), room.seed) });
+  }
+  await candidate.act(3000, { act: 'finish' });
+  return candidate;
+}
+
+/** A hot-area question opens real menus while its picture is drawn, which takes the keyboard focus. */
+async function untilReviewIsDrawn(page: Page, result: HostedExamResult): Promise<void> {
+  const pictures = result.items.filter(({ kind }) => kind === 'hotArea').length;
+  await expect
+    .poll(() => page.locator('.hot-picture[data-drawn=true]').count(), { timeout: 120_000 })
+    .toBe(pictures);
+}
+
+const createExamSession = (api: InstructorClient, now: number) =>
+  api.request<ClassRecord>('POST', 'trainer/exams', {
+    title: 'June',
+    examId: 'availability',
+    password: '',
+    draw: 'same',
+    keptDays: 365,
+    from: now,
+    until: now + WINDOW_MS,
+  });
+
+it('an exam with ten candidates handles a tab crash, extra time and a question withdrawn on appeal', async () => {
+  const api = createApi();
+  await api.signIn(server.password);
+  const desk = await signInAsInstructor(browser, server);
+  const now = Date.now();
+  const { id, pin } = await createExamSession(api, now);
+  await desk.goto(`${server.url}/#/trainer/${id}/exam`);
+  const [anna, bert] = await Promise.all([joinAndStartExam(pin, 'Anna'), joinAndStartExam(pin, 'Bert')]);
+  await button(desk, 'Extend time: Bert').press('Enter');
+  await desk.keyboard.press('Enter');
+  await desk.getByRole('cell', { name: '+15' }).waitFor();
+
+  await answerOne(anna);
+  const crashed = anna.waitForEvent('crash');
+  anna.goto('chrome://crash').catch(() => {});
+  const eight = await Promise.all(Array.from({ length: 8 }, (_, index) => takeExam(pin, index)));
+  await server.kill();
+  await server.start();
+  await crashed;
+  const reopened = await anna.context().newPage();
+  await reopened.goto(`${server.url}/#/class/${pin}`);
+  await reopened.locator('.question input:checked').waitFor();
+  // Time has expired for everyone except Bert, whose answers still count.
+  await reopened.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
+  await answerOne(bert);
+  await button(bert, 'End exam').press('Enter');
+  await bert.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
+  await bert.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
+  const { candidates } = await api.request<ExamSessionOverview>('GET', `trainer/exams/${id}`);
+  expect(candidates).toHaveLength(10);
+  const seat = candidates.find(({ name }) => name === 'Bert')?.id;
+  const extended = await api.request<HostedExamResult>('GET', `trainer/candidates/${seat}/result`);
+  const answers = extended.evidence.sitting.tasks.flatMap((task) =>
+    task.kind === 'item' ? task.answer : [],
+  );
+  expect(answers).toHaveLength(1);
+  expect(extended.evidence.finishedAt).toBeGreaterThan(now + WINDOW_MS);
+
+  const before = await Promise.all(eight.map((one) => one.result()));
+  expect(before[0]?.evidence.result.points).toBeGreaterThan(before[1]?.evidence.result.points ?? 1000);
+  const check = await newPage(browser);
+  await check.goto(`${server.url}/#/certificate/${before[1]?.code}`);
+  await check.getByText('This certificate is valid and was issued by this server.').waitFor();
+
+  await untilReviewIsDrawn(reopened, extended);
+  await button(reopened, 'Appeal').first().press('Enter');
+  await reopened.keyboard.type('The question is unclear.');
+  await reopened.keyboard.press('Enter');
+  await reopened.getByText('The instructor has not responded yet.').waitFor();
+  await button(desk, /^Review: Anna/).press('Enter');
+  await desk.getByLabel('Your response to the candidate').fill('It is.');
+  expect(await findScreenProblems(desk, 'appeal')).toEqual([]);
+  await button(desk, 'Withdraw task').press('Enter');
+  await reopened.getByText('Your exam has been regraded since your last visit.').waitFor();
+  const after = await Promise.all(eight.map((one) => one.result()));
+  for (const [index, { evidence }] of after.entries())
+    expect(evidence.result.points).toBeGreaterThan(before[index]?.evidence.result.points ?? 1000);
+  expect(await evidenceVerdict(after[0]?.evidence, server.url)).toMatch(
+    /^0 [\s\S]*Signed with the key that you specified/,
+  );
+  await check.reload();
+  await check.getByText('The exam was regraded after this certificate was issued.').waitFor();
+  expect(await findScreenProblems(check, 'certificate')).toEqual([]);
+  expect(pageProblems(check)).toEqual([]);
+});

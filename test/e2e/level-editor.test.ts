@@ -1,0 +1,121 @@
+import { readFileSync } from 'node:fs';
+import type { Browser, Page } from 'playwright-core';
+import { beforeAll, expect, inject, test } from 'vitest';
+import { axeViolations } from '../support/axe.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { CABLES } from '../support/play/level-one.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+
+const baseUrl = inject('baseUrl');
+let browser: Browser;
+
+beforeAll(async () => {
+  browser = await workerBrowser();
+});
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+
+/** Enters the same text in the English and German fields. */
+async function write(page: Page, label: string, text: string): Promise<void> {
+  for (const language of ['English', 'German'])
+    await page.getByRole('textbox', { name: `${label} (${language})` }).fill(text);
+}
+
+async function takeFromShelf(page: Page, part: string): Promise<void> {
+  await press(page, `Install: ${part}`);
+  await press(page, 'Install in rack');
+  await page.getByRole('dialog').getByText('was installed in rack A').waitFor();
+}
+
+async function backToEditor(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Back to editor' }).click();
+  await page.getByRole('heading', { name: 'Hardware' }).waitFor();
+}
+
+/** Installs a second server and a storage array, and cables both servers and the array. */
+async function installHardware(page: Page): Promise<void> {
+  await press(page, 'Open rack room');
+  await press(page, 'Parts shelf');
+  await takeFromShelf(page, 'Server, Fibre Channel');
+  await takeFromShelf(page, 'Storage array, Fibre Channel');
+  await press(page, 'Close');
+  const driver = createPointerDriver(page);
+  for (const [from, to] of CABLES) await driver.connect(from, to);
+  await backToEditor(page);
+  await press(page, 'Apply');
+  await page.getByText('7 devices and 16 cables.').waitFor();
+}
+
+/** Records a starting state in which the second node is off. */
+async function prepareStart(page: Page): Promise<void> {
+  await page
+    .getByRole('combobox', { name: 'Preset' })
+    .selectOption('Active/passive cluster with one Exchange Virtual Server');
+  await press(page, 'Record setup steps');
+  await createPointerDriver(page).pressPower('NODE2');
+  await page.getByRole('radio', { name: '60×' }).click();
+  await page.waitForTimeout(5_000);
+  await backToEditor(page);
+  await press(page, 'Apply');
+  await page.getByText('1 custom setup step runs after the preset.').waitFor();
+}
+
+/** Turns on the second node and waits for the level to be completed. */
+async function win(page: Page): Promise<void> {
+  await createPointerDriver(page).pressPower('NODE2');
+  await page.getByRole('radio', { name: '60×' }).click();
+  await page.getByText('You completed the level.').first().waitFor();
+}
+
+test('a new level is created, validated, exported and completed in another browser', async () => {
+  const page = await newPage(browser, { reducedMotion: true });
+  await page.goto(`${baseUrl}#/course`);
+  await press(page, 'Create level');
+  await page.getByRole('heading', { name: 'Level editor: 30-my-level' }).waitFor();
+  await write(page, 'Title', 'The sleeping node');
+  await write(page, 'One-line summary', 'Somebody has switched a server off.');
+  await write(page, 'Briefing', 'NODE2 is off.\n\nSwitch it on.');
+  await installHardware(page);
+  await prepareStart(page);
+
+  await press(page, 'Add objective');
+  await write(page, 'Display text', 'Both nodes are in the cluster');
+  for (const hint of ['Hint 1: Clue', 'Hint 2: Approach', 'Hint 3: Step by step'])
+    await write(page, hint, 'Press the power button of NODE2.');
+  await press(page, 'Record run');
+  await win(page);
+  await backToEditor(page);
+  await press(page, 'Save as reference solution');
+  await page.getByText('The reference solution has 1 step.').waitFor();
+  await press(page, 'Generate silver and bronze runs');
+  await page.getByText('2 faulty runs were added.').waitFor();
+
+  // The draft and its undo history survive a reload.
+  await page.reload();
+  await page.getByText('The reference solution has 1 step.').waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+  await press(page, 'Undo');
+  await page.getByText('pulls-node1-nic1-often').waitFor({ state: 'detached' });
+  await press(page, 'Generate silver and bronze runs');
+  await page.getByText('2 faulty runs were added.').waitFor();
+  await press(page, 'Validate');
+  await page.getByText('The reference solution earns gold with all 25 tested seeds').waitFor();
+
+  const exported = page.waitForEvent('download');
+  await press(page, 'Export');
+  const zip = readFileSync(await (await exported).path());
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+
+  const other = await newPage(browser, { reducedMotion: true });
+  await other.goto(`${baseUrl}#/course`);
+  const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
+  await other.getByLabel('Import ZIP file').last().setInputFiles(file);
+  const card = other.getByRole('article', { name: 'The sleeping node' });
+  await card.getByRole('link', { name: 'Briefing' }).click();
+  await press(other, 'Enter the rack room');
+  await win(other);
+  await other.goto(`${baseUrl}#/course`);
+  await card.getByText('Gold').waitFor();
+  expect(pageProblems(other)).toEqual([]);
+});

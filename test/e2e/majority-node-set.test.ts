@@ -1,0 +1,81 @@
+import type { Browser } from 'playwright-core';
+import { beforeAll, describe, expect, inject, it } from 'vitest';
+import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import {
+  answerMessageBox,
+  button,
+  clickNext,
+  completedObjective,
+  fastForwardUntil,
+  offlineResourceRow,
+  onlineResourceRow,
+  openConsole,
+} from '../support/play/ui-steps.ts';
+
+/** Plays level 13 from the course map until the former quorum disk fails. */
+describe('a majority node set', () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await workerBrowser();
+  });
+
+  it('is configured in Cluster Administrator and survives the disk failure without downtime (T-3, Q-5)', {
+    timeout: 180_000,
+  }, async () => {
+    const page = await newPage(browser, { reducedMotion: true, viewport: VIEWPORTS.phone });
+    const driver = createPointerDriver(page);
+    await page.goto(`${inject('baseUrl')}#/course`);
+    await page.getByRole('region', { name: 'Row C: Cluster design' }).waitFor();
+    // On a phone, the rows are far apart, so a list at the top links to them.
+    await driver.press(
+      page.getByRole('navigation', { name: 'Chapters' }).getByRole('button', { name: /^Row C/ }),
+    );
+    const row = page.getByRole('heading', { name: 'Row C: Cluster design' });
+    expect(await row.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
+    expect((await row.boundingBox())?.y).toBeLessThan(100);
+    await page.setViewportSize(VIEWPORTS.laptop);
+    await driver.press(page.getByRole('link', { name: /^Level 13: Majority node set across two sites/ }));
+    await driver.press(
+      page.getByRole('link', { name: 'Enter the rack room' }).or(button(page, 'Enter the rack room')),
+    );
+
+    await driver.openScreen('NODE1');
+    const window = await openConsole(driver, 'NODE1', ['Administrative Tools', 'Cluster Administrator']);
+    await driver.press(button(window.getByRole('dialog', { name: 'Open Connection to Cluster' }), 'OK'));
+    const tree = window.getByRole('treegrid', { name: 'Cluster tree' });
+    await driver.command(window, tree, 'Cluster Group', ['New', 'Resource']);
+    const wizard = window.getByRole('dialog', { name: 'New Resource' });
+    await driver.fill(wizard.getByRole('textbox', { name: 'Name', exact: true }), 'Votes');
+    await driver.choose(wizard.getByRole('button', { name: /Resource type/ }), 'Majority Node Set');
+    await clickNext(driver, wizard);
+    await clickNext(driver, wizard);
+    await driver.press(button(wizard, 'Finish'));
+    await answerMessageBox(driver, window, 'OK');
+    await driver.selectRow(tree, 'Cluster Group');
+    const list = window.getByRole('grid');
+    await driver.command(window, list, 'Votes', ['Bring Online']);
+    await fastForwardUntil(driver, onlineResourceRow(window, 'Votes'));
+
+    await driver.command(window, tree, 'MAILCLUS', ['Properties']);
+    const sheet = window.getByRole('dialog', { name: /MAILCLUS/ });
+    await driver.press(sheet.getByRole('tab', { name: 'Quorum' }));
+    await driver.choose(sheet.getByRole('button', { name: /Quorum resource/ }), 'Votes');
+    await driver.press(button(sheet, 'OK'));
+    await sheet.waitFor({ state: 'hidden' });
+
+    // Delete the disk resource, or its failure would affect the whole group.
+    await driver.selectRow(tree, 'Cluster Group');
+    await driver.command(window, list, 'Disk Q:', ['Take Offline']);
+    await fastForwardUntil(driver, offlineResourceRow(list, 'Disk Q:'));
+    await driver.command(window, list, 'Disk Q:', ['Delete']);
+    await answerMessageBox(driver, window, 'Yes');
+
+    const done = completedObjective(driver, 'Survive the failure of the quorum disk');
+    while (!(await done.isVisible())) await driver.press(button(page, 'Next event'));
+    const lost = page.locator('.top-value').filter({ has: page.getByText('Downtime', { exact: true }) });
+    expect(await lost.textContent()).toMatch(/\D0$/);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+});

@@ -1,0 +1,56 @@
+import type { Browser, Locator, Page } from 'playwright-core';
+import { beforeAll, expect, inject, test } from 'vitest';
+import { createSession } from '#session';
+import { loadLevel } from '../../src/cli/load-level.ts';
+import { axeViolations } from '../support/axe.ts';
+import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { blockRackScene, importRun } from '../support/screens/game-page.ts';
+
+const baseUrl = inject('baseUrl');
+let browser: Browser;
+
+beforeAll(async () => {
+  browser = await workerBrowser();
+});
+
+/**
+ * Runs at high speed until the locator is visible. Failures reset the speed, so it is selected repeatedly.
+ */
+async function fastForwardUntil(page: Page, until: Locator): Promise<void> {
+  const fast = page.getByRole('radio', { name: '60×' });
+  while (!(await until.isVisible())) {
+    if (!(await fast.isChecked())) await fast.click();
+    await page.waitForTimeout(100);
+  }
+}
+
+test('a trainee sees step progress, the successful failover, the medal and the next level', async () => {
+  const level = loadLevel('00-first-five-minutes');
+  if (!level.ok) throw new Error('the level cannot be loaded');
+  const session = createSession({ level: level.value, seed: 7 });
+  const page = await newPage(browser, { viewport: VIEWPORTS.phone, reducedMotion: true });
+  await blockRackScene(page);
+  await page.goto(`${baseUrl}#/`);
+  await page.getByRole('main').waitFor();
+  session.submit({ type: 'connectCable', cableKind: 'lan', from: 'NODE2/nic1', to: 'LAN-SW1/4' });
+  await importRun(page, session);
+
+  const now = page.getByRole('region', { name: 'Current objective' });
+  await now.getByText('1 of 2', { exact: true }).waitFor();
+  await now.getByText('Turn on NODE2 and let it join the cluster').waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+
+  // The wiring list opens automatically when the rack room cannot be rendered.
+  await page.getByRole('button', { name: 'Press the power button on NODE2' }).click();
+  await fastForwardUntil(page, now.getByText('Survive the failure of a server'));
+  await fastForwardUntil(page, page.getByText('NODE1 failed, and NODE2 took over automatically.'));
+  await now.getByText('You have met all objectives.').waitFor();
+  await page.getByText('You completed the level.').waitFor();
+
+  await page.getByRole('link', { name: 'View debrief' }).click();
+  const next = page.getByRole('region', { name: 'Up next' });
+  await next.getByText('This level builds on “Your first failover”, which you have completed.').waitFor();
+  await next.getByRole('link', { name: 'Go to “Build your first cluster”' }).waitFor();
+  // Ignore download errors, because the test deliberately blocks the rack room code.
+  expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
+});

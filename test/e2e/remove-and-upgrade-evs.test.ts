@@ -1,0 +1,111 @@
+import type { Browser, Locator } from 'playwright-core';
+import { beforeAll, describe, expect, inject, it } from 'vitest';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
+import {
+  answerMessageBox,
+  button,
+  clickNext,
+  fastForwardUntil,
+  offlineResourceRow,
+  openConsole,
+  skipAheadUntil,
+  windowByTitle,
+} from '../support/play/ui-steps.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exchange2000Session, sessionBeforeEvsRemoval } from '../support/screens/session-fixtures.ts';
+
+describe('removing and upgrading a virtual server', () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await workerBrowser();
+  });
+
+  it('removes the virtual server from the System Attendant menu and uninstalls Exchange in level 11', {
+    timeout: 240_000,
+  }, async () => {
+    const page = await openGamePage(browser, inject('baseUrl'));
+    await importRun(page, sessionBeforeEvsRemoval());
+    const driver = createPointerDriver(page);
+    await driver.openScreen('NODE3');
+    const opening = await openConsole(driver, 'NODE3', ['Administrative Tools', 'Cluster Administrator']);
+    await driver.press(button(opening, 'OK'));
+    const window = windowByTitle(driver, 'Cluster Administrator - [MAILCLUS]');
+    await driver.openRow(window.getByRole('treegrid', { name: 'Cluster tree' }), 'Resources');
+    const list = window.getByRole('grid').last();
+    await driver.command(window, list, 'EVS3 System Attendant', ['Remove Exchange Virtual Server']);
+    await window.getByText(/remove the Exchange Virtual Server .* from Active Directory/).waitFor();
+    await answerMessageBox(driver, window, 'Yes');
+    await list.getByText('EVS3 System Attendant').waitFor({ state: 'detached' });
+
+    const setup = await openSetup(driver, 'NODE3');
+    await driver.choose(
+      setup.getByRole('button', { name: /Action for Microsoft Exchange/ }).first(),
+      'Remove',
+    );
+    await clickNext(driver, setup);
+    await setup.getByText('Virtual servers in the cluster').waitFor();
+    await clickNext(driver, setup);
+    await clickNext(driver, setup);
+    await skipAheadUntil(driver, setup.getByText('Exchange has been removed from NODE3.'));
+    const { log } = await exportRun(page);
+    expect(log.slice(-2).map(({ command }) => command)).toEqual([
+      { type: 'removeVirtualServer', resource: 'EVS3 System Attendant' },
+      { type: 'removeExchange', node: 'NODE3' },
+    ]);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
+  it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', {
+    timeout: 240_000,
+  }, async () => {
+    const page = await openGamePage(browser, inject('baseUrl'));
+    await importRun(page, exchange2000Session());
+    const driver = createPointerDriver(page);
+    await driver.openScreen('NODE2');
+    const setup = await openSetup(driver, 'NODE2');
+    await setup.getByRole('button', { name: /Upgrade Action for Microsoft Exchange$/ }).waitFor();
+    expect(await setup.getByRole('button', { name: /Upgrade Action for/ }).count()).toBe(3);
+    await clickNext(driver, setup);
+    await clickNext(driver, setup);
+    await answerMessageBox(driver, page.locator('body'), 'OK');
+    await setup.getByText(/^Upgrade: .*Messaging/).waitFor();
+    await clickNext(driver, setup);
+    await skipAheadUntil(driver, setup.getByText(/In Cluster Administrator, .* upgrade the virtual server/));
+    await driver.press(button(setup, 'Finish'));
+
+    const opening = await openConsole(driver, 'NODE2', ['Administrative Tools', 'Cluster Administrator']);
+    await driver.press(button(opening, 'OK'));
+    const window = windowByTitle(driver, 'Cluster Administrator - [MAILCLUS]');
+    const tree = window.getByRole('treegrid', { name: 'Cluster tree' });
+    const list = window.getByRole('grid').last();
+    await driver.selectRow(tree, 'EVS1');
+    await driver.command(window, tree, 'EVS1', ['Take Offline']);
+    await fastForwardUntil(driver, offlineResourceRow(list, 'Disk S:'));
+    await driver.command(window, tree, 'EVS1', ['Move Group', 'NODE2']);
+    await rowWithText(list, 'Disk S:').filter({ hasText: 'NODE2' }).waitFor();
+    await driver.command(window, list, 'EVS1 System Attendant', ['Upgrade Exchange Virtual Server']);
+    await window.getByText(/only nodes running Exchange Server 2003/).waitFor();
+    await answerMessageBox(driver, window, 'Yes');
+    const { log } = await exportRun(page);
+    expect(log.map(({ command }) => command.type)).toEqual([
+      'installExchange',
+      'offlineGroup',
+      'moveGroup',
+      'upgradeVirtualServer',
+    ]);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+});
+
+/** Opens Exchange Setup on the node and advances to Component Selection. */
+async function openSetup(driver: UiDriver, node: string): Promise<Locator> {
+  const setup = await openConsole(driver, node, ['Exchange CD', 'Setup'], 'Exchange Server 2003 Setup');
+  await clickNext(driver, setup);
+  await driver.press(setup.getByRole('radio', { name: 'I agree', exact: true }));
+  await clickNext(driver, setup);
+  return setup;
+}

@@ -1,0 +1,125 @@
+import type { Browser } from 'playwright-core';
+import { beforeAll, describe, expect, inject, it } from 'vitest';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
+import { button, windowByTitle } from '../support/play/ui-steps.ts';
+import {
+  cancelWizard,
+  expectValuesRejected,
+  expectWizardBlocked,
+  field,
+  goToNextPage,
+} from '../support/play/wizards.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { degradedClusterSession } from '../support/screens/session-fixtures.ts';
+
+describe('Cluster Administrator dialogs and wizards in a degraded cluster', () => {
+  let browser: Browser;
+  beforeAll(async () => {
+    browser = await workerBrowser();
+  });
+
+  it('explain why an evicted, stopped or disconnected node cannot be used, and change nothing', async () => {
+    const page = await openGamePage(browser, inject('baseUrl'));
+    const session = degradedClusterSession();
+    await importRun(page, session);
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('NODE1');
+    await desk.start('Administrative Tools', 'Cluster Administrator');
+    const driver = createPointerDriver(page);
+    await checkConnectionErrors(driver);
+    await checkFirstNodeErrors(driver);
+    await checkAddNodeErrors(driver);
+    await checkMoveErrors(driver);
+    expect((await exportRun(page)).log).toHaveLength(session.log().length);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+});
+
+const ERRORS_FOUND = 'The configuration analysis found errors. Review the details.';
+
+/**
+ * Open Connection shows a specific error for each computer that cannot provide a cluster connection (C-12).
+ */
+async function checkConnectionErrors(driver: UiDriver): Promise<void> {
+  const window = windowByTitle(driver, 'Cluster Administrator');
+  const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
+  for (const [name, why] of [
+    ['NODE2', 'The computer is not a member of a cluster.'],
+    ['NODE3', 'The Cluster service is not running on that computer.'],
+    ['NODE4', 'The RPC server is unavailable (1722).'],
+  ] as const) {
+    await driver.fill(dialog.getByRole('combobox', { name: 'Cluster or server name' }), name);
+    await driver.press(button(dialog, 'OK'));
+    const box = dialog.getByRole('alertdialog');
+    await box.getByText(why).waitFor();
+    await driver.press(button(box, 'OK'));
+  }
+}
+
+/** Checks the Select Computer page of the New Server Cluster Wizard. */
+async function checkFirstNodeErrors(driver: UiDriver): Promise<void> {
+  const window = windowByTitle(driver, 'Cluster Administrator');
+  const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
+  const wizard = window.getByRole('dialog', { name: 'New Server Cluster Wizard' });
+  await driver.choose(dialog.getByRole('button', { name: /Action/ }), 'Create new cluster');
+  await driver.press(button(dialog, 'OK'));
+  await goToNextPage(driver, wizard, 'Cluster Name and Domain');
+  await driver.fill(field(wizard, 'Cluster name'), 'NEWCLUS');
+  await goToNextPage(driver, wizard, 'Select Computer');
+  await expectValuesRejected(driver, wizard, wizard.getByRole('combobox', { name: 'Computer name' }), [
+    ['NODE1', 'The computer already belongs to a cluster.'],
+    ['NODE4', 'Windows is not running on NODE4.'],
+  ]);
+  await cancelWizard(driver, wizard);
+}
+
+/**
+ * Checks the Add Nodes Wizard with two ineligible computers and one that fails the configuration analysis.
+ */
+async function checkAddNodeErrors(driver: UiDriver): Promise<void> {
+  const window = windowByTitle(driver, 'Cluster Administrator');
+  const dialog = window.getByRole('dialog', { name: 'Open Connection to Cluster' });
+  const wizard = window.getByRole('dialog', { name: 'Add Nodes Wizard' });
+  await driver.press(button(window, 'Open Connection...'));
+  await driver.choose(dialog.getByRole('button', { name: /Action/ }), 'Add nodes to cluster');
+  await driver.fill(dialog.getByRole('combobox', { name: 'Cluster or server name' }), '.');
+  await driver.press(button(dialog, 'OK'));
+  await goToNextPage(driver, wizard, 'Select Computers');
+  const computer = wizard.getByRole('combobox', { name: 'Computer name' });
+  for (const [name, why] of [
+    ['NODE3', 'The computer is already a cluster node.'],
+    ['NODE4', 'Windows is not running on NODE4.'],
+  ] as const) {
+    await driver.fill(computer, name);
+    await wizard.getByText(why).first().waitFor();
+    expect(await button(wizard, 'Add').isDisabled()).toBe(true);
+  }
+  await driver.fill(computer, 'NODE2');
+  await driver.press(button(wizard, 'Add'));
+  await goToNextPage(driver, wizard, 'Analyzing Configuration');
+  await expectWizardBlocked(wizard, ERRORS_FOUND);
+  await cancelWizard(driver, wizard);
+}
+
+/** The Move Group menu explains why no other node can host the group. */
+async function checkMoveErrors(driver: UiDriver): Promise<void> {
+  const unconnected = windowByTitle(driver, 'Cluster Administrator');
+  await driver.press(button(unconnected, 'Open Connection...'));
+  await driver.press(button(unconnected.getByRole('dialog'), 'OK'));
+  const window = windowByTitle(driver, 'Cluster Administrator - [MAILCLUS]');
+  await rowWithText(window.getByRole('treegrid', { name: 'Cluster tree' }), 'EVS1').click({
+    button: 'right',
+  });
+  await driver.page.getByRole('menuitem', { name: 'Move Group' }).click();
+  for (const [item, why] of [
+    ['Best Possible', 'No other node is currently available to host this group.'],
+    ['NODE3', 'NODE3 is unavailable because it is paused or its Cluster service is not running.'],
+    ['NODE4', 'NODE4 is unavailable because it is paused or its Cluster service is not running.'],
+  ] as const)
+    await driver.page.getByRole('menuitem', { name: item }).filter({ hasText: why }).waitFor();
+  for (let menu = 0; menu < 2; menu += 1) await driver.page.keyboard.press('Escape');
+}

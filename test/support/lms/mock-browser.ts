@@ -1,0 +1,38 @@
+import { setImmediate } from 'node:timers/promises';
+import { vi } from 'vitest';
+import type { LmsPackage } from '#lms';
+import { connectToLms } from '../../../src/app/lms/connect-to-lms.ts';
+import * as stores from '../../../src/app/store/key-value-store.ts';
+import type { LaunchMode, MoodleActivity } from './moodle-activity.ts';
+
+export type PackageContent = Omit<LmsPackage, 'version'>;
+
+/** A mock browser whose storage persists between visits. Tests that use it must restore mocks and globals. */
+export class MockBrowser {
+  readonly storage = stores.createInMemoryStore();
+  private page = new EventTarget();
+
+  /** Opens a package and returns the game's store. The previous page is abandoned, as in a crash. */
+  async open(
+    activity: MoodleActivity,
+    content: PackageContent,
+    launch: LaunchMode = {},
+  ): Promise<stores.KeyValueStore> {
+    this.page = Object.assign(new EventTarget(), { parent: activity.player(launch) });
+    vi.spyOn(stores, 'openKeyValueStore').mockResolvedValue(this.storage);
+    vi.stubGlobal('window', this.page);
+    vi.stubGlobal('document', Object.assign(new EventTarget(), { URL: activity.url }));
+    vi.stubGlobal('fetch', async () => {
+      if (activity.isOffline) throw new TypeError('Failed to fetch');
+      return new Response();
+    });
+    const store = await connectToLms({ ...content, version: activity.version });
+    await setImmediate();
+    return store;
+  }
+
+  async dispatch(event: 'online' | 'pagehide'): Promise<void> {
+    this.page.dispatchEvent(new Event(event));
+    await setImmediate();
+  }
+}

@@ -1,0 +1,188 @@
+import type { Locator, Page } from 'playwright-core';
+import { addressOctet, rowWithText, type UiDriver } from './ui-driver.ts';
+
+/** An element that needs more Tab presses than this is considered unreachable. */
+const MAX_TAB_PRESSES = 150;
+/** The maximum number of rows to search in a list, tree or grid. */
+const MAX_ROWS = 120;
+
+/** Creates a driver that navigates with Tab and the arrow keys and never sets focus programmatically. */
+export function createKeyboardDriver(page: Page): UiDriver {
+  return new KeyboardDriver(page);
+}
+
+class KeyboardDriver implements UiDriver {
+  readonly page: Page;
+
+  constructor(page: Page) {
+    this.page = page;
+  }
+
+  async press(target: Locator): Promise<void> {
+    const role = await roleOf(target);
+    if (role === 'radio') return this.#chooseRadio(target);
+    if (role === 'tab') {
+      await this.#tabTo(target.locator('xpath=ancestor::*[@role="tablist"]'));
+      return this.#arrowTo(target, 'ArrowRight');
+    }
+    await this.#tabTo(target);
+    await this.#key(role === 'checkbox' ? 'Space' : 'Enter');
+  }
+
+  async fill(field: Locator, text: string): Promise<void> {
+    await this.#tabTo(field);
+    await this.#key('Control+A');
+    await this.#key('Delete');
+    await this.page.keyboard.type(text);
+  }
+
+  async fillAddress(form: Locator, label: string, address: string): Promise<void> {
+    await this.#tabTo(addressOctet(form, label, 1));
+    await this.page.keyboard.type(address);
+  }
+
+  async choose(dropDown: Locator, option: string): Promise<void> {
+    await this.#tabTo(dropDown);
+    await this.#key('Enter');
+    const entry = this.page.getByRole('option', { name: option, exact: true });
+    await entry.waitFor();
+    await this.#key('Home');
+    await this.#arrowTo(entry, 'ArrowDown');
+    await this.#key('Enter');
+  }
+
+  async moveOptions(form: Locator, from: string, options: readonly string[]): Promise<void> {
+    for (const option of options) {
+      await this.selectRow(form.getByRole('listbox', { name: from }), option);
+      await this.#key('Enter');
+    }
+  }
+
+  async selectRow(list: Locator, name: string): Promise<void> {
+    await this.#tabTo(list);
+    await rowWithText(list, name).waitFor();
+    await this.#key('Home');
+    await this.#arrowTo(rowWithText(list, name), 'ArrowDown');
+  }
+
+  async openRow(list: Locator, name: string): Promise<void> {
+    await this.selectRow(list, name);
+    await this.#key('Enter');
+  }
+
+  async command(_window: Locator, list: Locator, name: string, path: readonly string[]): Promise<void> {
+    await this.selectRow(list, name);
+    await this.#key('Shift+F10');
+    await this.#pickFrom(path);
+  }
+
+  async menu(button: Locator, path: readonly string[]): Promise<void> {
+    await this.#tabTo(button);
+    await this.#key('Enter');
+    await this.#pickFrom(path);
+  }
+
+  async connect(from: string, to: string): Promise<void> {
+    await this.#wiringCell(`Connect ${portName(from)}`);
+    await this.#key('Enter');
+    const dialog = this.page.getByRole('dialog', { name: `Connect ${portName(from)}` });
+    const targets = dialog.getByRole('listbox', { name: 'Connect to' });
+    await this.#tabTo(targets);
+    await this.#key('Home');
+    const targetValue = await targets
+      .getByRole('option', { name: portName(to), exact: true })
+      .getAttribute('value');
+    for (let steps = 0; (await targets.inputValue()) !== targetValue; steps += 1) {
+      if (steps > MAX_ROWS) throw new Error(`${portName(to)} is not in the list`);
+      await this.#key('ArrowDown');
+    }
+    await this.#key('Enter');
+    await dialog.waitFor({ state: 'hidden' });
+  }
+
+  async pressPower(device: string): Promise<void> {
+    await this.#wiringCell(`Press the power button on ${device}`);
+    await this.#key('Enter');
+  }
+
+  async openScreen(node: string): Promise<void> {
+    await this.#tabTo(this.page.getByRole('button', { name: `${node} screen`, exact: true }));
+    await this.#key('Enter');
+  }
+
+  #key(name: string): Promise<void> {
+    return this.page.keyboard.press(name);
+  }
+
+  /** Presses Tab until focus is on or inside `target`. */
+  async #tabTo(target: Locator): Promise<void> {
+    const element = target.first();
+    await element.waitFor();
+    for (let tabs = 0; tabs <= MAX_TAB_PRESSES; tabs += 1) {
+      if (await element.evaluate(containsFocus)) return;
+      await this.#key('Tab');
+    }
+    throw new Error(`Could not reach ${element} after ${MAX_TAB_PRESSES} Tab presses`);
+  }
+
+  /** Presses an arrow key until focus is on `target`. */
+  async #arrowTo(target: Locator, arrow: string): Promise<void> {
+    await target.first().waitFor();
+    for (let steps = 0; steps <= MAX_ROWS; steps += 1) {
+      if (await target.first().evaluate(containsFocus)) return;
+      await this.#key(arrow);
+    }
+    throw new Error(`Could not reach ${target} after ${MAX_ROWS} ${arrow} presses`);
+  }
+
+  async #pickFrom(path: readonly string[]): Promise<void> {
+    for (const [index, item] of path.entries()) {
+      const entry = this.page.getByRole('menuitem', { name: item, exact: true }).last();
+      await this.#arrowTo(entry, 'ArrowDown');
+      await this.#key(index < path.length - 1 ? 'ArrowRight' : 'Enter');
+    }
+  }
+
+  async #wiringCell(name: string): Promise<void> {
+    const grid = this.page.getByRole('grid', { name: 'Devices and ports' });
+    if (!(await grid.isVisible())) {
+      await this.#tabTo(this.page.getByRole('button', { name: 'Open wiring list' }));
+      await this.#key('Enter');
+    }
+    const cell = this.page.getByRole('button', { name, exact: true });
+    await this.#tabTo(grid);
+    for (let up = 0; up < MAX_ROWS && !(await isInFirstRow(grid)); up += 10) await this.#key('PageUp');
+    await this.#key('End');
+    const row = grid.getByRole('row').filter({ has: cell });
+    await this.#arrowTo(row, 'ArrowDown');
+    await this.#key('Home');
+    await this.#arrowTo(cell, 'ArrowRight');
+  }
+
+  async #chooseRadio(target: Locator): Promise<void> {
+    await this.#tabTo(target.locator('xpath=ancestor::*[@role="radiogroup"][1]'));
+    for (let steps = 0; steps < 10 && !(await target.evaluate(containsFocus)); steps += 1)
+      await this.#key('ArrowDown');
+    await this.#key('Space');
+  }
+}
+
+/** Converts a port ID such as `NODE1/nic1` to its wiring list label. */
+function portName(port: string): string {
+  const [device, socket = ''] = port.split('/');
+  return `${device} · ${socket.toUpperCase()}`;
+}
+
+const containsFocus = (element: Element): boolean =>
+  document.activeElement !== null && element.contains(document.activeElement);
+
+async function isInFirstRow(grid: Locator): Promise<boolean> {
+  return grid.evaluate((table) => table.querySelector('tbody tr')?.contains(document.activeElement) === true);
+}
+
+async function roleOf(target: Locator): Promise<string> {
+  return target.first().evaluate((element) => {
+    if (element instanceof HTMLInputElement) return element.type;
+    return element.getAttribute('role') ?? element.tagName.toLowerCase();
+  });
+}

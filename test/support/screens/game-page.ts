@@ -1,0 +1,85 @@
+import { readFileSync } from 'node:fs';
+import type { Browser, Page } from 'playwright-core';
+import type { SaveFile, Session } from '#session';
+import { newPage } from '../browser.ts';
+
+/** The default level for screen tests. */
+export const DEFAULT_LEVEL_ID = '01-first-cluster';
+
+/**
+ * Opens the game with empty storage at a route such as `#/course`. Motion is reduced so that screenshots are
+ * comparable.
+ */
+export async function openGamePage(browser: Browser, baseUrl: string, hash = '#/'): Promise<Page> {
+  const page = await newPage(browser, { reducedMotion: true });
+  await page.goto(`${baseUrl}${hash}`);
+  await page.getByRole('main').waitFor();
+  return page;
+}
+
+/** Opens a route with a full page load, as an external link would. */
+export async function reloadAtRoute(page: Page, baseUrl: string, hash: string): Promise<void> {
+  await page.goto('about:blank');
+  await page.goto(`${baseUrl}${hash}`);
+}
+
+/** Imports a run and waits for the rack room or the debrief. */
+export async function importRun(page: Page, session: Session): Promise<void> {
+  await importText(page, JSON.stringify(session.save()));
+  const ended = session.frame().world.goal.outcome !== 'running';
+  await page.waitForURL(ended ? /#\/debrief\// : /#\/play\//);
+  if (ended) await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+  else await page.getByRole('radiogroup').waitFor();
+}
+
+/**
+ * Blocks the rack room scene. Rendering it is the page's main cost and does not affect the panels above it.
+ */
+export async function blockRackScene(page: Page): Promise<void> {
+  await page.route('**/scene*.js', (route) => route.abort());
+}
+
+/** Exports the run from the game menu and returns the save file. */
+export async function exportRun(page: Page): Promise<SaveFile> {
+  await page.getByRole('button', { name: '☰ Menu' }).click();
+  const download = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Export run' }).click();
+  return JSON.parse(readFileSync(await (await download).path(), 'utf8')) as SaveFile;
+}
+
+/** Imports `text` as a save file. */
+export async function importText(page: Page, text: string): Promise<void> {
+  const file = { name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) };
+  await page.locator('input[type=file][accept*=json]').setInputFiles(file);
+}
+
+/** Writes a value to IndexedDB to simulate an earlier visit. Reload the page for it to take effect. */
+export async function seedBrowserStore(page: Page, key: string, value: unknown): Promise<void> {
+  await page.evaluate(`new Promise((done, fail) => {
+    const open = indexedDB.open('cluster-room');
+    open.onerror = () => fail(open.error);
+    open.onsuccess = () => {
+      const write = open.result.transaction('kept', 'readwrite');
+      write.objectStore('kept').put(${JSON.stringify(value)}, ${JSON.stringify(key)});
+      write.oncomplete = () => { open.result.close(); done(); };
+      write.onerror = () => fail(write.error);
+    };
+  })`);
+}
+
+/** Waits until the stored run contains a command. Leaving the page sooner could lose the last write. */
+export async function waitForAutosave(page: Page): Promise<void> {
+  const hasCommand = `new Promise((done) => {
+    const open = indexedDB.open('cluster-room');
+    open.onsuccess = () => {
+      const read = open.result.transaction('kept').objectStore('kept').get('run:${DEFAULT_LEVEL_ID}');
+      read.onsuccess = () => { open.result.close(); done((read.result?.save.log.length ?? 0) > 0); };
+    };
+  })`;
+  while (!(await page.evaluate(hasCommand))) await page.waitForTimeout(50);
+}
+
+/** Creates the storage record for a run of the default level. */
+export function runRecord(save: unknown, outcome: 'running' | 'won' | 'lost' = 'running') {
+  return { version: 1, levelId: DEFAULT_LEVEL_ID, save, outcome, hints: {}, updatedAt: 1 };
+}

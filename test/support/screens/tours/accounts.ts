@@ -1,0 +1,122 @@
+import { DesktopDriver } from '../desktop-driver.ts';
+import { importRun } from '../game-page.ts';
+import { sessionBeforeDomainJoin, sessionNearEvent } from '../session-fixtures.ts';
+import { desktopTour, pageTour, type ScreenTour } from './tour.ts';
+
+const TOOLS = 'Administrative Tools';
+const built = () => sessionNearEvent('fault.struck', -1000);
+
+/** Local administrators and user rights assignment (L-47, L-48). */
+const rights = desktopTour('Local groups and user rights', built, 'NODE2', async (driver, check) => {
+  const { page } = driver;
+  await driver.start(TOOLS, 'Computer Management');
+  await driver.row('Administrators').waitFor();
+  await check('computer management');
+  await driver.row('Administrators').dblclick();
+  const sheet = page.getByRole('dialog', { name: 'Administrators Properties' });
+  await sheet.getByRole('option', { name: 'Domain Admins' }).click();
+  await check('local administrators');
+  await sheet.getByRole('button', { name: 'Add...' }).press('Enter');
+  await page.getByRole('dialog', { name: 'Select Users or Groups' }).waitFor();
+  await check('select users or groups');
+  await page.keyboard.type('nobody');
+  await page.keyboard.press('Enter');
+  await page.getByText('The account was not found').waitFor();
+  await check('no such account');
+  await page.keyboard.press('Enter');
+  await page.getByRole('combobox').fill('corp\\schema admins');
+  await page.keyboard.press('Enter');
+  await sheet.getByRole('option', { name: 'CORP\\Schema Admins' }).waitFor();
+  await sheet.getByRole('button', { name: 'OK' }).press('Enter');
+  await sheet.waitFor({ state: 'detached' });
+  await driver.press('Close Computer Management');
+  await driver.start(TOOLS, 'Local Security Policy');
+  await driver.row('Log on as a service').waitFor();
+  await check('user rights assignment');
+  await driver.row('Log on as a service').dblclick();
+  const right = page.getByRole('dialog', { name: 'Log on as a service Properties' });
+  await right.getByRole('option').first().click();
+  await right.getByRole('button', { name: 'Remove' }).press('Enter');
+  await right.getByText('No members').waitFor();
+  await check('unassigned user right');
+  await driver.press('Cancel');
+});
+
+/** Steps through the Exchange Administration Delegation Wizard, goes back and cancels (E-35). */
+const delegation = desktopTour(
+  'Exchange Administration Delegation',
+  built,
+  'NODE1',
+  async (driver, check) => {
+    const { page } = driver;
+    await driver.start(TOOLS, 'Active Directory Users and Computers');
+    await driver.row('Administrator').dblclick();
+    await driver.tab('Member Of');
+    await page.getByRole('option', { name: 'Enterprise Admins' }).waitFor();
+    await check('member of');
+    await driver.press('Cancel');
+    await driver.pick('Action', 'Delegate Exchange Control...');
+    await page.getByRole('heading', { name: /Welcome to the Exchange Administration/ }).waitFor();
+    await check('delegation welcome');
+    await driver.next('Users or Groups');
+    await check('delegation users');
+    await driver.press('Add...');
+    await page.getByRole('dialog', { name: 'Delegate Control' }).waitFor();
+    await page.getByRole('combobox').fill('corp\\domain admins');
+    await driver.choose('Role:', 'Exchange Administrator');
+    await check('delegate control');
+    await driver.press('OK');
+    await page.getByRole('option', { name: 'CORP\\Domain Admins: Exchange Administrator' }).waitFor();
+    await driver.next(/Completing/);
+    await check('delegation summary');
+    await driver.press('< Back');
+    await page.getByRole('option', { name: 'CORP\\Domain Admins: Exchange Administrator' }).waitFor();
+    await driver.press('Cancel');
+    await page.getByRole('heading', { name: 'Users or Groups' }).waitFor({ state: 'detached' });
+  },
+);
+
+/** Logs off, then logs on from the welcome screen with the keyboard. */
+const logon = pageTour('Logging on', async (page, check) => {
+  await importRun(page, built());
+  const driver = new DesktopDriver(page);
+  const checkServerScreen = (screen: string) => check(screen, '.kvm-panel, .c-popover');
+  await driver.openScreen('NODE1');
+  await driver.press('Start');
+  await driver.pick('Log Off Administrator...');
+  await page.getByText('Do you want to log off').waitFor();
+  await checkServerScreen('log off');
+  await page.keyboard.press('Enter');
+  await page.getByRole('heading', { name: 'Welcome to Windows' }).waitFor();
+  await checkServerScreen('welcome to windows');
+  await page.keyboard.press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'Log On to Windows' });
+  await dialog.waitFor();
+  await checkServerScreen('log on to windows');
+  await page.keyboard.type('passw0rd!');
+  await page.keyboard.press('Enter');
+  await page.getByText('Windows could not log you on').waitFor();
+  await checkServerScreen('logon message');
+  await page.keyboard.press('Enter');
+  await dialog.getByLabel('Password:').fill('Passw0rd!');
+  await page.keyboard.press('Enter');
+  await page.getByRole('button', { name: 'Start', exact: true }).waitFor();
+});
+
+/** ForestPrep prompts for the first Exchange administrator account (E-35, E-39b). */
+const forest = pageTour('Exchange administrator account', async (page, check) => {
+  await importRun(page, sessionBeforeDomainJoin());
+  const driver = new DesktopDriver(page);
+  await driver.openScreen('NODE1');
+  await driver.start('Exchange CD', 'Setup');
+  await driver.next('License Agreement');
+  await page.getByText('I agree').click();
+  await driver.next('Component Selection');
+  await page.getByRole('button', { name: 'Action for Microsoft Exchange' }).first().click();
+  await page.getByRole('option', { name: 'ForestPrep', exact: true }).click();
+  await driver.next('Administrator Account');
+  await check('setup, administrator account', '.kvm-panel, .c-popover');
+});
+
+/** Tours of the logon, group membership and permission screens. */
+export const accountTours: readonly ScreenTour[] = [rights, delegation, logon, forest];

@@ -1,0 +1,120 @@
+import type { Page } from 'playwright-core';
+import { blockRackScene, DEFAULT_LEVEL_ID, importRun, reloadAtRoute } from '../game-page.ts';
+import {
+  clientAccessOutageSession,
+  outageSession,
+  sessionBeforeCommand,
+  sessionNearEvent,
+} from '../session-fixtures.ts';
+import { partsShelfTour, zoningAndMaskingTour } from './parts.ts';
+import { pageTour, type ScreenTour } from './tour.ts';
+
+/** Locates a button in the sidebar. */
+const sidebarButton = (page: Page, name: string) =>
+  page.getByRole('complementary').getByRole('button', { name });
+
+/** Covers the initial rack room and the panels and dialogs that open from it. */
+const start = pageTour(
+  'Initial rack room',
+  async (page, check) => {
+    await page.getByRole('radio', { name: 'Pause' }).click();
+    await page.getByRole('button', { name: 'All racks' }).waitFor();
+    await check('room');
+    await page.getByRole('button', { name: 'Port names' }).click();
+    await check('room, port names');
+    await page.getByRole('button', { name: 'Port names' }).click();
+    await page.getByRole('button', { name: 'Hint for' }).click();
+    await page.getByRole('button', { name: 'Names and addresses' }).click();
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await check('room, menu, hint, names and addresses');
+    await page.getByRole('button', { name: 'Briefing' }).click();
+    await page.getByText('The simulation is paused until you close the briefing.').waitFor();
+    await check('briefing in the room');
+    await page.getByRole('button', { name: 'Close', exact: true }).click();
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await page.getByRole('button', { name: 'Help and shortcuts' }).click();
+    await check('help');
+    await page.getByRole('button', { name: 'Close', exact: true }).click();
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await page.getByRole('button', { name: 'Restart level' }).click();
+    await check('restart');
+    await page.getByRole('button', { name: 'Cancel' }).click();
+    await sidebarButton(page, 'NODE1 screen').click();
+    await page.getByText('No signal').waitFor();
+    await check('screen, off');
+    await page.getByRole('button', { name: 'Back to rack room' }).click();
+    await sidebarButton(page, 'Open wiring list').click();
+    await check('wiring list');
+    await page.getByRole('button', { name: 'Connect NODE1 · NIC1' }).click();
+    await page.getByRole('dialog').waitFor();
+    await check('connect');
+    await page.getByRole('dialog').getByRole('combobox').selectOption({ label: 'LAN' });
+    await page.getByRole('button', { name: 'Plug in' }).click();
+    await page.getByText('is connected to').first().waitFor();
+    await check('wiring list, cable connected');
+  },
+  `#/play/${DEFAULT_LEVEL_ID}?seed=7`,
+);
+
+/** Covers the pager, which is a separate view only on phones. */
+const pager = pageTour('Rack room during an outage', async (page, check) => {
+  await importRun(page, outageSession());
+  await page.getByRole('button', { name: 'All racks' }).waitFor();
+  await check('room, outage');
+  await page.getByText('older message').click();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Pager' }).click();
+  await check('pager, outage');
+});
+
+const work = pageTour('Work in progress', async (page, check) => {
+  const session = sessionBeforeCommand(({ type }) => type === 'installExchange');
+  session.submit({ type: 'shutDownComputer', node: 'NODE2' });
+  session.submit({
+    type: 'installExchange',
+    node: 'NODE1',
+    components: ['messaging', 'systemManagement'],
+    path: 'C:\\Program Files\\Exchsrvr',
+  });
+  await importRun(page, session);
+  await check('room, jobs in progress');
+});
+
+/** Covers the Client access panel, which only some levels show. */
+const clientAccess = pageTour('Client access', async (page, check) => {
+  await importRun(page, clientAccessOutageSession());
+  const part = page.getByRole('region', { name: 'Client access' });
+  await part.getByText('0 of 120').waitFor();
+  await part.getByText('These users can keep working from their local cache').waitFor();
+  await part.scrollIntoViewIfNeeded();
+  await check('room, client access');
+});
+
+const end = pageTour('Level complete', async (page, check) => {
+  await importRun(page, sessionNearEvent('level.ended', -1000));
+  await page.getByRole('radio', { name: '60×' }).click();
+  await page.getByRole('link', { name: 'View debrief' }).waitFor();
+  await check('ended');
+});
+
+const sceneLoadFailure = pageTour('Rack room load failure', async (page, check, baseUrl) => {
+  await blockRackScene(page);
+  await reloadAtRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}?seed=7`);
+  await page.getByRole('grid').waitFor();
+  await check('wiring list, scene not loaded');
+  await page.getByRole('button', { name: /^Close.*Wiring list/ }).click();
+  await page.getByText('The rack room could not be loaded').waitFor();
+  await check('room, scene not loaded');
+});
+
+/** Tours of the rack room and the wiring list. */
+export const rackRoomTours: readonly ScreenTour[] = [
+  start,
+  partsShelfTour,
+  zoningAndMaskingTour,
+  pager,
+  work,
+  clientAccess,
+  end,
+  sceneLoadFailure,
+];

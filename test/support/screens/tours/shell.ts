@@ -1,0 +1,118 @@
+import type { Page } from 'playwright-core';
+import {
+  DEFAULT_LEVEL_ID,
+  importRun,
+  importText,
+  openGamePage,
+  reloadAtRoute,
+  runRecord,
+  seedBrowserStore,
+} from '../game-page.ts';
+import { lostSession, saveFileFor, sessionBeforeCommand, wonSession } from '../session-fixtures.ts';
+import { pageTour, type ScreenTour } from './tour.ts';
+
+const progressWithMedal = {
+  [DEFAULT_LEVEL_ID]: { medal: 'gold', bestLostUserMs: 56_493_000, runs: 3, wins: 2 },
+};
+const halfwaySave = () => saveFileFor(sessionBeforeCommand(({ type }) => type === 'createCluster'));
+
+/** Loads a route and waits for its main heading. */
+async function openRoute(page: Page, baseUrl: string, hash: string): Promise<void> {
+  await reloadAtRoute(page, baseUrl, hash);
+  await page.getByRole('heading', { level: 1 }).waitFor();
+}
+
+const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
+  await check('title');
+  await importText(page, '{"format": "cluster-room-sa');
+  await page.getByRole('alert').waitFor();
+  await check('title, truncated file');
+  await openRoute(page, baseUrl, '#/course');
+  await check('course, fresh');
+  await openRoute(page, baseUrl, '#/nowhere/at-all/?x=1');
+  await check('course, unknown route');
+  await openRoute(page, baseUrl, '#/handbook/quorum');
+  await check('handbook');
+  await openRoute(page, baseUrl, '#/settings');
+  await check('settings');
+  await page.getByRole('button', { name: 'Reset everything' }).click();
+  await page.getByRole('dialog').waitFor();
+  await check('settings, reset');
+});
+
+const savedRuns = pageTour('Saved and archived runs', async (page, check, baseUrl) => {
+  await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(halfwaySave()));
+  await page.reload();
+  await page.getByRole('link', { name: 'Continue' }).waitFor();
+  await check('title, with a run');
+  await openRoute(page, baseUrl, '#/course');
+  await page.getByRole('link', { name: 'Continue' }).waitFor();
+  await check('course, with a run');
+  await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
+  await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saveFileFor(wonSession()), 'won'));
+  await page.reload();
+  await page.getByRole('link', { name: 'Last debrief' }).waitFor();
+  await check('course, with a medal');
+  await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766400000000`, runRecord(halfwaySave()));
+  await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766300000000`, '{"cut off');
+  await page.reload();
+  await page.getByText('2 archived runs').click();
+  await check('course, with archived runs');
+});
+
+const loadErrors = pageTour(
+  'Briefing and run load errors',
+  async (page, check, baseUrl) => {
+    await page.getByLabel('Seed').waitFor();
+    await check('briefing');
+    await page.getByLabel('Seed').fill('x');
+    await check('briefing, bad seed');
+    await openRoute(page, baseUrl, `#/debrief/${DEFAULT_LEVEL_ID}`);
+    await check('debrief without a run');
+    const run = halfwaySave();
+    await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(run));
+    await openRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}?seed=${run.seed + 1}`);
+    await check('seed conflict');
+    const saves = {
+      truncated: JSON.stringify(run).slice(0, 400),
+      foreign: '{"format":"solitaire"}',
+      tampered: { ...run, seed: 1 },
+    };
+    for (const [kind, save] of Object.entries(saves)) {
+      await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(save));
+      await openRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}`);
+      await page.getByRole('alert').waitFor();
+      await check(`save problem, ${kind}`);
+    }
+  },
+  `#/brief/${DEFAULT_LEVEL_ID}`,
+);
+
+const crashed = pageTour('Screen load failure', async (page, check, baseUrl) => {
+  await page.route('**/settings-screen*.js', (route) => route.abort());
+  await openRoute(page, baseUrl, '#/settings');
+  await page.getByRole('alert').waitFor();
+  await check('crash');
+});
+
+const debrief: ScreenTour = {
+  name: 'Debrief',
+  async run({ browser, baseUrl, check }) {
+    for (const [name, session] of [
+      ['won', wonSession()],
+      ['lost', lostSession()],
+    ] as const) {
+      const page = await openGamePage(browser, baseUrl);
+      await importRun(page, session);
+      await check(page, `debrief, ${name}`);
+      if (name === 'won') {
+        await page.getByRole('slider', { name: 'Timeline' }).press('PageUp');
+        await check(page, 'debrief, mid-timeline');
+      }
+      await page.context().close();
+    }
+  },
+};
+
+/** Tours of the screens outside the rack room. */
+export const shellTours: readonly ScreenTour[] = [firstVisit, savedRuns, loadErrors, crashed, debrief];

@@ -1,0 +1,23 @@
+import { describe, expect, it } from 'vitest';
+import { formatUtcDate, getDailyChallenge } from '../../../src/app/daily-challenge/daily-challenge.ts';
+
+const level = (id: string, chapter: 'cases' | 'life' = 'cases') => ({ id, chapter });
+const levels = [level('09-life', 'life'), level('26-a'), level('27-b'), level('28-c')];
+
+describe('daily challenge', () => {
+  it('uses the same level and seed in every time zone', () => {
+    expect(formatUtcDate(new Date('2026-12-23T23:30:00-08:00'))).toBe('2026-12-24');
+    expect(getDailyChallenge('2026-12-24', levels)).toEqual(getDailyChallenge('2026-12-24', levels));
+    expect(getDailyChallenge('2026-12-24', levels)?.seed).toBe(20_261_224);
+  });
+
+  it('draws every troubleshooting level and no others', () => {
+    const month = Array.from({ length: 31 }, (_, day) => `2026-12-${String(day + 1).padStart(2, '0')}`);
+    const drawn = new Set(month.map((day) => getDailyChallenge(day, levels)?.levelId));
+    expect([...drawn].sort()).toEqual(['26-a', '27-b', '28-c']);
+  });
+
+  it('is unavailable if there are no troubleshooting levels', () => {
+    expect(getDailyChallenge('2026-12-24', [level('09-life', 'life')])).toBeNull();
+  });
+});

@@ -1,0 +1,64 @@
+import { describe, expect, test } from 'vitest';
+import { minutes, ms } from '#kernel';
+import { createSession, runScript, type Session } from '#session';
+import { type PagerMessage, sortMessagesForDisplay } from '../../../src/app/pager/pager-messages.ts';
+import { findMilestone, type Milestone } from '../../../src/app/play/milestones/milestones.ts';
+import { loadLevel } from '../../../src/cli/load-level.ts';
+
+/** Calls `prepare`, plays the reference solution and returns the milestones reached. */
+function collectMilestones(
+  levelId: string,
+  prepare: (session: Session) => void = () => {},
+): readonly Milestone[] {
+  const level = loadLevel(levelId);
+  if (!level.ok) throw new Error(`${levelId} cannot be loaded`);
+  const session = createSession({ level: level.value, seed: 1 });
+  const found: Milestone[] = [];
+  session.subscribe(({ world, events }) => {
+    const milestone = findMilestone(world, events);
+    if (milestone !== null) found.push(milestone);
+  });
+  prepare(session);
+  runScript(session, level.value.reference, ms(minutes(480)));
+  return found;
+}
+
+describe('milestones', () => {
+  test('include the first mailbox access and a successful failover', () => {
+    const [mail, failover, ...more] = collectMilestones('04-first-virtual-server');
+    expect(mail).toMatchObject({ kind: 'firstMail', evs: 'EVS1' });
+    expect(failover).toEqual({ kind: 'held', hit: 'NODE1', taker: 'NODE2' });
+    expect(more).toEqual([]);
+  });
+
+  test('exclude a failover in which the trainee intervened', () => {
+    const intervene = (session: Session) => {
+      session.submit({ type: 'setNetworkProperties', network: 'Public', role: 'all' });
+      session.subscribe(({ world, events }) => {
+        const struck = events.some((event) => event.type === 'users.lost');
+        if (struck && world.goal.outcome === 'running')
+          session.submit({ type: 'createGroup', group: 'HELP', description: '', preferredOwners: [] });
+      });
+    };
+    expect(collectMilestones('03-one-road-too-few', intervene).filter(({ kind }) => kind === 'held')).toEqual(
+      [],
+    );
+  });
+});
+
+describe('pager', () => {
+  const message = (id: string, isOutage: boolean): PagerMessage => ({
+    id,
+    isOutage,
+    at: ms(0),
+    title: id,
+    body: '',
+    tone: 'alarm',
+  });
+  const messages = [message('people', true), message('cable', false), message('node', false)];
+
+  test('lists an outage first while it lasts, and otherwise lists the newest message first', () => {
+    expect(sortMessagesForDisplay(messages, true).map(({ id }) => id)).toEqual(['people', 'node', 'cable']);
+    expect(sortMessagesForDisplay(messages, false).map(({ id }) => id)).toEqual(['node', 'cable', 'people']);
+  });
+});

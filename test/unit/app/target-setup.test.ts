@@ -1,0 +1,36 @@
+import { describe, expect, it } from 'vitest';
+import { getTargetSetup } from '../../../src/app/briefing/target-setup.ts';
+import { layOutTopology, TOPOLOGY_DIMENSIONS } from '../../../src/app/briefing/topology-layout.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+
+function levelOf(id: string) {
+  const level = getBuiltInLevel(id);
+  return level;
+}
+
+describe('target topology diagram', () => {
+  it('includes the parts that the reference solution installs', () => {
+    const { names, arrays } = layOutTopology(getTargetSetup(levelOf('09-from-the-catalogue')));
+    expect(names).toMatchObject({ nodes: ['NODE1', 'NODE2'], servers: ['DC1'], arrays: ['ARRAY1'] });
+    expect(arrays.map(({ disksMb }) => disksMb)).toEqual([[1_024, 102_400]]);
+  });
+
+  it.each(['16-pairs', '23-the-smallest-disk'])(
+    'fits multiple storage arrays without overlap in %s',
+    (id) => {
+      const { arrays, width } = layOutTopology(getTargetSetup(levelOf(id)));
+      expect(arrays).toHaveLength(2);
+      for (const [index, { x }] of arrays.entries()) {
+        expect(x).toBeGreaterThanOrEqual(
+          index === 0 ? 0 : (arrays[index - 1]?.x ?? 0) + TOPOLOGY_DIMENSIONS.array.width,
+        );
+        expect(x + TOPOLOGY_DIMENSIONS.array.width).toBeLessThanOrEqual(width);
+      }
+    },
+  );
+
+  it('shows the starting setup if the level has no parts shelf', () => {
+    const level = levelOf('01-first-cluster');
+    expect(getTargetSetup(level)).toBe(level.setup);
+  });
+});

@@ -1,0 +1,168 @@
+import { describe, expect, it } from 'vitest';
+import {
+  type AuthoringMode,
+  compileForAuthoringMode,
+  compileParsedLevel,
+  computeHardwareEdits,
+  createBlankLevelFiles,
+  createLevelFileReader,
+  defaultValidationOptions,
+  editYaml,
+  generateFaultyRuns,
+  type ParsedLevel,
+  parseLevelFiles,
+  recordFaultyRun,
+  recordSetupSteps,
+  recordSolutionSteps,
+  validateLevel,
+} from '#authoring';
+import type { Command, PortId } from '#domain';
+import { ms } from '#kernel';
+import type { LevelFileInput, LevelWithFaultyRuns } from '#levels';
+import { createSession, type Session } from '#session';
+import { readLevelsSubfolder } from './level-files.ts';
+
+const siteText = {
+  title: 'Workshop',
+  summary: 'Workshop',
+  briefing: ['Workshop'],
+  plan: [],
+  objectives: { made: { title: 'Made', hints: ['1', '2', '3'] } },
+  lessons: [],
+};
+
+/** The files of a draft level, with methods that edit and open it as the level editor does. */
+class Draft {
+  files: Record<string, string> = { ...createBlankLevelFiles('30-from-nothing') };
+
+  parsed(): ParsedLevel {
+    const bytes = Object.entries(this.files).map(
+      ([name, text]) => [name, new TextEncoder().encode(text)] as const,
+    );
+    return parseLevelFiles(
+      createLevelFileReader(new Map([...readLevelsSubfolder('presets', 'presets/'), ...bytes]), ''),
+    );
+  }
+
+  edit(file: string, path: readonly (string | number)[], value: unknown): void {
+    this.files[file] = editYaml(this.files[file] ?? '', path, value);
+  }
+
+  compiled(): LevelWithFaultyRuns {
+    const compiled = compileParsedLevel(this.parsed());
+    if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+    return compiled.value;
+  }
+
+  open(workshop: AuthoringMode, seed = 5): Session {
+    const level = compileForAuthoringMode(workshop, this.parsed(), siteText);
+    if (!level.ok) throw new Error(JSON.stringify(level.error));
+    return createSession({ level: level.value, seed });
+  }
+}
+
+function submitAll(session: Session, ...commands: readonly Command[]): void {
+  for (const command of commands)
+    expect(session.submit(command, 'trainee:1'), JSON.stringify(command)).toMatchObject({ ok: true });
+}
+
+const cable = (cableKind: 'power' | 'lan' | 'crossover' | 'fc', from: PortId, to: PortId): Command => ({
+  type: 'connectCable',
+  cableKind,
+  from,
+  to,
+});
+
+/** Installs a second server and a storage array with redundant cabling. */
+function installHardware(draft: Draft): void {
+  const site = draft.open('build');
+  submitAll(
+    site,
+    { type: 'placeDevice', model: 'server-2u', name: 'NODE2', rack: 'A', unit: 16 },
+    { type: 'placeDevice', model: 'storage-array', name: 'ARRAY1', rack: 'A', unit: 19 },
+    ...['NODE1', 'NODE2', 'ARRAY1'].flatMap((device, index) => [
+      cable('power', `PDU-A/out${index + 2}`, `${device}/psu1`),
+      cable('power', `UPS-A/out${index + 2}`, `${device}/psu2`),
+    ]),
+    cable('lan', 'NODE1/nic1', 'LAN-SW1/2'),
+    cable('lan', 'NODE2/nic1', 'LAN-SW1/3'),
+    cable('crossover', 'NODE1/nic2', 'NODE2/nic2'),
+    cable('fc', 'NODE1/hba1', 'ARRAY1/a0'),
+    cable('fc', 'NODE1/hba2', 'ARRAY1/b0'),
+    cable('fc', 'NODE2/hba1', 'ARRAY1/a1'),
+    cable('fc', 'NODE2/hba2', 'ARRAY1/b1'),
+  );
+  const level = draft.parsed().sources.level as LevelFileInput;
+  for (const { path, value } of computeHardwareEdits(site.frame().world, level))
+    draft.edit('level.yaml', path, value);
+  // Reopening the draft must show the same hardware, so no further edits are needed.
+  const reopened = draft.open('build').frame().world;
+  expect(computeHardwareEdits(reopened, draft.parsed().sources.level as LevelFileInput)).toEqual([]);
+}
+
+describe('creating a level by recording', () => {
+  it('turns an empty draft into a complete, winnable level that passes validation', () => {
+    const draft = new Draft();
+    installHardware(draft);
+    const presets = [
+      'windows-prepared',
+      'two-node-cluster',
+      'msdtc',
+      'exchange-on-node1',
+      'exchange-on-node2',
+      'first-evs',
+    ];
+    draft.edit('level.yaml', ['past'], { presets, lasts: '48h' });
+    const start = draft.open('start');
+    start.advanceTo(ms(60_000));
+    submitAll(start, { type: 'shutDownComputer', node: 'NODE2' });
+    start.advanceTo(ms(600_000));
+    const { steps, lasts } = recordSetupSteps(start);
+    draft.edit('level.yaml', ['past', 'steps'], steps);
+    draft.edit('level.yaml', ['past', 'lasts'], lasts);
+
+    draft.edit('level.yaml', ['objectives'], [{ id: 'ready', need: { kind: 'clusterFormed', nodes: 2 } }]);
+    const solve = draft.open('solve');
+    solve.advanceTo(ms(30_000));
+    submitAll(solve, { type: 'pressPowerButton', device: 'NODE2' });
+    while (solve.frame().world.goal.outcome === 'running')
+      solve.advanceTo(ms(solve.frame().world.now + 60_000));
+    expect(solve.report().outcome).toBe('won');
+    draft.edit('solution.yaml', ['steps'], recordSolutionSteps(solve));
+    for (const language of ['en', 'de']) {
+      const objectives = { ready: { title: 'Ready', hints: ['1', '2', '3'] } };
+      for (const [key, value] of Object.entries({ ...siteText, objectives }))
+        draft.edit(`text.${language}.yaml`, [key], value);
+    }
+    const compiled = draft.compiled();
+    const { faults } = validateLevel(compiled, { seeds: 3, deepSeeds: 1 });
+    expect(faults.map(({ code, params }) => `${code} ${params['medal']}`)).toEqual([
+      'noMedal bronze',
+      'noMedal silver',
+    ]);
+
+    const faultySession = draft.open('solve', 9);
+    faultySession.advanceTo(ms(60_000));
+    submitAll(faultySession, { type: 'disconnectCable', port: 'NODE1/nic1' });
+    faultySession.advanceTo(ms(180_000));
+    submitAll(faultySession, cable('lan', 'NODE1/nic1', 'LAN-SW1/2'), {
+      type: 'pressPowerButton',
+      device: 'NODE2',
+    });
+    while (faultySession.frame().world.goal.outcome === 'running')
+      faultySession.advanceTo(ms(faultySession.frame().world.now + 60_000));
+    const { mistake, solutionEdits } = recordFaultyRun(
+      faultySession,
+      'mistake-1',
+      recordSolutionSteps(solve),
+    );
+    expect(mistake.expect).toEqual({ outcome: 'won', medal: 'bronze' });
+    expect(solutionEdits).toEqual([]);
+    draft.edit('blunders.yaml', ['blunders'], [mistake]);
+    const { faults: left } = validateLevel(draft.compiled(), { seeds: 3, deepSeeds: 3 });
+    expect(left.map(({ code, params }) => `${code} ${params['medal']}`)).toEqual(['noMedal silver']);
+
+    draft.edit('blunders.yaml', ['blunders'], generateFaultyRuns(compiled));
+    expect(validateLevel(draft.compiled(), defaultValidationOptions)).toEqual({ faults: [], remarks: [] });
+  });
+});

@@ -1,0 +1,107 @@
+import { describe, expect, it } from 'vitest';
+import { createWorld, deviceId, executeCommand, type World } from '#domain';
+import {
+  buildRackViewModel,
+  type DeviceView,
+  getDeviceAnchors,
+  getDeviceDrawingKey,
+  layoutRoom,
+  routeCables,
+} from '#rack/model';
+import { diffViewModels } from '../../../src/rack/scene/diff-view-models.ts';
+import { EngineHarness } from '../../support/engine-harness.ts';
+import { roomWithShelf } from '../../support/shelf.ts';
+import { breakPort, changeDevice, twoNodeRoom } from '../../support/worlds.ts';
+
+const fresh = (): World => createWorld(twoNodeRoom(), 7);
+
+function getDeviceView(world: World, name: string): DeviceView {
+  const device = buildRackViewModel(world).devices.find((each) => each.name === name);
+  if (device === undefined) throw new Error(`no ${name}`);
+  return device;
+}
+
+describe('rack room view model', () => {
+  it("reports each device's status and LED state", () => {
+    const world = fresh();
+    expect(getDeviceView(world, 'LAN-SW1')).toMatchObject({ status: 'on', lamp: 'good', powered: true });
+    expect(getDeviceView(world, 'NODE1')).toMatchObject({
+      status: 'noPower',
+      lamp: 'fault',
+      powered: false,
+      hasConsole: true,
+    });
+    expect(getDeviceView(world, 'UPS-A').loadPercent).toBeGreaterThan(0);
+    expect(getDeviceView(changeDevice(world, deviceId('LAN-SW1'), { broken: true }), 'LAN-SW1').status).toBe(
+      'fault',
+    );
+  });
+
+  it('reports connected, empty and failed ports', () => {
+    const ports = new Map(getDeviceView(fresh(), 'LAN-SW1').ports.map((port) => [port.key, port]));
+    expect(ports.get('1')).toMatchObject({ link: 'up', label: '1', portKind: 'rj45' });
+    expect(ports.get('2')).toMatchObject({ link: 'empty', cable: null });
+    const broken = getDeviceView(breakPort(fresh(), 'LAN-SW1/1'), 'LAN-SW1').ports.find(
+      (port) => port.key === '1',
+    );
+    expect(broken).toMatchObject({ broken: true, link: 'down' });
+  });
+
+  it('provides a socket for every port and a route for every cable', () => {
+    const model = buildRackViewModel(fresh());
+    const layout = layoutRoom(model, 'rear');
+    expect(layout.ports.size).toBe(model.devices.flatMap((device) => device.ports).length);
+    expect(routeCables(model, layout)).toHaveLength(model.cables.length);
+  });
+
+  it('makes the racks tall enough for the topmost device', () => {
+    const model = buildRackViewModel(fresh());
+    const tops = model.devices.map((device) => device.unit + device.heightUnits - 1);
+    expect(new Set(model.racks.map((rack) => rack.units))).toEqual(new Set([Math.max(8, ...tops)]));
+  });
+
+  it('shows installed cards and SCSI controller settings (T-15)', () => {
+    const run = new EngineHarness(roomWithShelf());
+    run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 16 });
+    const bare = getDeviceView(run.world, 'NEW');
+    expect(bare.slots).toEqual(['', '', '']);
+    expect(getDeviceDrawingKey(bare)).toBe('server-2u-pci');
+    for (const [slot, card] of [
+      [1, 'network'],
+      [2, 'scsi'],
+      [3, 'hba'],
+    ] as const)
+      run.do({ type: 'fitCard', device: 'NEW', slot, card });
+    const label = () => getDeviceView(run.world, 'NEW').ports.find(({ key }) => key === 'scsi1')?.label;
+    expect(label()).toBe('SCSI1 ID7 ▮');
+    run.do({ type: 'setScsiId', port: 'NEW/scsi1', id: 6 });
+    run.do({ type: 'setTermination', port: 'NEW/scsi1', terminated: false });
+    expect(label()).toBe('SCSI1 ID6');
+    const full = getDeviceView(run.world, 'NEW');
+    const drawn = getDeviceAnchors(full, 'rear');
+    expect(Object.keys(drawn.ports)).toEqual(expect.arrayContaining(full.ports.map(({ key }) => key)));
+    for (const { x, width } of Object.values(drawn.ports)) expect(x + width).toBeLessThan(382);
+    expect(buildRackViewModel(run.world).racks).toEqual([{ id: 'A', units: 30 }]);
+  });
+
+  it('is equal for equal worlds and treats a new cable as a change to the static layer', () => {
+    const before = fresh();
+    expect(buildRackViewModel(before)).toEqual(buildRackViewModel(fresh()));
+    expect(diffViewModels(buildRackViewModel(before), buildRackViewModel(before))).toEqual({
+      places: false,
+      resting: false,
+      lamps: false,
+    });
+    const { world } = executeCommand(before, {
+      seq: 0,
+      at: before.now,
+      actor: 'trainee:1',
+      command: { type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out2' },
+    });
+    expect(diffViewModels(buildRackViewModel(before), buildRackViewModel(world))).toMatchObject({
+      places: false,
+      resting: true,
+    });
+    expect(getDeviceView(world, 'NODE1').status).toBe('off');
+  });
+});

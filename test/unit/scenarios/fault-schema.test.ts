@@ -1,0 +1,46 @@
+import { describe, expect, it } from 'vitest';
+import { type FaultKind, faultSpecs } from '#domain';
+import { parseScenarios, runScenario } from '#scenarios';
+
+const kinds = Object.keys(faultSpecs) as FaultKind[];
+
+const given = {
+  nodes: ['A', 'B'],
+  evs: [{ name: 'EVS1', owner: 'A', users: 10 }],
+};
+
+/** Every field that a scenario can specify for a fault. Each fault kind uses a subset. */
+const faultFields = {
+  node: 'A',
+  network: 'Public',
+  resource: 'Disk (EVS1)',
+  evs: 'EVS1',
+  between: [['A'], ['B']],
+};
+
+function parseScenarioWithFault(fail: Readonly<Record<string, unknown>>) {
+  const read = parseScenarios(
+    { cases: [{ id: 'X', cites: ['P-1'], given, steps: [{ fault: fail }] }] },
+    () => ({
+      file: 'cases.yaml',
+      line: 1,
+      column: 1,
+    }),
+  );
+  return read;
+}
+
+describe('test scenario', () => {
+  // Scenarios simulate power and cable faults by unplugging cables instead of injecting a fault.
+  const manualFaults: readonly FaultKind[] = ['power', 'cable'];
+
+  it.each(kinds.filter((kind) => !manualFaults.includes(kind)))('can inject the %s fault', (kind) => {
+    const read = parseScenarioWithFault({ kind, ...faultFields });
+    if (!read.ok) throw new Error(JSON.stringify(read.error));
+    const [scenario] = read.value;
+    if (scenario === undefined) throw new Error('no case');
+    const { failure, trace } = runScenario(scenario);
+    expect(failure).toBeNull();
+    expect(trace.find(({ type }) => type === 'fault.struck')?.data).toMatchObject({ faultKind: kind });
+  });
+});
