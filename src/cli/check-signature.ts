@@ -35,7 +35,7 @@ export function checkSignature(
   expectedKey: string | null,
 ): { readonly isGood: boolean; readonly text: string } {
   if (evidence.version === 1) {
-    const text = 'None. The file records the exam but does not prove who took it.';
+    const text = 'None. An unsigned file does not prove who took the exam.';
     return { isGood: expectedKey === null, text };
   }
   const { key, value } = evidence.signature;

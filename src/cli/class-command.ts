@@ -10,7 +10,7 @@ const withStorageOptions = (command: Command): Command =>
     .option('--data <folder>', 'data folder (default: .cluster-room in your home folder)')
     .option(
       '--postgres <url>',
-      'use a PostgreSQL database, which several servers can share: postgres://user:password@host/database',
+      'URL of a PostgreSQL database that servers can share (postgres://user:password@host/database)',
     );
 
 function isProxyAddress(text: string): boolean {
@@ -39,13 +39,13 @@ export function classCommand(invocation: Invocation): Command {
     .addOption(
       new Option(
         '--trust-proxy [proxies]',
-        'read client addresses from X-Forwarded-For; specify the number of reverse proxies or their addresses',
+        'trust the X-Forwarded-For header from reverse proxies (specify a proxy count or an address list)',
       )
         .preset('1')
         .argParser(parseProxies),
     )
     .addOption(
-      new Option('--log-level <level>', 'logging level; "info" logs every request')
+      new Option('--log-level <level>', 'log level ("info" records every request)')
         .choices(['error', 'warn', 'info'])
         .default('warn'),
     )
@@ -61,7 +61,7 @@ export function classCommand(invocation: Invocation): Command {
 function addMaintenanceCommands(parent: Command, invocation: Invocation): void {
   const tasks = () => import('./class-maintenance.ts');
   withStorageOptions(parent.command('backup <file>'))
-    .description('back up the database and custom content; the server can keep running')
+    .description('back up the database and custom content without stopping the server')
     .action(async (file: string, options: StorageOptions) => {
       invocation.exitCode = await (await tasks()).backUp(file, options, invocation.output);
     });
@@ -71,7 +71,7 @@ function addMaintenanceCommands(parent: Command, invocation: Invocation): void {
       invocation.exitCode = await (await tasks()).restore(file, options, invocation.output);
     });
   withStorageOptions(parent.command('reset-password'))
-    .description('generate a new instructor password and sign out all instructor sessions')
+    .description('generate a new instructor password and sign out all instructors')
     .action(async (options: StorageOptions) => {
       invocation.exitCode = await (await tasks()).resetPassword(options, invocation.output);
     });

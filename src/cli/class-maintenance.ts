@@ -20,7 +20,7 @@ function runTask(
 export const backUp = (file: string, options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
     await createBackup(database, dataFolderOf(options), file);
-    return `Backup written to ${file}. Store it securely: it contains names, results and signing keys.`;
+    return `Backup written to ${file}. Store the file securely because it contains names, results and signing keys.`;
   });
 
 export const restore = (file: string, options: StorageOptions, output: Output): Promise<number> =>
@@ -34,5 +34,5 @@ export const resetPassword = (options: StorageOptions, output: Output): Promise<
   runTask(options, 'shared', output, async (database) => {
     await ClassStore.open(database);
     const password = await new InstructorAccount(database).setPassword();
-    return `New instructor password: ${password}\nAll instructor sessions have been signed out.`;
+    return `New instructor password: ${password}\nAll instructors have been signed out.`;
   });

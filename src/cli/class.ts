@@ -60,17 +60,17 @@ async function listen({ app }: ClassServer, port: number, host: string): Promise
       },
       EACCES: {
         message: `You do not have permission to use port ${port}.`,
-        remedy: 'Use --port to choose a port above 1023.',
+        remedy: 'Set --port to 1024 or higher.',
       },
       EADDRNOTAVAIL: {
         message: `The address ${host} is not assigned to this computer.`,
-        remedy: 'Omit --host to listen on all network interfaces.',
+        remedy: 'To listen on all network interfaces, omit --host.',
       },
     };
     return (
       reasons[code ?? ''] ?? {
         message: `The server cannot listen on ${host}:${port} (${code}).`,
-        remedy: 'Check --host and --port.',
+        remedy: 'Check the values of --host and --port.',
       }
     );
   }
@@ -82,7 +82,7 @@ function closeOnSignals(server: ClassServer): void {
   const fail = (error: unknown) => {
     server.app.log.error(
       { err: error },
-      'The server did not shut down cleanly; acknowledged data is recovered at the next start',
+      'The server did not shut down cleanly. Committed data will be recovered at the next startup.',
     );
     process.exit(1);
   };
@@ -98,8 +98,8 @@ function closeOnSignals(server: ClassServer): void {
 
 function signInText({ password }: ClassServer): string {
   return password === ''
-    ? 'Forgot your password? Run "cluster-room class reset-password" with the same --data or --postgres option.'
-    : `Sign in with the password ${password} and write it down. It is shown only once.`;
+    ? 'To reset your password, run "cluster-room class reset-password" with the same --data or --postgres option.'
+    : `Use the password ${password} to sign in. Store it securely now, because it is shown only once.`;
 }
 
 /** Starts the class server, which runs until it is interrupted. Returns the exit code. */

@@ -29,7 +29,7 @@ export async function checkLab(
   if (!opened.ok) return invalid(`The run cannot be replayed: ${opened.error.code} ${opened.error.path}`);
   const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as SaveFileV1 | SaveFile;
   if (save.levelId !== id || save.seed !== task.seed) return invalid('The run belongs to a different task.');
-  if (opened.value.takenBack() > 0) return invalid('An action was undone, which is not allowed in an exam.');
+  if (opened.value.takenBack() > 0) return invalid('An action was undone. Exams do not allow undo.');
   // A version 1 save contains only a log, so opening it has already replayed it.
   if (save.version === 1)
     return {

@@ -64,7 +64,7 @@ export async function runEvidenceCommand(
   for (const line of [...summary, ...labs.flatMap(({ notes }) => notes)]) output.line(line);
   if (original === null && evidenceFile.version === 2 && signature.isGood)
     output.line(
-      `The exam or its answer keys have changed or are unavailable. ${isTrusted ? 'The signature confirms the result.' : 'Use --key to confirm the result by its signature.'}`,
+      `The original version of the exam or its answer keys is unavailable. ${isTrusted ? 'The signature confirms the result.' : 'To verify the signed result, specify --key.'}`,
     );
   for (const difference of differences) output.line(differenceText(difference));
   const isVerified = differences.length === 0 && signature.isGood;
@@ -75,7 +75,7 @@ export async function runEvidenceCommand(
 /** Reads an evidence file. If it is invalid, reports the error and returns null. */
 function readEvidence(path: string, output: Output): Evidence | null {
   const reject = (reason: string) => {
-    output.error(`${path}: ${reason}\n  Save the evidence file again from the exam results page.`);
+    output.error(`${path}: ${reason}\n  On the exam results page, save the evidence file again.`);
     return null;
   };
   if (!existsSync(path) || !statSync(path).isFile()) return reject('The file was not found.');
@@ -144,7 +144,7 @@ function differenceText({ what, of }: EvidenceMismatch): string {
     exam: `Exam ${of} is missing from this release or has different settings.`,
     item: `Question ${of}: The answer key is different in this release.`,
     tasks: `Task ${of}: The exam seed selects a different task.`,
-    time: `Task ${of}: The recorded time is after the exam ended.`,
+    time: `Task ${of}: The timestamp indicates activity after the exam ended.`,
     room: `Lab ${of}: The run does not belong to this exam.`,
     result: `Result: The recalculated score is ${of} points.`,
   } as const;

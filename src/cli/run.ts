@@ -12,10 +12,13 @@ const DEFAULT_PORT = 5173;
 
 function rootCommand(invocation: Invocation): Command {
   return new Command('cluster-room')
-    .description(
-      'Starts Cluster Room on this computer and opens it in your browser, unless you specify a command.',
+    .description('If you do not specify a command, Cluster Room starts locally and opens in your browser.')
+    .option(
+      '--port <number>',
+      'port to listen on (each port has its own saved progress)',
+      parsePort,
+      DEFAULT_PORT,
     )
-    .option('--port <number>', 'port to listen on; progress is stored per port', parsePort, DEFAULT_PORT)
     .option('--no-open', 'do not open the browser')
     .addCommand(classCommand(invocation))
     .addCommand(scormCommand(invocation))

@@ -18,7 +18,7 @@ export function scormCommand(invocation: Invocation): Command {
     )
     .option(
       '--language <code>',
-      "language of the title in the LMS (en or de); the game uses each trainee's browser language",
+      "package title language (en or de); the game itself uses each trainee's browser language",
       'en',
     )
     .option('--out <file>', 'ZIP file to write (default: <content>-scorm-<version>.zip)')

@@ -28,12 +28,12 @@ function describeListenFailure(reason: Exclude<ListenFailure, 'alreadyRuns'>, po
   if (reason === 'forbidden')
     return {
       message: `You do not have permission to use port ${port}.`,
-      remedy: 'Use --port to choose a port above 1023.',
+      remedy: 'Set --port to 1024 or higher.',
     };
   return {
     message: `Port ${port} is already in use by another program.`,
-    remedy: `Close that program, or choose a different port, for example with --port ${port === MAX_PORT ? port - 1 : port + 1}.
+    remedy: `Close that program, or specify a different port, such as --port ${port === MAX_PORT ? port - 1 : port + 1}.
   Progress is stored separately for each port. Your medals and saves remain available on port ${port}.
-  To transfer them, export your progress from Settings, and then import it on the new port.`,
+  To transfer your progress, export it from Settings. Then open the game on the new port and import the file.`,
   };
 }

@@ -25,11 +25,13 @@ export function simCommand(invocation: Invocation): Command {
 function addRunCommands(sim: Command, invocation: Invocation): void {
   sim
     .command('play')
-    .description('Play a level or resume a save, and then print the report.')
+    .description('Play a level or resume a saved run, and then print the results.')
     .argument('[level]', 'level ID or folder; required unless you use --from')
     .addOption(new Option('--solution', "play the level's reference solution").conflicts('commands'))
-    .option('--commands <file>', 'play the commands in a YAML file')
-    .addOption(new Option('--from <save>', 'resume a save from any release').conflicts(['seed', 'solution']))
+    .option('--commands <file>', 'run the commands from a YAML file')
+    .addOption(
+      new Option('--from <save>', 'resume a run saved by any release').conflicts(['seed', 'solution']),
+    )
     .option('--seed <number>', 'random seed', createIntegerParser(0, 0xffffffff), 1)
     .option('--until <duration>', 'stop at this simulated time, such as 90m', parseDurationMs)
     .addOption(json())
@@ -40,7 +42,9 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
     });
   sim
     .command('replay')
-    .description('Replay a save and verify its hashes, or migrate it if the rules have changed.')
+    .description(
+      'Replay a saved run and verify its hashes. Runs saved with older rules are migrated instead.',
+    )
     .argument('<file>', 'save file from any release')
     .addOption(json())
     .addHelpText('after', '\nExit codes: 0 = valid save, 2 = invalid save.')
@@ -52,7 +56,7 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
     .command('scenario')
     .description('Run test scenarios.')
     .argument('<paths...>', 'YAML files, or folders that contain them')
-    .option('--only <id>', 'run only this scenario')
+    .option('--only <id>', 'run only the specified scenario')
     .option('--objective <id>', 'run only the scenarios for this exam objective')
     .option('--trace', 'print every event')
     .addOption(json())
@@ -70,7 +74,7 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     .argument('[levels...]', 'level IDs or folders (default: all built-in levels)')
     .option(
       '--seeds <count>',
-      'number of seeds to test the reference solution with',
+      'number of seeds for testing the reference solution',
       createIntegerParser(1, 9999),
     )
     .addHelpText('after', '\nExit codes: 0 = all levels passed, 1 = a level failed, 2 = invalid file.')
@@ -80,9 +84,11 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     });
   sim
     .command('items')
-    .description('Validate answer keys and exams, and count levels and questions by objective.')
+    .description(
+      'Validate answer keys and exams. Show the number of levels and questions per exam objective.',
+    )
     .argument('[files...]', 'question files (default: all)')
-    .option('--only <id>', 'validate only this question')
+    .option('--only <id>', 'validate only the specified question')
     .addOption(data())
     .addHelpText('after', '\nExit codes: 0 = success, 1 = incorrect answer key, 2 = invalid file.')
     .action(async (files: string[], options: ItemsCommandOptions) => {
@@ -93,7 +99,7 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     .command('evidence')
     .description('Verify an exam result and its signature.')
     .argument('<file>', 'evidence file')
-    .option('--key <key>', 'public key of the expected signer, or the URL of its class server')
+    .option('--key <key>', 'public key or URL of the class server that hosted the exam')
     .addOption(data())
     .addHelpText(
       'after',
@@ -108,7 +114,7 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
 function addReferenceCommands(sim: Command, invocation: Invocation): void {
   sim
     .command('commands')
-    .description('List all simulator commands, their fields, and where to find them in the game.')
+    .description('List each simulator command with its fields and its location in the game.')
     .addOption(json())
     .action(async (options: JsonOption) => {
       const { listCommands } = await import('./list-commands.ts');
