@@ -1,8 +1,5 @@
 import type { Browser, Locator } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
-import type { Command } from '#domain';
-import { minutes, ms } from '#kernel';
-import type { Session } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
@@ -17,28 +14,11 @@ import {
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
-import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
-
-const ATTENDANT = 'EVS1 System Attendant';
-
-/** Returns a run just before the System Attendant is created, with the data disk resource deleted. */
-function withoutDisk(): Session {
-  const session = sessionBeforeCommand(
-    (command) => command.type === 'createResource' && command.resource === ATTENDANT,
-  );
-  const submitAndWait = (command: Command) => {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
-    session.advanceTo(ms(session.frame().world.now + minutes(1)));
-  };
-  submitAndWait({ type: 'offlineResource', resource: 'Disk S:' });
-  submitAndWait({ type: 'deleteResource', resource: 'Disk S:' });
-  return session;
-}
+import { SYSTEM_ATTENDANT, sessionWithoutDataDisk } from '../support/screens/wizard-sessions.ts';
 
 /** An open Cluster Administrator window and the driver that operates it. */
 interface AdminWindow {
-  readonly hands: UiDriver;
+  readonly driver: UiDriver;
   readonly window: Locator;
   readonly tree: Locator;
   readonly list: Locator;
@@ -52,7 +32,7 @@ describe('wizards and dialogs for groups and resources', () => {
 
   it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
     const page = await openGamePage(browser, inject('baseUrl'));
-    const session = withoutDisk();
+    const session = sessionWithoutDataDisk();
     const { length } = session.log();
     await importRun(page, session);
     await new DesktopDriver(page).openScreen('NODE1');
@@ -62,7 +42,7 @@ describe('wizards and dialogs for groups and resources', () => {
     await openConnection(driver, first);
     const window = windowByTitle(driver, 'Cluster Administrator - [MAILCLUS]');
     const tree = window.getByRole('treegrid', { name: 'Cluster tree' });
-    const admin: AdminWindow = { hands: driver, window, tree, list: window.getByRole('grid') };
+    const admin: AdminWindow = { driver, window, tree, list: window.getByRole('grid') };
     await newGroup(admin);
     await resourceNames(admin);
     await ipAddress(admin);
@@ -128,7 +108,7 @@ async function openConnection(driver: UiDriver, window: Locator): Promise<void> 
   await driver.press(button(dialog, 'OK'));
 }
 
-async function newGroup({ hands: driver, window, tree }: AdminWindow): Promise<void> {
+async function newGroup({ driver, window, tree }: AdminWindow): Promise<void> {
   const wizard = window.getByRole('dialog', { name: 'New Group' });
   const open = () => driver.command(window, tree, 'Groups', ['New', 'Group']);
   await open();
@@ -152,13 +132,13 @@ async function newGroup({ hands: driver, window, tree }: AdminWindow): Promise<v
   await goBack(driver, wizard, 1);
   expect(await field(wizard, 'Description').inputValue()).toBe('File shares');
   await goToNextPage(driver, wizard, 'Preferred Owners');
-  await finish({ hands: driver, window }, wizard);
+  await finish({ driver, window }, wizard);
   await tree.getByRole('row', { name: 'Shares' }).first().waitFor();
 }
 
 /** Clicks Finish and dismisses the confirmation. */
 async function finish(
-  { hands: driver, window }: Pick<AdminWindow, 'hands' | 'window'>,
+  { driver, window }: Pick<AdminWindow, 'driver' | 'window'>,
   wizard: Locator,
 ): Promise<void> {
   await driver.press(button(wizard, 'Finish'));
@@ -170,7 +150,7 @@ const newResource = ({ window }: AdminWindow) => window.getByRole('dialog', { na
 
 /** Opens the wizard on a group and fills in its first page. */
 async function begin(admin: AdminWindow, group: string, type: string, name: string): Promise<Locator> {
-  const { hands: driver, window, tree } = admin;
+  const { driver, window, tree } = admin;
   await driver.command(window, tree, group, ['New', 'Resource']);
   const wizard = newResource(admin);
   await driver.fill(field(wizard, 'Name'), name);
@@ -190,7 +170,7 @@ async function toDependencies(
 
 /** Checks the name and resource type errors on the first page (G-10). */
 async function resourceNames(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
+  const { driver } = admin;
   const wizard = await begin(admin, 'Shares', 'Network Name', 'Shares Name');
   await expectValuesRejected(driver, wizard, field(wizard, 'Name'), [
     ['cluster name', 'This name is already in use.'],
@@ -209,7 +189,7 @@ async function resourceNames(admin: AdminWindow): Promise<void> {
 }
 
 async function ipAddress(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
+  const { driver } = admin;
   const wizard = await begin(admin, 'Shares', 'IP Address', 'Shares IP');
   await toDependencies(driver, wizard);
   await goToNextPage(driver, wizard, 'TCP/IP Address Parameters');
@@ -232,7 +212,7 @@ async function ipAddress(admin: AdminWindow): Promise<void> {
 }
 
 async function networkName(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
+  const { driver } = admin;
   const wizard = await begin(admin, 'Shares', 'Network Name', 'Shares Name');
   await toDependencies(driver, wizard);
   await expectWizardBlocked(wizard, 'A required dependency (IP Address) is missing.');
@@ -253,12 +233,12 @@ async function networkName(admin: AdminWindow): Promise<void> {
 async function transactionCoordinator(admin: AdminWindow): Promise<void> {
   const wizard = await begin(admin, 'Shares', 'Distributed Transaction Coordinator', 'Second MSDTC');
   await expectWizardBlocked(wizard, 'The cluster can have only one resource of this type.');
-  await cancelWizard(admin.hands, wizard);
+  await cancelWizard(admin.driver, wizard);
 }
 
 /** Checks the resource types that are built into Windows. */
 async function builtInTypes(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
+  const { driver } = admin;
   const spooler = await begin(admin, 'Shares', 'Print Spooler', 'Spooler');
   await toDependencies(driver, spooler, ['Shares Name']);
   await expectWizardBlocked(spooler, 'A required dependency (Physical Disk) is missing.');
@@ -305,7 +285,7 @@ async function builtInTypes(admin: AdminWindow): Promise<void> {
 
 /** Checks the Generic Application and Generic Script pages, then cancels. */
 async function programPages(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
+  const { driver } = admin;
   const application = await begin(admin, 'Shares', 'Generic Application', 'Tool');
   await toDependencies(driver, application);
   await goToNextPage(driver, application, 'Generic Application Parameters');
@@ -331,8 +311,8 @@ async function programPages(admin: AdminWindow): Promise<void> {
  * disk.
  */
 async function physicalDisk(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
-  const attendant = await begin(admin, 'EVS1', 'Microsoft Exchange System Attendant', ATTENDANT);
+  const { driver } = admin;
+  const attendant = await begin(admin, 'EVS1', 'Microsoft Exchange System Attendant', SYSTEM_ATTENDANT);
   await toDependencies(driver, attendant, ['EVS1 Network Name']);
   await expectWizardBlocked(attendant, 'A required dependency (Physical Disk) is missing.');
   await cancelWizard(driver, attendant);
@@ -349,7 +329,7 @@ async function physicalDisk(admin: AdminWindow): Promise<void> {
 
 /** Checks the Print Spooler Parameters page, which is reachable only with a disk dependency. */
 async function spoolFolder(admin: AdminWindow): Promise<void> {
-  const { hands: driver } = admin;
+  const { driver } = admin;
   const wizard = await begin(admin, 'EVS1', 'Print Spooler', 'Spooler');
   await toDependencies(driver, wizard, ['EVS1 Network Name', 'Disk S:']);
   await goToNextPage(driver, wizard, 'Print Spooler Parameters');
@@ -361,9 +341,9 @@ async function spoolFolder(admin: AdminWindow): Promise<void> {
 }
 
 /** Checks Change Group and Move Group. */
-async function groupsOfResources({ hands: driver, window, tree, list }: AdminWindow): Promise<void> {
+async function groupsOfResources({ driver, window, tree, list }: AdminWindow): Promise<void> {
   await driver.selectRow(tree, 'Shares');
-  await shareProperties({ hands: driver, window, list });
+  await shareProperties({ driver, window, list });
   await rowWithText(tree, 'Shares').click({ button: 'right' });
   await driver.page.getByRole('menuitem', { name: 'Move Group' }).click();
   for (const [item, why] of [
@@ -385,7 +365,7 @@ async function groupsOfResources({ hands: driver, window, tree, list }: AdminWin
 }
 
 /** Edits the Parameters tab of a File Share resource. */
-async function shareProperties({ hands: driver, window, list }: Omit<AdminWindow, 'tree'>): Promise<void> {
+async function shareProperties({ driver, window, list }: Omit<AdminWindow, 'tree'>): Promise<void> {
   const sheet = window.getByRole('dialog', { name: 'Public Properties' });
   await driver.command(window, list, 'Public', ['Properties']);
   await driver.press(sheet.getByRole('tab', { name: 'Parameters' }));

@@ -1,6 +1,5 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { openComponentSelection } from '../support/play/exchange-setup.ts';
@@ -25,24 +24,8 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
-import { sessionBeforeCommand, windowsSetupSession } from '../support/screens/session-fixtures.ts';
-
-/** No shared disk has a signature yet. */
-const bareDisks = () => sessionBeforeCommand(({ type }) => type === 'initialiseDisk');
-
-/** MSDTC is offline. On NODE2, two Windows components are missing and the Cluster service is stopped. */
-function withoutExchange(): Session {
-  const session = sessionBeforeCommand(({ type }) => type === 'installExchange');
-  for (const command of [
-    { type: 'offlineResource', resource: 'MSDTC' },
-    { type: 'stopClusterService', node: 'NODE2' },
-  ] as const) {
-    const verdict = session.submit(command);
-    if (!verdict.ok) throw new Error(`${command.type}: ${verdict.reason}`);
-    session.advanceTo(ms(session.frame().world.now + minutes(3)));
-  }
-  return session;
-}
+import { windowsSetupSession } from '../support/screens/session-fixtures.ts';
+import { sessionBeforeExchangeSetup, sessionWithBlankDisks } from '../support/screens/wizard-sessions.ts';
 
 /** Returns the commands submitted since the run was imported. */
 async function commandsSince(page: Page, session: Session) {
@@ -58,7 +41,7 @@ describe('the Windows and Setup wizards', () => {
   it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
     let page = await openGamePage(browser, inject('baseUrl'));
     let driver = createPointerDriver(page);
-    const bare = bareDisks();
+    const bare = sessionWithBlankDisks();
     await importRun(page, bare);
     await driver.openScreen('NODE1');
     const disks = await openConsole(driver, 'NODE1', ['Administrative Tools', 'Disk Management']);
@@ -76,7 +59,7 @@ describe('the Windows and Setup wizards', () => {
       { type: 'resetPassword', name: 'svc-cluster', password: 'a' },
     ]);
 
-    const unfinished = withoutExchange();
+    const unfinished = sessionBeforeExchangeSetup();
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
     page = await openGamePage(browser, inject('baseUrl'));

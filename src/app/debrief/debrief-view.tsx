@@ -39,13 +39,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   const { t, i18n } = useTranslation('debrief');
   // The run may still be in progress, so take a snapshot when the debrief opens.
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
-  const [at, setAt] = useState(() => firstFaultAt(world));
-  const timeline = useRef<HTMLElement>(null);
-  const showAt = (time: number) => {
-    setAt(time);
-    timeline.current?.scrollIntoView({ block: 'start' });
-  };
-  const title = useLevelTitle(session.level.id);
+  const { at, setAt, timeline, seekAndScroll } = useSelectedTime(world);
   const text = getLocalizedLevelText(session.level, i18n.language, world);
   const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
   const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
@@ -54,13 +48,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
-        <header className="app-page-header">
-          <div>
-            <p className="app-eyebrow">{title}</p>
-            <h1>{t(`outcome.${report.outcome}`)}</h1>
-          </div>
-          <Actions session={session} at={at} isRunning={report.outcome === 'running'} back={back} />
-        </header>
+        <DebriefHeader session={session} report={report} at={at} back={back} />
         <ResultSummary report={report} />
         <VariantSummaryCard
           variants={variants}
@@ -71,17 +59,21 @@ export function DebriefView({ session, back }: { readonly session: Session; read
         {report.outcome !== 'running' && <NextLevelCard after={{ levelId: session.level.id, report }} />}
         <MigrationNotice session={session} />
         {report.lostUserMs > 0 && (
-          <AvoidableDowntimeCard search={search} session={session} world={world} onAt={showAt} />
+          <AvoidableDowntimeCard search={search} session={session} world={world} onAt={seekAndScroll} />
         )}
-        <UnrepairedFaults world={world} words={formatEvent} />
+        <UnrepairedFaults world={world} formatEvent={formatEvent} />
         <section ref={timeline} className="app-card debrief-card" aria-labelledby="timeline-title">
           <Timeline
             world={world}
             at={at}
-            onAt={setAt}
-            words={formatEvent}
+            onSeek={setAt}
+            formatEvent={formatEvent}
             reference={reference}
-            referenceWords={createEventFormatter(reference?.log ?? [], reference?.events ?? [], titleOf)}
+            formatReferenceEvent={createEventFormatter(
+              reference?.log ?? [],
+              reference?.events ?? [],
+              titleOf,
+            )}
           />
         </section>
         {at >= (session.base?.world.now ?? 0) && (
@@ -108,6 +100,37 @@ export function DebriefView({ session, back }: { readonly session: Session; read
       </main>
     </div>
   );
+}
+
+function DebriefHeader(props: {
+  readonly session: Session;
+  readonly report: ScoreReport;
+  readonly at: number;
+  readonly back: ReactNode;
+}) {
+  const { t } = useTranslation('debrief');
+  const { session, report, at, back } = props;
+  const title = useLevelTitle(session.level.id);
+  return (
+    <header className="app-page-header">
+      <div>
+        <p className="app-eyebrow">{title}</p>
+        <h1>{t(`outcome.${report.outcome}`)}</h1>
+      </div>
+      <Actions session={session} at={at} isRunning={report.outcome === 'running'} back={back} />
+    </header>
+  );
+}
+
+/** Tracks the selected time. `seekAndScroll` also scrolls the timeline into view. */
+function useSelectedTime(world: World) {
+  const [at, setAt] = useState(() => firstFaultAt(world));
+  const timeline = useRef<HTMLElement>(null);
+  const seekAndScroll = (time: number) => {
+    setAt(time);
+    timeline.current?.scrollIntoView({ block: 'start' });
+  };
+  return { at, setAt, timeline, seekAndScroll };
 }
 
 /** Returns the time of the first fault, or the end of the run if there was none. */
@@ -144,10 +167,10 @@ function Lessons({ lines }: { readonly lines: readonly string[] }) {
 /** Lists the faults that were still active when the run ended. */
 function UnrepairedFaults({
   world,
-  words: formatEvent,
+  formatEvent,
 }: {
   readonly world: World;
-  readonly words: EventFormatter;
+  readonly formatEvent: EventFormatter;
 }) {
   const { t } = useTranslation('debrief');
   const faults = listUnrepairedFaultEvents(world);

@@ -18,43 +18,42 @@ export function TimelineChart(props: {
   readonly reference: readonly Outage[];
   readonly range: readonly [number, number];
   readonly width: number;
-  readonly textOf: (mark: TimelineMark) => string;
+  readonly formatMark: (mark: TimelineMark) => string;
 }) {
   const { world, at, marks, range, width } = props;
   const [fromMs, toMs] = range;
-  const xOf = (time: number) => ((time - fromMs) / Math.max(1, toMs - fromMs)) * width;
-  const shown = marks.filter(({ event }) => event.at >= fromMs && event.at <= toMs);
+  const timeToX = (time: number) => ((time - fromMs) / Math.max(1, toMs - fromMs)) * width;
+  const visibleMarks = marks.filter(({ event }) => event.at >= fromMs && event.at <= toMs);
   const ticks = axisTicks(range, width, TICK_GAP_PX, world.startsAtMs);
-  const hasSeconds = (ticks[1] ?? MINUTE_MS) - (ticks[0] ?? 0) < MINUTE_MS;
-  const labels = placeLabels(shown, xOf, width, props.textOf, useTextWidth());
-  const isShown = at >= fromMs && at <= toMs;
-  const flag = xOf(at);
+  const labels = placeLabels(visibleMarks, timeToX, width, props.formatMark, useTextWidth());
+  const hasCursor = at >= fromMs && at <= toMs;
+  const cursorX = timeToX(at);
   return (
     <div className="timeline-picture" aria-hidden="true">
       <svg width={width} height={TRACK_HEIGHT + TIMELINE_HEIGHTS.axis} className="timeline-svg">
         {ticks.map((tick) => (
           <path
             key={tick}
-            d={`M${xOf(tick)} ${TIMELINE_HEIGHTS.flag} V${TRACK_HEIGHT}`}
+            d={`M${timeToX(tick)} ${TIMELINE_HEIGHTS.flag} V${TRACK_HEIGHT}`}
             className="timeline-tick"
           />
         ))}
         {timelineLanes.map((lane) => (
           <path key={lane} d={`M0 ${laneY(lane)} H${width}`} className="timeline-rule" />
         ))}
-        <OutageBand outages={props.outages} reference={props.reference} xOf={xOf} width={width} />
-        {shown.map((mark) => (
+        <OutageBand outages={props.outages} reference={props.reference} timeToX={timeToX} width={width} />
+        {visibleMarks.map((mark) => (
           <path
             key={`${mark.lane} ${mark.event.id}`}
-            d={`M${xOf(mark.event.at)} ${laneY(mark.lane) - TIMELINE_HEIGHTS.mark / 2} v${TIMELINE_HEIGHTS.mark}`}
+            d={`M${timeToX(mark.event.at)} ${laneY(mark.lane) - TIMELINE_HEIGHTS.mark / 2} v${TIMELINE_HEIGHTS.mark}`}
             className="timeline-mark"
             data-tone={mark.tone}
             data-refused={mark.event.type === 'command.refused'}
             data-past={mark.event.at <= at}
           />
         ))}
-        {isShown && (
-          <path d={`M${flag} ${TIMELINE_HEIGHTS.flag - 6} V${TRACK_HEIGHT}`} className="timeline-cursor" />
+        {hasCursor && (
+          <path d={`M${cursorX} ${TIMELINE_HEIGHTS.flag - 6} V${TRACK_HEIGHT}`} className="timeline-cursor" />
         )}
       </svg>
       {labels.map((label) => (
@@ -70,15 +69,9 @@ export function TimelineChart(props: {
           {label.text}
         </span>
       ))}
-      {ticks
-        .filter((tick) => xOf(tick) > 30 && xOf(tick) < width - 30)
-        .map((tick) => (
-          <span key={tick} className="timeline-time" style={{ left: xOf(tick), top: TRACK_HEIGHT + 4 }}>
-            {hasSeconds ? formatSimulatedClock(world, tick) : formatSimulatedClock(world, tick).slice(0, 5)}
-          </span>
-        ))}
-      {isShown && (
-        <span className="timeline-flag" style={{ left: Math.max(40, Math.min(width - 40, flag)) }}>
+      <AxisLabels world={world} ticks={ticks} timeToX={timeToX} width={width} />
+      {hasCursor && (
+        <span className="timeline-flag" style={{ left: Math.max(40, Math.min(width - 40, cursorX)) }}>
           {formatSimulatedClock(world, at)}
         </span>
       )}
@@ -86,20 +79,38 @@ export function TimelineChart(props: {
   );
 }
 
+/** Labels the time axis, omitting ticks that are too close to either edge. */
+function AxisLabels(props: {
+  readonly world: World;
+  readonly ticks: readonly number[];
+  readonly timeToX: (time: number) => number;
+  readonly width: number;
+}) {
+  const { world, ticks, timeToX, width } = props;
+  const hasSeconds = (ticks[1] ?? MINUTE_MS) - (ticks[0] ?? 0) < MINUTE_MS;
+  return ticks
+    .filter((tick) => timeToX(tick) > 30 && timeToX(tick) < width - 30)
+    .map((tick) => (
+      <span key={tick} className="timeline-time" style={{ left: timeToX(tick), top: TRACK_HEIGHT + 4 }}>
+        {hasSeconds ? formatSimulatedClock(world, tick) : formatSimulatedClock(world, tick).slice(0, 5)}
+      </span>
+    ));
+}
+
 /** Plots the number of affected users over time. */
 function OutageBand(props: {
   readonly outages: readonly Outage[];
   readonly reference: readonly Outage[];
-  readonly xOf: (time: number) => number;
+  readonly timeToX: (time: number) => number;
   readonly width: number;
 }) {
-  const { outages, reference, xOf, width } = props;
+  const { outages, reference, timeToX, width } = props;
   const maxUsers = Math.max(0, ...[...outages, ...reference].map((outage) => outage.users));
   const full = TIMELINE_HEIGHTS.band - 26;
   const boxOf = ({ fromMs, toMs, users }: Outage) => {
     const height = (users / maxUsers) * full;
-    const x = xOf(fromMs);
-    return { x, y: TRACK_HEIGHT - height, width: Math.max(1.5, xOf(toMs) - x), height };
+    const x = timeToX(fromMs);
+    return { x, y: TRACK_HEIGHT - height, width: Math.max(1.5, timeToX(toMs) - x), height };
   };
   return (
     <g>

@@ -35,14 +35,14 @@ import './timeline.css';
 export function Timeline(props: {
   readonly world: World;
   readonly at: number;
-  readonly onAt: (at: number) => void;
-  readonly words: EventFormatter;
+  readonly onSeek: (at: number) => void;
+  readonly formatEvent: EventFormatter;
   /** The reference run. Null until it has been computed, and while the trainee's run is in progress. */
   readonly reference: ReferenceRun | null;
-  readonly referenceWords: EventFormatter;
+  readonly formatReferenceEvent: EventFormatter;
 }) {
   const { t } = useTranslation('debrief');
-  const { world, at, words, reference } = props;
+  const { world, at, formatEvent, reference } = props;
   const endMs = Math.max(1, world.now);
   const marks = useMemo(() => createTimelineMarks(world.events), [world]);
   const outages = useMemo(() => listOutages(world), [world]);
@@ -55,38 +55,30 @@ export function Timeline(props: {
   const width = useElementWidth(track);
   const seek = (time: number) => {
     if (time < range[0] || time > range[1]) setIsZoomed(false);
-    props.onAt(time);
+    props.onSeek(time);
   };
-  const textOf = ({ event, lane }: TimelineMark) =>
-    (lane === 'reference' ? props.referenceWords : words)(event);
+  const formatMark = ({ event, lane }: TimelineMark) =>
+    (lane === 'reference' ? props.formatReferenceEvent : formatEvent)(event);
   const referenceLaneMarks = useMemo(() => createReferenceMarks(reference?.events ?? []), [reference]);
   const last = findLatestMark(marks, at);
-  const unnoticed = listDetectedNodeFailures(world.events)
-    .filter(({ failedAt, noticedAt }) => failedAt <= at && at < noticedAt)
-    .map(({ node, failedAt, noticedAt }) =>
-      t('timeline.unnoticed', {
-        node,
-        time: formatSimulatedClock(world, noticedAt),
-        seconds: formatNumber((noticedAt - failedAt) / 1000, 1),
-      }),
-    );
-  const description = [last === undefined ? t('timeline.start') : textOf(last), ...unnoticed].join(' · ');
+  const notes = useUndetectedFailureNotes(world, at);
+  const description = [last === undefined ? t('timeline.start') : formatMark(last), ...notes].join(' · ');
   return (
     <div className="timeline">
       <div className="timeline-head">
         <h2 id="timeline-title">{t('timeline.title')}</h2>
-        {canZoom && <Zoom isClose={isZoomed} onClose={setIsZoomed} />}
+        {canZoom && <Zoom isZoomed={isZoomed} onChange={setIsZoomed} />}
       </div>
       <div className="timeline-body">
         <LaneLegend />
         <Slider
           world={world}
           at={at}
-          said={description}
+          description={description}
           stops={stops}
           range={range}
           track={track}
-          onAt={seek}
+          onSeek={seek}
         >
           {width > 0 && (
             <TimelineChart
@@ -97,7 +89,7 @@ export function Timeline(props: {
               reference={reference?.outages ?? []}
               range={range}
               width={width}
-              textOf={textOf}
+              formatMark={formatMark}
             />
           )}
         </Slider>
@@ -110,15 +102,29 @@ export function Timeline(props: {
   );
 }
 
-function Zoom(props: { readonly isClose: boolean; readonly onClose: (isZoomed: boolean) => void }) {
+/** Describes the node failures that the cluster had not yet detected at the given time. */
+function useUndetectedFailureNotes(world: World, at: number): readonly string[] {
+  const { t } = useTranslation('debrief');
+  return listDetectedNodeFailures(world.events)
+    .filter(({ failedAt, noticedAt }) => failedAt <= at && at < noticedAt)
+    .map(({ node, failedAt, noticedAt }) =>
+      t('timeline.unnoticed', {
+        node,
+        time: formatSimulatedClock(world, noticedAt),
+        seconds: formatNumber((noticedAt - failedAt) / 1000, 1),
+      }),
+    );
+}
+
+function Zoom(props: { readonly isZoomed: boolean; readonly onChange: (isZoomed: boolean) => void }) {
   const { t } = useTranslation('debrief');
   const button = (isZoomed: boolean) => (
     <button
       type="button"
       className="app-button"
       data-size="small"
-      aria-pressed={props.isClose === isZoomed}
-      onClick={() => props.onClose(isZoomed)}
+      aria-pressed={props.isZoomed === isZoomed}
+      onClick={() => props.onChange(isZoomed)}
     >
       {t(isZoomed ? 'timeline.close' : 'timeline.whole')}
     </button>
@@ -151,14 +157,14 @@ function LaneLegend() {
 function Slider(props: {
   readonly world: World;
   readonly at: number;
-  readonly said: string;
+  readonly description: string;
   readonly stops: readonly number[];
   readonly range: readonly [number, number];
   readonly track: RefObject<HTMLDivElement | null>;
-  readonly onAt: (at: number) => void;
+  readonly onSeek: (at: number) => void;
   readonly children: ReactNode;
 }) {
-  const { world, at, stops, range, track, onAt } = props;
+  const { world, at, stops, range, track, onSeek } = props;
   const onKeyDown = (event: KeyboardEvent) => {
     const steps = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, PageUp: 10, PageDown: -10 }[
       event.key
@@ -167,13 +173,13 @@ function Slider(props: {
     const target = ends ?? (steps && stepSlider(stops, at, steps));
     if (target === undefined) return;
     event.preventDefault();
-    onAt(target);
+    onSeek(target);
   };
   const seekToPointer = (event: PointerEvent) => {
     const box = track.current?.getBoundingClientRect();
     if (box === undefined || box.width === 0) return;
     const share = Math.max(0, Math.min(1, (event.clientX - box.left) / box.width));
-    onAt(Math.round(range[0] + share * (range[1] - range[0])));
+    onSeek(Math.round(range[0] + share * (range[1] - range[0])));
   };
   return (
     <div
@@ -185,7 +191,7 @@ function Slider(props: {
       aria-valuemin={0}
       aria-valuemax={Math.round(world.now / 1000)}
       aria-valuenow={Math.round(at / 1000)}
-      aria-valuetext={`${formatSimulatedClock(world, at)} ${props.said}`}
+      aria-valuetext={`${formatSimulatedClock(world, at)} ${props.description}`}
       onKeyDown={onKeyDown}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);

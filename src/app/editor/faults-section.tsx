@@ -101,17 +101,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
           />
         </div>
       )}
-      <div className="editor-row">
-        {([0, 1] as const).map((end) => (
-          <TextField
-            key={end}
-            label={t(end === 0 ? 'editor:faults.from' : 'editor:faults.to')}
-            value={delay[end]}
-            hint={t('editor:setting.spanHint')}
-            onChange={(value) => set({ delay: end === 0 ? [value, delay[1]] : [delay[0], value] })}
-          />
-        ))}
-      </div>
+      <DelayFields delay={delay} onChange={(value) => set({ delay: value })} />
       <div className="app-row">
         <RemoveButton
           name={name}
@@ -122,5 +112,27 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         />
       </div>
     </fieldset>
+  );
+}
+
+/** Edits a fault's minimum and maximum delay. */
+function DelayFields(props: {
+  readonly delay: Fault['delay'];
+  readonly onChange: (delay: readonly [string, string]) => void;
+}) {
+  const { t } = useTranslation(['editor']);
+  const { delay, onChange } = props;
+  return (
+    <div className="editor-row">
+      {([0, 1] as const).map((end) => (
+        <TextField
+          key={end}
+          label={t(end === 0 ? 'editor:faults.from' : 'editor:faults.to')}
+          value={delay[end]}
+          hint={t('editor:setting.spanHint')}
+          onChange={(value) => onChange(end === 0 ? [value, delay[1]] : [delay[0], value])}
+        />
+      ))}
+    </div>
   );
 }

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ClassSpeed, type ClassTime, computeClassTime, type InstructorCommandBody } from '#classroom';
-import { t as anyText, formatClock } from '#i18n';
+import { formatClock, t as translate } from '#i18n';
 import { SegmentedControl } from '#ui';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
@@ -15,7 +15,7 @@ import { SendMessageDialog } from './send-message-dialog.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 import { useInstructorCommands } from './use-instructor-commands.ts';
 
-const paces = ['paused', '1', '10', '60'] as const;
+const speeds = ['paused', '1', '10', '60'] as const;
 
 /** The instructor's controls. They apply to the selected desks, or to all desks if none is selected. */
 export function ClassToolbar({
@@ -26,29 +26,15 @@ export function ClassToolbar({
   readonly seats: readonly string[];
 }) {
   const { t } = useTranslation('class');
-  const api = useInstructorApi();
-  const { orders, look } = useInstructorCommands(now.class.id);
+  const { orders, sendError, send } = useCommandSender(now.class.id);
   const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
-  const [problem, setProblem] = useState<ApiError | null>(null);
   const to = seats.length === 0 ? ('all' as const) : seats;
   const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
   const close = () => setOpen('none');
-  const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
-    let error: ApiError | null = null;
-    for (const body of bodies) {
-      const response = await api('POST', `classes/${now.class.id}/orders`, createInstructorCommand(body));
-      if (response.ok) continue;
-      error = response.error;
-      break;
-    }
-    setProblem(error);
-    look();
-    return error;
-  };
   const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     if ((await send(bodies)) === null) close();
   };
-  const opener = (name: 'inject' | 'say' | 'plan', kind?: 'primary') => (
+  const dialogButton = (name: 'inject' | 'say' | 'plan', kind?: 'primary') => (
     <button type="button" className="app-button" data-kind={kind} onClick={() => setOpen(name)}>
       {t(`desk.${name}`)}
     </button>
@@ -56,18 +42,18 @@ export function ClassToolbar({
   return (
     <section className="class-tools" aria-label={t('trainer.title')}>
       <SpeedControls
-        now={now}
+        snapshot={now}
         time={computeClassTime(orders, now.clock)}
-        onPace={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
+        onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
       />
-      {opener('inject', 'primary')}
-      {opener('say')}
-      {opener('plan')}
+      {dialogButton('inject', 'primary')}
+      {dialogButton('say')}
+      {dialogButton('plan')}
       <span className="class-quiet">{recipients}</span>
-      <Views now={now} />
-      {problem !== null && (
+      <ViewLinks snapshot={now} />
+      {sendError !== null && (
         <p className="app-notice" data-kind="error" role="alert">
-          {formatApiError(problem, t)}
+          {formatApiError(sendError, t)}
         </p>
       )}
       {open === 'inject' && (
@@ -91,24 +77,44 @@ export function ClassToolbar({
   );
 }
 
+/** Sends instructor commands in order, stopping at the first error, and then reloads the command list. */
+function useCommandSender(classId: string) {
+  const api = useInstructorApi();
+  const { orders, look: reload } = useInstructorCommands(classId);
+  const [sendError, setSendError] = useState<ApiError | null>(null);
+  const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
+    let error: ApiError | null = null;
+    for (const body of bodies) {
+      const response = await api('POST', `classes/${classId}/orders`, createInstructorCommand(body));
+      if (response.ok) continue;
+      error = response.error;
+      break;
+    }
+    setSendError(error);
+    reload();
+    return error;
+  };
+  return { orders, sendError, send };
+}
+
 /**
  * Shows the shared clock's speed control, or a button that pauses everyone if trainees control their own
  * speed.
  */
 function SpeedControls(props: {
-  readonly now: ClassSnapshot;
+  readonly snapshot: ClassSnapshot;
   readonly time: ClassTime;
-  readonly onPace: (pace: ClassSpeed) => void;
+  readonly onSpeedChange: (pace: ClassSpeed) => void;
 }) {
   const { t } = useTranslation('class');
   const { pace, at } = props.time;
-  if (props.now.class.settings.clock === 'own')
+  if (props.snapshot.class.settings.clock === 'own')
     return (
       <button
         type="button"
         className="app-button"
         aria-pressed={pace === 'paused'}
-        onClick={() => props.onPace(pace === 'paused' ? 'own' : 'paused')}
+        onClick={() => props.onSpeedChange(pace === 'paused' ? 'own' : 'paused')}
       >
         {t(pace === 'paused' ? 'desk.goOn' : 'desk.pauseAll')}
       </button>
@@ -117,11 +123,11 @@ function SpeedControls(props: {
     <div className="app-row">
       <SegmentedControl
         label={t('desk.pace')}
-        value={paces.find((id) => id === String(pace)) ?? 'paused'}
-        onChange={(id) => props.onPace(id === 'paused' ? id : (Number(id) as 1 | 10 | 60))}
-        segments={paces.map((id) => ({
+        value={speeds.find((id) => id === String(pace)) ?? 'paused'}
+        onChange={(id) => props.onSpeedChange(id === 'paused' ? id : (Number(id) as 1 | 10 | 60))}
+        segments={speeds.map((id) => ({
           id,
-          label: anyText(`room:play.paceLabel.${id}`),
+          label: translate(`room:play.paceLabel.${id}`),
           content: id === 'paused' ? '❚❚' : `${id}×`,
         }))}
       />
@@ -130,13 +136,13 @@ function SpeedControls(props: {
   );
 }
 
-function Views({ now }: { readonly now: ClassSnapshot }) {
+function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const link = (view: 'debrief' | 'projector') => (
     <a
       className="app-button"
       data-kind="quiet"
-      href={hrefOf({ screen: 'trainer', classId: now.class.id, view })}
+      href={hrefOf({ screen: 'trainer', classId: snapshot.class.id, view })}
     >
       {t(`desk.${view}`)}
     </a>
@@ -144,8 +150,8 @@ function Views({ now }: { readonly now: ClassSnapshot }) {
   const api = useInstructorApi();
   // The live table may still be waiting for a verification. It is exported only if the server cannot be reached.
   const exportResults = async () => {
-    const complete = await api<ClassSnapshot>('GET', `classes/${now.class.id}/desks`);
-    downloadResults(complete.ok ? complete.value : now, t);
+    const complete = await api<ClassSnapshot>('GET', `classes/${snapshot.class.id}/desks`);
+    downloadResults(complete.ok ? complete.value : snapshot, t);
   };
   return (
     <span className="class-tools-end">

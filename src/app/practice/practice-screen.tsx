@@ -33,70 +33,80 @@ import './practice.css';
 export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
   const [examId = '', ...page] = path;
   return isQuestionPath(path) ? (
-    <Questions asked={parseQuestionPath(path)} />
+    <Questions route={parseQuestionPath(path)} />
   ) : (
     <ExamScreen examId={examId} page={page} />
   );
 }
 
 /** Presents questions by spaced repetition. Missed questions return sooner than correctly answered ones. */
-function Questions({ asked }: { readonly asked: QuestionRouteState | null }) {
+function Questions({ route }: { readonly route: QuestionRouteState | null }) {
   const { keeper } = useServices();
   const schedule = usePromise(() => openCrossTabStore(keeper, 'practice', parseReviewSchedule), 'practice');
-  return schedule === null ? <Loading /> : <Practice store={schedule} asked={asked} />;
+  return schedule === null ? <Loading /> : <Practice store={schedule} route={route} />;
 }
+
+const questionsFor = (id: string | null) =>
+  stock.items.filter((item) => id === null || item.objective === id);
 
 function Practice({
   store,
-  asked,
+  route,
 }: {
   readonly store: CrossTabStore<ReviewSchedule>;
-  readonly asked: QuestionRouteState | null;
+  readonly route: QuestionRouteState | null;
 }) {
-  const { t, i18n } = useTranslation('practice');
   const schedule = useStore(store);
-  const now = new Date();
-  const questionsFor = (id: string | null) =>
-    stock.items.filter((one) => id === null || one.objective === id);
-  const next = (objective: string | null, how: 'push' | 'replace') => {
+  const next = (objective: string | null, mode: 'push' | 'replace') => {
     const { due, fresh } = getReviewQueue(questionsFor(objective), store.get(), new Date());
     const item = due[0] ?? fresh[0];
-    if (item === undefined) navigate({ screen: 'practice' }, how);
-    else navigate(questionRoute({ id: item.id, seed: createRandomSeed(), answer: [], objective }), how);
+    if (item === undefined) navigate({ screen: 'practice' }, mode);
+    else navigate(questionRoute({ id: item.id, seed: createRandomSeed(), answer: [], objective }), mode);
   };
-  const item = stock.items.find(({ id }) => id === asked?.id);
-  const needsSeed = asked?.seed === null;
+  const item = stock.items.find(({ id }) => id === route?.id);
+  const needsSeed = route?.seed === null;
   useEffect(() => {
-    if (needsSeed && asked !== null)
-      navigate(questionRoute({ ...asked, seed: createRandomSeed() }), 'replace');
-  }, [needsSeed, asked]);
-  if (asked !== null && item !== undefined) {
-    if (asked.seed === null) return <Loading />;
+    if (needsSeed && route !== null)
+      navigate(questionRoute({ ...route, seed: createRandomSeed() }), 'replace');
+  }, [needsSeed, route]);
+  if (route !== null && item !== undefined) {
+    if (route.seed === null) return <Loading />;
     return (
       <PracticeQuestion
-        key={`${item.id} ${asked.seed}`}
+        key={`${item.id} ${route.seed}`}
         item={item}
-        seed={asked.seed}
-        answered={asked.answer}
+        seed={route.seed}
+        answered={route.answer}
         onAnswer={(answer) => {
           void store.change((before) =>
             recordReview(before, item.id, isCorrectAnswer(item, answer), new Date()),
           );
-          navigate(questionRoute({ ...asked, answer }), 'replace');
+          navigate(questionRoute({ ...route, answer }), 'replace');
         }}
-        onNext={() => next(asked.objective, 'replace')}
+        onNext={() => next(route.objective, 'replace')}
         onEnd={() => navigate({ screen: 'practice' }, 'replace')}
       />
     );
   }
+  return <PracticeOverview schedule={schedule} onStart={(objective) => next(objective, 'push')} />;
+}
+
+/** Lists the exams and the practice questions for each exam objective. */
+function PracticeOverview(props: {
+  readonly schedule: ReviewSchedule;
+  readonly onStart: (objective: string | null) => void;
+}) {
+  const { schedule, onStart } = props;
+  const { t, i18n } = useTranslation('practice');
+  const now = new Date();
   const row = (id: string | null, name: string, exam: string) => (
-    <Row
+    <ObjectiveRow
       key={id ?? 'all'}
       name={name}
       exam={exam}
-      standing={getReviewQueue(questionsFor(id), schedule, now)}
+      queue={getReviewQueue(questionsFor(id), schedule, now)}
       isPrimary={id === null}
-      onStart={() => next(id, 'push')}
+      onStart={() => onStart(id)}
     />
   );
   return (
@@ -143,35 +153,35 @@ function UncoveredTopics() {
 }
 
 /** Shows an exam objective and the trainee's progress in it. */
-function Row(props: {
+function ObjectiveRow(props: {
   readonly name: string;
   readonly exam: string;
-  readonly standing: ReviewQueue;
+  readonly queue: ReviewQueue;
   readonly isPrimary: boolean;
   readonly onStart: () => void;
 }) {
   const { t } = useTranslation('practice');
-  const { name, exam, standing } = props;
-  const [due, fresh] = [standing.due.length, standing.fresh.length];
-  const isWaiting = due + fresh > 0;
+  const { name, exam, queue } = props;
+  const [due, fresh] = [queue.due.length, queue.fresh.length];
+  const hasQuestions = due + fresh > 0;
   return (
     <li className="app-card practice-row">
       <div>
         <strong>{name}</strong>
         <p>
           {exam !== '' && `${exam} · `}
-          {t('standing', { due, fresh, known: standing.known })}
+          {t('standing', { due, fresh, known: queue.known })}
         </p>
       </div>
       <button
         type="button"
         className="app-button"
         data-kind={props.isPrimary ? 'primary' : undefined}
-        disabled={!isWaiting}
+        disabled={!hasQuestions}
         aria-label={`${t('start')}: ${name}`}
         onClick={props.onStart}
       >
-        {t(isWaiting ? 'start' : 'nothing')}
+        {t(hasQuestions ? 'start' : 'nothing')}
       </button>
     </li>
   );

@@ -44,10 +44,7 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   const [dialog, setDialog] = useState<DialogRequest | null>({ kind: 'openConnection' });
   const [selection, setSelection] = useState(initialSelection);
   const [shown, setShown] = useState<ViewOptions>({ toolBar: true, statusBar: true });
-  const clusterName = isConnected ? (world.cluster?.name ?? '') : '';
-  useWindowTitle(
-    isConnected ? t('titleConnected', { cluster: clusterName }) : t('desktop.console.cluster-administrator'),
-  );
+  useClusterTitle(world, isConnected);
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
   const itemsIn = (pane: ClusterPane) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);
@@ -142,6 +139,15 @@ function Status({
         world.cluster?.name ?? '',
       ]}
     />
+  );
+}
+
+/** Shows the connected cluster's name in the window title. */
+function useClusterTitle(world: World, isConnected: boolean): void {
+  const { t } = useTranslation('consoles-cluadmin');
+  const clusterName = isConnected ? (world.cluster?.name ?? '') : '';
+  useWindowTitle(
+    isConnected ? t('titleConnected', { cluster: clusterName }) : t('desktop.console.cluster-administrator'),
   );
 }
 

@@ -61,18 +61,12 @@ export function ChangeDriveLetterDialog({
   const ok = () => (kind === 'removeLetter' ? setConfirming(true) : submit());
   if (isConfirming)
     return (
-      <MessageBox
-        kind="warning"
-        title={t('disk.letterDialog.removeTitle')}
-        buttons={['yes', 'no']}
-        defaultButton="no"
-        onAnswer={(answer) => (answer === 'yes' ? submit() : setConfirming(false))}
-      >
-        <div className="k-stack">
-          <p>{t('disk.letterDialog.removeQuestion', { letter: bar.letter })}</p>
-          <WarningList texts={warningTexts(verdict)} />
-        </div>
-      </MessageBox>
+      <RemoveLetterConfirmation
+        letter={bar.letter}
+        warnings={warningTexts(verdict)}
+        onConfirm={submit}
+        onCancel={() => setConfirming(false)}
+      />
     );
   return (
     <Dialog
@@ -105,6 +99,30 @@ export function ChangeDriveLetterDialog({
         <WarningList texts={warningTexts(verdict)} />
       </div>
     </Dialog>
+  );
+}
+
+function RemoveLetterConfirmation(props: {
+  readonly letter: string;
+  readonly warnings: readonly string[];
+  readonly onConfirm: () => void;
+  readonly onCancel: () => void;
+}): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  const { letter, warnings, onConfirm, onCancel } = props;
+  return (
+    <MessageBox
+      kind="warning"
+      title={t('disk.letterDialog.removeTitle')}
+      buttons={['yes', 'no']}
+      defaultButton="no"
+      onAnswer={(answer) => (answer === 'yes' ? onConfirm() : onCancel())}
+    >
+      <div className="k-stack">
+        <p>{t('disk.letterDialog.removeQuestion', { letter })}</p>
+        <WarningList texts={warnings} />
+      </div>
+    </MessageBox>
   );
 }
 

@@ -29,11 +29,8 @@ export function StorageGroupSheet({
   onClose,
 }: StorageGroupSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const [fields, setFields] = useState<GroupFields>(
-    () => group ?? toGroup(buildCreateStorageGroupCommand(world, evs, node)),
-  );
+  const { fields, change, rename } = useGroupFields({ evs, group, world, node });
   const [isConfirming, setConfirming] = useState(false);
-  const change = (patch: Partial<GroupFields>) => setFields({ ...fields, ...patch });
   const names = { node, server: evs.name, storageGroup: fields.name };
   const paths = { logPath: fields.logPath.trim(), systemPath: fields.systemPath.trim() };
   const command: Command = {
@@ -46,17 +43,12 @@ export function StorageGroupSheet({
   const verdict = commands.query(command);
   const canOk = !isChanged || verdict.ok;
   const title = group === null ? t('group.new') : t('properties', { name: group.name });
-  const send = () => commands.submit(command).ok && onClose();
-  const handleAnswer = (isYes: boolean) => (isYes ? send() : setConfirming(false));
+  const submit = () => commands.submit(command).ok && onClose();
+  const handleAnswer = (isYes: boolean) => (isYes ? submit() : setConfirming(false));
   const ok = () => {
     if (!isChanged) onClose();
     else if (group !== null && warningTexts(verdict).length > 0) setConfirming(true);
-    else send();
-  };
-  const rename = (name: string) => {
-    const previous = buildCreateStorageGroupCommand(world, evs, node, fields.name);
-    const isProposed = fields.logPath === previous.logPath && fields.systemPath === previous.systemPath;
-    change({ name, ...(isProposed ? toGroup(buildCreateStorageGroupCommand(world, evs, node, name)) : {}) });
+    else submit();
   };
   return (
     <>
@@ -94,6 +86,20 @@ export function StorageGroupSheet({
 }
 
 type GroupFields = Pick<StorageGroup, 'name' | 'logPath' | 'systemPath'>;
+
+/** Holds the form state. Renaming the group also updates its paths if they still have their defaults. */
+function useGroupFields({ evs, group, world, node }: Omit<StorageGroupSheetProps, 'commands' | 'onClose'>) {
+  const [fields, setFields] = useState<GroupFields>(
+    () => group ?? toGroup(buildCreateStorageGroupCommand(world, evs, node)),
+  );
+  const change = (patch: Partial<GroupFields>) => setFields({ ...fields, ...patch });
+  const rename = (name: string) => {
+    const previous = buildCreateStorageGroupCommand(world, evs, node, fields.name);
+    const isDefault = fields.logPath === previous.logPath && fields.systemPath === previous.systemPath;
+    change({ name, ...(isDefault ? toGroup(buildCreateStorageGroupCommand(world, evs, node, name)) : {}) });
+  };
+  return { fields, change, rename };
+}
 
 interface GroupPageProps extends Pick<StorageGroupSheetProps, 'evs' | 'group' | 'world'> {
   readonly fields: GroupFields;

@@ -26,8 +26,8 @@ import { WarningNotes } from './warning-notes.tsx';
 export function StoreSheet(props: StoreSheetProps): ReactNode {
   const { evs, group, store, storeKind, node, commands, onCreated, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const [fields, setFields] = useState(() => getInitialFields(props));
-  const chosen = useDefaultPublicStore(props);
+  const { fields, setFields, rename } = useStoreFields(props);
+  const publicStore = useDefaultPublicStore(props);
   const [isConfirming, setConfirming] = useState(false);
   const isPublic = storeKind === 'public';
   const names = { node, server: evs.name, storageGroup: group.name, store: fields.name.trim() };
@@ -41,20 +41,16 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
   const verdict = commands.query(command);
   const newTitle = isPublic ? t('store.newPublic') : t('store.new');
   const title = store === null ? newTitle : t('properties', { name: store.name });
-  const send = () => {
-    if (!chosen.apply() || !commands.submit(command).ok) return;
+  const submit = () => {
+    if (!publicStore.apply() || !commands.submit(command).ok) return;
     onClose();
     if (store === null) onCreated(names.store);
   };
-  const handleAnswer = (isYes: boolean) => (isYes ? send() : setConfirming(false));
+  const handleAnswer = (isYes: boolean) => (isYes ? submit() : setConfirming(false));
   const ok = () => {
-    if (!isChanged) chosen.apply() && onClose();
+    if (!isChanged) publicStore.apply() && onClose();
     else if (store !== null && warningTexts(verdict).length > 0) setConfirming(true);
-    else send();
-  };
-  const rename = (name: string) => {
-    const isProposed = fields.database === defaultDatabasePath(group, fields.name);
-    setFields({ name, database: isProposed ? defaultDatabasePath(group, name) : fields.database });
+    else submit();
   };
   return (
     <>
@@ -69,7 +65,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
           {
             id: 'general',
             label: t('general'),
-            content: <GeneralPage {...props} rename={rename} chosen={chosen} name={fields.name} />,
+            content: <GeneralPage {...props} rename={rename} publicStore={publicStore} name={fields.name} />,
           },
           {
             id: 'database',
@@ -99,10 +95,10 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
 interface GeneralPageProps extends StoreSheetProps {
   readonly name: string;
   readonly rename: (name: string) => void;
-  readonly chosen: PublicStoreSelection;
+  readonly publicStore: PublicStoreSelection;
 }
 
-function GeneralPage({ name, rename, chosen, ...props }: GeneralPageProps): ReactNode {
+function GeneralPage({ name, rename, publicStore, ...props }: GeneralPageProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const isNew = props.store === null;
   return (
@@ -115,7 +111,7 @@ function GeneralPage({ name, rename, chosen, ...props }: GeneralPageProps): Reac
         shouldFocus={isNew}
       />
       <StoreDetails {...props} />
-      <PublicFolderField {...props} chosen={chosen} />
+      <PublicFolderField {...props} chosen={publicStore} />
     </div>
   );
 }
@@ -136,6 +132,17 @@ function DatabasePage({ evs, world, database, onChange, children }: DatabasePage
       {children}
     </div>
   );
+}
+
+/** Holds the form state. Renaming the store also updates its database path if that is still the default. */
+function useStoreFields(props: StoreSheetProps) {
+  const { group } = props;
+  const [fields, setFields] = useState(() => getInitialFields(props));
+  const rename = (name: string) => {
+    const isDefault = fields.database === defaultDatabasePath(group, fields.name);
+    setFields({ name, database: isDefault ? defaultDatabasePath(group, name) : fields.database });
+  };
+  return { fields, setFields, rename };
 }
 
 function getInitialFields({ evs, group, store, storeKind, node }: StoreSheetProps) {

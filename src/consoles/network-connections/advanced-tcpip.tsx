@@ -26,7 +26,6 @@ export function AdvancedTcpip({
 }: AdvancedTcpipProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [draft, setDraft] = useState(form);
-  const servers = buildConfigureConnectionCommand(draft, '', '').dns;
   return (
     <PropertySheet
       title={t('network.advanced.title')}
@@ -41,26 +40,7 @@ export function AdvancedTcpip({
         {
           id: 'dns',
           label: t('network.advanced.dns'),
-          content: (
-            <div className="k-stack">
-              <p>{t('network.advanced.dnsIntro')}</p>
-              <ListBox
-                label={t('network.advanced.servers')}
-                options={servers.map((server) => ({ id: server, label: server }))}
-                selectedIds={[]}
-                onSelect={() => {}}
-                emptyText={t('network.advanced.noServers')}
-                rows={3}
-              />
-              <CheckBox
-                isChecked={draft.registerInDns}
-                onChange={(registerInDns) => setDraft({ ...draft, registerInDns })}
-              >
-                {t('network.advanced.register')}
-              </CheckBox>
-              <p className="k-note">{t('network.advanced.registerHelp')}</p>
-            </div>
-          ),
+          content: <DnsSettings form={draft} onChange={setDraft} />,
         },
         {
           id: 'wins',
@@ -86,5 +66,34 @@ export function AdvancedTcpip({
         },
       ]}
     />
+  );
+}
+
+function DnsSettings(props: {
+  readonly form: TcpipForm;
+  readonly onChange: (form: TcpipForm) => void;
+}): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  const { form, onChange } = props;
+  const servers = buildConfigureConnectionCommand(form, '', '').dns;
+  return (
+    <div className="k-stack">
+      <p>{t('network.advanced.dnsIntro')}</p>
+      <ListBox
+        label={t('network.advanced.servers')}
+        options={servers.map((server) => ({ id: server, label: server }))}
+        selectedIds={[]}
+        onSelect={() => {}}
+        emptyText={t('network.advanced.noServers')}
+        rows={3}
+      />
+      <CheckBox
+        isChecked={form.registerInDns}
+        onChange={(registerInDns) => onChange({ ...form, registerInDns })}
+      >
+        {t('network.advanced.register')}
+      </CheckBox>
+      <p className="k-note">{t('network.advanced.registerHelp')}</p>
+    </div>
   );
 }

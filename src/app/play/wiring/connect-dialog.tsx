@@ -19,12 +19,12 @@ export function ConnectDialog(props: {
   const { session, world, port } = props;
   const id = useId();
   const [cable, setCable] = useState<SelectedCableKind>('auto');
-  const [chosen, setChosen] = useState<PortId | ''>('');
+  const [selectedPort, setSelectedPort] = useState<PortId | ''>('');
   const targets = useMemo(
     () => listPlugTargets(world, port, cable).flatMap((other) => (other.verdict.ok ? [other.port] : [])),
     [world, port, cable],
   );
-  const target = targets.find((other) => other === chosen) ?? targets[0];
+  const target = targets.find((other) => other === selectedPort) ?? targets[0];
   const kinds = compatibleCableKinds(world.entities.port[port]?.portKind ?? 'rj45');
   const connect = () => {
     if (target === undefined) return;
@@ -47,59 +47,96 @@ export function ConnectDialog(props: {
         {targets.length === 0 ? (
           <p className="app-notice">{t('wiring.noTarget')}</p>
         ) : (
-          <select
+          <TargetList
             id={`${id}-targets`}
-            className="app-select wiring-targets"
-            size={10}
-            value={target ?? ''}
-            onChange={(event) => setChosen(event.target.value as PortId)}
-            onDoubleClick={connect}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter') return;
-              event.preventDefault();
-              connect();
-            }}
-          >
-            {groupByDevice(world, targets).map(([device, ports]) => (
-              <optgroup key={device} label={device}>
-                {ports.map((other) => (
-                  <option key={other} value={other}>
-                    {formatPortName(world, other)}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
+            world={world}
+            targets={targets}
+            value={target}
+            onChange={setSelectedPort}
+            onConnect={connect}
+          />
         )}
         <label htmlFor={`${id}-cable`}>{t('wiring.cableKind')}</label>
-        <select
-          id={`${id}-cable`}
-          className="app-select"
-          value={cable}
-          onChange={(event) => setCable(event.target.value as SelectedCableKind)}
-        >
-          <option value="auto">{t('wiring.cableAuto')}</option>
-          {kinds.map((kind) => (
-            <option key={kind} value={kind}>
-              {t(`rackTools.cable.${kind}`)}
-            </option>
-          ))}
-        </select>
-        <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={props.onClose}>
-            {t('app:shell.cancel')}
-          </button>
-          <button
-            type="submit"
-            className="app-button"
-            data-kind="primary"
-            aria-disabled={target === undefined}
-          >
-            {t('wiring.plugIn')}
-          </button>
-        </div>
+        <CableSelect id={`${id}-cable`} kinds={kinds} value={cable} onChange={setCable} />
+        <DialogActions canConnect={target !== undefined} onClose={props.onClose} />
       </form>
     </ModalDialog>
+  );
+}
+
+/** Lists the compatible ports by device. Pressing Enter or double-clicking connects the cable. */
+function TargetList(props: {
+  readonly id: string;
+  readonly world: World;
+  readonly targets: readonly PortId[];
+  readonly value: PortId | undefined;
+  readonly onChange: (port: PortId) => void;
+  readonly onConnect: () => void;
+}) {
+  const { id, world, targets, value, onChange, onConnect } = props;
+  return (
+    <select
+      id={id}
+      className="app-select wiring-targets"
+      size={10}
+      value={value ?? ''}
+      onChange={(event) => onChange(event.target.value as PortId)}
+      onDoubleClick={onConnect}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter') return;
+        event.preventDefault();
+        onConnect();
+      }}
+    >
+      {groupByDevice(world, targets).map(([device, ports]) => (
+        <optgroup key={device} label={device}>
+          {ports.map((port) => (
+            <option key={port} value={port}>
+              {formatPortName(world, port)}
+            </option>
+          ))}
+        </optgroup>
+      ))}
+    </select>
+  );
+}
+
+function CableSelect(props: {
+  readonly id: string;
+  readonly kinds: ReturnType<typeof compatibleCableKinds>;
+  readonly value: SelectedCableKind;
+  readonly onChange: (kind: SelectedCableKind) => void;
+}) {
+  const { t } = useTranslation('room');
+  const { id, kinds, value, onChange } = props;
+  return (
+    <select
+      id={id}
+      className="app-select"
+      value={value}
+      onChange={(event) => onChange(event.target.value as SelectedCableKind)}
+    >
+      <option value="auto">{t('wiring.cableAuto')}</option>
+      {kinds.map((kind) => (
+        <option key={kind} value={kind}>
+          {t(`rackTools.cable.${kind}`)}
+        </option>
+      ))}
+    </select>
+  );
+}
+
+function DialogActions(props: { readonly canConnect: boolean; readonly onClose: () => void }) {
+  const { t } = useTranslation(['room', 'app']);
+  return (
+    <div className="app-row app-dialog-actions">
+      <button type="button" className="app-button" onClick={props.onClose}>
+        {t('app:shell.cancel')}
+      </button>
+      <button type="submit" className="app-button" data-kind="primary" aria-disabled={!props.canConnect}>
+        {t('wiring.plugIn')}
+      </button>
+    </div>
   );
 }
 
