@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: NODE1 stellt die Postfächer von 120 Benutzern bereit. Als Standbyserver ist NODE2 vorgesehen.
-    Dieser Server ist jedoch ausgeschaltet, und sein Netzwerkkabel fehlt.
+    Dieser Server ist jedoch ausgeschaltet und nicht mit dem Netzwerk verbunden.
   - >-
     Aufgabe: Verbinden Sie NODE2 mit dem Netzwerk und schalten Sie ihn ein. Beobachten Sie dann, wie der
     Cluster auf einen Serverausfall reagiert.
@@ -25,8 +25,8 @@ objectives:
         Die Benutzer erreichen die Server über den Switch LAN-SW1 oben im Rack. NODE2 muss eingeschaltet und
         mit diesem Switch verbunden sein.
       - - >-
-          Ziehen Sie ein Kabel von NIC1 an NODE2 zu einem freien Anschluss an LAN-SW1. Sie können die beiden
-          Anschlüsse auch nacheinander anklicken.
+          Ziehen Sie ein Kabel vom Anschluss NIC1 des Servers NODE2 zu einem freien Anschluss des Switches
+          LAN-SW1. Sie können die beiden Anschlüsse auch nacheinander anklicken.
         - Wählen Sie unter dem Rack „Vorderseite“ und drücken Sie den Netzschalter von NODE2.
         - Stellen Sie die Geschwindigkeit auf 1× und warten Sie, bis NODE2 gestartet ist.
   survive:

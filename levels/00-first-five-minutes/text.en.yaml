@@ -2,8 +2,8 @@ title: Your first failover
 summary: Connect and start a standby server, and then watch it take over the mailboxes of 120 users.
 briefing:
   - >-
-    Situation: NODE1 hosts the mailboxes of 120 users. NODE2 is the standby server, but it is turned off and
-    has no network cable.
+    Situation: NODE1 hosts the mailboxes of 120 users. The standby server, NODE2, is turned off and
+    disconnected from the network.
   - >-
     Task: Connect NODE2 to the network and turn it on. Then watch how the cluster responds to a server
     failure.
@@ -23,8 +23,8 @@ objectives:
         Users reach the servers through LAN-SW1, the switch at the top of the rack. NODE2 must be running and
         connected to this switch.
       - - >-
-          Drag a cable from NIC1 on NODE2 to a free port on LAN-SW1. You can also click one port and then the
-          other.
+          Drag a cable from NIC1 on NODE2 to a free port on LAN-SW1. Alternatively, select one port and then
+          the other.
         - Select “Front” below the rack, and then press the power button on NODE2.
         - Set the speed to 1× and wait for NODE2 to start.
   survive:

@@ -15,8 +15,8 @@ briefing:
     Sie die Ursache und stellen Sie die Redundanz bis zum Ende des Arbeitstags wieder her.
   - >-
     Vorgaben: Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder Knoten hat zwei Hostbusadapter (HBA1
-    und HBA2) für die Speichercontroller A und B. Bewertet wird die Ausfallzeit ab dem ersten Onlineschalten
-    des EVS. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
+    und HBA2) für die Speichercontroller A und B. Die Ausfallzeit wird erst gewertet, nachdem Sie den EVS zum
+    ersten Mal online geschaltet haben. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
 plan:
   - { label: Domäne, value: "corp.example, Domänencontroller und DNS-Server 10.1.0.10" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Gateway 10.1.0.1" }
@@ -74,7 +74,7 @@ objectives:
   msdtc:
     title: Distributed Transaction Coordinator einrichten
     hints:
-      - Exchange-Setup setzt voraus, dass ein bestimmter Windows-Dienst als Clusterressource ausgeführt wird.
+      - Welcher Windows-Dienst muss als Clusterressource laufen, damit Sie Exchange installieren können?
       - >-
         Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator. Die
         Ressource muss von einem Netzwerknamen und einem Datenträger abhängen.
@@ -83,7 +83,7 @@ objectives:
           „Neu“ > „Ressource“.
         - >-
           Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
-          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+          Knoten als mögliche Besitzer bei. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
         - Schalten Sie die Ressource MSDTC online.
   exchange:
     title: Exchange auf beiden Knoten installieren
@@ -117,13 +117,13 @@ objectives:
         angelegt.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        die neue Gruppe. Schalten Sie EVS1 online. Erstellen Sie dann die Systemaufsicht und legen Sie den
         Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
-          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
-          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
-          Public.
+          Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
+          Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
+          und das Netzwerk Public.
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
@@ -132,7 +132,7 @@ objectives:
         - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
         - >-
           Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
-          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+          Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
     title: Serverausfall überstehen
@@ -147,8 +147,8 @@ objectives:
           Wenn beide Knoten vor dem Ausfall fehlerfrei liefen, müssen Sie nicht eingreifen. Der verbleibende
           Knoten übernimmt den Quorumdatenträger sowie die Gruppe EVS1 und startet anschließend Exchange.
         - >-
-          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
-          Fehler. Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht startet, ermitteln Sie die ausgefallene Ressource und beheben Sie den Fehler.
+          Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -157,7 +157,7 @@ objectives:
         und anschließend die Rückseite des ausgefallenen Servers.
       - >-
         Schließen Sie {hit:power-loss|den ausgefallenen Knoten} wieder an beide Stromkreise an und schalten
-        Sie ihn ein. Prüfen Sie, ob er dem Cluster beitritt.
+        Sie ihn ein. Prüfen Sie, ob der Knoten dem Cluster beitritt.
       - - >-
           Verbinden Sie {hit:power-loss|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit UPS-A.
           Drücken Sie dann den Netzschalter.
@@ -178,5 +178,5 @@ lessons:
     Mit redundanten Netzteilen, Netzwerken und Speicherpfaden übersteht ein Knoten viele Komponentenausfälle
     ohne Failover.
   - >-
-    Reparieren Sie den ausgefallenen Knoten nach einem Failover umgehend. Bis dahin ist der verbleibende
-    Knoten ein Single Point of Failure.
+    Reparieren Sie den ausgefallenen Knoten nach einem Failover umgehend. Bis zur Reparatur ist der
+    verbleibende Knoten ein Single Point of Failure.

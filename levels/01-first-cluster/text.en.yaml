@@ -2,14 +2,15 @@ title: Build your first cluster
 summary: Cable two servers, build a cluster with an Exchange Virtual Server, and recover from a node failure.
 briefing:
   - >-
-    Situation: It is 9:00 AM on Wednesday. By the end of the day, 500 users need mailboxes. Two new servers
-    and a storage array are mounted in rack A but are not cabled. Windows Server 2003, Enterprise Edition, is
-    installed on both servers. The switch, power feeds, and domain controller are ready.
+    Situation: It is 9:00 AM on Wednesday. The company needs mailboxes for 500 users by the end of the day.
+    Two new servers and a storage array are mounted in rack A but are not cabled. Windows Server 2003,
+    Enterprise Edition, is installed on both servers. The switch, power feeds, and domain controller are
+    ready.
   - >-
     Task: Cable the hardware, configure Windows, and build an active/passive cluster. Install Exchange on both
-    nodes and bring an Exchange Virtual Server (EVS) online. The cluster must recover automatically from a
-    failure that will occur after users connect. By the end of the workday, identify the cause of the failure
-    and restore redundancy.
+    nodes and bring an Exchange Virtual Server (EVS) online. After users connect, a failure will occur. The
+    cluster must recover without your intervention. By the end of the workday, identify the cause of the
+    failure and restore redundancy.
   - >-
     Constraints: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1
     and HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
@@ -43,7 +44,7 @@ objectives:
         Each node needs power, a public network for clients, a private network for heartbeats, and access to
         the shared disks. Check the LEDs to see which connections are missing.
       - >-
-        Assign static IP addresses to the public and private connections on each node. From one node only,
+        Assign static IP addresses to the public and private connections on each node. Use only one node to
         initialize and format the shared disks. Next, create the Cluster service account. Then use Cluster
         Administrator to create the cluster and add the second node.
       - - On NODE1, NODE2, and ARRAY1, connect one power supply to PDU-A and the other to UPS-A.
@@ -63,7 +64,7 @@ objectives:
   msdtc:
     title: Set up the Distributed Transaction Coordinator
     hints:
-      - Exchange Setup requires a specific Windows service to be running as a cluster resource.
+      - Which Windows service must run as a cluster resource before you can install Exchange?
       - >-
         Create a Distributed Transaction Coordinator resource in the Cluster Group. The resource must depend
         on a network name and a disk.
@@ -76,8 +77,8 @@ objectives:
     title: Install Exchange on both nodes
     hints:
       - >-
-        A node can host the virtual server only if Exchange is installed on it. The cluster does not check
-        this requirement before a failover.
+        Only nodes that have Exchange installed can host the virtual server. The cluster does not check this
+        requirement before a failover.
       - >-
         Run Exchange Setup on one node at a time, and install the program files on the local drive. If Setup
         reports missing Windows components, add them before you continue.
@@ -107,7 +108,7 @@ objectives:
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
-          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
           dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
@@ -117,12 +118,12 @@ objectives:
         - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
         - >-
           Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
-          Group, and use S:\Exchsrvr as the data directory.
-        - Bring the group online again to start the Exchange resources.
+          Group. For the data directory, enter S:\Exchsrvr.
+        - To start the new Exchange resources, bring the group online again.
   survive:
     title: Survive a server failure
     hints:
-      - Watch the number of affected users to see whether the cluster recovers automatically.
+      - To see whether the cluster recovers automatically, watch the number of affected users.
       - >-
         In Cluster Administrator, check which node owns EVS1. In Event Viewer on {taker:power-loss|the
         surviving node}, look for events 1135 and 1153.

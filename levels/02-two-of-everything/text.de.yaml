@@ -4,10 +4,11 @@ summary: >-
   Schaffen Sie Redundanz, während 40 Benutzer weiterarbeiten.
 briefing:
   - >-
-    Situation: Es ist Freitag, 8:30 Uhr. Der Cluster MAILCLUS versorgt eine Niederlassung mit 40 Benutzern und
-    ist noch nie ausgefallen. Beide Knoten und das Speichersystem sind jedoch ausschließlich an die
-    Steckdosenleiste PDU-A angeschlossen. Außerdem hat jeder Knoten nur einen Speicherpfad. Ein Elektriker hat
-    Schmorspuren an der Zuleitung von PDU-A entdeckt. Die Leiste könnte noch heute Vormittag ausfallen.
+    Situation: Es ist Freitag, 8:30 Uhr. Der Cluster MAILCLUS stellt die 40 Postfächer einer Niederlassung
+    bereit. Bisher ist er noch nie ausgefallen. Beide Knoten und das Speichersystem sind jedoch ausschließlich
+    an die Steckdosenleiste PDU-A angeschlossen. Außerdem hat jeder Knoten nur einen Speicherpfad. Ein
+    Elektriker hat Schmorspuren an der Zuleitung von PDU-A entdeckt. Die Leiste könnte noch heute Vormittag
+    ausfallen.
   - >-
     Aufgabe: Legen Sie Stromversorgung und Speicherpfade redundant aus, bevor PDU-A ausfällt. Die USV im Rack
     hat freie Ausgänge. Die Knoten und das Speichersystem verfügen über je ein zweites Netzteil. Auch der
@@ -33,7 +34,9 @@ objectives:
         mit beiden Speichercontrollern verbunden sein.
       - - Lassen Sie alle Geräte eingeschaltet und alle vorhandenen Kabel angeschlossen.
         - Schließen Sie bei NODE1, NODE2 und ARRAY1 jeweils PSU2 an UPS-A an.
-        - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 und HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
+        - >-
+          Verbinden Sie bei beiden Knoten HBA2 mit ARRAY1. Verwenden Sie für NODE1 den Anschluss B0 und für
+          NODE2 den Anschluss B1.
   survive:
     title: Ausfall der Steckdosenleiste überstehen
     hints:
@@ -49,5 +52,5 @@ lessons:
     Auch das Speichersystem benötigt eine redundante Stromversorgung, da Exchange ohne die gemeinsamen
     Datenträger nicht läuft.
   - >-
-    Ein zweites Stromkabel oder einen zweiten Speicherpfad können Sie ohne Ausfallzeit ergänzen. Das Umstecken
-    der einzigen Verbindung verursacht dagegen einen Ausfall.
+    Ein zweites Stromkabel oder einen zweiten Speicherpfad können Sie ohne Ausfallzeit ergänzen. Wenn Sie
+    dagegen das einzige Strom- oder Speicherkabel eines Geräts abziehen, kommt es zu einem Ausfall.

@@ -43,7 +43,7 @@ objectives:
         - Verify that the nodes and the array keep running on power from UPS-A.
 lessons:
   - >-
-    Connect redundant power supplies to separate feeds. If they share a power strip, the strip is a single
+    Connect redundant power supplies to separate feeds. A power strip that feeds both supplies is a single
     point of failure.
   - The storage array also needs redundant power, because Exchange cannot run without its shared disks.
   - >-

@@ -4,10 +4,10 @@ summary: >-
   nutzt, und beheben Sie den Fehler, bevor das Kabel ausfällt.
 briefing:
   - >-
-    Situation: Es ist Dienstag, 10:00 Uhr. Der Cluster MAILCLUS versorgt 300 Benutzer. Obwohl Stromversorgung
-    und Speicherpfade redundant sind, wird in der oberen Leiste „Gefährdet“ angezeigt. Die beiden
-    Clusternetzwerke sind jeweils nur für eine Art von Datenverkehr konfiguriert. Das Taktsignalkabel verläuft
-    über einen Flur, der heute gereinigt wird. Danach sind Elektroarbeiten geplant.
+    Situation: Es ist Dienstag, 10:00 Uhr. Der Cluster MAILCLUS stellt Postfächer für 300 Benutzer bereit.
+    Obwohl Stromversorgung und Speicherpfade redundant sind, wird in der oberen Leiste „Gefährdet“ angezeigt.
+    Die beiden Clusternetzwerke sind jeweils nur für eine Art von Datenverkehr konfiguriert. Das
+    Taktsignalkabel verläuft über einen Flur, der heute gereinigt wird. Danach sind Elektroarbeiten geplant.
   - >-
     Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
     Störungen ohne Eingriff übersteht.
@@ -73,5 +73,5 @@ lessons:
     Kommunikation und weisen Sie ihm die höchste Priorität zu.
   - >-
     Die Netzwerkpriorität des Clusters und die Bindungsreihenfolge in Windows sind getrennte Einstellungen.
-    Setzen Sie in der Prioritätsliste das private Netzwerk und in der Bindungsreihenfolge den öffentlichen
-    Adapter an die erste Stelle.
+    Setzen Sie in der Prioritätsliste das private Netzwerk an die erste Stelle. In der Bindungsreihenfolge
+    muss dagegen der öffentliche Adapter ganz oben stehen.

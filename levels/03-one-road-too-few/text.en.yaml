@@ -34,11 +34,11 @@ objectives:
     hints:
       - If both networks carry heartbeats, no action is required. Wait for the cable to fail.
       - >-
-        After the failure, look for events 1123 and 1130 in the System log on NODE2. The log should not report
-        a node failure.
-      - - Select “Next event” to skip ahead to the failure.
+        After the failure, look for events 1123 and 1130 in the System log on NODE2. Verify that no node
+        failure is logged.
+      - - To skip ahead to the failure, select “Next event”.
         - >-
-          Verify that both nodes remain in the cluster. They now exchange heartbeats only over the Public
+          Verify that both nodes remain in the cluster. The nodes now exchange heartbeats only over the Public
           network.
         - If the Cluster service has stopped on a node, reconnect the cable and start the service.
   node:

@@ -33,13 +33,13 @@ objectives:
         Abhängigkeiten.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        die neue Gruppe. Schalten Sie EVS1 online. Erstellen Sie dann die Systemaufsicht und legen Sie den
         Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
-          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
-          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
-          Public.
+          Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
+          Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
+          und das Netzwerk Public.
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
@@ -48,7 +48,7 @@ objectives:
         - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
         - >-
           Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
-          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+          Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
     title: Systemstillstand überstehen ({hit:node-hangs|aktiver Knoten})
@@ -73,7 +73,7 @@ objectives:
         gedrückt.
       - - >-
           Halten Sie den Netzschalter gedrückt, bis sich {hit:node-hangs|der betroffene Knoten} ausschaltet.
-          Drücken Sie den Schalter dann erneut.
+          Schalten Sie den Server dann wieder ein.
         - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
         - >-
           Belassen Sie EVS1 auf dem aktuellen Knoten. Das Verschieben der Gruppe würde zusätzliche Ausfallzeit
@@ -82,7 +82,7 @@ lessons:
   - Die Abhängigkeiten bestimmen, in welcher Reihenfolge Ressourcen erstellt und online geschaltet werden.
   - >-
     Beim Erstellen der Systemaufsicht legt Exchange den Informationsspeicher und die Protokollressourcen
-    automatisch an. Deren Abhängigkeiten sind bei allen virtuellen Exchange-Servern gleich.
+    automatisch an. Die Abhängigkeiten dieser Ressourcen sind bei allen virtuellen Exchange-Servern gleich.
   - >-
     Ein Knoten, der nicht mehr reagiert, gilt im Cluster nach wenigen Sekunden als ausgefallen, auch wenn der
     Server scheinbar noch läuft.

@@ -1,6 +1,6 @@
 title: Create an Exchange Virtual Server
 summary: >-
-  Create an Exchange Virtual Server on an existing cluster, and then recover a node that stops responding.
+  Create an Exchange Virtual Server on an existing cluster, and then return an unresponsive node to service.
 briefing:
   - >-
     Situation: It is 9:00 AM on Monday. The cluster is healthy, and Exchange is installed on both nodes.
@@ -27,14 +27,14 @@ objectives:
       attendant: Bring the System Attendant online
       store: Bring the Information Store online
     hints:
-      - You need to add four resources to the group. Start with one that has no dependencies.
+      - You need to add four resources to the group. Start with a resource that has no dependencies.
       - >-
         Create the EVS1 group with an IP Address resource and a Network Name resource. Move Disk S into the
         group and bring the group online. Then create the System Attendant resource with dependencies on the
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
-          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
           dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
@@ -44,8 +44,8 @@ objectives:
         - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
         - >-
           Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
-          Group, and use S:\Exchsrvr as the data directory.
-        - Bring the group online again to start the Exchange resources.
+          Group. For the data directory, enter S:\Exchsrvr.
+        - To start the new Exchange resources, bring the group online again.
   survive:
     title: Fail over when {hit:node-hangs|a node} stops responding
     hints:
@@ -66,7 +66,7 @@ objectives:
       - To force a server to turn off, press and hold its power button for four seconds.
       - - >-
           On {hit:node-hangs|the unresponsive node}, press and hold the power button until the server turns
-          off. Then press the button again.
+          off. To restart the server, press the button again.
         - Wait for Windows to start. The node rejoins the cluster automatically.
         - Leave EVS1 on its current node. Moving the group would cause more downtime.
 lessons:

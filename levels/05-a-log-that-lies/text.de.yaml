@@ -24,12 +24,12 @@ objectives:
         ClusSvc, kurz bevor der Dienst beendet wird?
       - >-
         Der Knoten kann auf den Quorumdatenträger zugreifen, aber das Quorumprotokoll ist beschädigt. Mit
-        einem Startparameter des Clusterdiensts können Sie das Protokoll aus der lokalen Kopie der
+        einem Startparameter des Clusterdienstes können Sie das Protokoll aus der lokalen Kopie der
         Clusterdatenbank neu erstellen.
       - - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
         - >-
           Öffnen Sie unter „Dienste“ die Eigenschaften von „Clusterdienst“. Starten Sie den Dienst mit dem
-          Parameter /resetquorumlog. Alternativ können Sie in der Eingabeaufforderung net start clussvc
+          Parameter /resetquorumlog. Alternativ können Sie an der Eingabeaufforderung net start clussvc
           /resetquorumlog ausführen.
         - Warten Sie, bis die Gruppen online sind.
   redundancy:
@@ -37,13 +37,13 @@ objectives:
     hints:
       - Der zweite Knoten kann erst beitreten, wenn der Cluster läuft.
       - >-
-        Auf dem zweiten Knoten ist kein Startparameter nötig. Er erhält die Clusterdatenbank vom laufenden
-        Knoten.
+        Auf dem zweiten Knoten ist kein Startparameter nötig. Beim Beitritt wird die Clusterdatenbank vom
+        laufenden Knoten übertragen.
       - Schalten Sie NODE2 ein und warten Sie, bis er den Status „Aktiv“ hat.
 lessons:
   - >-
-    Das Quorumprotokoll enthält die Konfigurationsänderungen seit dem letzten Prüfpunkt. Ist es nicht lesbar,
-    wird der Clusterdienst beendet.
+    Das Quorumprotokoll enthält die Konfigurationsänderungen seit dem letzten Prüfpunkt. Wenn dieses Protokoll
+    nicht lesbar ist, wird der Clusterdienst beendet.
   - >-
     Mit /resetquorumlog wird das Protokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden Sie diesen
     Parameter nur auf dem Knoten, der zuletzt in Betrieb war.

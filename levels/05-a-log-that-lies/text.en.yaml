@@ -35,8 +35,8 @@ objectives:
     hints:
       - The cluster must be running before the second node can join it.
       - >-
-        The second node does not need a start parameter. It receives the cluster database from the running
-        node.
+        The second node does not need a start parameter. When the node joins, it receives the cluster database
+        from the running node.
       - Turn on NODE2 and wait until its state is Up.
 lessons:
   - >-
@@ -44,7 +44,7 @@ lessons:
     it cannot read this log.
   - >-
     The /resetquorumlog parameter rebuilds the log from the local cluster database. Use this parameter only on
-    the last node that was running.
+    the node that was running most recently.
   - >-
     When the Service Control Manager repeatedly restarts a service, each attempt adds events to the log. Start
     troubleshooting with the earliest error.

@@ -5,13 +5,13 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Donnerstag, 13:00 Uhr. Sie übernehmen den Cluster MAILCLUS von einem ehemaligen
-    Kollegen, der keine Dokumentation hinterlassen hat. Der Cluster versorgt 400 Benutzer und lief bisher
-    störungsfrei. Bei der Einrichtung wurden jedoch sechs Fehler gemacht. Diese Fehler bleiben im
-    Normalbetrieb unbemerkt. Bei einem Defekt kann jedoch jeder einzelne zu einem langen Ausfall führen.
+    Kollegen, der keine Dokumentation hinterlassen hat. Der Cluster mit 400 Postfächern lief bisher
+    störungsfrei. Verkabelung und Konfiguration enthalten allerdings sechs Fehler. Diese Fehler bleiben im
+    Normalbetrieb unbemerkt. Bei einem Defekt kann jedoch jeder dieser Fehler zu einem langen Ausfall führen.
   - "Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler."
   - >-
     Vorgaben: Die Postfächer müssen während der Arbeiten verfügbar bleiben. Am Nachmittag fällt ein Knoten
-    aus. Bis dahin muss der andere für das Failover bereit sein.
+    aus. Bis dahin muss der andere Knoten für das Failover bereit sein.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, Datenträger S" }
@@ -56,5 +56,5 @@ lessons:
     Ein Knoten kann eine Gruppe nur übernehmen, wenn er bei allen Ressourcen der Gruppe als möglicher Besitzer
     eingetragen ist. Schon eine falsch konfigurierte Ressource kann das Failover verhindern.
   - >-
-    Ein angehaltener Knoten bleibt auch nach einem Neustart angehalten. Er ist weiterhin stimmberechtigtes
-    Mitglied des Clusters, übernimmt aber keine Gruppen.
+    Ein angehaltener Knoten bleibt auch nach einem Neustart angehalten. Der Knoten ist weiterhin
+    stimmberechtigtes Mitglied des Clusters, übernimmt aber keine Gruppen.

@@ -5,9 +5,9 @@ summary: >-
 briefing:
   - >-
     Situation: It is 1:00 PM on Thursday. You are taking over the MAILCLUS cluster from a former colleague who
-    left no documentation. The cluster serves 400 users and has never had a failure. However, it has six
-    cabling and configuration errors. These errors do not affect normal operation, but any one of them could
-    cause a long outage if a component fails.
+    left no documentation. The cluster serves 400 users and has never had a failure. However, the installation
+    contains six cabling and configuration errors. These errors do not affect normal operation, but any one of
+    them could cause a long outage if a component fails.
   - "Task: Inspect the cabling and the configuration, and fix all six errors."
   - >-
     Constraints: Keep the mailboxes available while you work. One node will fail this afternoon, and the other
@@ -46,11 +46,11 @@ objectives:
         that node.
 lessons:
   - >-
-    Problems with standby components can go unnoticed during normal operation. Test failover to confirm that
-    it works.
+    Problems with standby components can go unnoticed during normal operation. To detect these problems,
+    perform a test failover.
   - >-
     A node can host a group only if it is a possible owner of every resource in that group. One misconfigured
     resource is enough to prevent failover.
   - >-
-    A paused node remains paused after a restart. It is still a voting member of the cluster, but groups
-    cannot fail over to it.
+    A paused node remains paused after a restart. The node remains a voting member of the cluster but cannot
+    take over any groups.

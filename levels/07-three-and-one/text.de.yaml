@@ -1,7 +1,7 @@
 title: N+1-Failover mit Antiaffinität
 summary: >-
   Konfigurieren Sie einen Cluster mit vier Knoten so, dass drei virtuelle Exchange-Server auch nach zwei
-  Ausfällen getrennt voneinander laufen.
+  Ausfällen auf verschiedenen Knoten laufen.
 briefing:
   - >-
     Situation: Es ist Montag, 9:30 Uhr. In einem Aktiv/Passiv-Cluster mit vier Knoten laufen drei virtuelle
@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Konfigurieren Sie die Gruppen so, dass das Failover auf den passiven Knoten erfolgt. Sorgen Sie
     nach dem ersten Ausfall dafür, dass wieder ein passiver Knoten bereitsteht.
   - >-
-    Vorgaben: In einem Cluster dieser Größe kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
+    Vorgaben: In einem Cluster mit vier Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
     Clusterdienst berücksichtigt diese Einschränkung bei der Wahl des Zielknotens nicht. Überschreitet eine
     Gruppe ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
 plan:
@@ -31,11 +31,11 @@ objectives:
         Zielknoten wählt, wenn keine bevorzugten Besitzer festgelegt sind.
       - >-
         Der Cluster verteilt Gruppen mit derselben Antiaffinitätsklasse nach Möglichkeit auf verschiedene
-        Knoten. Diese Eigenschaft lässt sich nicht in der Clusterverwaltung, sondern nur in der
+        Knoten. Diese Eigenschaft lässt sich nicht in der Clusterverwaltung, sondern nur an der
         Eingabeaufforderung festlegen.
       - - >-
-          Führen Sie auf einem beliebigen Knoten in der Eingabeaufforderung diesen Befehl aus: cluster group
-          EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          Öffnen Sie auf einem beliebigen Knoten die Eingabeaufforderung und führen Sie den folgenden Befehl
+          aus: cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
         - Wiederholen Sie den Befehl für EVS2 und EVS3.
         - >-
           Falls EVS1 im Fehlerzustand bleibt, verschieben Sie die Gruppe auf NODE4 und schalten Sie sie
@@ -62,7 +62,7 @@ objectives:
       - >-
         Wenn die Antiaffinität konfiguriert ist und ein passiver Knoten bereitsteht, müssen Sie nicht
         eingreifen.
-      - Prüfen Sie, ob EVS2 vom passiven Knoten übernommen wird.
+      - Prüfen Sie, ob der passive Knoten die Gruppe EVS2 übernimmt.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
           Falls EVS2 im Fehlerzustand bleibt, schalten Sie die Gruppe offline. Verschieben Sie die Gruppe dann

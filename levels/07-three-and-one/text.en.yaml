@@ -7,10 +7,10 @@ briefing:
     Situation: It is 9:30 AM on Monday. A four-node active/passive cluster hosts three Exchange Virtual
     Servers for 800 users. NODE4 is the passive node. Two nodes will fail today, several hours apart.
   - >-
-    Task: Configure the groups to fail over to the passive node. After the first failure, make sure that a
-    passive node is available again before the second failure occurs.
+    Task: Configure the groups to fail over to the passive node. Make sure that a passive node is available
+    again before the second failure.
   - >-
-    Constraints: In a cluster of this size, each node can host only one Exchange Virtual Server. The Cluster
+    Constraints: In a four-node cluster, each node can host only one Exchange Virtual Server. The Cluster
     service does not consider this limit when it selects a failover target. A group that exceeds its failover
     threshold remains in the Failed state.
 plan:
@@ -53,7 +53,7 @@ objectives:
     hints:
       - If anti-affinity is configured and a passive node is available, no action is required.
       - Verify that EVS2 fails over to the passive node.
-      - - Select “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - >-
           If EVS2 remains in the Failed state, take it offline. Then move the group to the passive node and
           bring it online.
@@ -62,6 +62,6 @@ lessons:
     In a cluster with three or more nodes, each node can host only one Exchange Virtual Server. At least one
     node must be passive.
   - >-
-    The cluster selects a failover target without checking whether Exchange can start there. Use anti-affinity
-    to direct failovers away from nodes that already host an Exchange Virtual Server.
+    The cluster selects a failover target without checking whether Exchange can start there. To keep Exchange
+    Virtual Servers on separate nodes, configure anti-affinity.
   - After one node fails, an N+1 cluster has no spare capacity. Repair the node before another failure occurs.

@@ -5,9 +5,9 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Donnerstag, 8:00 Uhr. Zwei Server und ein Speichersystem aus einem eingestellten Projekt
-    sind bereits korrekt verkabelt. Allerdings sind die gemeinsamen Datenträger dynamisch, NODE2 ist kein
-    Domänenmitglied, und Active Directory ist nicht für Exchange vorbereitet. NODE1 läuft, NODE2 ist
-    ausgeschaltet.
+    sind bereits korrekt verkabelt. Die gemeinsamen Datenträger sind allerdings als dynamische Datenträger
+    eingerichtet. NODE2 gehört noch nicht zur Domäne. Außerdem ist Active Directory nicht für Exchange
+    vorbereitet. NODE1 läuft, NODE2 ist ausgeschaltet.
   - >-
     Aufgabe: Erstellen Sie den Cluster und stellen Sie noch heute Postfächer für 200 Benutzer bereit. Sie
     sparen Zeit, wenn Sie die Voraussetzungen prüfen, bevor Sie einen Assistenten oder Setup starten.
@@ -57,8 +57,8 @@ objectives:
       setup: Exchange-Setup auf beiden Knoten ausführen
     hints:
       - >-
-        Exchange-Setup setzt voraus, dass ein bestimmter Windows-Dienst als Clusterressource ausgeführt wird.
-        Außerdem muss Active Directory für Exchange vorbereitet sein.
+        Welcher Windows-Dienst muss als Clusterressource laufen, damit Sie Exchange installieren können?
+        Bereiten Sie außerdem Active Directory für Exchange vor.
       - >-
         Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator.
         Bereiten Sie dann die Gesamtstruktur und anschließend die Domäne vor.
@@ -67,11 +67,11 @@ objectives:
           „Neu“ > „Ressource“.
         - >-
           Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
-          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+          Knoten als mögliche Besitzer bei. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
         - Schalten Sie die Ressource MSDTC online.
         - >-
           Führen Sie Exchange-Setup auf NODE1 zuerst mit der Aktion „ForestPrep“ und dann mit „DomainPrep“
-          aus. Alternativ können Sie in der Eingabeaufforderung setup /forestprep und setup /domainprep
+          aus. Alternativ können Sie an der Eingabeaufforderung setup /forestprep und setup /domainprep
           verwenden.
         - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:
@@ -86,13 +86,13 @@ objectives:
         Reihenfolge Sie die Ressourcen erstellen müssen.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        die neue Gruppe. Schalten Sie EVS1 online. Erstellen Sie dann die Systemaufsicht und legen Sie den
         Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
-          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
-          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
-          Public.
+          Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
+          Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
+          und das Netzwerk Public.
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
@@ -101,7 +101,7 @@ objectives:
         - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
         - >-
           Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
-          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+          Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
     title: Absturz des Clusterdiensts überstehen
@@ -112,8 +112,8 @@ objectives:
         Knoten.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
-          Fehler. Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht startet, ermitteln Sie die ausgefallene Ressource und beheben Sie den Fehler.
+          Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:

@@ -55,11 +55,11 @@ objectives:
       setup: Run Exchange Setup on both nodes
     hints:
       - >-
-        Exchange Setup requires a specific Windows service to be running as a cluster resource. Active
-        Directory must also be prepared for Exchange.
+        Which Windows service must run as a cluster resource before you can install Exchange? You must also
+        prepare Active Directory for Exchange.
       - >-
-        Create a Distributed Transaction Coordinator resource in the Cluster Group. Then prepare the forest,
-        followed by the domain.
+        Create a Distributed Transaction Coordinator resource in the Cluster Group. Next, prepare the forest
+        and then the domain for Exchange.
       - - In Cluster Administrator, right-click Cluster Group and select “New” > “Resource”.
         - >-
           Create a Distributed Transaction Coordinator resource named MSDTC. Keep both nodes as possible
@@ -83,7 +83,7 @@ objectives:
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
-          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
           dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
@@ -93,8 +93,8 @@ objectives:
         - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
         - >-
           Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
-          Group, and use S:\Exchsrvr as the data directory.
-        - Bring the group online again to start the Exchange resources.
+          Group. For the data directory, enter S:\Exchsrvr.
+        - To start the new Exchange resources, bring the group online again.
   survive:
     title: Survive a Cluster service crash
     hints:
@@ -126,4 +126,4 @@ lessons:
     server off until you have created the cluster.
   - >-
     Windows restarts the Cluster service after a crash. By the time the service restarts, the groups have
-    already failed over. They remain on the other node.
+    already failed over. The groups remain on the node that took them over.

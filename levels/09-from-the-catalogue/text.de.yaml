@@ -9,12 +9,12 @@ briefing:
     Steckplätze. Das Teileregal enthält mehr Server, Speichersysteme und Karten, als Sie benötigen.
   - >-
     Aufgabe: Bauen Sie bis heute Abend einen Exchange-Cluster mit zwei Knoten für 200 Benutzer auf. Schließen
-    Sie das Speichersystem zwischen den beiden Servern an einen parallelen SCSI-Bus an. Alternativ können Sie
-    das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden.
+    Sie das Speichersystem an einen parallelen SCSI-Bus an. Die beiden Server bilden die Busenden. Alternativ
+    können Sie das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden.
   - >-
     Vorgaben: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Beachten Sie die Windows-Edition und
-    die Liste der zertifizierten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Teile haben
-    noch ihre Werkseinstellungen.
+    die Liste der zertifizierten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Komponenten
+    befinden sich im Auslieferungszustand.
 plan:
   - { label: Einbauplätze, value: "NODE2 unter NODE1; Speichersystem unter dem Domänencontroller" }
   - { label: Karten pro Server, value: "Netzwerkkarte in Steckplatz 1, SCSI-Controller in Steckplatz 2" }
@@ -54,8 +54,8 @@ objectives:
         gleichen Karten ein. Jedes Gerät am Bus benötigt eine eindeutige SCSI-ID. Terminieren Sie den Bus nur
         an den beiden Enden.
       - - >-
-          Wählen Sie „Teileregal“. Bauen Sie den Server mit drei Steckplätzen als NODE2 und das für Cluster
-          zertifizierte SCSI-Speichersystem als ARRAY1 ein.
+          Wählen Sie „Teileregal“. Bauen Sie den Server mit drei Steckplätzen als NODE2 ein. Bauen Sie dann
+          das für Cluster zertifizierte SCSI-Speichersystem als ARRAY1 ein.
         - >-
           Stellen Sie sicher, dass beide Knoten ausgeschaltet sind. Bauen Sie dann jeweils eine Netzwerkkarte
           (Steckplatz 1) und einen SCSI-Controller (Steckplatz 2) ein.
@@ -65,7 +65,9 @@ objectives:
         - >-
           Schließen Sie die Knoten und das Speichersystem an beide Stromkreise an. Verbinden Sie die
           NIC1-Anschlüsse mit dem Switch und die NIC2-Anschlüsse miteinander.
-        - Verbinden Sie SCSI1 von NODE1 mit Anschluss A0 und SCSI1 von NODE2 mit Anschluss B0 an ARRAY1.
+        - >-
+          Verbinden Sie bei beiden Knoten SCSI1 mit ARRAY1. Verwenden Sie für NODE1 den Anschluss A0 und für
+          NODE2 den Anschluss B0.
         - >-
           Schalten Sie ARRAY1 und NODE1 ein und konfigurieren Sie die IP-Adressen von NODE1. Initialisieren
           Sie die gemeinsamen Datenträger und formatieren Sie sie als Laufwerke Q und S.
@@ -81,7 +83,7 @@ objectives:
       msdtc: MSDTC in der Cluster Group online schalten
       setup: Exchange-Setup auf beiden Knoten ausführen
     hints:
-      - Exchange-Setup setzt voraus, dass ein bestimmter Windows-Dienst als Clusterressource ausgeführt wird.
+      - Welcher Windows-Dienst muss als Clusterressource laufen, damit Sie Exchange installieren können?
       - >-
         Erstellen Sie in der Cluster Group eine Ressource vom Typ Distributed Transaction Coordinator.
         Installieren Sie Exchange dann nacheinander auf beiden Knoten.
@@ -90,7 +92,7 @@ objectives:
           „Neu“ > „Ressource“.
         - >-
           Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
-          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+          Knoten als mögliche Besitzer bei. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
         - Schalten Sie die Ressource MSDTC online.
         - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:
@@ -105,13 +107,13 @@ objectives:
         Reihenfolge Sie die Ressourcen erstellen müssen.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        die neue Gruppe. Schalten Sie EVS1 online. Erstellen Sie dann die Systemaufsicht und legen Sie den
         Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
-          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
-          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
-          Public.
+          Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
+          Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
+          und das Netzwerk Public.
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
@@ -120,21 +122,21 @@ objectives:
         - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
         - >-
           Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
-          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+          Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
     title: Stromausfall an einem Knoten überstehen
     hints:
       - >-
-        Der Bus bleibt auch bei einem Stromausfall an einem Knoten terminiert. Der andere Knoten kann die
-        Datenträger daher übernehmen.
+        Der Bus bleibt auch dann terminiert, wenn die Stromversorgung eines Knotens ausfällt. Der andere
+        Knoten kann die Datenträger daher übernehmen.
       - >-
         Öffnen Sie die Clusterverwaltung auf dem verbleibenden Knoten und beobachten Sie das Failover von
         EVS1.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
-          Fehler. Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht startet, ermitteln Sie die ausgefallene Ressource und beheben Sie den Fehler.
+          Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:

@@ -4,16 +4,16 @@ summary: >-
   SCSI bus.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Friday. The budget for a small cluster has been approved, and you are
-    responsible for the design. NODE1 is already in the rack. It has one network adapter and three empty
-    slots. The parts shelf holds more servers, storage arrays, and cards than you need.
+    Situation: It is 8:00 AM on Friday. The budget for a small cluster has been approved. You are responsible
+    for designing the cluster. NODE1 is already in the rack. It has one network adapter and three empty slots.
+    The parts shelf holds more servers, storage arrays, and cards than you need.
   - >-
     Task: By this evening, build a two-node Exchange cluster for 200 users. Connect the storage array to a
     parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the existing
     switch.
   - >-
     Constraints: Use only parts that are suitable for a cluster. Check the Windows edition and the list of
-    certified cluster hardware. Equip both nodes identically. All parts have their factory default settings.
+    certified cluster hardware. Equip both nodes identically. All parts are set to their factory defaults.
 plan:
   - { label: Rack positions, value: "NODE2 below NODE1; storage array below the domain controller" }
   - { label: Cards in each server, value: "Network adapter in slot 1, SCSI controller in slot 2" }
@@ -50,7 +50,7 @@ objectives:
         controller for the shared bus.
       - >-
         Choose a server with the same Windows edition as NODE1. Install identical cards in both servers. Each
-        device on the bus needs a unique SCSI ID. Terminate the bus only at its two ends.
+        device on the bus must have a unique SCSI ID. Terminate the bus only at its two ends.
       - - >-
           Select “Parts shelf”. Install the three-slot server as NODE2 and the cluster-certified SCSI array as
           ARRAY1.
@@ -77,7 +77,7 @@ objectives:
       msdtc: Bring MSDTC online in the Cluster Group
       setup: Run Exchange Setup on both nodes
     hints:
-      - Exchange Setup requires a specific Windows service to be running as a cluster resource.
+      - Which Windows service must run as a cluster resource before you can install Exchange?
       - >-
         Create a Distributed Transaction Coordinator resource in the Cluster Group. Then install Exchange on
         one node at a time.
@@ -101,7 +101,7 @@ objectives:
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
-          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
           dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
@@ -111,8 +111,8 @@ objectives:
         - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
         - >-
           Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
-          Group, and use S:\Exchsrvr as the data directory.
-        - Bring the group online again to start the Exchange resources.
+          Group. For the data directory, enter S:\Exchsrvr.
+        - To start the new Exchange resources, bring the group online again.
   survive:
     title: Survive a power failure on one node
     hints:
@@ -136,8 +136,8 @@ lessons:
     SCSI controllers use ID 7 by default. If two controllers on a bus have the same ID, neither can access the
     disks. As a result, the cluster loses quorum as soon as you turn on the second node.
   - >-
-    A parallel SCSI bus must be terminated at both ends and nowhere else. It supports only two nodes. For
-    larger clusters, you can use switched Fibre Channel.
+    A parallel SCSI bus must be terminated at both ends and nowhere else. This type of bus supports only two
+    nodes. For larger clusters, you can use switched Fibre Channel.
   - >-
     A Fibre Channel hub connects devices in an arbitrated loop. This topology is also limited to two nodes.
     Whenever a device joins or leaves the loop, I/O pauses while the loop reinitializes.

@@ -77,7 +77,7 @@ objectives:
           „Neu“ > „Ressource“.
         - >-
           Erstellen Sie die Ressource MSDTC vom Typ Distributed Transaction Coordinator. Behalten Sie beide
-          Knoten als mögliche Besitzer bei und fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
+          Knoten als mögliche Besitzer bei. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu.
         - Schalten Sie die Ressource MSDTC online.
         - Installieren Sie Exchange zuerst auf NODE1 und anschließend auf NODE2.
   mail:
@@ -92,13 +92,13 @@ objectives:
         Reihenfolge Sie die Ressourcen erstellen müssen.
       - >-
         Erstellen Sie die Gruppe EVS1 mit einer IP-Adresse und einem Netzwerknamen. Verschieben Sie Disk S in
-        die Gruppe und schalten Sie die Gruppe online. Erstellen Sie dann die Systemaufsicht und legen Sie den
+        die neue Gruppe. Schalten Sie EVS1 online. Erstellen Sie dann die Systemaufsicht und legen Sie den
         Netzwerknamen und den Datenträger als Abhängigkeiten fest.
       - - Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Gruppe“ und nennen Sie die Gruppe EVS1.
         - >-
-          Erstellen Sie über „Neu“ > „Ressource“ die Ressource EVS1 IP Address vom Typ IP-Adresse ohne
-          Abhängigkeiten. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0 und das Netzwerk
-          Public.
+          Wählen Sie „Neu“ > „Ressource“. Geben Sie den Namen EVS1 IP Address und den Typ IP-Adresse an. Fügen
+          Sie keine Abhängigkeiten hinzu. Verwenden Sie die Adresse 10.1.0.31, die Subnetzmaske 255.255.0.0
+          und das Netzwerk Public.
         - >-
           Erstellen Sie die Ressource EVS1 Network Name vom Typ Netzwerkname. Fügen Sie die IP-Adresse als
           Abhängigkeit hinzu und geben Sie EVS1 als Netzwerknamen ein.
@@ -107,7 +107,7 @@ objectives:
         - Erstellen Sie die Ressource EVS1 System Attendant vom Typ Microsoft Exchange-Systemaufsicht.
         - >-
           Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
-          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+          Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   survive:
     title: Stillstand eines Knotens überstehen
@@ -118,8 +118,8 @@ objectives:
         EVS1.
       - - Wenn EVS1 auf beiden Knoten ausgeführt werden kann, erfolgt das Failover automatisch.
         - >-
-          Falls EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource und beheben Sie den
-          Fehler. Schalten Sie die Gruppe dann online.
+          Falls EVS1 nicht startet, ermitteln Sie die ausgefallene Ressource und beheben Sie den Fehler.
+          Schalten Sie die Gruppe dann online.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -129,7 +129,7 @@ objectives:
         gedrückt.
       - - >-
           Halten Sie im Serverraum den Netzschalter gedrückt, bis sich {hit:server-hangs|der betroffene
-          Knoten} ausschaltet. Drücken Sie den Schalter dann erneut.
+          Knoten} ausschaltet. Schalten Sie den Server dann wieder ein.
         - Warten Sie, bis Windows gestartet ist. Der Knoten tritt dem Cluster automatisch wieder bei.
 lessons:
   - >-
@@ -137,7 +137,7 @@ lessons:
     müssen Sie Windows neu installieren.
   - >-
     Beide Server können auf einen gemeinsamen Datenträger zugreifen, sobald sie mit ihm verbunden sind. Bis
-    der Clusterdienst den Datenträger verwaltet, darf ihn nur ein Server verwenden.
+    der Clusterdienst den Datenträger verwaltet, darf nur ein Server darauf zugreifen.
   - >-
     Konfigurieren Sie die Netzwerke bei ausgeschaltetem Speichersystem. Richten Sie dann die Datenträger von
     einem Server aus ein und erstellen Sie den Cluster. Fügen Sie zuletzt die übrigen Knoten nacheinander

@@ -83,7 +83,7 @@ objectives:
         network name and the disk.
       - - In Cluster Administrator, select “File” > “New” > “Group” and name the group EVS1.
         - >-
-          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address, with no
+          Select “New” > “Resource” and create an IP Address resource named EVS1 IP Address. Do not add any
           dependencies. Use the address 10.1.0.31, the subnet mask 255.255.0.0, and the Public network.
         - >-
           Create a Network Name resource named EVS1 Network Name. Add the IP address as a dependency, and
@@ -93,8 +93,8 @@ objectives:
         - Create a Microsoft Exchange System Attendant resource named EVS1 System Attendant.
         - >-
           Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
-          Group, and use S:\Exchsrvr as the data directory.
-        - Bring the group online again to start the Exchange resources.
+          Group. For the data directory, enter S:\Exchsrvr.
+        - To start the new Exchange resources, bring the group online again.
   survive:
     title: Fail over when a node stops responding
     hints:
@@ -108,10 +108,10 @@ objectives:
     title: Restore redundancy
     hints:
       - Briefly pressing the power button has no effect on an unresponsive server.
-      - To force a server to turn off, hold its power button for four seconds.
+      - To force a server to turn off, press and hold its power button for four seconds.
       - - >-
           In the rack room, press and hold the power button on {hit:server-hangs|the unresponsive node} until
-          the server turns off. Then press the button again.
+          the server turns off. To restart the server, press the button again.
         - Wait for Windows to start. The node rejoins the cluster automatically.
 lessons:
   - >-
@@ -119,7 +119,7 @@ lessons:
     Windows.
   - >-
     Both servers can access a shared disk as soon as they are connected to it. Until the Cluster service
-    manages the disk, use it from only one server.
+    manages the disk, allow only one server to access the disk.
   - >-
     Configure the networks while the storage array is off. Next, prepare the disks from one server and create
     the cluster. Finally, add the remaining nodes one at a time.

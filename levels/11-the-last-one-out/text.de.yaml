@@ -10,7 +10,7 @@ briefing:
   - >-
     Aufgabe: Entfernen Sie EVS3 und deinstallieren Sie Exchange auf NODE3. Entfernen Sie anschließend den
     Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten. Solange EVS3 in Active Directory
-    eingetragen ist, senden andere Server weiterhin Nachrichten dorthin.
+    eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
   - >-
     Vorgaben: Die 550 Benutzer auf EVS1 und EVS2 müssen weiterarbeiten können. Die Hardware ist alt und könnte
     ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne Exchange als Failoverziel gewählt werden.
@@ -30,19 +30,19 @@ objectives:
         wenn alle Voraussetzungen erfüllt sind.
       - >-
         Schalten Sie die Gruppe EVS3 offline und öffnen Sie das Kontextmenü der Systemaufsicht. Wählen Sie
-        nicht „Löschen“. Ist der Befehl zum Entfernen deaktiviert, wird angezeigt, welche Rolle Sie zuerst
-        übertragen müssen.
+        nicht „Löschen“. Wenn der Befehl zum Entfernen deaktiviert ist, gibt eine Meldung an, welche Rolle Sie
+        zuerst übertragen müssen.
       - - Öffnen Sie den Exchange-System-Manager.
         - >-
           Klicken Sie unter „Routinggruppen“ > First Routing Group > „Mitglieder“ mit der rechten Maustaste
           auf EVS1 und wählen Sie „Als Master festlegen“.
         - >-
-          Öffnen Sie unter „Empfänger“ die Eigenschaften des Empfängeraktualisierungsdiensts und wählen Sie
+          Öffnen Sie unter „Empfänger“ die Eigenschaften des Empfängeraktualisierungsdienstes und wählen Sie
           EVS1 aus.
         - Schalten Sie in der Clusterverwaltung die Gruppe EVS3 offline.
         - >-
-          Falls Sie die Systemaufsicht bereits gelöscht haben, erstellen Sie sie mit demselben Namen und
-          denselben Abhängigkeiten neu.
+          Falls Sie die Systemaufsicht bereits gelöscht haben, erstellen Sie die Ressource mit demselben Namen
+          und denselben Abhängigkeiten neu.
         - >-
           Klicken Sie mit der rechten Maustaste auf EVS3 System Attendant und wählen Sie „Virtuellen
           Exchange-Server entfernen“.
@@ -50,7 +50,7 @@ objectives:
   program:
     title: Exchange auf NODE3 deinstallieren
     hints:
-      - Verwenden Sie Exchange-Setup, um Exchange zu deinstallieren.
+      - Um Exchange zu deinstallieren, führen Sie Setup erneut aus.
       - >-
         Führen Sie Setup lokal auf NODE3 aus. Die Deinstallation ist nur möglich, wenn sich auf dem Knoten
         kein virtueller Server befindet.
@@ -85,7 +85,7 @@ lessons:
     Um einen leeren virtuellen Server zu entfernen, schalten Sie ihn zunächst offline. Wählen Sie dann im
     Kontextmenü der Systemaufsicht „Virtuellen Exchange-Server entfernen“. Wenn Sie die Ressource nur löschen,
     bleibt das Serverobjekt in Active Directory zurück.
-  - Der virtuelle Server mit dem Message Transfer Agent (MTA) muss zuletzt entfernt werden.
+  - Den virtuellen Server mit dem Message Transfer Agent (MTA) müssen Sie zuletzt entfernen.
   - >-
     Deinstallieren Sie Exchange mit dem Setupprogramm. Auf dem letzten Knoten entfernt Setup auch die
     Exchange-Ressourcentypen aus dem Cluster.

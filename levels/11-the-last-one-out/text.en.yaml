@@ -9,7 +9,7 @@ briefing:
     another department this afternoon.
   - >-
     Task: Remove EVS3, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3 offline is not enough.
-    As long as EVS3 is listed in Active Directory, other servers continue to send messages to it.
+    As long as EVS3 is listed in Active Directory, other servers continue to route messages to EVS3.
   - >-
     Constraints: Do not interrupt service for the 550 users on EVS1 and EVS2. The hardware is aging and could
     fail. Until you evict NODE3, the cluster can select it as a failover target even if Exchange is no longer
@@ -46,7 +46,7 @@ objectives:
   program:
     title: Uninstall Exchange from NODE3
     hints:
-      - Use Exchange Setup to uninstall Exchange.
+      - To uninstall Exchange, run Setup again.
       - Run Setup locally on NODE3. Setup cannot remove Exchange while the node hosts a virtual server.
       - - On NODE3, select “Start” > “Exchange CD” > “Setup”.
         - On the “Component Selection” page, select the “Remove” action, and then complete the wizard.
@@ -54,8 +54,8 @@ objectives:
     title: Evict NODE3 from the cluster
     hints:
       - >-
-        As long as NODE3 is a cluster member, a virtual server could fail over to it but would not start
-        there.
+        Until you evict NODE3, it remains a possible failover target. However, a virtual server cannot start
+        on a node without Exchange.
       - Before you can evict a node, you must stop its Cluster service.
       - >-
         In Cluster Administrator on another node, right-click NODE3 and select “Stop Cluster Service”. When
@@ -65,7 +65,7 @@ objectives:
     hints:
       - If you have met the previous objectives, no further action is required.
       - NODE4 is the only passive node that has Exchange installed.
-      - - Select “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - If EVS1 has failed on a node without Exchange, move the group to NODE4 and bring it online.
 lessons:
   - >-
@@ -75,10 +75,12 @@ lessons:
     To remove an empty virtual server, first take it offline. Then right-click the System Attendant resource
     and select “Remove Exchange Virtual Server”. If you delete the resource instead, the server object remains
     in Active Directory.
-  - The virtual server that hosts the message transfer agent (MTA) must be removed last.
   - >-
-    Use Setup to uninstall Exchange from a node. On the last node, Setup also removes the Exchange resource
-    types from the cluster.
+    Before you remove the virtual server that hosts the message transfer agent (MTA), remove all other virtual
+    servers in the cluster.
+  - >-
+    To uninstall Exchange from a node, run Setup on that node. On the last node, Setup also removes the
+    Exchange resource types from the cluster.
   - >-
     If a node remains a possible owner after you uninstall Exchange, a virtual server can fail over to that
     node but cannot start there.

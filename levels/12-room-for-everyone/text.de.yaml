@@ -5,14 +5,14 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. Im Cluster MAILCLUS läuft auf jedem Knoten ein virtueller
-    Exchange-Server. Auf EVS1 befinden sich 320 Postfächer in einem einzigen Postfachspeicher. Für dessen
-    Sicherung reicht das nächtliche Zeitfenster nicht mehr aus. EVS2 wurde letzte Woche eingerichtet und hat
-    60 Postfächer. Obwohl EVS2 einwandfrei läuft, wird er unter „Überwachung und Status“ als kritisch
-    gemeldet.
+    Exchange-Server. Auf EVS1 befinden sich 320 Postfächer in einem einzigen Postfachspeicher. Für die
+    Sicherung dieses Postfachspeichers reicht das nächtliche Zeitfenster nicht mehr aus. EVS2 wurde letzte
+    Woche eingerichtet und hat 60 Postfächer. Obwohl EVS2 einwandfrei läuft, wird er unter „Überwachung und
+    Status“ als kritisch gemeldet.
   - >-
     Aufgabe: Erstellen Sie auf EVS2 eine Speichergruppe und einen Postfachspeicher für den Vertrieb.
-    Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beheben Sie außerdem den Fehlalarm, damit er
-    keine echte Störung verdeckt.
+    Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beseitigen Sie außerdem die Ursache des
+    Fehlalarms, damit dieser keine echte Störung verdeckt.
   - >-
     Vorgaben: Beim Ausfall eines Datenträgers dürfen Datenbank und Transaktionsprotokolle nicht zugleich
     verloren gehen. Der leere Datenträger U ist für die Protokolle vorgesehen. Jedes Postfach darf beim
@@ -47,7 +47,7 @@ objectives:
   moved:
     title: 120 Postfächer auf EVS2 verschieben (danach insgesamt 180)
     hints:
-      - Beim Verschieben von Postfächern bleiben beide Postfachspeicher bereitgestellt.
+      - Sie können Postfächer verschieben, ohne die Bereitstellung der Postfachspeicher aufzuheben.
       - >-
         Klicken Sie unter dem Postfachspeicher von EVS1 mit der rechten Maustaste auf „Postfächer“ und wählen
         Sie „Exchange-Aufgaben“.
@@ -64,8 +64,8 @@ objectives:
         Unter „Überwachung und Status“ sehen Sie, welcher Dienst nicht läuft. Wird dieser Dienst auf EVS2
         überhaupt benötigt?
       - >-
-        In einem Cluster gibt es nur einen Message Transfer Agent (MTA). Er läuft auf dem ersten virtuellen
-        Server.
+        In einem Cluster gibt es nur einen Message Transfer Agent (MTA). Der MTA läuft auf dem ersten
+        virtuellen Server.
       - - Öffnen Sie in den Eigenschaften von EVS2 die Registerkarte „Überwachung“.
         - Markieren Sie „Microsoft Exchange-MTA-Stacks“ und klicken Sie auf „Entfernen“.
   survive:
@@ -78,8 +78,8 @@ objectives:
         Zählen Sie die Speichergruppen beider virtueller Server und vergleichen Sie die Summe mit der
         Obergrenze pro Knoten.
       - >-
-        Falls sich auf NODE2 nicht alle Speicher bereitstellen lassen, reparieren Sie NODE1. Verschieben Sie
-        EVS2 dorthin und stellen Sie die Speicher bereit.
+        Falls sich auf NODE2 nicht alle Postfachspeicher bereitstellen lassen, reparieren Sie NODE1.
+        Verschieben Sie EVS2 auf NODE1 und stellen Sie die Postfachspeicher bereit.
 lessons:
   - >-
     Ein Knoten kann insgesamt höchstens vier Speichergruppen bereitstellen, unabhängig von der Anzahl der

@@ -29,7 +29,7 @@ objectives:
       - The tool for managing storage groups and stores has its own folder on the Start menu.
       - >-
         In Exchange System Manager, add a storage group to EVS2, and then add a mailbox store to that group.
-        Check each path before you select OK.
+        Check each path before you select “OK”.
       - - Select “Start” > “All Programs” > “Microsoft Exchange” > “Exchange System Manager”.
         - Right-click EVS2 and select “New” > “Storage Group”. Set both paths to a folder on drive U.
         - >-
@@ -50,7 +50,7 @@ objectives:
   watched:
     title: Resolve the false monitoring alarm for EVS2
     hints:
-      - Monitoring and Status shows which service is not running. Is that service supposed to run on EVS2?
+      - Monitoring and Status shows which service is not running. Does EVS2 require that service?
       - A cluster has only one message transfer agent (MTA), which runs on the first virtual server.
       - - Open the EVS2 properties and select the “Monitoring” tab.
         - Select Microsoft Exchange MTA Stacks, and then select “Remove”.
@@ -65,11 +65,9 @@ lessons:
     A node can mount up to four storage groups across all its virtual servers. Before you add a storage group,
     verify that no node would exceed this limit after a failover.
   - >-
-    A virtual server's data must be stored on disks in its own cluster group. Keep transaction logs and
-    databases on separate disks.
+    You must store each virtual server's data on disks in that server's cluster group. Keep transaction logs
+    and databases on separate disks.
   - >-
     Moving a mailbox interrupts access for one user and takes only a few seconds. If you move a database or
     dismount a store, all mailboxes in that store are unavailable until it is mounted again.
-  - >-
-    A persistent false alarm can hide a real failure. Monitor only the services that are supposed to run on
-    each server.
+  - A persistent false alarm can hide a real failure. Monitor only the services that each server requires.

@@ -5,9 +5,9 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Mittwoch, 8:00 Uhr. NODE1 und NODE2 stehen im Hauptgebäude, NODE3 und das Speichersystem
-    im Nebengebäude. NODE3 versorgt 300 Benutzer. Beide Netzwerke nutzen dieselbe Leitung zwischen den
-    Gebäuden. Der Quorumdatenträger macht ungewöhnliche Geräusche. Bei seinem Ausfall würde der Clusterdienst
-    auf allen drei Knoten beendet.
+    im Nebengebäude. NODE3 stellt Postfächer für 300 Benutzer bereit. Beide Netzwerke nutzen dieselbe Leitung
+    zwischen den Gebäuden. Der Quorumdatenträger macht ungewöhnliche Geräusche. Beim Ausfall dieses
+    Datenträgers würde der Clusterdienst auf allen drei Knoten beendet.
   - >-
     Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Die Postfächer
     müssen den ganzen Tag über verfügbar bleiben.
@@ -29,7 +29,7 @@ objectives:
       - Der Ausfall der Quorumressource legt den gesamten Cluster still, selbst wenn alle Knoten intakt sind.
       - >-
         Sie können die Quorumressource im laufenden Betrieb wechseln. Erstellen Sie die neue Ressource und
-        schalten Sie sie online. Legen Sie sie dann als Quorumressource fest.
+        schalten Sie sie online. Legen Sie die Ressource dann als Quorum fest.
       - - >-
           Wählen Sie in der Clusterverwaltung „Datei“ > „Neu“ > „Ressource“. Erstellen Sie in der Cluster
           Group eine Ressource vom Typ Hauptknotensatz und schalten Sie sie online.
@@ -79,22 +79,22 @@ objectives:
         Nach dem ersten Ausfall laufen noch zwei von drei Knoten. Bleibt das Quorum erhalten, wenn ein
         weiterer Knoten ausfällt?
       - >-
-        NODE3 hat allein keine Mehrheit, und die anderen Knoten sind dauerhaft ausgefallen. Für diesen Fall
-        bietet der Clusterdienst einen Startparameter.
+        NODE3 hat allein keine Mehrheit, und die anderen Knoten sind dauerhaft ausgefallen. Mit einem
+        Startparameter können Sie den Clusterdienst auch ohne Mehrheit ausführen.
       - - Warten Sie, bis der Clusterdienst auf NODE3 beendet wurde.
         - >-
-          Führen Sie auf NODE3 in der Eingabeaufforderung net start clussvc /forcequorum NODE3 aus. Alternativ
+          Führen Sie auf NODE3 an der Eingabeaufforderung net start clussvc /forcequorum NODE3 aus. Alternativ
           können Sie den Clusterdienst unter „Dienste“ mit dem Startparameter /forcequorum NODE3 starten.
         - Warten Sie, bis die Gruppen online sind.
 lessons:
   - >-
-    Ein Cluster mit Quorumdatenträger läuft auch mit nur einem Knoten weiter, der Datenträger ist jedoch ein
+    Ein Cluster mit Quorumdatenträger läuft auch mit nur einem Knoten weiter. Der Datenträger ist jedoch ein
     Single Point of Failure. Ein Hauptknotensatz benötigt keinen Quorumdatenträger. Allerdings muss mehr als
     die Hälfte der Knoten in Betrieb sein.
   - >-
-    Ein Hauptknotensatz mit drei oder vier Knoten toleriert den Ausfall eines Knotens. Bei fünf Knoten dürfen
-    zwei ausfallen, bei zwei Knoten keiner. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein
-    Standort allein die Mehrheit.
+    Ein Hauptknotensatz mit drei oder vier Knoten toleriert den Ausfall eines Knotens. Mit fünf Knoten
+    übersteht der Cluster zwei Knotenausfälle. Mit nur zwei Knoten verliert er schon beim ersten Ausfall das
+    Quorum. Sind die Knoten gleichmäßig auf zwei Standorte verteilt, hat kein Standort allein die Mehrheit.
   - >-
     In einer Partition ohne Mehrheit wird der Clusterdienst auch auf intakten Knoten beendet. So wird
     verhindert, dass zwei Partitionen auf denselben Datenträger schreiben (Split-Brain).

@@ -6,13 +6,13 @@ briefing:
   - >-
     Situation: It is 8:00 AM on Wednesday. NODE1 and NODE2 are in the main building. NODE3 and the storage
     array are in the annex. NODE3 currently serves 300 users. Both networks share a single link between the
-    buildings. The quorum disk is making unusual noises. If it fails, the Cluster service will stop on all
-    three nodes.
+    buildings. The quorum disk is making unusual noises. If this disk fails, the Cluster service will stop on
+    all three nodes.
   - >-
     Task: Switch to a quorum model that does not depend on a shared disk. Keep the mailboxes available
     throughout the day.
   - >-
-    Constraints: You must make the change before the quorum disk fails. Later, construction work will cut the
+    Constraints: Change the quorum model before the quorum disk fails. Later, construction work will cut the
     link between the buildings. In the early afternoon, both nodes in the main building will fail permanently,
     one after the other.
 plan:
@@ -34,7 +34,7 @@ objectives:
           In Cluster Administrator, select “File” > “New” > “Resource”. Create a Majority Node Set resource in
           the Cluster Group and bring it online.
         - Open the cluster properties. On the “Quorum” tab, select the new resource.
-        - Select “Next event” to skip ahead to the failure.
+        - To skip ahead to the failure, select “Next event”.
   calm:
     title: Keep the Cluster Group online without Disk Q
     hints:
@@ -42,8 +42,8 @@ objectives:
         The former quorum disk is still a resource in the Cluster Group. How does its failure affect the
         group?
       - >-
-        No other resource depends on Disk Q. Delete the disk resource to prevent the group from failing over
-        repeatedly.
+        No other resource depends on Disk Q. To prevent the group from failing over repeatedly, delete the
+        disk resource.
       - - If Disk Q is still online, take it offline. Then delete the resource.
         - If the Cluster Group has failed, bring it online.
   cut:
@@ -53,7 +53,7 @@ objectives:
       - >-
         Check the System log on NODE3. The Cluster service on NODE3 stops even though the server is healthy.
         EVS1 then fails over to the partition that has a majority.
-      - - Select “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - If the cluster uses a majority node set, no action is required.
         - If the cluster still uses the quorum disk, restore the link immediately.
   whole:
@@ -74,7 +74,7 @@ objectives:
         node fails?
       - >-
         NODE3 cannot form a majority alone, and the other nodes will not recover. The Cluster service has a
-        start parameter for this situation.
+        start parameter that lets it run without a majority.
       - - Wait until the Cluster service stops on NODE3.
         - >-
           At a command prompt on NODE3, run net start clussvc /forcequorum NODE3. Alternatively, in Services,
@@ -85,9 +85,9 @@ lessons:
     A cluster with a quorum disk can run on one remaining node, but the disk is a single point of failure. A
     majority node set needs no quorum disk but requires more than half of the nodes to be running.
   - >-
-    A majority node set with three or four nodes tolerates one node failure. A five-node cluster tolerates two
-    failures, and a two-node cluster tolerates none. If the nodes are split evenly between two sites, neither
-    site has a majority on its own.
+    A majority node set with three or four nodes tolerates one node failure. A five-node set tolerates two
+    node failures. A two-node set stops if either node fails. If the nodes are split evenly between two sites,
+    neither site has a majority on its own.
   - >-
     In a minority partition, the Cluster service stops even on healthy nodes. This behavior prevents a
     split-brain condition, in which two partitions write to the same disk.

@@ -8,14 +8,14 @@ briefing:
     eingerichtet. Nun soll der Cluster mit 200 Benutzern in den Produktivbetrieb gehen. NODE2 ist verkabelt
     und läuft, gehört aber noch nicht zum Cluster.
   - >-
-    Aufgabe: Erstellen Sie in der Clusterverwaltung mit dem Assistenten für Clusteranwendungen einen
-    virtuellen Exchange-Server. Der Assistent legt die IP-Adresse und den Netzwerknamen entweder in einer
-    neuen Gruppe oder in einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind, fügen
-    Sie NODE2 hinzu und bereiten Sie ihn für das Failover vor.
+    Aufgabe: Erstellen Sie in der Clusterverwaltung einen virtuellen Exchange-Server. Verwenden Sie dazu den
+    Assistenten für Clusteranwendungen. Der Assistent legt die IP-Adresse und den Netzwerknamen entweder in
+    einer neuen Gruppe oder in einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind,
+    fügen Sie NODE2 hinzu und bereiten Sie ihn für das Failover vor.
   - >-
-    Vorgaben: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt sie
-    nicht und erstellt auch keine Postfächer. Etwa zwei Stunden nach der ersten Benutzeranmeldung fällt der
-    aktive Knoten aus.
+    Vorgaben: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt diese
+    Voraussetzungen nicht und erstellt auch keine Postfächer. Etwa zwei Stunden nach der ersten
+    Benutzeranmeldung fällt der aktive Knoten aus.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1; Dienstkontokennwort Heart-8eat" }
   - { label: Virtueller Server, value: "EVS1, 10.1.0.31, Maske 255.255.0.0, Netzwerk Public" }
@@ -48,7 +48,7 @@ objectives:
           > „Ressource“. Erstellen Sie eine Ressource vom Typ Microsoft Exchange-Systemaufsicht.
         - >-
           Fügen Sie den Netzwerknamen und Disk S als Abhängigkeiten hinzu. Wählen Sie First Administrative
-          Group und First Routing Group aus und geben Sie S:\Exchsrvr als Datenverzeichnis an.
+          Group und First Routing Group aus. Geben Sie S:\Exchsrvr als Datenverzeichnis an.
         - Schalten Sie die Gruppe erneut online, um die Exchange-Ressourcen zu starten.
   two:
     title: NODE2 zum Cluster hinzufügen
@@ -92,8 +92,8 @@ lessons:
     nicht die Voraussetzungen der Anwendung. Schalten Sie den Netzwerknamen online, bevor Sie die
     Systemaufsicht erstellen.
   - >-
-    Ein Einzelknotencluster kann ausgefallene Ressourcen neu starten, bietet aber kein Failover. Solange er
-    ein lokales Quorum verwendet, können Sie keinen Knoten hinzufügen.
+    Ein Einzelknotencluster kann ausgefallene Ressourcen neu starten, bietet aber kein Failover. Solange der
+    Cluster ein lokales Quorum verwendet, können Sie keinen Knoten hinzufügen.
   - >-
     Ein neuer Knoten wird automatisch möglicher Besitzer jeder Ressource, die auf allen bisherigen Knoten
     laufen darf. Die Anwendung müssen Sie dort jedoch selbst installieren.

@@ -12,7 +12,7 @@ briefing:
     The wizard creates the IP address and network name in either a new group or an existing disk group. When
     users can access their mailboxes, add NODE2 and prepare it for failover.
   - >-
-    Constraints: You must meet the Exchange prerequisites yourself. The wizard does not configure them or
+    Constraints: Configure the Exchange prerequisites manually. The wizard does not handle prerequisites or
     create mailboxes. The active node will fail about two hours after the first user connects.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; service account password Heart-8eat" }
@@ -46,8 +46,8 @@ objectives:
           Microsoft Exchange System Attendant resource.
         - >-
           Add the network name and Disk S as dependencies. Select First Administrative Group and First Routing
-          Group, and use S:\Exchsrvr as the data directory.
-        - Bring the group online again to start the Exchange resources.
+          Group. For the data directory, enter S:\Exchsrvr.
+        - To start the new Exchange resources, bring the group online again.
   two:
     title: Add NODE2 to the cluster
     hints:
@@ -64,9 +64,9 @@ objectives:
   grown:
     title: Prepare NODE2 for failover
     hints:
-      - NODE2 is now a cluster member. What else does it need to run the System Attendant?
+      - NODE2 is now a cluster member. What else does the node need to run the System Attendant?
       - >-
-        The top bar still shows the “At risk” indicator. The same software must be installed on every possible
+        The top bar still shows the “At risk” indicator. You must install the same software on every possible
         owner of the virtual server.
       - Install Exchange on NODE2, using the same path as on NODE1. Wait for Setup to finish.
   survive:
@@ -74,7 +74,7 @@ objectives:
     hints:
       - If the top bar reports no risks, no action is required. Wait for the node to fail.
       - In Cluster Administrator on the surviving node, watch EVS1 fail over.
-      - - Select “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - >-
           If EVS1 fails on NODE2, verify that Setup has finished on that node. Also verify that both nodes are
           possible owners of every EVS1 resource.

@@ -32,8 +32,8 @@ objectives:
         Knoten werden am Ende eingereiht.
       - - >-
           Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe und wählen Sie „Allgemein“ >
-          „Ändern“. Tragen Sie die bevorzugten Besitzer in der unter „Namen und Adressen“ angegebenen
-          Reihenfolge ein.
+          „Ändern“. Tragen Sie die bevorzugten Besitzer ein. Die Reihenfolge finden Sie unter „Namen und
+          Adressen“.
         - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   stock-next:
     title: STOCK auf NODE3 betreiben
@@ -51,8 +51,8 @@ objectives:
     hints:
       - Suchen Sie im Rack den Knoten, dessen LEDs nicht leuchten.
       - >-
-        Am ausgefallenen Knoten sind beide Stromkabel abgezogen. Nach dem Anschließen müssen Sie den Server
-        einschalten.
+        Am ausgefallenen Knoten sind beide Stromkabel abgezogen. Schließen Sie die Kabel wieder an und
+        schalten Sie den Server ein.
       - - >-
           Verbinden Sie {hit:node-of-stock|den ausgefallenen Knoten} über PSU1 mit PDU-A und über PSU2 mit
           UPS-A. Verwenden Sie jeweils den Ausgang, dessen Nummer der Knotennummer entspricht. Drücken Sie
@@ -76,9 +76,9 @@ objectives:
       - EVS1 wechselt auf den Knoten, der in der Liste der bevorzugten Besitzer auf NODE1 folgt.
       - Prüfen Sie den aktuellen Besitzer und die bevorzugten Besitzer der Gruppe EVS1.
       - >-
-        Falls EVS1 auf einem anderen Knoten läuft, verschieben Sie die Gruppe auf NODE2. Dadurch entsteht für
-        300 Benutzer ein weiterer Ausfall, der mit den richtigen bevorzugten Besitzern vermeidbar gewesen
-        wäre.
+        Falls EVS1 auf einem anderen Knoten läuft, verschieben Sie die Gruppe auf NODE2. Dabei verlieren 300
+        Benutzer erneut den Postfachzugriff. Solche Unterbrechungen vermeiden Sie, indem Sie die bevorzugten
+        Besitzer vorab festlegen.
   again-whole:
     title: Zweiten ausgefallenen Knoten reparieren
     hints:

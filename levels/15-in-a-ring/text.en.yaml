@@ -31,7 +31,7 @@ objectives:
       - - >-
           In Cluster Administrator, open each group's properties. On the “General” tab, select “Modify” and
           add the preferred owners in the order shown under “Names and addresses”.
-        - Select “Next event” to skip ahead to the failure.
+        - To skip ahead to the failure, select “Next event”.
   stock-next:
     title: Make sure that STOCK runs on NODE3
     hints:
@@ -45,9 +45,7 @@ objectives:
     title: Repair the first failed node
     hints:
       - In the rack, look for the node whose LEDs are off.
-      - >-
-        Both power cables on the failed node are unplugged. After you reconnect them, you must turn on the
-        server.
+      - Both power cables on the failed node are unplugged. Reconnect the cables, and then turn on the server.
       - - >-
           On {hit:node-of-stock|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A, using the outlets
           that match the node number. Then press the power button.
@@ -58,23 +56,23 @@ objectives:
     hints:
       - NODE2 is now idle. Verify that it follows NODE1 in the preferred owners list for EVS1.
       - Note which node takes over EVS1 and how long the outage lasts.
-      - - Select “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - >-
-          Wait for EVS1 to come online. EVS1 can run on any node. Its preferred owners list determines which
-          node the cluster selects.
+          Wait for EVS1 to come online. EVS1 can run on any node. The group's preferred owners list determines
+          the failover target.
   mail-next:
     title: Make sure that EVS1 runs on NODE2
     hints:
       - EVS1 fails over to the node that follows NODE1 in its preferred owners list.
       - Check the EVS1 group's current owner and preferred owners.
       - >-
-        If EVS1 is on a different node, move it to NODE2. The move causes a second outage for 300 users. With
-        the correct preferred owners, the move would have been unnecessary.
+        If EVS1 is on a different node, move it to NODE2. The move causes a second outage for 300 users. To
+        avoid such moves, set the preferred owners before a failure occurs.
   again-whole:
     title: Repair the second failed node
     hints:
       - In a ring, every node is the failover target for another node.
-      - NODE1 is the failover target for NODE4, so it must be running before NODE4 fails.
+      - NODE1 is the failover target for NODE4. Repair NODE1 before NODE4 fails.
       - - >-
           On {hit:node-of-mail|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A, using the outlets
           that match the node number. Then press the power button.
@@ -84,7 +82,7 @@ objectives:
     hints:
       - Which node follows NODE4 in the ring?
       - The preferred owners list for PAYROLL should start with NODE4, followed by NODE1.
-      - Select “Next event” to skip ahead to the failure.
+      - To skip ahead to the failure, select “Next event”.
   closed:
     title: Make sure that PAYROLL runs on NODE1
     hints:

@@ -5,11 +5,11 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Donnerstag, 9:00 Uhr. Zwei Cluster wurden zu einem Cluster mit vier Knoten
-    zusammengelegt. Dieser verwendet einen Hauptknotensatz anstelle eines gemeinsamen Quorumdatenträgers.
-    NODE1 und NODE2 können nur auf ARRAY1 zugreifen, NODE3 und NODE4 nur auf ARRAY2. Dennoch sind bei jedem
-    Datenträger alle Knoten als mögliche Besitzer eingetragen. Beim Failover kann eine Gruppe daher auf einen
-    Knoten wechseln, der keinen Zugriff auf ihre Daten hat. In der oberen Leiste wird dieses Risiko als
-    fehlender Speicherpfad angezeigt.
+    zusammengelegt. Der neue Cluster verwendet einen Hauptknotensatz anstelle eines gemeinsamen
+    Quorumdatenträgers. NODE1 und NODE2 können nur auf ARRAY1 zugreifen, NODE3 und NODE4 nur auf ARRAY2.
+    Dennoch sind bei jedem Datenträger alle Knoten als mögliche Besitzer eingetragen. Beim Failover kann eine
+    Gruppe daher auf einen Knoten wechseln, der keinen Zugriff auf ihre Daten hat. In der oberen Leiste wird
+    dieses Risiko als fehlender Speicherpfad angezeigt.
   - "Aufgabe: Beschränken Sie jede Gruppe auf das Knotenpaar, das auf ihre Datenträger zugreifen kann."
   - >-
     Vorgaben: Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her. Zuerst fällt ein Knoten
@@ -41,7 +41,9 @@ objectives:
     title: Ausfall von NODE1 überstehen
     hints:
       - Wenn NODE1 ausfällt, kann nur NODE2 die Gruppe EVS1 übernehmen.
-      - Beobachten Sie EVS1 in der Clusterverwaltung. Auf NODE3 und NODE4 sollte kein Startversuch erfolgen.
+      - >-
+        Beobachten Sie EVS1 in der Clusterverwaltung. Der Cluster sollte nicht versuchen, die Gruppe auf NODE3
+        oder NODE4 zu starten.
       - - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - >-
           Falls der Start von EVS1 auf einem Knoten ohne Zugriff auf Disk S fehlgeschlagen ist, korrigieren

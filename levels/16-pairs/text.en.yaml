@@ -11,8 +11,8 @@ briefing:
     as a missing storage path.
   - "Task: Restrict each group to the pair of nodes that can access its disks."
   - >-
-    Constraints: Restore redundancy after each failure, before the next one occurs. One node in the first pair
-    will fail, followed by one in the second pair. Finally, the other node in the first pair will fail.
+    Constraints: Repair each failed node before the next node fails. One node in the first pair will fail,
+    followed by one in the second pair. Finally, the other node in the first pair will fail.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, majority node set, nodes NODE1 to NODE4" }
   - { label: First pair, value: "NODE1 and NODE2: EVS1 (300 users, Disk S), MSDTC (Disk T)" }
@@ -24,8 +24,8 @@ objectives:
     title: Restrict each group to its failover pair
     hints:
       - >-
-        The cabling is correct, but the top bar reports a missing storage path. Which nodes are allowed to own
-        a disk that they cannot access?
+        The cabling is correct, but the top bar reports a missing storage path. Which nodes are possible
+        owners of a disk that they cannot access?
       - >-
         The “Preferred owners” list sets only the failover order. Which list prevents a group from running on
         a node?
@@ -40,8 +40,10 @@ objectives:
     title: Survive the failure of NODE1
     hints:
       - When NODE1 fails, NODE2 is the only node that can take over EVS1.
-      - Watch EVS1 in Cluster Administrator. The cluster should not try to start it on NODE3 or NODE4.
-      - - Select “Next event” to skip ahead to the failure.
+      - >-
+        Watch EVS1 in Cluster Administrator. Verify that the cluster does not try to start the group on NODE3
+        or NODE4.
+      - - To skip ahead to the failure, select “Next event”.
         - >-
           If EVS1 has failed on a node that cannot access Disk S, correct the possible owners. Then move the
           group to NODE2 and bring it online.
@@ -57,7 +59,7 @@ objectives:
     hints:
       - Failover within a pair works the same way as in a two-node cluster.
       - Check which node takes over EVS2, and verify that EVS1 is unaffected.
-      - - Select “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - If NODE3 and NODE4 are the only possible owners of Disk U, no action is required.
   both-again:
     title: Restore redundancy in the second pair
@@ -74,7 +76,7 @@ objectives:
       - After this failure, only one of the three remaining nodes can host EVS1.
       - EVS1 fails over to the node that you repaired first.
       - >-
-        If both nodes in the first pair are down, EVS1 cannot run. Restore power to one of them and turn it
+        If both nodes in the first pair are down, EVS1 cannot run. Restore power to either node and turn it
         on.
 lessons:
   - >-

@@ -13,7 +13,7 @@ briefing:
     möglich ist. NODE3 ist eingebaut, verkabelt und konfiguriert. Exchange ist dort noch nicht installiert.
   - >-
     Vorgaben: Vor jedem Ausfall muss ein passiver Knoten bereitstehen. Am Vormittag fällt NODE1 aus. Gegen
-    Mittag folgt der Knoten, auf dem EVS2 läuft.
+    Mittag fällt auch der Knoten aus, auf dem EVS2 läuft.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Dienstkontokennwort Heart-8eat" }
   - { label: EVS1, value: "300 Benutzer, drei Speichergruppen, auf NODE1" }
@@ -38,8 +38,8 @@ objectives:
           und geben Sie NODE3 an.
         - Sobald NODE3 dem Cluster beigetreten ist, führen Sie dort Exchange-Setup aus.
         - >-
-          Führen Sie auf einem beliebigen Knoten in der Eingabeaufforderung diesen Befehl aus: cluster group
-          EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
+          Öffnen Sie auf einem beliebigen Knoten die Eingabeaufforderung und führen Sie den folgenden Befehl
+          aus: cluster group EVS1 /prop AntiAffinityClassNames="Microsoft Exchange Virtual Server"
         - >-
           Wiederholen Sie den Befehl für EVS2, damit der Cluster die beiden Gruppen auf getrennten Knoten
           ausführt.
@@ -72,8 +72,8 @@ objectives:
   second:
     title: Knotenausfall überstehen (Besitzer von EVS2)
     hints:
-      - Inzwischen ist ein anderer Knoten passiv. Am Ablauf des Failovers ändert das nichts.
-      - Prüfen Sie, ob EVS2 vom passiven Knoten übernommen wird.
+      - Inzwischen ist ein anderer Knoten passiv. Das Failover läuft dennoch genauso ab wie zuvor.
+      - Prüfen Sie, ob der passive Knoten die Gruppe EVS2 übernimmt.
       - - Falls kein passiver Knoten bereitsteht, reparieren Sie NODE1.
         - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
 lessons:

@@ -34,7 +34,7 @@ objectives:
         The two virtual servers have five storage groups in total, one more than a node can mount. A passive
         third node with Exchange installed can take over either virtual server.
       - - In Cluster Administrator, select “File” > “Open Connection” > “Add nodes to cluster” and add NODE3.
-        - After NODE3 joins the cluster, run Exchange Setup on it.
+        - After NODE3 joins the cluster, run Exchange Setup on that node.
         - >-
           At a command prompt on any node, run the following command: cluster group EVS1 /prop
           AntiAffinityClassNames="Microsoft Exchange Virtual Server"
@@ -46,8 +46,10 @@ objectives:
         In a three-node cluster, each node can host only one Exchange Virtual Server. Which node is available
         to take over EVS1?
       - After the failover, check Event Viewer on the new owner for storage groups that failed to mount.
-      - - Select “Next event” to skip ahead to the failure.
-        - If EVS1 fails to start on NODE2, the cluster moves it to NODE3 automatically after a few attempts.
+      - - To skip ahead to the failure, select “Next event”.
+        - >-
+          If EVS1 fails to start on NODE2, the cluster moves the group to NODE3 automatically after a few
+          attempts.
   idle-again:
     title: Restore redundancy
     hints:
@@ -63,7 +65,7 @@ objectives:
       - A different node is now passive, but failover works the same way.
       - Verify that EVS2 fails over to the passive node.
       - - If no passive node is available, repair NODE1.
-        - Select “Next event” to skip ahead to the failure.
+        - To skip ahead to the failure, select “Next event”.
 lessons:
   - >-
     In an active/active cluster, each node must be able to run the combined workload. Start by checking the

@@ -5,15 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: Es ist Dienstag, 8:00 Uhr. Der Cluster MAILCLUS ist vollständig redundant verkabelt, die Knoten
-    wurden jedoch noch nie gesichert. Der Systemdatenträger des aktiven Knotens macht Klickgeräusche. Er wird
-    heute Vormittag ausfallen.
+    wurden jedoch noch nie gesichert. Der Systemdatenträger des aktiven Knotens macht Klickgeräusche. Der
+    Datenträger wird heute Vormittag ausfallen.
   - >-
-    Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen Sicherungssatz für die automatische
-    Systemwiederherstellung (ASR). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie
-    nach dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her.
+    Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen ASR-Sicherungssatz (automatische
+    Systemwiederherstellung). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie nach
+    dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her.
   - >-
-    Vorgaben: Für EVS1 darf kein Failback auf den soeben wiederhergestellten Knoten erfolgen. Nach Abschluss
-    der Arbeiten muss wieder die ursprüngliche Failbackrichtlinie gelten.
+    Vorgaben: Verhindern Sie ein Failback von EVS1 auf den wiederhergestellten Knoten. Nach Abschluss der
+    Arbeiten muss wieder die ursprüngliche Failbackrichtlinie gelten.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - label: Virtueller Exchange-Server
@@ -60,8 +60,8 @@ objectives:
         ausgefallenen Server aus und ersetzen Sie den Systemdatenträger. Schalten Sie den Server wieder ein.
         Wechseln Sie zum Serverbildschirm und starten Sie Setup von der CD.
       - - >-
-          Wählen Sie in den Eigenschaften von EVS1 auf der Registerkarte „Failback“ die Option „Failback nicht
-          zulassen“.
+          Öffnen Sie die Eigenschaften von EVS1. Wählen Sie auf der Registerkarte „Failback“ die Option
+          „Failback nicht zulassen“.
         - >-
           Halten Sie in der Verkabelungsliste den Netzschalter gedrückt, um {hit:disk-dead|den ausgefallenen
           Server} auszuschalten. Wählen Sie „Systemdatenträger ersetzen“ und schalten Sie den Server wieder
@@ -86,14 +86,13 @@ objectives:
 lessons:
   - >-
     Ein ASR-Sicherungssatz besteht aus dem Sicherungsmedium und der zugehörigen Diskette. Für die
-    Wiederherstellung benötigen Sie beides.
+    Wiederherstellung benötigen Sie beide Medien.
   - >-
     Speichern Sie eine Sicherung nie auf demselben Datenträger wie die Originaldaten. Andernfalls geht bei
     einem Ausfall des Datenträgers auch die Sicherung verloren.
   - >-
     ASR stellt Windows, die installierten Anwendungen und die Clustermitgliedschaft wieder her. Die aktuelle
-    Clusterkonfiguration erhält der Knoten beim Beitritt. Exchange-Datenbanken müssen separat gesichert
-    werden.
+    Clusterkonfiguration erhält der Knoten beim Beitritt. Exchange-Datenbanken müssen Sie separat sichern.
   - >-
     Deaktivieren Sie das Failback für die Dauer der Wiederherstellung. Andernfalls verschiebt der Cluster die
     Gruppe auf den wiederhergestellten Knoten, bevor Sie diesen prüfen können.

@@ -5,8 +5,8 @@ summary: >-
 briefing:
   - >-
     Situation: It is 8:00 AM on Tuesday. The MAILCLUS cluster has fully redundant cabling, but neither node
-    has ever been backed up. The system disk in the active node is making clicking noises. It will fail this
-    morning.
+    has ever been backed up. The system disk in the active node is making clicking noises. The disk will fail
+    this morning.
   - >-
     Task: Before the disk fails, create an Automated System Recovery (ASR) backup set for each node. Each set
     consists of a tape and a matching floppy disk. After EVS1 fails over, replace the failed disk and restore
@@ -35,7 +35,7 @@ objectives:
         - >-
           Select “Advanced Mode” > “Automated System Recovery Wizard”. Select “Tape” as the destination and
           complete the wizard.
-        - Wait for the backup to finish. When you are prompted for a floppy disk, select OK.
+        - Wait for the backup to finish. When you are prompted for a floppy disk, select “OK”.
         - If you missed the prompt, select “Tools” > “Write the ASR Floppy”.
   survive:
     title: Survive a system disk failure
@@ -69,8 +69,8 @@ objectives:
         - Leave EVS1 on its current node. The group will fail back the next time NODE1 joins the cluster.
 lessons:
   - >-
-    An ASR backup set consists of the backup media and a matching floppy disk. You need both to restore a
-    node.
+    An ASR backup set consists of the backup media and a matching floppy disk. To restore a node, you need
+    both parts of the set.
   - Do not store a backup on the disk that you are backing up. If the disk fails, you also lose the backup.
   - >-
     ASR restores Windows, installed applications, and cluster membership. The node receives the current

@@ -8,10 +8,10 @@ briefing:
     funktioniert, aber 30 Außendienstmitarbeiter können ihre E-Mails nicht über POP3 abrufen. Außerdem sind
     seit gestern keine externen E-Mails eingegangen.
   - >-
-    Aufgabe: Stellen Sie alle Protokolle zur Verfügung. Da einer der Server unzuverlässig ist, müssen die
-    Protokolle auch nach einem Failover funktionieren. Das gilt ebenso für Outlook Web Access mit seinen 60
-    Benutzern. Für diesen Zugang ist seit gestern SSL erforderlich. Der Bereich „Clientzugriff“ zeigt für
-    jeden Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
+    Aufgabe: Sorgen Sie dafür, dass EVS1 über alle Protokolle erreichbar ist. Da einer der Server
+    unzuverlässig ist, müssen die Protokolle auch nach einem Failover funktionieren. Das gilt ebenso für
+    Outlook Web Access mit seinen 60 Benutzern. Für diesen Zugang ist seit gestern SSL erforderlich. Der
+    Bereich „Clientzugriff“ zeigt für jeden Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
   - >-
     Vorgaben: Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails eingehen,
     wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird ein Ausfall
@@ -33,7 +33,7 @@ objectives:
         ist.
       - - Schalten Sie in der Clusterverwaltung die Ressource SMTP Virtual Server Instance - (EVS1) online.
         - >-
-          Öffnen Sie auf beiden Knoten die Konsole „Dienste“, und legen Sie für Microsoft Exchange POP3 den
+          Öffnen Sie auf beiden Knoten die Konsole „Dienste“ und legen Sie für Microsoft Exchange POP3 den
           Starttyp „Manuell“ fest.
         - >-
           Erstellen Sie in der Gruppe EVS1 eine Ressource vom Typ „Microsoft Exchange-POP3-Serverinstanz“,
@@ -52,18 +52,18 @@ objectives:
     title: Alle Protokolle nach dem Failover verfügbar halten
     hints:
       - >-
-        Diensteinstellungen und Zertifikate werden auf jedem Knoten lokal gespeichert. Bei einem Failover
-        werden sie nicht übertragen.
+        Diensteinstellungen und Zertifikate werden auf jedem Knoten lokal gespeichert. Bei einem Failover wird
+        diese lokale Konfiguration nicht auf den anderen Knoten übertragen.
       - >-
         Prüfen Sie auf dem jetzt aktiven Knoten den Starttyp des Dienstes Microsoft Exchange POP3. Öffnen
         Sie dann im Exchange-System-Manager die Eigenschaften des virtuellen HTTP-Servers. Die Registerkarte
         „Zugriff“ zeigt, auf welchen Knoten ein Zertifikat installiert ist.
       - - >-
-          Legen Sie auf dem aktiven Knoten für Microsoft Exchange POP3 den Starttyp „Manuell“ fest, und
+          Legen Sie auf dem aktiven Knoten für Microsoft Exchange POP3 den Starttyp „Manuell“ fest und
           schalten Sie die POP3-Ressource online.
         - >-
-          Öffnen Sie auf demselben Knoten den Exchange-System-Manager, und erweitern Sie EVS1 > „Protokolle“
-          > „HTTP“.
+          Öffnen Sie auf demselben Knoten den Exchange-System-Manager und erweitern Sie EVS1 > „Protokolle“ >
+          „HTTP“.
         - >-
           Öffnen Sie die Eigenschaften von „Virtueller Exchange-Server“. Klicken Sie auf der Registerkarte
           „Zugriff“ auf die Schaltfläche für das Zertifikat dieses Knotens.

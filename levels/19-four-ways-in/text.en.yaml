@@ -9,11 +9,11 @@ briefing:
     yesterday.
   - >-
     Task: Make all protocols available. Because one of the servers is unreliable, every protocol must also
-    work after a failover. This requirement includes Outlook Web Access, which has 60 users. Since yesterday,
-    Outlook Web Access has required SSL. The Client access panel shows how many users of each client type can
-    access their mailboxes.
+    work after a failover. This requirement includes Outlook Web Access, which has 60 users. Yesterday,
+    Outlook Web Access was configured to require SSL. The Client access panel shows how many users of each
+    client type can access their mailboxes.
   - >-
-    Constraints: Keep delivery delays short. While inbound email is delayed, a small amount of downtime is
+    Constraints: Minimize email delivery delays. While inbound email is delayed, a small amount of downtime is
     counted for every user. Downtime is counted at a reduced rate for users in cached mode, because they can
     still read a local copy of their mailbox.
 plan:
@@ -28,8 +28,8 @@ objectives:
         Review the resources in the EVS1 group. Which resource is offline, and which protocol has no
         resource?
       - >-
-        For SMTP, bring the existing resource online. For POP3, you must create the resource manually. You
-        must also enable the POP3 service on every node, because it is disabled by default.
+        For SMTP, bring the existing resource online. For POP3, you must create the resource manually. Because
+        the POP3 service is disabled by default, you must also enable it on every node.
       - - In Cluster Administrator, bring SMTP Virtual Server Instance - (EVS1) online.
         - On both nodes, open Services and set the startup type of Microsoft Exchange POP3 to “Manual”.
         - >-
@@ -48,8 +48,8 @@ objectives:
     title: Keep all protocols available after failover
     hints:
       - >-
-        Service settings and certificates are stored locally on each node. They do not fail over with the
-        group.
+        Service settings and certificates are stored locally on each node. This local configuration does not
+        fail over with the group.
       - >-
         On the node that now hosts EVS1, check the startup type of the Microsoft Exchange POP3 service.
         Then, in Exchange System Manager, open the properties of the HTTP virtual server. The “Access” tab
@@ -59,7 +59,7 @@ objectives:
           the POP3 resource online.
         - On the same node, open Exchange System Manager and expand EVS1 > “Protocols” > “HTTP”.
         - >-
-          Right-click “Exchange Virtual Server” and select “Properties”. On the “Access” tab, click the
+          Right-click “Exchange Virtual Server” and select “Properties”. On the “Access” tab, select the
           certificate button for this node.
 lessons:
   - >-

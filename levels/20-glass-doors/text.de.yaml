@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Erstellen Sie einen Netzwerklastenausgleich-Cluster (NLB-Cluster) mit den Hosts WEB1 und WEB2.
     NLB verteilt die Verbindungen auf die Hosts und erkennt den Ausfall eines Hosts innerhalb von Sekunden.
   - >-
-    Vorgaben: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Als Front-End-Server leiten beide die
+    Vorgaben: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Die beiden Front-End-Server leiten
     Anforderungen an EVS1 weiter und enthalten selbst keine Postfächer. Verlassen Sie sich nicht allein auf
     WEB1. Auf diesem älteren Server kam es bereits zu einem Systemstillstand.
 plan:
@@ -25,19 +25,20 @@ objectives:
     title: Outlook Web Access bereitstellen
     hints:
       - >-
-        Für NLB benötigt jeder Host eine statische IP-Adresse. Auf einem der beiden Server fehlt sie noch.
+        Für NLB benötigt jeder Host eine statische IP-Adresse. Einer der beiden Server hat noch keine
+        statische Adresse.
       - >-
         Erstellen Sie den Cluster im Netzwerklastenausgleich-Manager. Im Assistenten geben Sie zunächst die
         Cluster-IP-Adresse und später den ersten Host an. Den zweiten Host nehmen Sie mit „Host hinzufügen“
         auf.
-      - - Öffnen Sie auf WEB2 die Netzwerkverbindungen, und weisen Sie NIC1 die statische IP-Adresse zu.
+      - - Öffnen Sie auf WEB2 die Netzwerkverbindungen und weisen Sie NIC1 die statische IP-Adresse zu.
         - >-
-          Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager, und wählen Sie „Cluster“ > „Neu“. Geben Sie
+          Öffnen Sie auf WEB1 den Netzwerklastenausgleich-Manager und wählen Sie „Cluster“ > „Neu“. Geben Sie
           die IP-Adresse und den vollqualifizierten Domänennamen des Clusters ein.
         - >-
-          Geben Sie auf der Seite „Verbinden“ den Host WEB1 ein, und wählen Sie dessen Netzwerkverbindung aus.
-          Legen Sie dann die Priorität 1 fest, und klicken Sie auf „Fertig stellen“.
-        - Wählen Sie „Cluster“ > „Host hinzufügen“, und fügen Sie WEB2 mit der Priorität 2 hinzu.
+          Geben Sie auf der Seite „Verbinden“ den Host WEB1 ein und wählen Sie dessen Netzwerkverbindung aus.
+          Legen Sie dann die Priorität 1 fest und klicken Sie auf „Fertig stellen“.
+        - Wählen Sie „Cluster“ > „Host hinzufügen“ und fügen Sie WEB2 mit der Priorität 2 hinzu.
   survive:
     title: Ausfall eines Front-End-Servers überstehen
     hints:
@@ -54,15 +55,14 @@ objectives:
       - Enthält der NLB-Cluster einen zweiten Host?
       - Prüfen Sie im Netzwerklastenausgleich-Manager, welche Hosts den Status „Zusammengeführt“ haben.
       - - Stellen Sie sicher, dass WEB2 eingeschaltet ist und eine statische IP-Adresse hat.
-        - >-
-          Wählen Sie „Cluster“ > „Host hinzufügen“, und fügen Sie WEB2 mit einer eindeutigen Priorität hinzu.
+        - Wählen Sie „Cluster“ > „Host hinzufügen“ und fügen Sie WEB2 mit einer eindeutigen Priorität hinzu.
 lessons:
   - >-
     Verwenden Sie NLB für Front-End-Server und einen Servercluster für Postfachserver. Betreiben Sie NLB und
     den Clusterdienst nie auf demselben Computer.
   - >-
     Alle Hosts benötigen dieselben Portregeln und jeweils eine eindeutige Priorität. Der
-    Netzwerklastenausgleich-Manager stellt beides sicher.
+    Netzwerklastenausgleich-Manager stellt sicher, dass beide Anforderungen erfüllt sind.
   - >-
     Wenn ein Host ausfällt, ist der Zugriff für etwa zehn Sekunden unterbrochen. Betroffen sind nur die
     Benutzer, die mit diesem Host verbunden waren. NLB erkennt nicht, wenn auf einem laufenden Host lediglich

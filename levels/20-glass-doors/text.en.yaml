@@ -11,9 +11,9 @@ briefing:
     Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. NLB distributes
     connections between the hosts and detects a host failure within seconds.
   - >-
-    Constraints: Do not use a server cluster for WEB1 and WEB2. As front-end servers, they forward requests to
-    EVS1 and store no mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in the
-    past.
+    Constraints: Do not use a server cluster for WEB1 and WEB2. These front-end servers forward requests to
+    EVS1 and do not store mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in
+    the past.
 plan:
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, priority 1" }
@@ -24,17 +24,19 @@ objectives:
   doors:
     title: Make Outlook Web Access available
     hints:
-      - NLB requires a static IP address on each host. One of the two servers does not have one yet.
+      - >-
+        NLB requires a static IP address on each host. One of the two servers does not have a static address
+        yet.
       - >-
         In Network Load Balancing Manager, create the cluster. The wizard prompts you for the cluster IP
-        address and then for the first host. Use “Add Host” to add the second host.
+        address and then for the first host. To add the second host, select “Add Host”.
       - - On WEB2, open Network Connections and assign the static IP address to NIC1.
         - >-
           On WEB1, open Network Load Balancing Manager and select “Cluster” > “New”. Enter the cluster's IP
           address and fully qualified domain name.
         - >-
-          On the “Connect” page, enter WEB1 and select its network connection. Then set the priority to 1
-          and click “Finish”.
+          On the “Connect” page, enter WEB1 and select its network connection. Then set the priority to 1 and
+          select “Finish”.
         - Select “Cluster” > “Add Host”, and add WEB2 with priority 2.
   survive:
     title: Survive a front-end server failure

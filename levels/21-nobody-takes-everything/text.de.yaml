@@ -10,11 +10,11 @@ briefing:
     EVS1 (300 Benutzer), STOCK und ORDERS. EVS2 läuft auf NODE2, TILLS auf NODE3 und PAYROLL auf NODE4.
   - >-
     Aufgabe: Konfigurieren Sie die drei Gruppen auf NODE1 so, dass sie bei einem Failover auf drei
-    verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein. Er könnte den Knoten treffen, der
-    EVS1 übernimmt.
+    verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein. Dieser Ausfall könnte den Knoten
+    betreffen, der EVS1 übernimmt.
   - >-
-    Vorgaben: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen. Nach
-    einem zweiten Ausfall dürfen auf jedem verbleibenden Knoten höchstens drei Gruppen laufen. In diesem
+    Vorgaben: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen.
+    Sorgen Sie dafür, dass nach einem zweiten Ausfall pro Knoten höchstens drei Gruppen laufen. In diesem
     Cluster kann jeder Knoten nur einen virtuellen Exchange-Server ausführen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
@@ -38,10 +38,10 @@ objectives:
         dem EVS2 läuft.
       - - >-
           Öffnen Sie in der Clusterverwaltung die Eigenschaften der Gruppe EVS1. Klicken Sie auf der
-          Registerkarte „Allgemein“ auf „Ändern“, und fügen Sie NODE1, NODE3, NODE4 und NODE2 in dieser
+          Registerkarte „Allgemein“ auf „Ändern“ und fügen Sie NODE1, NODE3, NODE4 und NODE2 in dieser
           Reihenfolge hinzu.
         - >-
-          Legen Sie auch für STOCK und ORDERS bevorzugte Besitzer fest, und klicken Sie dann auf „Nächstes
+          Legen Sie auch für STOCK und ORDERS bevorzugte Besitzer fest und klicken Sie dann auf „Nächstes
           Ereignis“.
   three-ways:
     title: Alle sechs Gruppen betreiben (höchstens zwei pro Knoten)
@@ -52,7 +52,7 @@ objectives:
       - Wählen Sie als Failoverziel zum Beispiel NODE3 für EVS1, NODE4 für STOCK und NODE2 für ORDERS.
       - - >-
           Wenn ein Knoten zwei Gruppen übernommen hat, verschieben Sie eine davon manuell. Wählen Sie dazu
-          eine Gruppe ohne Postfächer, und korrigieren Sie anschließend deren bevorzugte Besitzer.
+          eine Gruppe ohne Postfächer und korrigieren Sie anschließend deren bevorzugte Besitzer.
         - >-
           Falls inzwischen ein zweiter Knoten nicht mehr reagiert, halten Sie dessen Netzschalter gedrückt,
           bis sich der Server ausschaltet. Schalten Sie den Knoten dann wieder ein.
@@ -61,7 +61,7 @@ objectives:
     hints:
       - >-
         Bei einem Failover wechselt die Gruppe auf den nächsten Knoten in der Liste der bevorzugten Besitzer.
-        Welcher Knoten ist das bei EVS1?
+        Welcher Knoten steht in der Liste von EVS1 an nächster Stelle?
       - Da EVS2 weiterhin auf NODE2 läuft, kommt für EVS1 nur noch ein Knoten infrage.
       - - >-
           Wenn EVS1 auf NODE3 läuft, ordnen Sie die bevorzugten Besitzer in der Reihenfolge NODE3, NODE4,
@@ -71,8 +71,8 @@ objectives:
     title: Alle sechs Gruppen betreiben (höchstens drei pro Knoten)
     hints:
       - >-
-        Auf dem zweiten ausgefallenen Knoten lief neben EVS1 eine weitere Gruppe. Welcher Knoten hat sie
-        übernommen?
+        Auf dem zweiten ausgefallenen Knoten lief neben EVS1 eine weitere Gruppe. Welcher Knoten hat diese
+        Gruppe übernommen?
       - Die beiden Gruppen dieses Knotens benötigen unterschiedliche Failoverziele.
       - - >-
           Wenn EVS1 von NODE3 auf NODE4 wechselt, muss NODE2 die Gruppe TILLS übernehmen. Tragen Sie für

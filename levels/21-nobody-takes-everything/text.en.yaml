@@ -12,9 +12,9 @@ briefing:
     Task: Configure the three groups on NODE1 to fail over to three different nodes. Plan for a second
     failure as well, because the node that takes over EVS1 might be the next to fail.
   - >-
-    Constraints: If NODE1 fails, the cluster must run without it for the rest of the day. After a second
-    failure, no node is allowed to host more than three groups. In this cluster, each node can run only one
-    Exchange Virtual Server.
+    Constraints: If NODE1 fails, the cluster must run without it for the rest of the day. Make sure that each
+    remaining node hosts at most three groups after a second failure. In this cluster, each node can run only
+    one Exchange Virtual Server.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: NODE1, value: "EVS1 (300 users), STOCK, ORDERS" }
@@ -34,9 +34,9 @@ objectives:
       - >-
         Each group has its own list of preferred owners. EVS1 must not fail over to the node that hosts EVS2.
       - - >-
-          In Cluster Administrator, open the properties of the EVS1 group. On the “General” tab, click
+          In Cluster Administrator, open the properties of the EVS1 group. On the “General” tab, select
           “Modify” and add NODE1, NODE3, NODE4, and NODE2, in that order.
-        - Set the preferred owners for STOCK and ORDERS as well, and then click “Next event”.
+        - Set the preferred owners for STOCK and ORDERS as well, and then select “Next event”.
   three-ways:
     title: Run all six groups with at most two per node
     hints:
@@ -76,9 +76,9 @@ lessons:
     This design requires spare capacity on every node. The total spare capacity is equivalent to one standby
     node.
   - >-
-    During failover, the cluster selects the node that follows the current owner in the preferred owners
-    list. After the last listed node, it tries the unlisted nodes in the order in which they joined the
+    During failover, the cluster selects the node that follows the current owner in the preferred owners list.
+    After the last listed node, the cluster tries the unlisted nodes in the order in which they joined the
     cluster.
   - >-
-    In a cluster with more than two nodes, each node can run only one Exchange Virtual Server, regardless of
-    its capacity.
+    In a cluster with more than two nodes, each node is limited to one Exchange Virtual Server, even if the
+    node has spare capacity.

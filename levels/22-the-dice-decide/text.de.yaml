@@ -9,8 +9,8 @@ briefing:
     Einstellungen stammen noch aus der Zeit vor der Erweiterung.
   - >-
     Aufgabe: Konfigurieren Sie den Cluster so, dass er das Failoverziel für jede Gruppe zufällig wählt. Die
-    Dienste können auf jedem Knoten laufen. Für jeden Dienst eine eigene Besitzerliste zu pflegen, wäre zu
-    aufwendig.
+    Dienste können auf jedem Knoten laufen. Es wäre zu aufwendig, für jeden Dienst eine eigene Besitzerliste
+    zu pflegen.
   - >-
     Vorgaben: Jede Gruppe benötigt ein Failoverziel. Nach einem Failover müssen die Gruppen auf mindestens
     zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit,
@@ -35,11 +35,11 @@ objectives:
         bei einem Knotenausfall das Ziel zufällig aus.
       - - >-
           Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe. Klicken Sie auf der
-          Registerkarte „Allgemein“ auf „Ändern“, und entfernen Sie alle bevorzugten Besitzer.
+          Registerkarte „Allgemein“ auf „Ändern“ und entfernen Sie alle bevorzugten Besitzer.
         - >-
-          Alternativ können Sie an der Eingabeaufforderung cluster group STOCK /setowners:"" ausführen und
-          den Befehl für die übrigen Gruppen wiederholen.
-        - Prüfen Sie die möglichen Besitzer aller Ressourcen, und klicken Sie dann auf „Nächstes Ereignis“.
+          Alternativ können Sie an der Eingabeaufforderung cluster group STOCK /setowners:"" ausführen.
+          Wiederholen Sie den Befehl für die übrigen Gruppen.
+        - Prüfen Sie die möglichen Besitzer aller Ressourcen und klicken Sie dann auf „Nächstes Ereignis“.
   scattered:
     title: Die sechs Gruppen auf mindestens zwei Knoten verteilt betreiben
     hints:
@@ -65,8 +65,8 @@ objectives:
           Öffnen Sie in der Gruppe EVS1 die Eigenschaften von Disk S. Als mögliche Besitzer sind nur NODE1
           und NODE2 eingetragen.
         - >-
-          Klicken Sie auf der Registerkarte „Allgemein“ unter „Mögliche Besitzer“ auf „Ändern“, und fügen
-          Sie NODE3 und NODE4 hinzu.
+          Klicken Sie auf der Registerkarte „Allgemein“ unter „Mögliche Besitzer“ auf „Ändern“ und fügen Sie
+          NODE3 und NODE4 hinzu.
         - Prüfen Sie auch die anderen Gruppen. Für eine weitere Ressource gilt dieselbe Einschränkung.
   anywhere:
     title: Alle sechs Gruppen auf den verbleibenden Knoten betreiben
@@ -77,8 +77,8 @@ objectives:
         eingetragen.
       - - >-
           Öffnen Sie die Eigenschaften von PAYROLL Service. Klicken Sie auf der Registerkarte „Allgemein“
-          unter „Mögliche Besitzer“ auf „Ändern“, und fügen Sie NODE3 und NODE4 hinzu.
-        - Verschieben Sie die Gruppe PAYROLL auf einen dieser Knoten, und schalten Sie sie online.
+          unter „Mögliche Besitzer“ auf „Ändern“ und fügen Sie NODE3 und NODE4 hinzu.
+        - Verschieben Sie die Gruppe PAYROLL auf einen dieser Knoten und schalten Sie sie online.
 lessons:
   - >-
     Bei einem Knotenausfall wechselt jede Gruppe ohne bevorzugte Besitzer auf einen zufällig gewählten

@@ -28,12 +28,12 @@ objectives:
         All six groups have the same preferred owners. If a group has no preferred owners and its node
         fails, the cluster selects a new node at random.
       - - >-
-          In Cluster Administrator, open the properties of each group. On the “General” tab, click “Modify”
+          In Cluster Administrator, open the properties of each group. On the “General” tab, select “Modify”
           and remove all preferred owners.
         - >-
           Alternatively, at a command prompt, run cluster group STOCK /setowners:"". Repeat the command for
           each of the other groups.
-        - Check the possible owners of each resource, and then click “Next event”.
+        - Check the possible owners of each resource. When you are finished, select “Next event”.
   scattered:
     title: Run the six groups across at least two nodes
     hints:
@@ -53,7 +53,7 @@ objectives:
         Possible owners are set for each resource. A node can host a group only if it is a possible owner of
         every resource in that group.
       - - In the EVS1 group, open the properties of Disk S. Its only possible owners are NODE1 and NODE2.
-        - On the “General” tab, under “Possible owners”, click “Modify” and add NODE3 and NODE4.
+        - On the “General” tab, under “Possible owners”, select “Modify” and add NODE3 and NODE4.
         - Check the other groups. One other resource has the same restriction.
   anywhere:
     title: Run all six groups on the remaining nodes
@@ -61,7 +61,7 @@ objectives:
       - Check whether any group is still offline after the failover.
       - One resource in that group lists only the two original nodes as possible owners.
       - - >-
-          Open the properties of PAYROLL Service. On the “General” tab, under “Possible owners”, click
+          Open the properties of PAYROLL Service. On the “General” tab, under “Possible owners”, select
           “Modify” and add NODE3 and NODE4.
         - Move the PAYROLL group to one of those nodes and bring it online.
 lessons:

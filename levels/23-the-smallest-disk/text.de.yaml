@@ -9,7 +9,7 @@ briefing:
     ein Knoten auf die gemeinsamen Datenträger zugreift. Angeschlossen sind das neue Speichersystem ARRAY1 und
     das frühere Testsystem ARRAY2. ARRAY2 ist schon zweimal ausgefallen und wird nicht mehr gewartet.
   - >-
-    Aufgabe: Erstellen Sie den Cluster, und installieren Sie Exchange. EVS1 muss noch heute für 150 Benutzer
+    Aufgabe: Erstellen Sie den Cluster und installieren Sie Exchange. EVS1 muss noch heute für 150 Benutzer
     verfügbar sein. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene Quorum, bevor Sie die
     Konfiguration übernehmen.
   - >-
@@ -41,16 +41,14 @@ objectives:
         Datenträger, ein lokales Quorum oder einen Hauptknotensatz auswählen. Mit welcher Option übersteht
         ein Cluster mit zwei Knoten den Ausfall eines Knotens?
       - - >-
-          Öffnen Sie auf NODE1 die Clusterverwaltung, und wählen Sie „Neuen Cluster erstellen“. Geben Sie
-          die Werte aus „Namen und Adressen“ ein.
+          Öffnen Sie auf NODE1 die Clusterverwaltung und wählen Sie „Neuen Cluster erstellen“. Geben Sie die
+          Werte aus „Namen und Adressen“ ein.
         - >-
           Klicken Sie auf der Seite „Vorgeschlagene Clusterkonfiguration“ auf „Quorum“. Wählen Sie Datenträger
-          Q aus, und klicken Sie auf „OK“. Schließen Sie den Assistenten ab.
+          Q aus und klicken Sie auf „OK“. Schließen Sie den Assistenten ab.
+        - Drücken Sie den Netzschalter an der Vorderseite von NODE2 und warten Sie, bis Windows gestartet ist.
         - >-
-          Drücken Sie den Netzschalter an der Vorderseite von NODE2, und warten Sie, bis Windows gestartet
-          ist.
-        - >-
-          Wählen Sie „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“. Fügen Sie NODE2 hinzu,
+          Wählen Sie „Datei“ > „Verbindung öffnen“ > „Dem Cluster Knoten hinzufügen“. Fügen Sie NODE2 hinzu
           und geben Sie das Kennwort des Clusterdienstkontos ein.
   mail:
     title: Virtuellen Exchange-Server in Betrieb nehmen
@@ -62,19 +60,19 @@ objectives:
       store: Informationsspeicher online schalten
     hints:
       - >-
-        Exchange-Setup setzt eine Clusterressource voraus, die noch fehlt. Erstellen Sie diese Ressource,
-        und führen Sie Setup dann nacheinander auf beiden Knoten aus.
+        Exchange-Setup setzt eine Clusterressource voraus, die noch fehlt. Erstellen Sie diese Ressource und
+        führen Sie Setup dann nacheinander auf beiden Knoten aus.
       - >-
         Erstellen Sie in der Cluster Group eine MSDTC-Ressource, die vom Clusternamen und vom
         Quorumdatenträger abhängt. Führen Sie Setup auf beiden Knoten aus. Die Ressourcen für IP-Adresse und
         Netzwerkname erstellen Sie anschließend mit „Anwendung konfigurieren“.
       - - >-
-          Wählen Sie „Neu“ > „Ressource“, und erstellen Sie in der Cluster Group die Ressource MSDTC vom Typ
-          Distributed Transaction Coordinator. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu,
-          und schalten Sie die Ressource online.
+          Wählen Sie „Neu“ > „Ressource“ und erstellen Sie in der Cluster Group die Ressource MSDTC vom Typ
+          Distributed Transaction Coordinator. Fügen Sie Cluster Name und Disk Q als Abhängigkeiten hinzu und
+          schalten Sie die Ressource online.
         - Führen Sie Exchange-Setup zuerst auf NODE1 und dann auf NODE2 aus.
         - >-
-          Wählen Sie „Datei“ > „Anwendung konfigurieren“, und erstellen Sie einen virtuellen Server in der
+          Wählen Sie „Datei“ > „Anwendung konfigurieren“ und erstellen Sie einen virtuellen Server in der
           vorhandenen Gruppe mit Disk S. Verwenden Sie EVS1 als Gruppen- und Netzwerknamen und 10.1.0.31 als
           IP-Adresse. Erstellen Sie noch keine Anwendungsressource.
         - >-
@@ -95,9 +93,9 @@ objectives:
         - >-
           Wenn der Cluster ausgefallen ist, beenden Sie den Clusterdienst auf beiden Knoten. Führen Sie auf
           NODE1 an der Eingabeaufforderung net start clussvc /fixquorum aus.
-        - Schalten Sie Disk Q online, und legen Sie diesen Datenträger als Quorumressource fest.
+        - Schalten Sie Disk Q online und legen Sie diesen Datenträger als Quorumressource fest.
         - >-
-          Beenden Sie den Clusterdienst auf NODE1, und starten Sie ihn ohne /fixquorum neu. Starten Sie den
+          Beenden Sie den Clusterdienst auf NODE1 und starten Sie ihn ohne /fixquorum neu. Starten Sie den
           Dienst anschließend auf NODE2.
         - Schalten Sie EVS1 online.
   node:
@@ -113,15 +111,15 @@ objectives:
         - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
 lessons:
   - >-
-    Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit
-    des Speichersystems berücksichtigt er nicht.
+    Der Assistent wählt den kleinsten NTFS-Datenträger, der für das Quorum ausreicht. Die Zuverlässigkeit des
+    Speichersystems spielt bei der Auswahl keine Rolle.
   - >-
-    Der Quorumdatenträger enthält nur wenige Daten, ist aber ein Single Point of Failure. Sein Ausfall legt
-    den gesamten Cluster still, auch wenn alle Knoten und Daten intakt sind.
+    Der Quorumdatenträger enthält nur wenige Daten, ist aber ein Single Point of Failure. Der Ausfall dieses
+    Datenträgers legt den gesamten Cluster still, auch wenn alle Knoten und Daten intakt sind.
   - >-
-    Ein lokales Quorum eignet sich für einen einzelnen Knoten, ein Hauptknotensatz für mindestens drei
-    Knoten. Verwenden Sie bei zwei Knoten mit gemeinsamem Speicher einen Quorumdatenträger im
-    zuverlässigsten Speichersystem.
+    Ein lokales Quorum eignet sich für einen einzelnen Knoten, ein Hauptknotensatz für mindestens drei Knoten.
+    Wenn zwei Knoten gemeinsame Datenträger nutzen, verwenden Sie einen Quorumdatenträger im zuverlässigsten
+    Speichersystem.
   - >-
     Ein ungeeigneter Quorumdatenträger macht sich erst bemerkbar, wenn er ausfällt. Solange der Cluster
     fehlerfrei läuft, lässt sich das Quorum in einer Minute verschieben.

@@ -35,14 +35,13 @@ objectives:
         For the quorum, the wizard selects the smallest NTFS disk that is larger than 50 MB. Which array
         contains that disk?
       - >-
-        On the “Proposed Cluster Configuration” page, click “Quorum” to choose a shared disk, a local
-        quorum, or a majority node set. Which option lets a two-node cluster survive the failure of either
-        node?
+        On the “Proposed Cluster Configuration” page, select “Quorum” to choose a shared disk, a local quorum,
+        or a majority node set. Which option lets a two-node cluster survive the failure of either node?
       - - >-
           On NODE1, open Cluster Administrator and select “Create new cluster”. Enter the values listed
           under “Names and addresses”.
         - >-
-          On the “Proposed Cluster Configuration” page, click “Quorum”. Select disk Q, and then click “OK”.
+          On the “Proposed Cluster Configuration” page, select “Quorum”. Select disk Q, and then select “OK”.
           Complete the wizard.
         - Press the power button on the front of NODE2, and wait for Windows to start.
         - >-
@@ -58,8 +57,8 @@ objectives:
       store: Bring the Information Store online
     hints:
       - >-
-        Exchange Setup requires a cluster resource that does not exist yet. After you create it, run Setup
-        on both nodes, one at a time.
+        Exchange Setup requires a cluster resource that does not exist yet. Create that resource, and then run
+        Setup on one node at a time.
       - >-
         In the Cluster Group, create an MSDTC resource that depends on Cluster Name and the quorum disk. Run
         Setup on each node, and then use “Configure Application” to create the IP Address and Network Name
@@ -104,14 +103,14 @@ objectives:
       - - >-
           If the cluster uses a majority node set, change the quorum resource to Disk Q while both nodes are
           up.
-        - Click “Next event” to skip ahead to the failure.
+        - To skip ahead to the failure, select “Next event”.
 lessons:
   - >-
-    The wizard selects the smallest NTFS disk that is large enough for the quorum. It does not consider the
-    reliability of the storage array.
+    The wizard selects the smallest NTFS disk that is large enough for the quorum. The wizard does not
+    consider the reliability of the storage array.
   - >-
-    The quorum disk stores very little data, but it is a single point of failure. If it fails, the entire
-    cluster stops, even if all nodes and data disks are healthy.
+    The quorum disk stores very little data, but it is a single point of failure. If this disk fails, the
+    entire cluster stops, even if all nodes and data disks are healthy.
   - >-
     A local quorum is intended for a single node, and a majority node set is intended for three or more
     nodes. For two nodes with shared storage, use a quorum disk on your most reliable array.

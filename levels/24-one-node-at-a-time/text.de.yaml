@@ -12,9 +12,9 @@ briefing:
     Exchange-Setup. Der Vorgang dauert pro Knoten etwa 15 Minuten. Den virtuellen Exchange-Server
     aktualisieren Sie in der Clusterverwaltung. Dieser Schritt dauert nur einen Moment.
   - >-
-    Vorgaben: Betreiben Sie die Knoten so kurz wie möglich mit unterschiedlichen Exchange-Versionen. In dieser
-    Zeit ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen.
-    Schon 70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
+    Vorgaben: Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In dieser Zeit
+    ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen. Schon
+    70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, 300 Benutzer" }
@@ -30,8 +30,8 @@ objectives:
         Exchange-Setup kann keinen Knoten aktualisieren, auf dem sich ein virtueller Server befindet. Den
         passiven Knoten können Sie aktualisieren, während EVS1 online bleibt.
       - - Wählen Sie auf NODE2 „Start“ > „Exchange-CD“ > „Setup“.
-        - Stimmen Sie dem Lizenzvertrag zu, und behalten Sie die Aktion „Aktualisieren“ bei.
-        - Lassen Sie EVS1 online, und warten Sie, bis Setup abgeschlossen ist.
+        - Stimmen Sie dem Lizenzvertrag zu und behalten Sie die Aktion „Aktualisieren“ bei.
+        - Lassen Sie EVS1 online und warten Sie, bis Setup abgeschlossen ist.
   both-nodes:
     title: Zweiten Knoten auf Exchange Server 2003 aktualisieren
     hints:
@@ -39,13 +39,13 @@ objectives:
         Solange sich EVS1 auf NODE1 befindet, können Sie diesen Knoten nicht aktualisieren. Was ist
         erforderlich, damit EVS1 auf NODE2 laufen kann?
       - >-
-        Schalten Sie EVS1 offline, und verschieben Sie die Gruppe. Aktualisieren Sie dann den virtuellen
-        Server, und schalten Sie ihn sofort wieder online. Danach können Sie Setup auf NODE1 ausführen.
+        Schalten Sie EVS1 offline und verschieben Sie die Gruppe. Aktualisieren Sie dann den virtuellen Server
+        und schalten Sie ihn sofort wieder online. Danach können Sie Setup auf NODE1 ausführen.
       - - >-
-          Schalten Sie die Gruppe EVS1 in der Clusterverwaltung offline, und wählen Sie dann „Gruppe
+          Schalten Sie die Gruppe EVS1 in der Clusterverwaltung offline und wählen Sie dann „Gruppe
           verschieben“.
         - >-
-          Klicken Sie unter „Ressourcen“ mit der rechten Maustaste auf EVS1 System Attendant, und wählen Sie
+          Klicken Sie unter „Ressourcen“ mit der rechten Maustaste auf EVS1 System Attendant und wählen Sie
           „Virtuellen Exchange-Server aktualisieren“. Bestätigen Sie mit „Ja“.
         - Schalten Sie EVS1 online.
         - Führen Sie Exchange-Setup auf NODE1 aus.
@@ -59,12 +59,12 @@ objectives:
         beiden Knoten laufen.
       - - >-
           Wenn EVS1 nicht läuft, schalten Sie die gesamte Gruppe offline. Aktualisieren Sie bei Bedarf den
-          virtuellen Server, und schalten Sie die Gruppe wieder online.
+          virtuellen Server und schalten Sie die Gruppe wieder online.
         - Falls Setup auf NODE1 noch läuft, warten Sie, bis es abgeschlossen ist.
   survive:
     title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
-      - Wenn die obere Leiste keine Risiken anzeigt, müssen Sie nichts weiter tun.
+      - Wenn die obere Leiste keine Risiken anzeigt, sind keine weiteren Maßnahmen nötig.
       - Öffnen Sie die Clusterverwaltung auf dem passiven Knoten, um das Failover von EVS1 zu beobachten.
       - - Klicken Sie auf „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
         - Wenn EVS1 auf dem verbleibenden Knoten nicht startet, führen Sie dort Exchange-Setup aus.

@@ -1,14 +1,13 @@
 title: Perform a rolling upgrade
 summary: >-
-  Upgrade a hospital’s cluster from Exchange 2000 to Exchange Server 2003 with as little downtime as
-  possible.
+  Upgrade a hospital's cluster from Exchange 2000 to Exchange Server 2003 with as little downtime as possible.
 briefing:
   - >-
-    Situation: It is 8:00 AM on Saturday. The hospital’s cluster runs Exchange 2000 on NODE1 and NODE2. EVS1
-    runs on NODE1. Its 300 users need access around the clock, so there is no maintenance window.
+    Situation: It is 8:00 AM on Saturday. The hospital's cluster runs Exchange 2000 on NODE1 and NODE2. EVS1
+    runs on NODE1. The 300 users need access around the clock, so there is no maintenance window.
   - >-
-    Task: Upgrade the cluster to Exchange Server 2003. Use Exchange Setup to upgrade the program files. Setup
-    takes about 15 minutes per node. Use Cluster Administrator to upgrade the Exchange Virtual Server. This
+    Task: Upgrade the cluster to Exchange Server 2003. To upgrade the program files, run Exchange Setup. Setup
+    takes about 15 minutes per node. To upgrade the Exchange Virtual Server, use Cluster Administrator. This
     step takes only a moment.
   - >-
     Constraints: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail
@@ -41,7 +40,7 @@ objectives:
       - - In Cluster Administrator, take the EVS1 group offline, and then select “Move Group”.
         - >-
           Under “Resources”, right-click EVS1 System Attendant and select “Upgrade Exchange Virtual Server”.
-          Click “Yes” to confirm.
+          Select “Yes” to confirm.
         - Bring EVS1 online.
         - Run Exchange Setup on NODE1.
   whole:
@@ -60,7 +59,7 @@ objectives:
     hints:
       - If the top bar shows no risks, no further action is required.
       - In Cluster Administrator on the passive node, watch EVS1 fail over.
-      - - Click “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - If EVS1 fails to start on the surviving node, run Exchange Setup on that node.
 lessons:
   - >-
@@ -73,5 +72,5 @@ lessons:
     Failover is not possible while the two nodes run different Exchange versions. Start an upgrade only if
     you have time to finish it.
   - >-
-    The upgrade cannot be undone. An upgraded virtual server can no longer run on an Exchange 2000 node.
-    Create a backup before you begin.
+    You cannot undo the upgrade. An upgraded virtual server can no longer run on an Exchange 2000 node. Create
+    a backup before you begin.

@@ -1,14 +1,14 @@
 title: Auf Einzelknotencluster umstellen
 summary: >-
   Eine Zweigstelle muss künftig ohne den zweiten Knoten und den fehlerhaften Quorumdatenträger auskommen.
-  Richten Sie ein lokales Quorum ein, und prüfen Sie, welche Ausfälle der Cluster übersteht.
+  Richten Sie ein lokales Quorum ein und prüfen Sie, welche Ausfälle der Cluster übersteht.
 briefing:
   - >-
     Situation: Es ist Freitag, 8:00 Uhr. Die Zweigstelle wird verkleinert und muss NODE2 an die Zentrale
     zurückgeben. Dieser Knoten stellt derzeit 120 Postfächer bereit. Außerdem meldet das Speichersystem seit
     Wochen Fehler auf dem Quorumdatenträger (Datenträger 1). Für einen Ersatz fehlt das Budget.
   - >-
-    Aufgabe: Entfernen Sie NODE2 aus dem Cluster, und betreiben Sie NODE1 als Einzelknotencluster. Verschieben
+    Aufgabe: Entfernen Sie NODE2 aus dem Cluster und betreiben Sie NODE1 als Einzelknotencluster. Verschieben
     Sie das Quorum auf den Systemdatenträger. Ein einzelner Knoten benötigt für die Arbitrierung keinen
     gemeinsamen Datenträger.
   - >-
@@ -31,10 +31,10 @@ objectives:
         Bevor Sie einen Knoten entfernen, müssen Sie den Clusterdienst auf diesem Knoten beenden. Welche
         Gruppen laufen noch auf NODE2?
       - >-
-        Verschieben Sie EVS1 auf NODE1, und warten Sie, bis die Gruppe online ist. Beenden Sie dann den
-        Clusterdienst auf NODE2, oder fahren Sie den Server herunter.
+        Verschieben Sie EVS1 auf NODE1 und warten Sie, bis die Gruppe online ist. Beenden Sie dann den
+        Clusterdienst auf NODE2 oder fahren Sie den Server herunter.
       - - >-
-          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf EVS1, und wählen Sie „Gruppe
+          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf EVS1 und wählen Sie „Gruppe
           verschieben“.
         - >-
           Wählen Sie im Kontextmenü von NODE2 „Clusterdienst beenden“. Sobald der Dienst beendet ist, wählen
@@ -44,25 +44,25 @@ objectives:
     hints:
       - Wird Disk Q noch benötigt, wenn der Cluster nur einen Knoten hat?
       - >-
-        Ein lokales Quorum ist nur in einem Einzelknotencluster möglich. Erstellen Sie es wie jede andere
-        Ressource, und legen Sie es dann als Quorumressource fest.
+        Ein lokales Quorum ist nur in einem Einzelknotencluster möglich. Erstellen Sie die entsprechende
+        Ressource und legen Sie diese dann als Quorum fest.
       - - >-
-          Erstellen Sie in der Cluster Group eine Ressource vom Typ „Lokales Quorum“, und schalten Sie sie
+          Erstellen Sie in der Cluster Group eine Ressource vom Typ „Lokales Quorum“ und schalten Sie sie
           online.
         - >-
-          Öffnen Sie die Clustereigenschaften, und wählen Sie auf der Registerkarte „Quorum“ die neue
-          Ressource aus.
+          Öffnen Sie die Clustereigenschaften und wählen Sie auf der Registerkarte „Quorum“ die neue Ressource
+          aus.
         - >-
-          Wenn der Datenträger bereits ausgefallen ist, starten Sie den Clusterdienst auf NODE1 mit
-          /fixquorum, und führen Sie die vorherigen Schritte aus. Löschen Sie dann Disk Q, und starten Sie
-          den Dienst ohne den Parameter neu.
+          Wenn der Datenträger bereits ausgefallen ist, starten Sie den Clusterdienst auf NODE1 mit /fixquorum
+          und führen Sie die vorherigen Schritte aus. Löschen Sie dann Disk Q und starten Sie den Dienst ohne
+          den Parameter neu.
   calm:
     title: Cluster Group online halten
     hints:
       - Enthält die Cluster Group noch eine Ressource für den ausgefallenen Datenträger?
       - Die Ressource Disk Q bleibt in der Cluster Group, bis Sie sie löschen.
       - - >-
-          Schalten Sie Disk Q in der Clusterverwaltung offline, und löschen Sie die Ressource möglichst noch
+          Schalten Sie Disk Q in der Clusterverwaltung offline und löschen Sie die Ressource möglichst noch
           vor dem Ausfall. MSDTC verwendet Disk T und ist daher nicht betroffen.
         - >-
           Wenn sich die Gruppe bereits im Fehlerzustand befindet, löschen Sie Disk Q. Schalten Sie die Gruppe
@@ -81,7 +81,7 @@ objectives:
     hints:
       - Da kein Failover möglich ist, dauert der Ausfall an, bis Sie NODE1 wieder starten.
       - >-
-        Beide Netzkabel sind abgezogen. Schließen Sie die Kabel umgehend an die Ausgänge an, die unter „Namen
+        Beide Stromkabel sind abgezogen. Schließen Sie die Kabel umgehend an die Ausgänge an, die unter „Namen
         und Adressen“ aufgeführt sind.
       - - >-
           Verbinden Sie an NODE1 das Netzteil PSU1 mit PDU-A (OUT1) und PSU2 mit UPS-A (OUT3). Drücken Sie
@@ -89,8 +89,8 @@ objectives:
         - Warten Sie, bis Windows, der Clusterdienst und EVS1 automatisch gestartet wurden.
 lessons:
   - >-
-    Ein Einzelknotencluster kann Ressourcen neu starten, bietet aber kein Failover. Er eignet sich für
-    Tests, als Vorstufe eines größeren Clusters und für Anwendungen, die als virtueller Server laufen
+    Ein Einzelknotencluster kann Ressourcen neu starten, bietet aber kein Failover. Diese Konfiguration eignet
+    sich für Tests, als Vorstufe eines größeren Clusters und für Anwendungen, die als virtueller Server laufen
     müssen.
   - >-
     Ein lokales Quorum benötigt keinen gemeinsamen Datenträger, unterstützt aber nur einen Knoten. Verschieben

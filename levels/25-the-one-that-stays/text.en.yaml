@@ -1,7 +1,7 @@
 title: Convert to a single-node cluster
 summary: >-
-  A branch office must give up one node and stop using a failing quorum disk. Switch to a single node with a
-  local quorum, and learn which failures it can recover from.
+  A branch office must retire one node and a failing quorum disk. Switch to a local quorum, and learn which
+  failures a single-node cluster can recover from.
 briefing:
   - >-
     Situation: It is 8:00 AM on Friday. The branch office is downsizing and must return NODE2 to headquarters.
@@ -59,22 +59,22 @@ objectives:
       - >-
         The Service Control Manager restarts the Cluster service after one minute. If the quorum resource is
         available, the node then forms the cluster automatically.
-      - - Click “Next event” to skip ahead to the failure.
+      - - To skip ahead to the failure, select “Next event”.
         - Wait for the service to restart automatically.
   again:
     title: Recover from a power failure
     hints:
       - No other node can take over, so the outage continues until you restart NODE1.
       - >-
-        Both power cords are unplugged. Immediately reconnect them to the outlets listed under “Names and
-        addresses”.
+        Both power cables are unplugged. Immediately reconnect the cables to the outlets listed under “Names
+        and addresses”.
       - - On NODE1, connect PSU1 to OUT1 on PDU-A and PSU2 to OUT3 on UPS-A. Then press the power button.
         - Wait for Windows, the Cluster service, and EVS1 to start automatically.
 lessons:
   - >-
-    A single-node cluster can restart resources, but it cannot provide failover. It is useful as a test
-    environment, as the starting point for a larger cluster, or as a host for applications that require a
-    virtual server.
+    A single-node cluster can restart resources, but it cannot provide failover. This configuration is useful
+    as a test environment, as the starting point for a larger cluster, or as a host for applications that
+    require a virtual server.
   - >-
     A local quorum requires no shared disk, but it supports only one node. Before you add a second node,
     move the quorum back to a shared disk.

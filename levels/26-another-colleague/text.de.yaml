@@ -1,14 +1,13 @@
 title: Undokumentierten Cluster prüfen
 summary: >-
-  Dieser Cluster enthält fünf von zwölf möglichen Konfigurationsfehlern. Finden Sie die Fehler, bevor eine
+  Dieser Cluster enthält fünf von zwölf möglichen Konfigurationsfehlern. Ermitteln Sie die Fehler, bevor eine
   Komponente ausfällt. Die Fehler und die Art des Ausfalls variieren je nach Durchlauf.
 briefing:
   - >-
     Situation: Es ist Montag, 8:30 Uhr. Sie übernehmen einen weiteren undokumentierten Cluster. Der Cluster
-    stellt 400 Postfächer bereit. Er wurde unter Zeitdruck von einem Administrator aufgebaut, der das
-    Unternehmen inzwischen verlassen hat.
+    stellt 400 Postfächer bereit. Ein ehemaliger Administrator hat den Cluster unter Zeitdruck aufgebaut.
   - >-
-    Aufgabe: Finden und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
+    Aufgabe: Ermitteln und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
     betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen.
   - >-
     Vorgaben: Schließen Sie die Arbeiten ab, bevor um die Mittagszeit eine Komponente ausfällt. Die Fehler und
@@ -36,12 +35,12 @@ objectives:
   survive:
     title: Nächsten Ausfall überstehen
     hints:
-      - Wenn alle fünf Fehler behoben sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - Wenn alle fünf Fehler behoben sind, sind keine weiteren Maßnahmen nötig. Warten Sie den Ausfall ab.
       - >-
         In der Ereignisanzeige sehen Sie, welche Komponente ausgefallen ist und wie der Cluster reagiert hat.
       - >-
-        Wenn EVS1 nicht online geschaltet wird, ermitteln Sie die betroffene Ressource. Prüfen Sie dann, ob
-        der aktuelle Knoten die Voraussetzungen für diese Ressource erfüllt.
+        Wenn EVS1 nicht startet, ermitteln Sie die ausgefallene Ressource. Prüfen Sie dann, ob der aktuelle
+        Knoten die Voraussetzungen für diese Ressource erfüllt.
 twists:
   no-exchange: NODE2 konnte EVS1 nicht übernehmen, weil Exchange dort nicht installiert war.
   array-feed: ARRAY1 war nur an einen Stromkreis angeschlossen.
@@ -50,14 +49,14 @@ twists:
   node2-path: NODE2 hatte nur einen Speicherpfad.
   node1-path: NODE1 hatte nur einen Speicherpfad.
   heartbeat-cable: >-
-    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+    Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   disk-owners: NODE1 war der einzige mögliche Besitzer von Disk S.
   name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
   public-role: >-
     Das Netzwerk Public war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
-  stopped: Der Clusterdienst auf NODE2 war beendet.
-  power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  stopped: Der Clusterdienst auf NODE2 war beendet worden.
+  power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
   system-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
   power-strip: Die Steckdosenleiste PDU-A fiel aus.

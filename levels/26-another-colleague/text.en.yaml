@@ -1,17 +1,17 @@
 title: Audit an undocumented cluster
 summary: >-
-  This cluster has five of twelve possible configuration errors. Find them before a component fails. The
-  errors and the failure vary from run to run.
+  This cluster has five of twelve possible configuration errors. Find the errors before a component fails. The
+  errors and the failing component vary from run to run.
 briefing:
   - >-
     Situation: It is 8:30 AM on Monday. You have inherited another undocumented cluster. The cluster hosts 400
-    mailboxes. It was built in a hurry by an administrator who has since left the company.
+    mailboxes. A former administrator built the cluster under time pressure.
   - >-
-    Task: Find and fix five errors in the cabling and configuration. None of them affects users yet, but
+    Task: Find and fix five errors in the cabling and configuration. None of the errors affects users yet, but
     each could turn a component failure into an outage.
   - >-
-    Constraints: Complete your work before a component fails around midday. The errors and the failure vary
-    from run to run. To let someone else play the same variant, send them the URL of this page.
+    Constraints: Complete your work before a component fails around midday. The errors and the failing
+    component vary from run to run. To let someone else play the same variant, send them the URL of this page.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
@@ -50,7 +50,7 @@ twists:
     The Public network was configured for client access only, so it did not carry heartbeats.
   paused: NODE2 was paused, so no groups could fail over to it.
   stopped: The Cluster service was stopped on NODE2.
-  power: The active node lost power because both power cords were unplugged.
+  power: The active node lost power because both power cables were unplugged.
   hang: Windows stopped responding on the active node.
   system-disk: The system disk in the active node failed.
   power-strip: Power strip PDU-A failed.
@@ -58,25 +58,24 @@ twists:
 tickets:
   power:
     from: Petra Lang, Accounting
-    says: >-
-      I was in the middle of sending an attachment, and now Outlook says it’s trying to connect.
+    says: I was in the middle of sending an attachment, and now Outlook says it's trying to connect.
   hang:
     from: Petra Lang, Accounting
-    says: Outlook is frozen, and I’m not getting an error message.
+    says: Outlook is frozen, and I'm not getting an error message.
   system-disk:
     from: Reception
     says: Three people have asked me whether email is down. Is there an outage?
   adapter:
     from: Jan Peters, Sales
-    says: I can’t email a quote to my customer. Everything else on the network is working.
+    says: I can't email a quote to my customer. Everything else on the network is working.
 tempting:
   tests-before-looking: >-
     Turning off NODE1 to test failover can cause an outage if the cluster still has errors. Inspect the
     cluster before you test it.
 lessons:
   - >-
-    When you take over a cluster, use a standard checklist to audit it. Missing redundancy often goes
-    unnoticed until a component fails.
+    When you inherit a cluster, audit it against a standard checklist. Missing redundancy often goes unnoticed
+    until a component fails.
   - >-
     A redundant cluster needs two power feeds, two storage paths, two heartbeat networks, and two nodes that
     can each host every resource.

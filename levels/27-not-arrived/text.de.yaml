@@ -9,10 +9,10 @@ briefing:
     Cluster läuft seit Wochen. Vor vier Tagen ließ sich EVS1 bei einem Test problemlos auf NODE2 und wieder
     zurück verschieben.
   - >-
-    Aufgabe: Stellen Sie zuerst den Postfachzugriff für alle 400 Benutzer und danach die Redundanz wieder
-    her.
+    Aufgabe: Stellen Sie zuerst den Postfachzugriff für alle 400 Benutzer wieder her. Sorgen Sie danach wieder
+    für Redundanz.
   - >-
-    Vorgaben: Untersuchen Sie die Störung, bevor Sie etwas ändern. Ein Kollege drängt bereits: „Warum
+    Vorgaben: Untersuchen Sie die Störung, bevor Sie Änderungen vornehmen. Ein Kollege drängt bereits: „Warum
     starten wir den anderen Server nicht einfach auch neu?“
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
@@ -29,20 +29,20 @@ objectives:
         In der Clusterverwaltung sehen Sie, bei welcher Ressource ein Fehler aufgetreten ist. Die Ursache
         finden Sie im Systemprotokoll des betroffenen Knotens.
       - >-
-        Prüfen Sie in der Clusterverwaltung auf NODE2 die EVS1-Ressourcen in der Reihenfolge ihrer
+        Öffnen Sie auf NODE2 die Clusterverwaltung. Prüfen Sie die EVS1-Ressourcen in der Reihenfolge ihrer
         Abhängigkeiten: IP-Adresse, Netzwerkname, Datenträger und Exchange. Lesen Sie die ClusSvc-Ereignisse
         zur ersten ausgefallenen Ressource. Betrifft das Problem nur diesen Knoten oder beide?
       - - "{twists}"
         - >-
-          Beheben Sie die Ursache, und schalten Sie EVS1 online. Wenn Sie eine IP-Adresse oder einen
+          Beheben Sie die Ursache und schalten Sie EVS1 online. Wenn Sie eine IP-Adresse oder einen
           Netzwerknamen ändern müssen, schalten Sie die Gruppe vorher offline.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
       - Prüfen Sie, ob beide Knoten in Betrieb sind.
       - >-
-        Prüfen Sie im Serverraum, ob NODE1 mit Strom versorgt wird und reagiert. Ist das der Fall, prüfen
-        Sie den Clusterdienst.
+        Prüfen Sie im Serverraum, ob NODE1 mit Strom versorgt wird und reagiert. Wenn der Knoten reagiert,
+        prüfen Sie, ob der Clusterdienst läuft.
       - - >-
           Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
           ausschaltet. Schalten Sie den Server dann wieder ein.
@@ -74,9 +74,9 @@ twists:
     Der zweite Netzwerkname von EVS1, POST, wurde bereits von einem anderen Computer verwendet. Da der Name
     nicht mehr benötigt wird, können Sie die Ressource EVS1 Old Name löschen.
   hang: Auf NODE1 reagierte Windows nicht mehr.
-  cords: Beide Netzkabel von NODE1 waren abgezogen.
+  cords: Beide Stromkabel von NODE1 waren abgezogen.
   shut-down: NODE1 war heruntergefahren worden.
-  stopped: Der Clusterdienst auf NODE1 war beendet.
+  stopped: Der Clusterdienst auf NODE1 war beendet worden.
 tempting:
   restarts-the-other-node: >-
     Ein Neustart von NODE2 behebt die Ursache nicht. Die Gruppe fällt aus demselben Grund erneut aus. Sie
@@ -84,7 +84,7 @@ tempting:
 lessons:
   - >-
     Ein erfolgreicher Test vor vier Tagen garantiert nicht, dass das Failover heute funktioniert. Testen Sie
-    regelmäßig, um Probleme auf dem passiven Knoten vor dem Ernstfall zu erkennen.
+    das Failover regelmäßig, um Probleme auf dem passiven Knoten vor dem Ernstfall zu erkennen.
   - >-
     Ein Neustart zeigt nur, ob ein Problem weiterhin besteht, klärt aber nicht die Ursache. Außerdem steht
     der letzte funktionierende Knoten währenddessen nicht für die Diagnose zur Verfügung.

@@ -3,12 +3,12 @@ summary: >-
   EVS1 failed over to the passive node but did not come online. The cause varies from run to run.
 briefing:
   - >-
-    Situation: At 7:40 AM on Tuesday, the receptionist calls: “No one can get to their email. It’s been down
+    Situation: At 7:40 AM on Tuesday, the receptionist calls: “No one can get to their email. It's been down
     since I got here, at least 15 minutes ago. Everything was fine yesterday.” The cluster has been running
     for weeks. Four days ago, EVS1 was successfully moved to NODE2 and back as a test.
   - "Task: Restore mailbox access for all 400 users, and then restore redundancy."
   - >-
-    Constraints: Investigate before you make changes. A colleague has already asked, “Why don’t we just
+    Constraints: Investigate before you make changes. A colleague has already asked, “Why don't we just
     restart the other server too?”
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
@@ -36,11 +36,11 @@ objectives:
     hints:
       - Check whether both nodes are up.
       - >-
-        In the rack room, check whether NODE1 has power and is responding. If it is responding, check whether
-        the Cluster service is running.
+        In the rack room, check whether NODE1 has power and is responding. If the node is responding, check
+        whether the Cluster service is running.
       - - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. Then
-          press the button again.
+          If Windows has stopped responding, press and hold the power button until the server turns off. To
+          restart the server, press the button again.
         - >-
           If NODE1 is off, make sure that PSU1 is connected to PDU-A and PSU2 to UPS-A. Then press the power
           button.
@@ -68,7 +68,7 @@ twists:
     EVS1 had a second network name, POST, that conflicted with another computer. The name is no longer
     needed, so you can delete the EVS1 Old Name resource.
   hang: Windows stopped responding on NODE1.
-  cords: Both power cords were unplugged from NODE1.
+  cords: Both power cables were unplugged from NODE1.
   shut-down: NODE1 had been shut down.
   stopped: The Cluster service was stopped on NODE1.
 tempting:
@@ -77,8 +77,8 @@ tempting:
     still need to check the logs.
 lessons:
   - >-
-    A successful test four days ago does not guarantee that failover works today. Test regularly so that you
-    find problems on the passive node before a real failure occurs.
+    A successful test four days ago does not guarantee that failover works today. To find problems on the
+    passive node before they cause an outage, test failover regularly.
   - >-
     A restart shows whether a problem persists, but it does not reveal the cause. While the only working
     node restarts, you cannot use it for troubleshooting.

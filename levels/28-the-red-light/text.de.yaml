@@ -9,7 +9,8 @@ briefing:
     geplant. Ihr Chef kommt vorbei: „Die Statusanzeige am Empfang steht seit Sonntag auf Rot. Die E-Mails
     kommen an, also kann es nichts Ernstes sein. Vielleicht laufen die Server einfach nicht mehr synchron.
     Starten Sie den anderen doch auch neu, dann sind beide auf demselben Stand.“
-  - "Aufgabe: Ermitteln Sie die Ursache des Alarms, und stellen Sie die Redundanz wieder her."
+  - >-
+    Aufgabe: Ermitteln Sie die Ursache des Alarms und stellen Sie die Redundanz wieder her.
   - "Vorgaben: Beheben Sie die Störung, bevor um 10:00 Uhr die Prüfer eintreffen."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
@@ -22,8 +23,8 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        Windows läuft auf NODE2. Prüfen Sie im Systemprotokoll die Ereignisse des Clusterdiensts seit dem
-        Neustart.
+        Windows läuft auf NODE2. Prüfen Sie im Systemprotokoll, welche Ereignisse der Clusterdienst seit dem
+        Neustart gemeldet hat.
       - >-
         Der Clusterdienst muss sich beim Start an der Domäne anmelden. Prüfen Sie zuerst, ob der
         Domänencontroller erreichbar ist und die Uhrzeit stimmt. Kontrollieren Sie dann das Kennwort und die
@@ -33,11 +34,11 @@ objectives:
         - >-
           Wenn das Kennwort nur in Active Directory geändert wurde, führen Sie auf NODE1 den Befehl cluster
           /changepassword:NEU,ALT aus. Der Befehl aktualisiert das Kennwort auf allen Knoten.
-        - Starten Sie den Clusterdienst auf NODE2, nachdem Sie die Ursache behoben haben.
+        - Nachdem Sie die Ursache behoben haben, starten Sie den Clusterdienst auf NODE2.
   survive:
     title: Nächsten Ausfall überstehen
     hints:
-      - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - Wenn beide Knoten in Betrieb sind, sind keine weiteren Maßnahmen nötig. Warten Sie den Ausfall ab.
       - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
       - >-
         Wenn EVS1 offline bleibt, prüfen Sie in der Clusterverwaltung den Status von NODE2. Starten Sie bei

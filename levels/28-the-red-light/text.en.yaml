@@ -5,9 +5,9 @@ summary: >-
 briefing:
   - >-
     Situation: It is 9:10 AM on Monday. NODE2 received its monthly updates and was restarted on Sunday
-    evening. NODE1 hosts all 400 mailboxes. It is scheduled to be updated today. Your manager stops by: “The
-    status display at reception has been showing a red light since Sunday. Email works, so it can’t be
-    serious. Maybe the servers are just out of sync. Restart the other one too, and they’ll match again.”
+    evening. NODE1 hosts all 400 mailboxes. The updates for NODE1 are scheduled for today. Your manager stops
+    by: “The status display at reception has been showing a red light since Sunday. Email works, so it can't
+    be serious. Maybe the servers are just out of sync. Restart the other one too, and they'll match again.”
   - "Task: Find the cause of the alert and restore redundancy."
   - "Constraints: Resolve the alert before the auditors arrive at 10:00 AM."
 plan:
@@ -20,15 +20,17 @@ objectives:
   redundancy:
     title: Restore redundancy
     hints:
-      - Windows is running on NODE2. Check its System log for Cluster service events since the restart.
+      - >-
+        Windows is running on NODE2. In the node's System log, review the Cluster service events that were
+        logged after the restart.
       - >-
         The Cluster service must log on to the domain when it starts. First verify that the domain controller
-        is reachable and that the clocks are synchronized. Then check the account’s password and local rights.
+        is reachable and that the clocks are synchronized. Then check the account's password and local rights.
         NODE1 is unaffected because its Cluster service logged on weeks ago and has not been restarted since.
       - - "{twists}"
         - >-
-          If the password was changed only in Active Directory, open a command prompt on NODE1. Run cluster
-          /changepassword:NEW,OLD to update the password on all nodes.
+          If the password was changed only in Active Directory, open a command prompt on NODE1. To update the
+          password on all nodes, run cluster /changepassword:NEW,OLD.
         - After you correct the problem, start the Cluster service on NODE2.
   survive:
     title: Survive the next failure
@@ -42,7 +44,7 @@ twists:
   password: >-
     The svc-cluster password had been changed only in Active Directory, so the Cluster service could not log
     on after a restart.
-  service-right: On NODE2, a policy had revoked the svc-cluster account’s right to log on as a service.
+  service-right: On NODE2, a policy had revoked the svc-cluster account's right to log on as a service.
   administrator: >-
     The svc-cluster account was no longer a member of the local Administrators group on NODE2.
   clock: The clock on NODE2 was one hour fast, so domain authentication failed.
@@ -65,8 +67,8 @@ lessons:
     A service logs on only when it starts, so a logon problem can stay hidden until the next restart. After
     you restart one node, wait for it to rejoin the cluster before you restart the other.
   - >-
-    Do not restart the last healthy node while you troubleshoot. If it has the same problem, neither node
-    will be able to start the Cluster service.
+    Do not restart the last healthy node while you troubleshoot. If that node has the same problem, neither
+    node will be able to start the Cluster service.
   - >-
-    The Cluster service account password is stored in Active Directory and on every node. Use cluster
-    /changepassword to update the password in all these locations in one step.
+    The Cluster service account password is stored in Active Directory and on every node. To update the
+    password in all these locations simultaneously, run cluster /changepassword.

@@ -9,8 +9,8 @@ briefing:
     alles wieder eingeschaltet. Soll ich die Geräte noch einmal aus- und einschalten?“ Sie können sich an
     beiden Knoten anmelden, aber der Cluster läuft nicht.
   - >-
-    Aufgabe: Ermitteln Sie, warum der Cluster nicht startet. Stellen Sie zuerst den Postfachzugriff und
-    danach die Redundanz wieder her.
+    Aufgabe: Ermitteln Sie, warum der Cluster nicht startet. Stellen Sie zuerst den Postfachzugriff wieder
+    her. Sorgen Sie danach wieder für Redundanz.
   - "Vorgaben: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
@@ -39,7 +39,7 @@ objectives:
           /resetquorumlog. Verwenden Sie diesen Parameter nicht auf NODE2.
         - >-
           Wenn der Quorumdatenträger voll ist, starten Sie den Dienst mit /fixquorum. Schalten Sie Disk R
-          online, und legen Sie diesen Datenträger in den Clustereigenschaften als Quorumressource fest.
+          online und legen Sie diesen Datenträger in den Clustereigenschaften als Quorumressource fest.
           Starten Sie den Dienst dann ohne Parameter neu.
   redundancy:
     title: Redundanz wiederherstellen
@@ -54,7 +54,7 @@ objectives:
           fortsetzen“.
 twists:
   heartbeat-cable: >-
-    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+    Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   array-feed: >-
     ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
   node2-path: HBA2 von NODE2 war nicht mit Anschluss B1 von ARRAY1 verbunden.
@@ -71,8 +71,8 @@ twists:
   array: ARRAY1 war noch ausgeschaltet, sodass der Quorumdatenträger nicht verfügbar war.
 tempting:
   restarts-everything: >-
-    Wiederholtes Aus- und Einschalten der Knoten verlängert den Ausfall nur. Die Ursache liegt nicht bei den
-    Knoten, daher scheitert jeder Start an derselben Stelle.
+    Wiederholtes Aus- und Einschalten der Knoten verlängert den Ausfall nur. Da die Ursache außerhalb der
+    Knoten liegt, scheitert jeder Start an derselben Stelle.
 lessons:
   - >-
     Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller. Schalten Sie dann

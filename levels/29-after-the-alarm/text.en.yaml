@@ -5,8 +5,8 @@ summary: >-
 briefing:
   - >-
     Situation: At 6:50 AM on Wednesday, the night guard calls: “We had a false fire alarm at six, and it
-    automatically cut the power to the server room. I think I’ve turned everything back on. Do you want me
-    to turn it all off and on again?” You can log on to both nodes, but the cluster is not running.
+    automatically cut the power to the server room. I think I've turned everything back on. Do you want me to
+    turn it all off and on again?” You can log on to both nodes, but the cluster is not running.
   - >-
     Task: Find out why the cluster does not start. Restore mailbox access first, and then restore redundancy.
   - >-

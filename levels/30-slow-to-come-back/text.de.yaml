@@ -45,7 +45,7 @@ objectives:
   again:
     title: Zweiten Ausfall überstehen
     hints:
-      - Sie müssen nichts weiter tun. Warten Sie den nächsten Ausfall ab.
+      - Weitere Maßnahmen sind nicht nötig. Warten Sie den nächsten Ausfall ab.
       - >-
         Suchen Sie im Systemprotokoll von NODE2 nach dem Ereignis 1135 und den anschließenden Ereignissen
         zum Failover der Gruppen.
@@ -65,10 +65,10 @@ twists:
     Der Ressourcenmonitor des aktiven Knotens stürzte ab. Dadurch fielen alle von ihm überwachten Ressourcen
     aus.
   service-hangs: >-
-    Der Clusterdienst auf dem aktiven Knoten reagierte nicht mehr. Er wurde schließlich beendet und neu
-    gestartet.
+    Der Clusterdienst auf dem aktiven Knoten reagierte nicht mehr. Der Dienst wurde schließlich beendet und
+    neu gestartet.
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
-  stopped: Der Clusterdienst auf NODE2 war beendet.
+  stopped: Der Clusterdienst auf NODE2 war beendet worden.
   disk-owners: NODE1 war der einzige mögliche Besitzer von Disk S.
   name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
 tempting:

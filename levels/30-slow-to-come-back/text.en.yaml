@@ -4,14 +4,14 @@ summary: >-
   whether to intervene or let the cluster recover.
 briefing:
   - >-
-    Situation: It is 1:55 PM on Thursday. EVS1 hosts 400 mailboxes and has run without interruption for
-    three weeks. The CEO calls: “I’m about to send our biggest proposal of the year, so I need email to
-    work. If anything goes wrong, restart that server immediately. Is that clear?”
+    Situation: It is 1:55 PM on Thursday. EVS1 hosts 400 mailboxes and has run without interruption for three
+    weeks. The CEO calls: “I'm about to send our biggest proposal of the year, so I need email to work. If
+    anything goes wrong, restart that server immediately. Is that clear?”
   - >-
     Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure.
   - >-
-    Constraints: Before you intervene, check whether automatic recovery is already in progress. If it is,
-    decide how long you can wait.
+    Constraints: Before you intervene, check whether automatic recovery is already in progress. If recovery
+    has started, decide how long you can wait for it to finish.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1, disk S" }
@@ -55,7 +55,8 @@ twists:
     The Resource Monitor on the active node crashed, which caused all the resources that it monitored to
     fail.
   service-hangs: >-
-    The Cluster service on the active node stopped responding. It was eventually terminated and restarted.
+    The Cluster service on the active node stopped responding. The service was eventually terminated and
+    restarted.
   paused: NODE2 was paused, so no groups could fail over to it.
   stopped: The Cluster service was stopped on NODE2.
   disk-owners: NODE1 was the only possible owner of Disk S.

@@ -10,7 +10,7 @@ briefing:
     Stocks, EVS2 die 240 Postfächer des zweiten. Normalerweise läuft auf jedem Knoten einer der beiden
     virtuellen Server.
   - >-
-    Aufgabe: Stellen Sie den Postfachzugriff im zweiten Stock wieder her, und sorgen Sie danach für
+    Aufgabe: Stellen Sie den Postfachzugriff im zweiten Stock wieder her und sorgen Sie danach für
     vollständige Redundanz.
   - >-
     Vorgaben: Der Postfachzugriff im ersten Stock muss erhalten bleiben. Auch dort zählt jede Unterbrechung
@@ -25,7 +25,7 @@ objectives:
     title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
       - >-
-        Prüfen Sie in der Clusterverwaltung, ob EVS2 online ist. Ist das der Fall, prüfen Sie im
+        Prüfen Sie in der Clusterverwaltung, ob EVS2 online ist. Wenn die Gruppe online ist, prüfen Sie im
         Exchange-System-Manager, ob die Postfachspeicher bereitgestellt sind.
       - >-
         Wenn eine EVS2-Ressource ausgefallen ist, finden Sie die Ursache im Systemprotokoll. Wurde die
@@ -36,10 +36,9 @@ objectives:
       - - "{twists}"
         - >-
           Wenn das Protokolllaufwerk voll ist, hilft es nicht, die Gruppe zu verschieben. Öffnen Sie im
-          Exchange-System-Manager die Eigenschaften der Speichergruppe, und geben Sie Pfade auf Laufwerk U
-          an.
-        - Schalten Sie bei einem IP-Adresskonflikt die Gruppe offline, und ändern Sie die Adresse.
-        - Schalten Sie alle Ressourcen online, und stellen Sie alle Speicher bereit.
+          Exchange-System-Manager die Eigenschaften der Speichergruppe und geben Sie Pfade auf Laufwerk U an.
+        - Schalten Sie bei einem IP-Adresskonflikt die Gruppe offline und ändern Sie die Adresse.
+        - Schalten Sie alle Ressourcen online und stellen Sie alle Exchange-Datenbanken bereit.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -55,13 +54,13 @@ twists:
     NODE2 war der einzige mögliche Besitzer von Disk T. Für EVS2 war daher kein Failover möglich.
   name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
   heartbeat-cable: >-
-    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+    Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   node1-path: HBA2 von NODE1 war nicht mit Anschluss B0 von ARRAY1 verbunden.
   array-feed: >-
     ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
   log-drive: >-
-    Das Transaktionsprotokolllaufwerk von EVS2 war voll. Exchange hob die Bereitstellung der Speicher auf,
-    aber alle Clusterressourcen blieben online.
+    Das Laufwerk mit den Transaktionsprotokollen von EVS2 war voll. Exchange hob die Bereitstellung der
+    Datenbanken auf, aber alle Clusterressourcen blieben online.
   dismounted: >-
     Ein Administrator hatte die Bereitstellung des Postfachspeichers von EVS2 aufgehoben und vergessen, ihn
     wieder bereitzustellen.
@@ -69,8 +68,8 @@ twists:
     Ein Administrator hatte den Informationsspeicher von EVS2 offline geschaltet und vergessen, ihn wieder
     online zu schalten.
   not-restarted: >-
-    Der Informationsspeicher von EVS2 stürzte ab. Er blieb außer Betrieb, weil ein Kollege den automatischen
-    Neustart der Ressource deaktiviert hatte.
+    Der Informationsspeicher von EVS2 stürzte ab. Die Ressource blieb außer Betrieb, weil ein Kollege den
+    automatischen Neustart deaktiviert hatte.
   address: >-
     Ein anderer Computer verwendete die Adresse 10.1.0.32. Die Ressource EVS2 IP Address ließ sich daher auf
     keinem Knoten online schalten.

@@ -5,13 +5,15 @@ summary: >-
 briefing:
   - >-
     Situation: At 8:20 AM on Friday, Accounting calls from the second floor: “None of us have been able to
-    open our mailboxes since about eight, but everyone downstairs is fine. Can’t you just turn everything
-    off and on again? That always works at home.” EVS1 serves the 260 users on the first floor, and EVS2
-    serves the 240 users on the second floor. Each node normally hosts one of these virtual servers.
+    open our mailboxes since about eight, but everyone downstairs is fine. Can't you just turn everything off
+    and on again? That always works at home.” EVS1 serves the 260 users on the first floor, and EVS2 serves
+    the 240 users on the second floor. Each node normally hosts one of these virtual servers.
   - >-
     Task: Restore mailbox access for the second floor, and then make sure that the cluster is fully
     redundant.
-  - "Constraints: Keep email available on the first floor. Any interruption there also counts as downtime."
+  - >-
+    Constraints: Keep email available on the first floor. Any interruption on that floor also counts as
+    downtime.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "First floor, 10.1.0.31, disk S, on NODE1" }
@@ -22,8 +24,8 @@ objectives:
     title: Restore mailbox access for all users
     hints:
       - >-
-        In Cluster Administrator, check whether EVS2 is online. If it is, use Exchange System Manager to
-        check whether its stores are mounted.
+        In Cluster Administrator, check whether EVS2 is online. If the group is online, use Exchange System
+        Manager to check whether its stores are mounted.
       - >-
         If an EVS2 resource has failed, the System log shows why. If an administrator took the resource
         offline, no error is logged. However, cluster.log on NODE2 records the time of the change. If all
@@ -56,8 +58,8 @@ twists:
   offline: >-
     An administrator had taken the EVS2 Information Store offline and forgotten to bring it back online.
   not-restarted: >-
-    The EVS2 Information Store crashed. It was not restarted, because a colleague had disabled automatic
-    restart for the resource.
+    The EVS2 Information Store crashed. The cluster did not restart the resource, because a colleague had
+    disabled automatic restart.
   address: >-
     Another computer was using 10.1.0.32, so the EVS2 IP Address resource failed on both nodes.
 tempting:
@@ -69,7 +71,7 @@ lessons:
     The cluster monitors resources, not mailboxes. Mailboxes can be unavailable even when every resource is
     online.
   - >-
-    A group uses the same disks on every node, so moving it does not fix a full disk or a problem with the
+    A group uses the same disks on every node, so moving the group does not free disk space or repair damaged
     data.
   - >-
     Start by determining the scope of an outage. Comparing affected and unaffected users often narrows down

@@ -1,7 +1,7 @@
 title: Outlook Web Access ist gestört
 summary: >-
   Outlook funktioniert, aber die Benutzer von Outlook Web Access melden Fehler. Grenzen Sie die Störung ein,
-  bevor Sie etwas neu starten. Die Ursache variiert je nach Durchlauf.
+  bevor Sie einen Server neu starten. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
     Situation: Am Montag um 10:30 Uhr ruft die Zweigstelle an: „Webmail funktioniert nicht richtig. Mal
@@ -11,8 +11,8 @@ briefing:
     Aufgabe: Stellen Sie Outlook Web Access für die 200 Benutzer wieder her, die über WEB1 und WEB2 auf
     mail.corp.example zugreifen. Sorgen Sie danach für vollständige Redundanz.
   - >-
-    Vorgaben: Die 200 nicht betroffenen Outlook-Benutzer müssen weiterarbeiten können. Wenn Sie deren Zugriff
-    unterbrechen, zählt auch das als Ausfallzeit.
+    Vorgaben: Die 200 nicht betroffenen Outlook-Benutzer müssen weiterarbeiten können. Auch für diese Benutzer
+    zählt jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2, EVS1 auf NODE1" }
@@ -22,9 +22,9 @@ objectives:
     title: Postfachzugriff für alle Benutzer wiederherstellen
     hints:
       - >-
-        Wenn die Hälfte der Benutzer von Outlook Web Access betroffen ist, ist vermutlich einer der beiden
-        Front-End-Server gestört. Sind alle betroffen, prüfen Sie die Komponenten, auf die beide Server
-        angewiesen sind.
+        Wenn die Hälfte der Benutzer von Outlook Web Access betroffen ist, liegt der Fehler vermutlich bei
+        einem der Front-End-Server. Sind alle diese Benutzer betroffen, prüfen Sie die Komponenten, auf die
+        beide Server angewiesen sind.
       - >-
         Der Netzwerklastenausgleich (NLB) erkennt nicht, ob ein Webdienst reagiert. Prüfen Sie daher die
         Systemprotokolle von WEB1 und WEB2. Kontrollieren Sie außerdem, ob beide Hosts den Status
@@ -34,7 +34,7 @@ objectives:
           Wenn ein Webdienst nicht reagiert, beenden Sie im Netzwerklastenausgleich-Manager den betroffenen
           Host. Der andere Host übernimmt daraufhin die Clients. Starten Sie dann den betroffenen Server neu.
         - >-
-          Starten Sie andernfalls alle beendeten Hosts, und schalten Sie die HTTP-Ressource online. Da EVS1
+          Starten Sie andernfalls alle beendeten Hosts und schalten Sie die HTTP-Ressource online. Da EVS1
           kein Zertifikat hat, darf der virtuelle HTTP-Server kein SSL erfordern.
   redundancy:
     title: Redundanz wiederherstellen
@@ -45,12 +45,12 @@ objectives:
         Hosts wieder den Status „Zusammengeführt“ haben.
       - - "{twists}"
         - >-
-          Beheben Sie das verbleibende Problem, und warten Sie, bis beide Front-End-Server wieder in Betrieb
+          Beheben Sie das verbleibende Problem und warten Sie, bis beide Front-End-Server wieder in Betrieb
           sind.
 twists:
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
   heartbeat-cable: >-
-    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+    Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   array-feed: >-
     ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
   node2-path: HBA2 von NODE2 war nicht mit Anschluss B1 von ARRAY1 verbunden.
@@ -63,8 +63,8 @@ twists:
   both-stopped: Ein Administrator hatte NLB auf beiden Hosts beendet und nicht wieder gestartet.
   instance-offline: Ein Administrator hatte die HTTP-Ressource von EVS1 offline geschaltet.
   not-restarted: >-
-    Die HTTP-Ressource von EVS1 fiel aus. Sie blieb außer Betrieb, weil ein Kollege den automatischen Neustart
-    deaktiviert hatte.
+    Die HTTP-Ressource von EVS1 fiel aus. Die Ressource blieb außer Betrieb, weil ein Kollege den
+    automatischen Neustart deaktiviert hatte.
   certificate: >-
     Der virtuelle HTTP-Server von EVS1 erforderte SSL, obwohl kein Zertifikat installiert war.
 tempting:

@@ -1,11 +1,11 @@
 title: Outlook Web Access is failing
 summary: >-
-  Outlook works, but Outlook Web Access users report errors. Locate the fault before you restart anything.
+  Outlook works, but Outlook Web Access users report errors. Locate the fault before you restart any servers.
   The cause varies from run to run.
 briefing:
   - >-
     Situation: At 10:30 AM on Monday, the branch office calls: “Webmail is broken. Sometimes it works for my
-    colleague but not for me, and sometimes it’s the other way around. It might be down for everyone by now.
+    colleague but not for me, and sometimes it's the other way around. It might be down for everyone by now.
     It has to be the mail server. Can you please restart it?”
   - >-
     Task: Restore Outlook Web Access for the 200 users who connect to mail.corp.example through WEB1 and
@@ -22,8 +22,8 @@ objectives:
     title: Restore mailbox access for all users
     hints:
       - >-
-        If half the Outlook Web Access users are affected, suspect one front-end server. If all of them are
-        affected, suspect a component that both servers rely on.
+        If half the Outlook Web Access users are affected, suspect one front-end server. If all Outlook Web
+        Access users are affected, suspect a component that both servers rely on.
       - >-
         Network Load Balancing (NLB) does not detect an unresponsive web service. On WEB1 and WEB2, check the
         System log for web service errors. Also verify that both hosts have converged and that the EVS1 HTTP
@@ -56,7 +56,8 @@ twists:
   both-stopped: An administrator had stopped NLB on both hosts and had not restarted it.
   instance-offline: An administrator had taken the EVS1 HTTP resource offline.
   not-restarted: >-
-    The EVS1 HTTP resource failed. It was not restarted, because a colleague had disabled automatic restart.
+    The EVS1 HTTP resource failed. The cluster did not restart the resource, because a colleague had disabled
+    automatic restart.
   certificate: >-
     The HTTP virtual server on EVS1 was configured to require SSL, but no certificate was installed.
 tempting:

@@ -21,8 +21,8 @@ plan:
   - { label: Public, value: "10.1.0.21 und 10.1.0.22, über LAN-SW1, Rolle „Alle Kommunikationen“" }
   - label: Private
     value: >-
-      192.168.10.1 und 192.168.10.2, Maske 255.255.255.0, Crossoverkabel zwischen den NIC2-Anschlüssen,
-      Rolle „Nur interne Clusterkommunikation“
+      192.168.10.1 und 192.168.10.2, Maske 255.255.255.0, Crossover-Kabel zwischen den NIC2-Anschlüssen, Rolle
+      „Nur interne Clusterkommunikation“
 objectives:
   both:
     title: Kommunikation zwischen den Knoten wiederherstellen
@@ -33,20 +33,20 @@ objectives:
       - >-
         Ein Ping-Test auf NODE2 zeigt, dass der Domänencontroller über das Netzwerk Public erreichbar ist.
         NODE1 antwortet dagegen nicht. In diesem Fall sollte das Netzwerk Private die Taktsignale übertragen.
-        Vergleichen Sie dessen Rolle, die Verbindungseinstellungen beider Knoten und die Verkabelung mit den
-        Angaben unter „Namen und Adressen“.
+        Vergleichen Sie die Netzwerkrolle und die Verkabelung mit den Angaben unter „Namen und Adressen“.
+        Prüfen Sie dann die Verbindungseinstellungen beider Knoten.
       - - "{twists}"
         - >-
           Beheben Sie den Fehler im Netzwerk Private. NODE2 tritt dem Cluster nach ein bis zwei Minuten
           automatisch wieder bei.
         - >-
           Den Switch können Sie nicht selbst konfigurieren. Klicken Sie auf „Techniker rufen“. Wählen Sie „Die
-          Verbindung zwischen den Knoten ist unterbrochen“, und geben Sie das Netzwerk Public an. Nach 20
+          Verbindung zwischen den Knoten ist unterbrochen“ und geben Sie das Netzwerk Public an. Nach 20
           Minuten stehen wieder beide Netzwerke zur Verfügung.
   survive:
     title: Nächsten Ausfall überstehen
     hints:
-      - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - Wenn beide Knoten in Betrieb sind, sind keine weiteren Maßnahmen nötig. Warten Sie den Ausfall ab.
       - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
       - >-
         Wenn EVS1 offline bleibt, stellen Sie sicher, dass NODE2 in Betrieb ist, und schalten Sie die Gruppe
@@ -55,8 +55,7 @@ twists:
   unused: Das Netzwerk Private war nicht für die Verwendung im Cluster aktiviert.
   clients-only: >-
     Das Netzwerk Private war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
-  no-cable: >-
-    Das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  no-cable: Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   connection-off: Auf NODE2 war die Netzwerkverbindung Private deaktiviert.
   other-subnet: >-
     Die Verbindung Private auf NODE2 hatte die Adresse 192.168.11.2 und befand sich damit in einem anderen
@@ -68,8 +67,8 @@ twists:
   adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
 tempting:
   restarts-the-one-that-works: >-
-    Wenn Sie die Knoten nacheinander neu starten, wechselt lediglich der aktive Knoten. Die
-    Netzwerkverbindung zwischen ihnen wird dadurch nicht wiederhergestellt.
+    Wenn Sie die Knoten nacheinander neu starten, wechselt lediglich der aktive Knoten. Die Netzwerkverbindung
+    zwischen den Knoten wird dadurch nicht wiederhergestellt.
 lessons:
   - >-
     Eine grüne Verbindungs-LED zeigt nur an, dass eine physische Verbindung besteht. Prüfen Sie mit ping, ob

@@ -4,11 +4,12 @@ summary: >-
   cause varies from run to run.
 briefing:
   - >-
-    Situation: At 11:15 AM on Wednesday, the network team writes: “We rolled out the new switch
-    configuration at 11:00. Nothing went down and all ports are green, so if you see any problems, it isn’t
-    us.” However, the status display at reception has shown NODE2 as down since 11:00. A colleague suggests,
-    “Just restart NODE1, and they’ll find each other again.”
-  - "Task: Find out why NODE2 left the cluster, and return it to service."
+    Situation: At 11:15 AM on Wednesday, the network team writes: “We rolled out the new switch configuration
+    at 11:00. Nothing went down and all ports are green, so if you see any problems, it isn't us.” However,
+    the status display at reception has shown NODE2 as down since 11:00. A colleague suggests, “Just restart
+    NODE1, and they'll find each other again.”
+  - >-
+    Task: Find out why NODE2 left the cluster, and then return the node to service.
   - >-
     Constraints: Do not interrupt service while you work. All 400 users can currently access their mailboxes.
 plan:
@@ -28,12 +29,12 @@ objectives:
         NODE2 reach on each network?
       - >-
         A ping test shows that NODE2 can reach the domain controller over the Public network, but cannot reach
-        NODE1. The Private network should provide a second path for heartbeats. Compare the network's role,
-        its cabling, and the connection settings on both nodes with the values under “Names and addresses”.
+        NODE1. The Private network should provide a second path for heartbeats. Compare the network's role and
+        cabling with the values under “Names and addresses”. Then check the connection settings on both nodes.
       - - "{twists}"
         - Fix the Private network. NODE2 rejoins the cluster automatically within a minute or two.
         - >-
-          You cannot reconfigure the switch yourself. Click “Call a technician”. Select “A network link
+          You cannot reconfigure the switch yourself. Select “Call a technician”. Select “A network link
           between the nodes is down”, and then specify the Public network. The repair takes 20 minutes and
           restores the second heartbeat path.
   survive:
@@ -57,8 +58,8 @@ twists:
   adapter: The public network adapter in NODE1 failed.
 tempting:
   restarts-the-one-that-works: >-
-    Restarting the nodes one at a time only changes which node runs the cluster. It does not restore network
-    connectivity between them.
+    Restarting the nodes one at a time only changes which node runs the cluster. A restart does not restore
+    network connectivity between the nodes.
 lessons:
   - >-
     A green link light indicates only a physical connection. To verify connectivity, ping each node from

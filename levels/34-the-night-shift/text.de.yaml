@@ -11,8 +11,8 @@ briefing:
     nicht auf ihre Postfächer zugreifen. Das Netzwerkteam erklärt: „Unser Router war von drei bis halb vier
     ausgefallen. Wenn es jetzt noch Probleme gibt, liegt es an euch.“
   - >-
-    Aufgabe: Finden Sie die verbliebenen Änderungen, und machen Sie sie rückgängig, um Postfachzugriff und
-    Redundanz wiederherzustellen.
+    Aufgabe: Stellen Sie Postfachzugriff und Redundanz wieder her, indem Sie die verbliebenen Änderungen
+    ermitteln und rückgängig machen.
   - >-
     Vorgaben: Sie müssen ohne die Hilfe Ihres Kollegen auskommen. Er schläft und ist telefonisch nicht
     erreichbar.
@@ -33,8 +33,8 @@ objectives:
         abgeschaltet oder umkonfiguriert wurden.
       - >-
         Manuelle Eingriffe wie das Beenden eines Dienstes oder das Offlineschalten einer Gruppe erscheinen
-        ohne vorangehenden Fehler in den Protokollen. Prüfen Sie auf beiden Knoten die Einträge im
-        Systemprotokoll zwischen 3:00 und 4:00 Uhr. Kontrollieren Sie auch die Geräte im Rack.
+        ohne vorangehenden Fehler in den Protokollen. Öffnen Sie auf beiden Knoten das Systemprotokoll. Prüfen
+        Sie die Einträge zwischen 3:00 und 4:00 Uhr. Kontrollieren Sie auch die Geräte im Rack.
       - - "{twists}"
         - >-
           Machen Sie zuerst die letzte Änderung rückgängig. Stellen Sie sicher, dass alle Server und
@@ -55,12 +55,11 @@ objectives:
 twists:
   public-role: Ihr Kollege hatte das Netzwerk Public auf den Clientzugriff beschränkt.
   heartbeat-cable: >-
-    Ihr Kollege hatte das Crossoverkabel zwischen den NIC2-Anschlüssen der beiden Knoten abgezogen.
+    Ihr Kollege hatte das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten abgezogen.
   node2-path: >-
     Ihr Kollege hatte das Kabel zwischen HBA1 von NODE2 und Anschluss A1 von ARRAY1 abgezogen.
   disk-owners: Ihr Kollege hatte NODE2 als möglichen Besitzer von Disk S entfernt.
-  node1-feed: >-
-    Ihr Kollege hatte das Netzkabel zwischen PDU-A und dem Netzteil PSU1 von NODE1 abgezogen.
+  node1-feed: Ihr Kollege hatte das Stromkabel zwischen PDU-A und dem Netzteil PSU1 von NODE1 abgezogen.
   offline: Ihr Kollege hatte die Gruppe EVS1 offline geschaltet.
   no-kerberos: >-
     Ihr Kollege hatte die Kerberos-Authentifizierung für EVS1 Network Name deaktiviert. Da für den Namen ein
@@ -77,6 +76,6 @@ lessons:
     Zu Beginn des Ausfalls lief der Cluster fehlerfrei. Eine kurze Prüfung anderer Dienste hätte gezeigt, dass
     der Router die Ursache war.
   - >-
-    Nehmen Sie jeweils nur eine Änderung vor, und prüfen Sie das Ergebnis. Bleibt die Änderung wirkungslos,
+    Nehmen Sie jeweils nur eine Änderung vor und prüfen Sie das Ergebnis. Bleibt die Änderung wirkungslos,
     machen Sie sie rückgängig. Vergessene Änderungen können den nächsten Ausfall verursachen.
   - Dokumentieren Sie für die Schichtübergabe genau, was Sie wann geändert haben.

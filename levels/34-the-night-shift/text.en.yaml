@@ -6,10 +6,11 @@ briefing:
   - >-
     Situation: At 6:15 AM on Thursday, you find a note from your colleague K.: “Email went down at 3:00 for
     everyone outside this room. I tried changing cables, network roles, disk owners, and a few other things.
-    I’ve undone most of those changes. The router is responding again, so email should be fine. I’m heading
+    I've undone most of those changes. The router is responding again, so email should be fine. I'm heading
     home.” However, the 350 users on the early shift cannot access their mailboxes. The network team says,
     “Our router was down from 3:00 to 3:30. Anything after that is on your end.”
-  - "Task: Find and undo the remaining changes to restore mailbox access and redundancy."
+  - >-
+    Task: To restore mailbox access and redundancy, find and undo your colleague's remaining changes.
   - >-
     Constraints: You must work without help from your colleague, who is asleep and cannot be reached by phone.
 plan:
@@ -37,7 +38,7 @@ objectives:
   redundancy:
     title: Restore redundancy
     hints:
-      - The note mentions several changes. So far, you have undone only one.
+      - The note mentions several changes. So far, you have undone only one change.
       - >-
         The top bar shows where redundancy is missing. Check the cabling and the possible owners of each
         resource. Then compare the network roles with those under “Names and addresses”.
@@ -49,7 +50,7 @@ twists:
     Your colleague had unplugged the heartbeat cable between the NIC2 ports on the two nodes.
   node2-path: Your colleague had unplugged the cable between HBA1 on NODE2 and port A1 on ARRAY1.
   disk-owners: Your colleague had removed NODE2 from the possible owners of Disk S.
-  node1-feed: Your colleague had unplugged the power cord between PSU1 on NODE1 and PDU-A.
+  node1-feed: Your colleague had unplugged the power cable between PSU1 on NODE1 and PDU-A.
   offline: Your colleague had taken the EVS1 group offline.
   no-kerberos: >-
     Your colleague had disabled Kerberos authentication for EVS1 Network Name. A network name that has a

@@ -31,8 +31,8 @@ objectives:
     title: Redundanz wiederherstellen
     hints:
       - >-
-        In einem Cluster mit zwei Knoten darf höchstens ein Knoten ausfallen. Bis zur Reparatur von NODE1 ist
-        kein weiteres Failover möglich.
+        Ein Cluster mit zwei Knoten toleriert nur einen Knotenausfall. Bis zur Reparatur von NODE1 ist kein
+        weiteres Failover möglich.
       - >-
         Prüfen Sie, ob NODE1 mit Strom versorgt wird und reagiert. Der Knoten benötigt außerdem Zugriff auf
         das LAN und die gemeinsamen Datenträger. Kontrollieren Sie die Kabel und LEDs. Suchen Sie dann im
@@ -40,7 +40,9 @@ objectives:
       - - >-
           Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
           ausschaltet. Schalten Sie den Server dann wieder ein.
-        - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+        - >-
+          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
+          Netzschalter.
         - >-
           Wenn an NIC1, HBA1 oder HBA2 das Kabel fehlt, schließen Sie es wieder an. Die Belegung finden Sie
           unter „Namen und Adressen“.
@@ -50,14 +52,14 @@ objectives:
   second:
     title: Zweiten Ausfall überstehen
     hints:
-      - Wenn Sie NODE1 rechtzeitig repariert haben, müssen Sie nichts weiter tun.
+      - Wenn Sie NODE1 rechtzeitig repariert haben, sind keine weiteren Maßnahmen nötig.
       - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
       - >-
         Wenn EVS1 offline bleibt, reparieren Sie zuerst NODE1 und dann NODE2. Schalten Sie die Gruppe
         anschließend online.
 twists:
   first-hangs: Zuerst reagierte Windows auf NODE1 nicht mehr.
-  first-dark: Zuerst fiel NODE1 aus, weil beide Netzkabel abgezogen wurden.
+  first-dark: Zuerst fiel NODE1 aus, weil beide Stromkabel abgezogen wurden.
   first-plug: Zuerst löste sich das Netzwerkkabel an NIC1 von NODE1.
   first-disks: Zuerst fielen nacheinander beide Speicherpfade von NODE1 aus.
   first-adapter: Zuerst fiel auf NODE1 der Adapter für das öffentliche Netzwerk aus.
@@ -76,8 +78,8 @@ lessons:
     behoben, wenn wieder beide Knoten verfügbar sind.
   - >-
     Stellen Sie die Redundanz wieder her, bevor Sie die Ursache untersuchen. Sichern Sie Bildschirmmeldungen
-    und Protokolle für die spätere Analyse, und starten Sie dann den Knoten neu.
+    und Protokolle für die spätere Analyse und starten Sie dann den Knoten neu.
   - >-
     Wenn beide Knoten fehlerfrei laufen, spielt es keine Rolle, auf welchem von ihnen EVS1 ausgeführt wird.
-    Ein Failback unterbricht den Betrieb für etwa eine Minute. Führen Sie es daher nachts aus, oder verzichten
-    Sie darauf.
+    Ein Failback unterbricht den Betrieb für etwa eine Minute. Führen Sie das Failback daher nachts aus oder
+    verzichten Sie darauf.

@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: It is 1:30 PM on Friday. The cluster has been running for three weeks without an alert. On the
-    way to the elevator, your manager says, “If anything breaks, the cluster takes care of it, right? That’s
+    way to the elevator, your manager says, “If anything breaks, the cluster takes care of it, right? That's
     why we have two servers.”
   - "Task: Keep EVS1 available this afternoon. At least one component will fail without warning."
   - >-
@@ -33,12 +33,12 @@ objectives:
         Check whether NODE1 has power, is responding, and can reach the LAN and the shared disks. Inspect the
         cables and LEDs on NODE1. Then, in the System log on NODE2, look for the earliest warning.
       - - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. Then
-          press the button again.
-        - If the power cords are unplugged, reconnect them and press the power button.
+          If Windows has stopped responding, press and hold the power button until the server turns off. To
+          restart the server, press the button again.
+        - If the power cables are unplugged, reconnect them and press the power button.
         - If NIC1, HBA1, or HBA2 is unplugged, connect it to the port listed under “Names and addresses”.
         - >-
-          If NIC1 is connected but its link light is off, the adapter has failed. Click “Call a technician”.
+          If NIC1 is connected but its link light is off, the adapter has failed. Select “Call a technician”.
           The repair takes 20 minutes.
   second:
     title: Survive a second failure
@@ -48,7 +48,7 @@ objectives:
       - If EVS1 stays offline, repair NODE1 first and NODE2 second. Then bring the group online.
 twists:
   first-hangs: First, Windows stopped responding on NODE1.
-  first-dark: First, NODE1 lost power because both power cords were unplugged.
+  first-dark: First, NODE1 lost power because both power cables were unplugged.
   first-plug: First, the network cable was unplugged from NIC1 on NODE1.
   first-disks: First, NODE1 lost both storage paths, one after the other.
   first-adapter: First, the public network adapter in NODE1 failed.
@@ -70,4 +70,4 @@ lessons:
     and copy the logs for later analysis.
   - >-
     When both nodes are healthy, it does not matter which one hosts EVS1. Failback interrupts service for
-    about a minute, so schedule it overnight or skip it.
+    about a minute, so either schedule failback overnight or leave the group on its current node.

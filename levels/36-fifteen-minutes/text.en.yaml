@@ -4,55 +4,54 @@ summary: >-
   ends.
 briefing:
   - >-
-    Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call
-    until 4:55 PM. The cluster is healthy, with two nodes, two power feeds, and two storage paths.
+    Situation: It is 4:40 PM on Friday. Your colleagues are leaving for the weekend, and you are on call until
+    4:55 PM. The two-node cluster is healthy and has redundant power feeds and storage paths.
   - >-
     Task: Respond to incidents as they occur. You also need to allow failback for EVS1, preferably with a
     window from 2:00 to 4:00 AM.
   - >-
     Constraints: All mailboxes must be available at the end of the shift. The shift lasts 15 minutes in real
-    time. Failures occur at random and without warning. Users will report any problems that they notice. Until
-    you repair a failed node, it is not available for failover.
+    time. Failures occur at random and without warning. Users will report any problems that they notice. A
+    failed node is unavailable for failover until you repair it.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Click “Call a technician” below the pager" }
+  - { label: On-site support, value: "Select “Call a technician” below the pager" }
 objectives:
   work:
     title: Allow failback for EVS1
     hints:
       - Failback is a group setting. Each failback interrupts mailbox access for about a minute.
-      - In Cluster Administrator, open the properties of the EVS1 group and click the “Failback” tab.
+      - In Cluster Administrator, open the properties of the EVS1 group and select the “Failback” tab.
       - - Select “Allow failback”. For the failback window, enter 2 as the start hour and 4 as the end hour.
   shift:
     title: End the shift with all mailboxes available
     hints:
       - >-
-        Automatic failover restores service, but not redundancy. After each failure, check what needs to be
-        repaired.
+        Automatic failover restores service, but not redundancy. After each failure, identify the components
+        that need repair.
       - >-
-        If a node is down, check the rack and the server screen to determine whether the node has lost power
-        or stopped responding. If you cannot fix a fault yourself, call a technician and specify the type of
-        fault and its location.
-      - - If the power cords are unplugged, reconnect them and press the power button.
+        If a node is down, go to the rack and check whether the node has power. On the server screen, check
+        whether Windows is responding. If you cannot fix a fault yourself, call a technician and specify the
+        type of fault and its location.
+      - - If the power cables are unplugged, reconnect them and press the power button.
         - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. Then
-          press the button again.
+          If Windows has stopped responding, press and hold the power button until the server turns off. To
+          restart the server, press the button again.
         - >-
-          Use Event Viewer and the link lights to locate other faults. If a switch port has failed, move the
-          cable to a free port. If a drive is full, call a technician.
+          To locate other faults, check Event Viewer and the link lights. If a switch port has failed, move
+          the cable to a free port. If a drive is full, call a technician.
 twists:
   noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
   noise-heartbeat: >-
-    A few heartbeats were lost during a single brief interruption on the private network. No action was
-    required.
+    A brief interruption on the private network caused a few missed heartbeats. No action was required.
   noise-router: The router was unavailable for 15 seconds. No action was required.
-  first-power: The active node lost power because both power cords were unplugged.
+  first-power: The active node lost power because both power cables were unplugged.
   first-hang: Windows stopped responding on the active node.
   first-cable: The public network cable was unplugged from NODE1.
   first-port: The switch port for NODE1 failed.
-  second-power: The active node lost power because both power cords were unplugged.
+  second-power: The active node lost power because both power cables were unplugged.
   second-hang: Windows stopped responding on the active node.
   second-disk: The system disk in the active node failed.
 tickets:
@@ -61,16 +60,16 @@ tickets:
     says: Just so you know, the array reported a port error, but it has already cleared.
   noise-heartbeat:
     from: Tom, your colleague
-    says: I saw a warning in the System log. Shouldn’t we fail over, just to be safe?
+    says: I saw a warning in the System log. Shouldn't we fail over, just to be safe?
   noise-router:
     from: Jan Peters, Sales
     says: I briefly lost access to everything, even the internet. Was that your mail server?
   first-power:
     from: Petra Lang, Accounting
-    says: Outlook says it’s trying to connect.
+    says: Outlook says it's trying to connect.
   first-hang:
     from: Petra Lang, Accounting
-    says: Outlook is frozen, and I’m not getting an error message.
+    says: Outlook is frozen, and I'm not getting an error message.
   first-cable:
     from: Petra Lang, Accounting
     says: I just saw someone carry a ladder out of the server room. Is email still working?
@@ -79,16 +78,16 @@ tickets:
     says: Is something wrong with email? The file server is working fine.
   second-power:
     from: Ines Wolff, Executive Office
-    says: Outlook says it’s trying to connect.
+    says: Outlook says it's trying to connect.
   second-hang:
     from: Ines Wolff, Executive Office
-    says: Outlook is frozen, and I’m not getting an error message.
+    says: Outlook is frozen, and I'm not getting an error message.
   second-disk:
     from: Ines Wolff, Executive Office
     says: Is it just me, or is email down?
 lessons:
   - >-
-    A two-node cluster handles the first node failure automatically. It can survive a second failure only if
-    you have repaired the first node.
+    A two-node cluster handles the first node failure automatically. The cluster can survive a second failure
+    only if you have repaired the first node.
   - >-
     Start repairs as soon as service is restored. The cluster remains at risk until you restore redundancy.

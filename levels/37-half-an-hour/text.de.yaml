@@ -1,19 +1,19 @@
 title: "Bereitschaft: 30 Minuten"
 summary: >-
-  Sie haben am Samstagabend Bereitschaft. Sichern Sie einen Knoten, bewältigen Sie drei Ausfälle, und
-  behalten Sie einen übereifrigen Kollegen im Auge.
+  Sie haben am Samstagabend Bereitschaft. Sichern Sie einen Knoten, bewältigen Sie drei Ausfälle und behalten
+  Sie einen übereifrigen Kollegen im Auge.
 briefing:
   - >-
-    Situation: Es ist Samstag, 22:00 Uhr. Laut der vorherigen Schicht verlief der Abend bisher ruhig. Der
-    Cluster läuft fehlerfrei mit zwei Knoten, zwei Stromkreisen und zwei Speicherpfaden. Ihr neuer Kollege Tom
-    ist noch im Büro.
+    Situation: Es ist Samstag, 22:00 Uhr. Die vorherige Schicht hat keine Störungen gemeldet. Beide
+    Clusterknoten laufen fehlerfrei. Stromversorgung und Speicherpfade sind redundant ausgelegt. Ihr neuer
+    Kollege Tom ist noch im Büro.
   - >-
-    Aufgabe: Beheben Sie auftretende Störungen. Sichern Sie außerdem einen Knoten für die automatische
-    Systemwiederherstellung (ASR).
+    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Sichern Sie außerdem einen Knoten
+    für die automatische Systemwiederherstellung (ASR).
   - >-
     Vorgaben: Bei Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 30 Minuten in
     Echtzeit. Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
-    Problem bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur
+    Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur
     Verfügung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
@@ -25,36 +25,38 @@ objectives:
     title: ASR-Sicherungssatz für einen Knoten erstellen
     hints:
       - >-
-        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung,
-        solange keine Störung vorliegt.
+        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung in
+        einer störungsfreien Phase.
       - >-
         Ein ASR-Sicherungssatz besteht aus einem Band und einer Diskette. Wenn der Knoten während der
         Sicherung ausfällt, müssen Sie den Vorgang wiederholen.
       - - >-
-          Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“, und klicken
-          Sie auf „Erweiterter Modus“.
+          Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und klicken Sie
+          auf „Erweiterter Modus“.
         - >-
-          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“. Wählen Sie als Ziel
-          „Band“, und schließen Sie den Assistenten ab.
+          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“. Wählen Sie als Ziel „Band“
+          und schließen Sie den Assistenten ab.
         - >-
-          Klicken Sie auf „OK“, wenn Sie zum Einlegen der Diskette aufgefordert werden. Über „Extras“ >
+          Wenn Sie zum Einlegen der Diskette aufgefordert werden, klicken Sie auf „OK“. Über „Extras“ >
           „ASR-Diskette schreiben“ können Sie die Diskette auch später erstellen.
   shift:
     title: Postfachzugriff für alle bei Schichtende sicherstellen
     hints:
       - >-
         Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
-        jedem Ausfall, was repariert werden muss.
+        jedem Ausfall, welche Komponenten Sie reparieren müssen.
       - >-
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
         sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
         einen Techniker. Geben Sie dabei Art und Ort der Störung an.
-      - - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+      - - >-
+          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
+          Netzschalter.
         - >-
           Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
           ausschaltet. Schalten Sie den Server dann wieder ein.
         - >-
-          Andere Störungen finden Sie mithilfe der Ereignisanzeige und der Verbindungs-LEDs. Wenn ein
+          Um andere Störungen einzugrenzen, prüfen Sie die Ereignisanzeige und die Verbindungs-LEDs. Wenn ein
           Switchport defekt ist, schließen Sie das Kabel an einen freien Port an. Wenn ein Laufwerk voll ist,
           rufen Sie einen Techniker.
         - >-
@@ -64,17 +66,17 @@ twists:
   noise-path: >-
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-heartbeat: >-
-    Im privaten Netzwerk gingen einmalig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
+    Im privaten Netzwerk gingen kurzzeitig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  first-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  first-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   first-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
   second-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.
   second-cable: An NODE1 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
   second-port: Der Switchport, an den NODE1 angeschlossen war, fiel aus.
   pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE1.
-  pins: Tom entfernte NODE1 als möglichen Besitzer von Disk S.
-  third-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  pins: Tom entfernte NODE1 aus der Liste der möglichen Besitzer von Disk S.
+  third-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   third-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
   third-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:
@@ -134,5 +136,5 @@ lessons:
     Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten Ausfall übersteht
     der Cluster nur, wenn Sie den ersten Knoten inzwischen repariert haben.
   - >-
-    Beginnen Sie mit der Reparatur, sobald der Betrieb wieder läuft. Der Cluster bleibt gefährdet, bis die
-    Redundanz wiederhergestellt ist.
+    Beginnen Sie mit der Reparatur, sobald die Postfächer wieder verfügbar sind. Der Cluster bleibt gefährdet,
+    bis die Redundanz wiederhergestellt ist.

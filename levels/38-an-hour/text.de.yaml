@@ -1,20 +1,20 @@
 title: "Bereitschaft: 60 Minuten"
 summary: >-
-  Sie haben am Montagmorgen zur Hauptnutzungszeit Bereitschaft. Sichern Sie beide Knoten, und beheben Sie eine
+  Sie haben am Montagmorgen zur Hauptnutzungszeit Bereitschaft. Sichern Sie beide Knoten und beheben Sie eine
   Reihe zunehmend schwieriger Störungen.
 briefing:
   - >-
     Situation: Es ist Montag, 7:00 Uhr, und 400 Benutzer lesen ihre E-Mails vom Wochenende. Sie haben
-    Bereitschaft, bis in einer Stunde die Tagschicht beginnt. Der Cluster läuft fehlerfrei mit zwei Knoten,
-    zwei Stromkreisen und zwei Speicherpfaden. Das Überwachungssystem ist jedoch außer Betrieb. Ihr neuer
-    Kollege Tom ist schon im Büro.
+    Bereitschaft, bis in einer Stunde die Tagschicht beginnt. Beide Clusterknoten laufen fehlerfrei.
+    Stromversorgung und Speicherpfade sind redundant ausgelegt. Das Überwachungssystem ist jedoch außer
+    Betrieb. Ihr neuer Kollege Tom ist schon im Büro.
   - >-
-    Aufgabe: Beheben Sie auftretende Störungen. Sichern Sie außerdem beide Knoten für die automatische
-    Systemwiederherstellung (ASR).
+    Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Sichern Sie außerdem beide Knoten
+    für die automatische Systemwiederherstellung (ASR).
   - >-
     Vorgaben: Bei Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 60 Minuten in
     Echtzeit. Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
-    Problem bemerken. Ein nicht reparierter Knoten steht beim nächsten Ausfall nicht für ein Failover zur
+    Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur
     Verfügung.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
@@ -26,36 +26,38 @@ objectives:
     title: ASR-Sicherungssätze für beide Knoten erstellen
     hints:
       - >-
-        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung,
-        solange keine Störung vorliegt.
+        Eine Sicherung dauert vier Minuten und beeinträchtigt die Benutzer nicht. Starten Sie die Sicherung in
+        einer störungsfreien Phase.
       - >-
         Ein ASR-Sicherungssatz besteht aus einem Band und einer Diskette. Wenn der Knoten während der
         Sicherung ausfällt, müssen Sie den Vorgang wiederholen.
       - - >-
-          Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“, und klicken
-          Sie auf „Erweiterter Modus“.
+          Wählen Sie „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und klicken Sie
+          auf „Erweiterter Modus“.
         - >-
-          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“. Wählen Sie als Ziel
-          „Band“, und schließen Sie den Assistenten ab.
+          Klicken Sie auf „Assistent für die automatische Systemwiederherstellung“. Wählen Sie als Ziel „Band“
+          und schließen Sie den Assistenten ab.
         - >-
-          Klicken Sie auf „OK“, wenn Sie zum Einlegen der Diskette aufgefordert werden. Über „Extras“ >
+          Wenn Sie zum Einlegen der Diskette aufgefordert werden, klicken Sie auf „OK“. Über „Extras“ >
           „ASR-Diskette schreiben“ können Sie die Diskette auch später erstellen.
   shift:
     title: Postfachzugriff für alle bei Schichtende sicherstellen
     hints:
       - >-
         Ein automatisches Failover stellt den Betrieb wieder her, aber nicht die Redundanz. Prüfen Sie nach
-        jedem Ausfall, was repariert werden muss.
+        jedem Ausfall, welche Komponenten Sie reparieren müssen.
       - >-
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
         sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
         einen Techniker. Geben Sie dabei Art und Ort der Störung an.
-      - - Wenn die Netzkabel abgezogen sind, schließen Sie sie wieder an, und drücken Sie den Netzschalter.
+      - - >-
+          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
+          Netzschalter.
         - >-
           Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
           ausschaltet. Schalten Sie den Server dann wieder ein.
         - >-
-          Andere Störungen finden Sie mithilfe der Ereignisanzeige und der Verbindungs-LEDs. Wenn ein
+          Um andere Störungen einzugrenzen, prüfen Sie die Ereignisanzeige und die Verbindungs-LEDs. Wenn ein
           Switchport defekt ist, schließen Sie das Kabel an einen freien Port an. Wenn ein Laufwerk voll ist,
           rufen Sie einen Techniker.
         - >-
@@ -63,7 +65,7 @@ objectives:
           S.
         - >-
           Wenn der Netzwerkname nach einem Failover nicht online geschaltet wird, prüfen Sie das
-          Ereignisprotokoll. Lassen Sie den DNS-Server reparieren, und schalten Sie EVS1 danach online. Wenn
+          Ereignisprotokoll. Lassen Sie den DNS-Server reparieren und schalten Sie EVS1 danach online. Wenn
           der Informationsspeicher Protokolle einspielt, warten Sie den Vorgang ab.
 twists:
   first-store: Der Informationsspeicher stürzte ab und wurde vom Cluster neu gestartet.
@@ -72,13 +74,13 @@ twists:
   noise-path: >-
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-heartbeat: >-
-    Im privaten Netzwerk gingen einmalig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
+    Im privaten Netzwerk gingen kurzzeitig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  second-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  second-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   second-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
   pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE1.
-  pins: Tom entfernte NODE1 als möglichen Besitzer von Disk S.
+  pins: Tom entfernte NODE1 aus der Liste der möglichen Besitzer von Disk S.
   third-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.
   third-cable: An NODE2 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
   third-port: Der Switchport, an den NODE2 angeschlossen war, fiel aus.
@@ -87,7 +89,7 @@ twists:
   asleep-replay: >-
     Der Start des Informationsspeichers dauerte sieben Minuten, weil sich Transaktionsprotokolle angesammelt
     hatten. In diesem Fall war es richtig, abzuwarten.
-  fourth-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  fourth-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   fourth-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
   fourth-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:
@@ -153,5 +155,5 @@ lessons:
     Ein Cluster mit zwei Knoten fängt den ersten Knotenausfall automatisch ab. Einen zweiten Ausfall übersteht
     der Cluster nur, wenn Sie den ersten Knoten inzwischen repariert haben.
   - >-
-    Beginnen Sie mit der Reparatur, sobald der Betrieb wieder läuft. Der Cluster bleibt gefährdet, bis die
-    Redundanz wiederhergestellt ist.
+    Beginnen Sie mit der Reparatur, sobald die Postfächer wieder verfügbar sind. Der Cluster bleibt gefährdet,
+    bis die Redundanz wiederhergestellt ist.

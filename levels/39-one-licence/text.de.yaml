@@ -6,15 +6,16 @@ briefing:
   - >-
     Situation: Es ist Samstag, 20:00 Uhr. EVS1 läuft auf NODE1, EVS2 auf NODE2. Die Datenbanken wurden noch
     nie geprüft. Die Geschäftsleitung hat GOexchange gekauft, ein Programm zum Prüfen, Reparieren und
-    Defragmentieren von Exchange-Speichern. Hinter dem Rack arbeitet heute Abend ein Elektriker in der Nähe
+    Defragmentieren von Exchange-Datenbanken. Hinter dem Rack arbeitet heute Abend ein Elektriker in der Nähe
     von NODE2.
   - >-
-    Aufgabe: Planen Sie für EVS1 ab heute eine monatliche Wartung um 22:00 Uhr. Führen Sie außerdem bis
-    morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch.
+    Aufgabe: Planen Sie für EVS1 eine monatliche Wartung, die erstmals heute um 22:00 Uhr beginnt. Führen Sie
+    außerdem bis morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch.
   - >-
-    Vorgaben: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren.
-    Während der Wartung sind die Speicher mehrere Stunden lang nicht bereitgestellt. Den Benutzern wurde ein
-    Wartungslauf pro virtuellem Server angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre Medaille aus.
+    Vorgaben: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren. Für
+    die Wartung hebt GOexchange die Bereitstellung der Datenbanken mehrere Stunden lang auf. Den Benutzern
+    wurde ein Wartungslauf pro virtuellem Server angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre
+    Medaille aus.
 plan:
   - { label: EVS1, value: "200 Benutzer, auf NODE1" }
   - { label: EVS2, value: "120 Benutzer, auf NODE2" }
@@ -31,66 +32,66 @@ objectives:
         GOexchange greift direkt auf die Datenbankdateien zu. Das Programm muss daher auf dem Knoten laufen,
         der den Datenträger von EVS1 besitzt.
       - >-
-        Installieren Sie GOexchange auf NODE1, und erstellen Sie einen Auftrag. Richten Sie einen
+        Installieren Sie GOexchange auf NODE1 und erstellen Sie einen Auftrag. Richten Sie einen
         wiederkehrenden Zeitplan ein, der genügend Zeit für den Auftrag vorsieht.
       - - >-
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „GOexchange“ > „GOexchange-Setup“. Als
           virtueller Server steht nur EVS1 zur Auswahl.
         - >-
-          Markieren Sie in der „GOexchange-Konsole“ den Knoten NODE1, und wählen Sie „Aktion“ > „Neuer
+          Markieren Sie in der „GOexchange-Konsole“ den Knoten NODE1 und wählen Sie „Aktion“ > „Neuer
           Auftrag“. Übernehmen Sie die Standardwerte.
         - >-
-          Markieren Sie den Auftrag, und wählen Sie „Aktion“ > „Planen“. Geben Sie als Startzeit 22:00 ein,
-          und wählen Sie „Alle 30 Tage“.
+          Markieren Sie den Auftrag und wählen Sie „Aktion“ > „Planen“. Geben Sie als Startzeit 22:00 ein und
+          wählen Sie „Alle 30 Tage“.
   first:
     title: Wartung der EVS1-Speicher durchführen
     hints:
       - Der Auftrag startet automatisch, wenn EVS1 zur geplanten Zeit auf NODE1 läuft.
       - >-
-        Der Auftrag dauert drei Stunden. Verschieben Sie EVS1 in dieser Zeit nicht. Falls NODE1 die Gruppe
-        EVS2 übernimmt, belassen Sie sie dort.
+        Der Auftrag dauert drei Stunden. Verschieben Sie EVS1 in dieser Zeit nicht. Falls EVS2 auf NODE1
+        wechselt, belassen Sie die Gruppe auf diesem Knoten.
       - - >-
           Wenn die Startzeit 22:00 Uhr beim Erstellen des Zeitplans bereits verstrichen war, markieren Sie den
-          Auftrag, und wählen Sie „Jetzt ausführen“.
+          Auftrag und wählen Sie „Jetzt ausführen“.
         - Klicken Sie so oft auf „Nächstes Ereignis“, bis der Auftrag abgeschlossen ist.
   second:
     title: Wartung der EVS2-Speicher durchführen
     hints:
       - >-
-        EVS2 lief auf demselben Knoten, und der Auftrag war für alle Speicher konfiguriert. Prüfen Sie im
-        Bericht unter „Verlauf“, welche Speicher tatsächlich gewartet wurden.
+        EVS2 lief auf demselben Knoten, und der Auftrag war für alle Datenbanken konfiguriert. Prüfen Sie im
+        Bericht unter „Verlauf“, welche Datenbanken tatsächlich gewartet wurden.
       - >-
         GOexchange führt die Wartung nur für den virtuellen Server aus, dem die Lizenz zugewiesen ist. Sie
         können die Lizenz jedem anderen virtuellen Server auf demselben Knoten zuweisen.
-      - - Verschieben Sie EVS2 auf NODE1, falls die Gruppe noch nicht dort läuft.
+      - - Falls EVS2 noch nicht auf NODE1 läuft, verschieben Sie die Gruppe dorthin.
         - >-
-          Markieren Sie in der GOexchange-Konsole den Knoten NODE1, und wählen Sie „Aktion“ >
+          Markieren Sie in der GOexchange-Konsole den Knoten NODE1 und wählen Sie „Aktion“ >
           „Lizenz-Assistent“. Weisen Sie die Lizenz dem Server EVS2 zu.
         - >-
-          Markieren Sie unter „Aufträge“ einen Auftrag für „Alle Speicher“, und wählen Sie „Jetzt
-          ausführen“. Warten Sie, bis der Auftrag abgeschlossen ist.
+          Markieren Sie unter „Aufträge“ einen Auftrag für „Alle Speicher“ und wählen Sie „Jetzt ausführen“.
+          Warten Sie, bis der Auftrag abgeschlossen ist.
   home:
     title: EVS2 zurück auf NODE2 verschieben
     hints:
       - Beide virtuellen Server laufen auf NODE1. Prüfen Sie, ob NODE2 verfügbar ist.
       - >-
-        Beide Netzkabel von NODE2 wurden abgezogen. Verschieben Sie EVS2 erst, wenn der Wartungsauftrag
+        Beide Stromkabel von NODE2 wurden abgezogen. Verschieben Sie EVS2 erst, wenn der Wartungsauftrag
         abgeschlossen ist.
       - - >-
           Verbinden Sie an NODE2 das Netzteil PSU1 mit PDU-A (OUT2) und PSU2 mit UPS-A (OUT4). Drücken Sie
           dann den Netzschalter.
         - >-
-          Sobald NODE2 in Betrieb ist, markieren Sie in der Clusterverwaltung die Gruppe EVS2, und wählen
-          Sie „Gruppe verschieben“.
+          Sobald NODE2 in Betrieb ist, markieren Sie in der Clusterverwaltung die Gruppe EVS2 und wählen Sie
+          „Gruppe verschieben“.
   next-month:
     title: Wartung von EVS1 im nächsten Monat sicherstellen
     hints:
-      - Der Auftrag ist weiterhin geplant. Für welchen virtuellen Server wird er ausgeführt?
+      - Der Auftrag ist weiterhin geplant. Für welchen virtuellen Server wird der Auftrag ausgeführt?
       - >-
         Die Lizenz ist noch dem Server EVS2 zugewiesen, der nicht mehr auf NODE1 läuft. Der monatliche Auftrag
         würde nach einer Minute enden, ohne dass eine Wartung stattfindet.
       - - >-
-          Markieren Sie in der GOexchange-Konsole den Knoten NODE1, und wählen Sie „Aktion“ >
+          Markieren Sie in der GOexchange-Konsole den Knoten NODE1 und wählen Sie „Aktion“ >
           „Lizenz-Assistent“. Weisen Sie die Lizenz dem Server EVS1 zu.
         - >-
           Vergewissern Sie sich unter „Zeitplan“, dass für den Auftrag eine Wiederholung festgelegt ist und
@@ -105,6 +106,6 @@ lessons:
     EVS2 nicht regelmäßig gewartet. Auch die Wartung von EVS1 entfällt, wenn die Gruppe zur geplanten Zeit auf
     NODE2 läuft.
   - >-
-    Der Knotenausfall verursachte wenige Minuten Ausfallzeit, die Wartung dagegen mehrere Stunden. Ob ein
-    intakter Speicher eine monatliche Offlinewartung benötigt, war schon zu Zeiten von Exchange Server 2003
+    Der Knotenausfall verursachte wenige Minuten Ausfallzeit, die Wartung dagegen mehrere Stunden. Ob eine
+    intakte Datenbank eine monatliche Offlinewartung benötigt, war schon zu Zeiten von Exchange Server 2003
     umstritten.

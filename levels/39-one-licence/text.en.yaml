@@ -11,9 +11,10 @@ briefing:
     Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. In addition, complete a
     one-time maintenance run on EVS2 by 10:00 AM tomorrow.
   - >-
-    Constraints: You have only one license. It is tied to the first node on which you install GOexchange.
-    Stores are dismounted for several hours during maintenance. Users have been told to expect one maintenance
-    run per virtual server. This planned downtime does not affect your medal, but additional runs do.
+    Constraints: You have only one license. The license is tied to the first node on which you install
+    GOexchange. Stores are dismounted for several hours during maintenance. Users have been told to expect one
+    maintenance run per virtual server. This planned downtime does not affect your medal, but downtime from
+    additional runs does.
 plan:
   - { label: EVS1, value: "200 users, on NODE1" }
   - { label: EVS2, value: "120 users, on NODE2" }
@@ -34,20 +35,22 @@ objectives:
           On NODE1, select “Start” > “All Programs” > “GOexchange” > “GOexchange Setup”. EVS1 is the only
           virtual server that you can select.
         - >-
-          In the “GOexchange Console”, click NODE1 and select “Action” > “New Job”. Accept the default
+          In the “GOexchange Console”, select NODE1, and then select “Action” > “New Job”. Accept the default
           settings.
         - >-
-          Click the job and select “Action” > “Schedule”. Enter 22:00 as the start time and select “Every 30
-          days”.
+          Select the job, and then select “Action” > “Schedule”. Enter 22:00 as the start time and select
+          “Every 30 days”.
   first:
     title: Complete maintenance on the EVS1 stores
     hints:
       - The job starts automatically if EVS1 is on NODE1 at the scheduled time.
       - >-
-        The job takes three hours. Do not move EVS1 during that time. If EVS2 fails over to NODE1, leave it
-        there.
-      - - If it was already past 10:00 PM when you created the schedule, click the job and select “Run Now”.
-        - Click “Next event” until the job is complete.
+        The job takes three hours. Do not move EVS1 during that time. If EVS2 fails over to NODE1, leave the
+        group on that node.
+      - - >-
+          If it was already past 10:00 PM when you created the schedule, select the job, and then select “Run
+          Now”.
+        - Select “Next event” repeatedly until the job is complete.
   second:
     title: Complete maintenance on the EVS2 stores
     hints:
@@ -59,40 +62,38 @@ objectives:
         to any virtual server on the same node.
       - - If EVS2 is not on NODE1, move it there.
         - >-
-          In the GOexchange Console, click NODE1 and select “Action” > “License Wizard”. Assign the license to
-          EVS2.
+          In the GOexchange Console, select NODE1, and then select “Action” > “License Wizard”. Assign the
+          license to EVS2.
         - >-
-          Under “Jobs”, click a job that is configured for “All stores” and select “Run Now”. Wait for the
-          job to finish.
+          Under “Jobs”, select a job that is configured for “All stores”, and then select “Run Now”. Wait for
+          the job to finish.
   home:
     title: Move EVS2 back to NODE2
     hints:
       - NODE1 is hosting both virtual servers. Check whether NODE2 is available.
-      - >-
-        Both power cords were unplugged from NODE2. Do not move EVS2 while its maintenance job is running.
+      - Both power cables were unplugged from NODE2. Do not move EVS2 while its maintenance job is running.
       - - On NODE2, connect PSU1 to OUT2 on PDU-A and PSU2 to OUT4 on UPS-A. Then press the power button.
         - >-
           Wait until NODE2 is up. In Cluster Administrator, right-click the EVS2 group and select “Move
           Group”.
   next-month:
-    title: Make sure that next month’s job covers EVS1
+    title: Make sure that next month's job covers EVS1
     hints:
-      - The job is still scheduled. Which virtual server will it try to process?
+      - The job is still scheduled. Which virtual server will the job try to process?
       - >-
         The license is still assigned to EVS2, which is no longer on NODE1. The monthly job would stop after
         a minute without processing any stores.
       - - >-
-          In the GOexchange Console, click NODE1 and select “Action” > “License Wizard”. Assign the license to
-          EVS1.
+          In the GOexchange Console, select NODE1, and then select “Action” > “License Wizard”. Assign the
+          license to EVS1.
         - Under “Schedule”, verify that the job has a recurring schedule and shows no warning.
 lessons:
   - >-
-    Each GOexchange installation maintains one virtual server on the local node. If another virtual server
-    fails over to the node, the job skips it and still reports success.
+    Each GOexchange installation maintains one virtual server on the local node. The job skips any other
+    virtual server that fails over to the node, but still reports success.
   - >-
     Jobs and schedules do not fail over. Because you have only one license, EVS2 receives no scheduled
     maintenance. EVS1 is also skipped if it is running on NODE2 at the scheduled time.
   - >-
-    The node failure caused a few minutes of downtime, whereas maintenance caused several hours. Even when
-    Exchange Server 2003 was current, administrators disagreed about whether a healthy store needs monthly
-    offline maintenance.
+    The node failure caused a few minutes of downtime, whereas maintenance caused several hours.
+    Administrators have long disagreed about whether a healthy store needs monthly offline maintenance.

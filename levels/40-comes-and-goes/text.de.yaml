@@ -1,6 +1,6 @@
 title: Sporadische Störung eingrenzen
 summary: >-
-  Eine Störung tritt alle paar Minuten auf und verschwindet wieder. Schließen Sie irrelevante Warnungen aus,
+  Eine Störung tritt alle paar Minuten auf und verschwindet wieder. Schließen Sie irrelevante Warnungen aus
   und ermitteln Sie die defekte Komponente.
 briefing:
   - >-
@@ -8,8 +8,8 @@ briefing:
     dass wir irgendwo angestoßen sind“, sagte einer von ihnen, „aber es läuft ja alles.“ Ihr Kollege Tom
     schlägt vor, beide Knoten nacheinander neu zu starten.
   - >-
-    Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente, und lassen Sie sie
-    von einem Techniker reparieren.
+    Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente und lassen Sie sie von
+    einem Techniker reparieren.
   - >-
     Vorgaben: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
     Technikereinsatz dauert 20 Minuten.
@@ -41,11 +41,11 @@ objectives:
   survive:
     title: Serverausfall überstehen
     hints:
-      - Wenn beide Knoten in Betrieb sind, müssen Sie nichts weiter tun. Warten Sie den Ausfall ab.
+      - Wenn beide Knoten in Betrieb sind, sind keine weiteren Maßnahmen nötig. Warten Sie den Ausfall ab.
       - >-
-        Prüfen Sie, ob nach der Fehlersuche zum Beispiel noch ein Knoten angehalten oder ein Kabel abgezogen
-        ist.
-      - - Machen Sie verbliebene Änderungen rückgängig, und schalten Sie EVS1 bei Bedarf online.
+        Prüfen Sie, ob Sie alle Änderungen aus der Fehlersuche rückgängig gemacht haben. Achten Sie auf
+        angehaltene Knoten und abgezogene Kabel.
+      - - Machen Sie verbliebene Änderungen rückgängig und schalten Sie EVS1 bei Bedarf online.
 twists:
   active-adapter: >-
     Auf NODE1 verlor der Adapter für das öffentliche Netzwerk alle paar Minuten die Verbindung.
@@ -61,7 +61,7 @@ twists:
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-dns: Der DNS-Dienst wurde neu gestartet. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  failure-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  failure-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   failure-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
 tickets:
   active-adapter:

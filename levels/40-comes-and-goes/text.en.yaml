@@ -11,12 +11,12 @@ briefing:
     Task: Watch for intermittent faults. Identify the failing component, and call a technician to repair it.
   - >-
     Constraints: Before you call a technician, wait for the fault to recur so that you can confirm the cause.
-    Each visit takes 20 minutes.
+    Each technician visit takes 20 minutes.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Click “Call a technician” below the pager" }
+  - { label: On-site support, value: "Select “Call a technician” below the pager" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
@@ -50,7 +50,7 @@ twists:
   noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
   noise-dns: The DNS service was restarted. No action was required.
   noise-router: The router was unavailable for 15 seconds. No action was required.
-  failure-power: The active node lost power because both power cords were unplugged.
+  failure-power: The active node lost power because both power cables were unplugged.
   failure-hang: Windows stopped responding on the active node.
 tickets:
   active-adapter:
@@ -63,11 +63,11 @@ tickets:
   private-frames:
     from: Tom, your colleague
     says: >-
-      I’m seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
+      I'm seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
   public-frames:
     from: Tom, your colleague
     says: >-
-      I’m seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
+      I'm seeing more warnings, and they always come in pairs. I checked, and all the link lights are green.
   noise-path:
     from: Storage team
     says: Just so you know, the array reported a port error, but it has already cleared.
@@ -79,10 +79,10 @@ tickets:
     says: I briefly lost access to everything, even the internet. Was that your mail server?
   failure-power:
     from: Ines Wolff, Executive Office
-    says: Outlook says it’s trying to connect.
+    says: Outlook says it's trying to connect.
   failure-hang:
     from: Ines Wolff, Executive Office
-    says: Outlook is frozen, and I’m not getting an error message.
+    says: Outlook is frozen, and I'm not getting an error message.
 tempting:
   restarts-both-nodes: >-
     Restarting the nodes one at a time causes unnecessary failovers without fixing the problem. The fault
@@ -92,5 +92,5 @@ lessons:
     You can ignore a single event 1123 that is followed by event 1122. If these events recur every few
     minutes, a network component is failing.
   - >-
-    A successful test does not rule out an intermittent fault. Use the event log to see how the component
-    has behaved over time.
+    A successful test does not rule out an intermittent fault. To find recurring errors, review the event log
+    over a longer period.

@@ -24,8 +24,8 @@ objectives:
         Bereits angemeldete Benutzer können weiterarbeiten, aber neue Anmeldungen schlagen fehl. Welcher
         Server authentifiziert die Benutzer?
       - >-
-        Prüfen Sie das Anwendungsprotokoll auf NODE1, und testen Sie mit ping die Verbindung zum
-        Domänencontroller. Vermeiden Sie es, EVS1 zu verschieben oder neu zu starten. Ohne Active Directory
+        Prüfen Sie das Anwendungsprotokoll auf NODE1 und testen Sie mit ping die Verbindung zum
+        Domänencontroller. Sie dürfen EVS1 jetzt weder verschieben noch neu starten. Ohne Active Directory
         lässt sich die Gruppe nicht wieder online schalten.
       - - Prüfen Sie im Serverraum die Vorder- und Rückseite von DC1.
         - >-
@@ -39,8 +39,8 @@ objectives:
         Prüfen Sie in der Clusterverwaltung den Status beider Knoten. Kontrollieren Sie dann in den
         Eigenschaften der Ressourcen die möglichen Besitzer.
       - - >-
-          Je nach Status müssen Sie NODE2 einschalten, den Clusterdienst starten oder „Knoten fortsetzen“
-          wählen.
+          Stellen Sie sicher, dass NODE2 eingeschaltet ist und der Clusterdienst läuft. Wenn der Knoten
+          angehalten ist, wählen Sie „Knoten fortsetzen“.
         - Stellen Sie sicher, dass beide Knoten mögliche Besitzer von Disk S sind.
         - Schalten Sie EVS1 bei Bedarf online.
 twists:
@@ -48,9 +48,9 @@ twists:
   controller-power: Die Stromversorgung des einzigen Domänencontrollers fiel aus.
   pauses: Tom hielt NODE2 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE2.
-  pins: Tom entfernte NODE2 als möglichen Besitzer von Disk S.
+  pins: Tom entfernte NODE2 aus der Liste der möglichen Besitzer von Disk S.
   shuts-down: Tom fuhr NODE2 versehentlich herunter, statt sich abzumelden.
-  failure-power: Der aktive Knoten fiel aus, weil beide Netzkabel abgezogen wurden.
+  failure-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
   failure-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
   failure-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
 tickets:

@@ -4,17 +4,17 @@ summary: >-
   administrator rights is eager to help.
 briefing:
   - >-
-    Situation: It is 11:30 AM on Thursday. Tom joined your team a week ago and became a cluster
-    administrator yesterday. “If anything goes wrong with email, we’ll just fail over,” he says. “That’s
-    what the cluster is for.”
+    Situation: It is 11:30 AM on Thursday. Tom joined your team a week ago and became a cluster administrator
+    yesterday. “If anything goes wrong with email, we'll just fail over,” he says. “That's what the cluster is
+    for.”
   - "Task: Diagnose and resolve the problems that users report."
   - >-
-    Constraints: Read Tom’s messages carefully, because he does not always say exactly what he has changed.
+    Constraints: Read Tom's messages carefully, because he does not always say exactly what he has changed.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }
   - { label: Free outlets, value: "PDU-A, OUT4 to OUT8" }
-  - { label: On-site support, value: "Click “Call a technician” below the pager" }
+  - { label: On-site support, value: "Select “Call a technician” below the pager" }
   - { label: Domain controller and DNS, value: "DC1, 10.1.0.10" }
 objectives:
   cause:
@@ -37,7 +37,9 @@ objectives:
       - >-
         In Cluster Administrator, check the state of each node. Then, in the properties of each resource,
         check the possible owners.
-      - - Depending on the state of NODE2, turn it on, start its Cluster service, or resume it.
+      - - >-
+          If NODE2 is off, turn it on. If the Cluster service is stopped, start the service. If the node is
+          paused, resume it.
         - Make sure that both nodes are possible owners of Disk S.
         - If EVS1 is offline, bring it online.
 twists:
@@ -47,36 +49,34 @@ twists:
   stops: Tom stopped the Cluster service on NODE2.
   pins: Tom removed NODE2 from the possible owners of Disk S.
   shuts-down: Tom accidentally shut down NODE2 instead of logging off.
-  failure-power: The active node lost power because both power cords were unplugged.
+  failure-power: The active node lost power because both power cables were unplugged.
   failure-hang: Windows stopped responding on the active node.
   failure-disk: The system disk in the active node failed.
 tickets:
   controller-cable:
     from: Petra Lang, Accounting
-    says: >-
-      I just got to the office, and I can’t log on to Outlook. It’s working for everyone else here.
+    says: I just got to the office, and I can't log on to Outlook. It's working for everyone else here.
   controller-power:
     from: Jan Peters, Sales
-    says: Outlook keeps asking for my password, and I know I’m typing it correctly!
+    says: Outlook keeps asking for my password, and I know I'm typing it correctly!
   pauses:
     from: Tom, your colleague
-    says: >-
-      I was in Cluster Administrator and thought NODE2 could use a break. I’m off to get something to eat!
+    says: I was in Cluster Administrator and thought NODE2 could use a break. I'm off to get something to eat!
   stops:
     from: Tom, your colleague
     says: A service on NODE2 kept logging warnings, so I took care of it.
   pins:
     from: Tom, your colleague
-    says: I made sure the Exchange disk stays where it is. You’re welcome!
+    says: I made sure the Exchange disk stays where it is. You're welcome!
   shuts-down:
     from: Tom, your colleague
     says: I took a quick look at the other node. Logging off took a lot longer than usual.
   failure-power:
     from: Ines Wolff, Executive Office
-    says: Outlook says it’s trying to connect.
+    says: Outlook says it's trying to connect.
   failure-hang:
     from: Ines Wolff, Executive Office
-    says: Outlook is frozen, and I’m not getting an error message.
+    says: Outlook is frozen, and I'm not getting an error message.
   failure-disk:
     from: Ines Wolff, Executive Office
     says: Is it just me, or is email down?
@@ -88,7 +88,7 @@ lessons:
   - >-
     If the domain controller is unavailable, Exchange tries to reconnect every five minutes. Even after you
     repair the domain controller, new logons fail until Exchange reconnects.
-  - Exchange can keep running temporarily without a domain controller, but it cannot start without one.
+  - Exchange can keep running temporarily without a domain controller, but requires one at startup.
   - >-
     During an incident, put one person in charge of changes. All other administrators should check with that
     person before they act.
