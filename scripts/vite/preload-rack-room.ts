@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import type { Plugin, Rolldown } from 'vite';
-import type { TranslationChunk } from '../../src/i18n/text-parts.ts';
+import type { TranslationChunkName } from '../../src/i18n/text-parts.ts';
 import { createWebGlCanvas, pixelRatio, type RoomCanvas } from '../../src/rack/scene/room-canvas.ts';
 import { parseTranslationModuleId } from './translations-plugin.ts';
 
@@ -12,7 +12,7 @@ const EARLY_ENTRIES = {
 /** The rack room chunks. Phaser is last so that the page can process the others while it downloads. */
 const CHUNKS = ['room', 'scene', 'active-game', 'play-screen', 'phaser'] as const;
 /** The translation bundles that the rack room needs, in the order it requests them. */
-const TEXTS: readonly TranslationChunk[] = ['shell', 'game'];
+const TEXTS: readonly TranslationChunkName[] = ['shell', 'game'];
 /** Fonts used on the rack room canvas. */
 const FONTS = /ibm-plex-(?:mono-latin-[46]|sans-latin-6)00-normal[^/]*\.woff2$/;
 const LEVEL_MODULE = /^\0virtual:levels\/(.+)$/;

@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { translatedLanguageIds } from '../../src/i18n/languages.ts';
-import { chunkByNamespace, type TranslationChunk } from '../../src/i18n/text-parts.ts';
+import { chunkByNamespace, type TranslationChunkName } from '../../src/i18n/text-parts.ts';
 
 const MODULE = 'virtual:texts';
 const RESOLVED = '\0';
@@ -38,7 +38,7 @@ export function parseTranslationModuleId(
 }
 
 function indexModule(): string {
-  const parts = [...new Set<TranslationChunk>(Object.values(chunkByNamespace))];
+  const parts = [...new Set<TranslationChunkName>(Object.values(chunkByNamespace))];
   const rows = translatedLanguageIds.map((language) => {
     const loaders = parts.map((part) => `${part}: () => import('${MODULE}/${language}-${part}')`);
     return `  ${language}: { ${loaders.join(', ')} },`;

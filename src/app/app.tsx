@@ -45,7 +45,7 @@ const TryScreen = lazyWithTexts(
   'practice',
 );
 const ClassScreen = lazyWithTexts(
-  async () => (await import('./class/class-screen.tsx')).ClassScreen,
+  async () => (await import('./class/class-screen.tsx')).TraineeClassScreen,
   'class',
 );
 const InstructorScreen = lazyWithTexts(

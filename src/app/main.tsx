@@ -28,7 +28,7 @@ setI18n(i18n);
 const i18nReady = initI18n(getEffectiveLanguage(services.settings.get()));
 await Promise.all([i18nReady, finishPreload(services, () => i18nReady.then(preloadPlayScreen))]);
 bindSettingsToPage(services.settings);
-watchForNewBuild(services.keeper.isLasting);
+watchForNewBuild(services.storage.isPersistent);
 
 const root = createRoot(container);
 // Render synchronously. Everything is loaded, and time slicing would only delay the first screen.

@@ -41,7 +41,7 @@ const REPEAT_AFTER_MS = 700;
 const DEFAULT_SETTINGS: AudioSettings = { volume: 0.6, muted: false };
 
 /** Creates the audio controller. Captions work immediately, but no sound plays until `unlock` is called. */
-export function createAudio(options: AudioOptions): GameAudio {
+export function createGameAudio(options: AudioOptions): GameAudio {
   const now = options.now ?? (() => performance.now());
   const lastPlayed = new Map<CueName, number>();
   let settings = options.settings ?? DEFAULT_SETTINGS;

@@ -1,2 +1,2 @@
-export { type AudioOptions, type AudioSettings, createAudio, type GameAudio } from './create-audio.ts';
+export { type AudioOptions, type AudioSettings, createGameAudio, type GameAudio } from './create-audio.ts';
 export type { CaptionKey } from './cue-table.ts';

@@ -1,5 +1,5 @@
 import type { Command, World } from '#domain';
-import { members, rows } from '#domain/selectors';
+import { listClusterNodes, rows } from '#domain/selectors';
 import type { ScriptStepInput } from '#levels';
 import type { Session } from '#session';
 
@@ -103,7 +103,7 @@ const latestFaultTime = (world: World, at: number): number =>
 function withPlaceholders(command: Command, world: World, at: number): Command {
   const hit = findLatestFault(world, at)?.hit;
   if (hit === undefined || hit === null) return command;
-  const others = members(world).filter(({ name }) => name !== hit);
+  const others = listClusterNodes(world).filter(({ name }) => name !== hit);
   const isNode = rows(world, 'node').some(({ name }) => name === hit);
   const survivor = isNode && others.length === 1 ? others[0]?.name : undefined;
   const nameIn = (text: string): string => {

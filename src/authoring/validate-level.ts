@@ -1,4 +1,4 @@
-import { checkInvariants, type Medal, type World } from '#domain';
+import { listInvariantViolations, type Medal, type World } from '#domain';
 import type { CompiledLevel, FaultyRun, LevelWithFaultyRuns, ScriptedCommand } from '#levels';
 import {
   createSession,
@@ -16,7 +16,7 @@ import type {
   ValidationFinding,
   ValidationProgress,
 } from './validation.ts';
-import { watchObjectiveSteps } from './watch-objective-steps.ts';
+import { reportMisleadingObjectiveSteps } from './watch-objective-steps.ts';
 
 /** Ordered from worst to best. */
 const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
@@ -154,7 +154,7 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
     addFinding('stepRefused', { step, command: command.type, code: verdict.reason }, verdict);
   const { length } = session.level.reference;
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
-  for (const text of checkInvariants(session.frame().world)) addFinding('invariant', { text });
+  for (const text of listInvariantViolations(session.frame().world)) addFinding('invariant', { text });
 }
 
 function validateFaultyRun(
@@ -206,7 +206,7 @@ function playOnce(
   onStep: FindingReporter | null = null,
 ): ScriptedSession {
   const session = createSession({ level, seed });
-  if (onStep !== null) watchObjectiveSteps(level, session, onStep);
+  if (onStep !== null) reportMisleadingObjectiveSteps(level, session, onStep);
   if (onViolation !== null) watchInvariants(session, onViolation);
   return { session, run: runScript(session, script, level.setup.deadlineMs + 1) };
 }
@@ -216,7 +216,7 @@ function watchInvariants(session: Session, addFinding: FindingReporter): void {
   const where = (world: World): string => `${world.now} ms: `;
   session.subscribe(({ world }) => {
     if (count >= MAX_VIOLATIONS) return;
-    for (const text of checkInvariants(world)) {
+    for (const text of listInvariantViolations(world)) {
       addFinding('invariant', { text: where(world) + text });
       count += 1;
     }

@@ -6,7 +6,7 @@ import type { Session } from '#session';
  * Reports misleading objective steps while the solution runs: steps that are already complete at the start,
  * and steps that are still incomplete when their objective is met.
  */
-export function watchObjectiveSteps(
+export function reportMisleadingObjectiveSteps(
   level: CompiledLevel,
   session: Session,
   addFinding: (code: 'stepDone' | 'stepOpen', params: Readonly<Record<string, string>>) => void,

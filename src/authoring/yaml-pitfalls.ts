@@ -6,7 +6,7 @@ const thousands = /^[-+]?[1-9]\d{0,2}(?:\.\d{3})+$/;
 const typographic = /^[“”„‟«»‘’‚‹›].*[“”‟«»‘’‹›]$/s;
 
 /** Detects an unquoted scalar that YAML parses differently from what the author probably intended. */
-export function findScalarError(node: Scalar, text: string, kind: YamlContentKind): YamlError | null {
+export function findUnquotedScalarError(node: Scalar, text: string, kind: YamlContentKind): YamlError | null {
   const { value, source = '', type, range } = node;
   if (type !== 'PLAIN' || !range) return null;
   const [offset, end] = range;

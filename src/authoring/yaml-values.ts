@@ -11,7 +11,12 @@ import {
 } from 'yaml';
 import { yamlLimits } from '#files';
 import type { YamlContentKind, YamlError } from './yaml-error.ts';
-import { findAnchorOffset, findListCommaError, findMapCommaError, findScalarError } from './yaml-pitfalls.ts';
+import {
+  findAnchorOffset,
+  findListCommaError,
+  findMapCommaError,
+  findUnquotedScalarError,
+} from './yaml-pitfalls.ts';
 
 /** Limits alias expansion, because a few nested aliases could otherwise exhaust memory. */
 const MAX_ALIASED_VALUES = 10_000;
@@ -92,7 +97,7 @@ class ValueReader {
       return null;
     }
     if (!isScalar(node)) return null;
-    this.#report(findScalarError(node, this.#text, this.#kind));
+    this.#report(findUnquotedScalarError(node, this.#text, this.#kind));
     return typeof node.value === 'string' ? node.value.normalize() : node.value;
   }
 

@@ -1,7 +1,7 @@
 import type { ClassSpeed, InstructorCommand } from './messages.ts';
 
 /** The current speed and simulated time of a class. */
-export interface ClassTime {
+export interface ClassClockState {
   readonly pace: ClassSpeed;
   /** Simulated time in ms. Applies only to a class with a shared clock. */
   readonly at: number;
@@ -13,7 +13,10 @@ export interface ClassTime {
  *
  * @param serverNow the server's wall-clock time in ms
  */
-export function computeClassTime(orders: readonly InstructorCommand[], serverNow: number): ClassTime {
+export function computeClassClockState(
+  orders: readonly InstructorCommand[],
+  serverNow: number,
+): ClassClockState {
   let at = 0;
   let pace: ClassSpeed = 'own';
   let since = 0;

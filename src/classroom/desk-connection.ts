@@ -19,7 +19,7 @@ export interface SocketHost {
   random(): number;
 }
 
-export interface ConnectionEvents {
+export interface ConnectionCallbacks {
   onState(state: ConnectionState): void;
   onEnded(why: DisconnectReason): void;
 }
@@ -45,7 +45,7 @@ export class DeskConnection {
   private readonly desk: Desk;
   private readonly token: string;
   private readonly host: SocketHost;
-  private readonly events: ConnectionEvents;
+  private readonly events: ConnectionCallbacks;
   private socket: Socket | null = null;
   private waitMs = RECONNECT_MS.first;
   /** The log position that the server has stored, or null until the server reports it. */
@@ -58,7 +58,7 @@ export class DeskConnection {
   private cancelReconnect = () => {};
   private stopTicking = () => {};
 
-  constructor(desk: Desk, token: string, host: SocketHost, events: ConnectionEvents) {
+  constructor(desk: Desk, token: string, host: SocketHost, events: ConnectionCallbacks) {
     this.desk = desk;
     this.token = token;
     this.host = host;

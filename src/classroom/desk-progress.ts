@@ -1,4 +1,4 @@
-import { lostUserMs, totalUsers, usersWithoutMail } from '#domain/selectors';
+import { countAllAffectedUsers, lostUserMs, totalUsers } from '#domain/selectors';
 import { fullLog, type Session } from '#session';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
@@ -23,7 +23,7 @@ export function getDeskProgress(session: Session): DeskProgress {
   const { objectives, outcome } = world.goal;
   const met = new Set(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
   const open = objectives.find(({ id, after }) => !met.has(id) && after.every((other) => met.has(other)));
-  const withoutMail = usersWithoutMail(world);
+  const withoutMail = countAllAffectedUsers(world);
   const users = totalUsers(world);
   return {
     now: world.now,

@@ -1,20 +1,20 @@
 import { simVersion } from '#domain';
 import {
-  FIRST_RECORDED_RULES,
+  FIRST_RECORDED_RULES_VERSION,
   fullLog,
   type RecordedRun,
-  recordSession,
   type Session,
+  sessionToRecordedRun,
   truncateRun,
 } from '#session';
-import { type ClassTime, computeClassTime } from './class-clock.ts';
+import { type ClassClockState, computeClassClockState } from './class-clock.ts';
 import { InstructorCommandRunner } from './instructor-command-runner.ts';
 import {
   type ClientMessage,
   type InstructorCommand,
   type LogAck,
   type LogEntry,
-  type LogMessage,
+  type LogUploadMessage,
   MAX_MESSAGE_LENGTH,
   type ServerMessage,
 } from './messages.ts';
@@ -29,10 +29,10 @@ export interface SavedDeskState {
   /** Earlier attempts that the server has not fully acknowledged, oldest first. */
   readonly unsent?: readonly AttemptLog[];
   /** The single unsent attempt that release 8a3d0fce stored. */
-  readonly ended?: LogMessage;
+  readonly ended?: LogUploadMessage;
 }
 
-type AttemptLog = LogMessage & RecordedRun;
+type AttemptLog = LogUploadMessage & RecordedRun;
 
 /**
  * Returns the current attempt number. Rewinding starts a new attempt, because the server's log is
@@ -82,7 +82,7 @@ export class Desk {
     this.session = session;
     const { orders, have, restarts, ended } = saved;
     const unsent =
-      saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES }]);
+      saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES_VERSION }]);
     this.saved = { orders, have, restarts, unsent };
     this.onCommands = onCommands;
     this.now = now;
@@ -115,8 +115,8 @@ export class Desk {
     this.aheadMs = aheadMs;
   }
 
-  classTime(): ClassTime {
-    return computeClassTime(this.saved.orders, this.now() + this.aheadMs);
+  classTime(): ClassClockState {
+    return computeClassClockState(this.saved.orders, this.now() + this.aheadMs);
   }
 
   attempt(): number {
@@ -147,7 +147,7 @@ export class Desk {
   }
 
   /** The next message for the server. With no new entries, it serves as a heartbeat. */
-  nextUpdate(ack: LogAck): LogMessage {
+  nextUpdate(ack: LogAck): LogUploadMessage {
     const log = this.saved.unsent[0] ?? this.currentLog();
     const seen = countAcknowledged(ack, log.attempt);
     const entries = takeFirstChunk(log.entries.slice(seen));
@@ -161,7 +161,7 @@ export class Desk {
       t: 'log',
       attempt: this.attempt(),
       from: 1,
-      ...recordSession(this.session),
+      ...sessionToRecordedRun(this.session),
       isFinished: this.session.frame().world.goal.outcome !== 'running',
       have: this.saved.have,
       hints: this.hints,

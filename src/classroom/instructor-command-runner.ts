@@ -16,7 +16,7 @@ export class InstructorCommandRunner implements AdvanceableSession {
   private readonly getCommands: () => readonly InstructorCommand[];
   private cache: {
     readonly orders: readonly InstructorCommand[];
-    readonly deeds: readonly ScheduledCommand[];
+    readonly scheduled: readonly ScheduledCommand[];
   } | null = null;
   /**
    * The numbers of the commands that are already in the log. Null if they must be recomputed, as after a
@@ -66,15 +66,15 @@ export class InstructorCommandRunner implements AdvanceableSession {
     if (this.hasEnded()) return null;
     const orders = this.getCommands();
     if (this.cache?.orders !== orders) {
-      this.cache = { orders, deeds: listScheduledCommands(orders) };
+      this.cache = { orders, scheduled: listScheduledCommands(orders) };
       // A browser that takes over a seat receives the log before the instructor commands that appear in it.
       const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
       if (this.applied?.size !== logged) this.applied = null;
     }
-    const { deeds } = this.cache;
-    this.applied ??= getAppliedCommandNumbers(fullLog(this.session), deeds);
+    const { scheduled } = this.cache;
+    this.applied ??= getAppliedCommandNumbers(fullLog(this.session), scheduled);
     const { applied } = this;
-    return deeds.find(({ n, isWithdrawn }) => !isWithdrawn && !applied.has(n)) ?? null;
+    return scheduled.find(({ n, isWithdrawn }) => !isWithdrawn && !applied.has(n)) ?? null;
   }
 
   private dueTime({ at }: ScheduledCommand): SimTime {

@@ -15,7 +15,7 @@ const count = z.int().check(z.nonnegative());
 const hash = z.string().check(z.regex(/^[0-9a-f]{16}$/));
 
 /** Creates a schema for a nonempty line of user input without control characters. */
-export const textLineSchema = (maxLength: number) =>
+export const createTextLineSchema = (maxLength: number) =>
   z
     .string()
     .check(
@@ -40,7 +40,7 @@ export const instructorCommandSchema = z.strictObject({
   /** The simulated time in ms at which to run the command, or null to run it on arrival. */
   at: z.nullable(count),
   do: z.optional(command),
-  say: z.optional(textLineSchema(MAX_TEXT_LENGTH)),
+  say: z.optional(createTextLineSchema(MAX_TEXT_LENGTH)),
   pace: z.optional(classSpeedSchema),
   /** True requests control of a trainee's desk. False returns control. */
   lend: z.optional(z.boolean()),
@@ -125,10 +125,10 @@ export const clientMessageSchema = z.discriminatedUnion('t', [
   }),
 ]);
 type Parsed = z.infer<typeof clientMessageSchema>;
-export type LogMessage = Omit<Extract<Parsed, { t: 'log' }>, 'entries'> & {
+export type LogUploadMessage = Omit<Extract<Parsed, { t: 'log' }>, 'entries'> & {
   readonly entries: readonly LogEntry[];
 };
-export type ClientMessage = Extract<Parsed, { t: 'hello' }> | LogMessage;
+export type ClientMessage = Extract<Parsed, { t: 'hello' }> | LogUploadMessage;
 
 /** A message from the server to a desk. */
 export type ServerMessage =
@@ -259,7 +259,7 @@ export interface DeskOverview {
 
 /** Validates a request to create a class. */
 export const newClassSchema = z.strictObject({
-  title: textLineSchema(MAX_DISPLAY_NAME_LENGTH),
+  title: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
   levelId: z.string().check(z.minLength(1), z.maxLength(80)),
   /** A compiled level uploaded by the instructor. If it is omitted, the server loads `levelId`. */
   level: z.optional(z.looseObject({ id: z.string(), hash })),
@@ -269,23 +269,23 @@ export const newClassSchema = z.strictObject({
 export type NewClassRequest = z.infer<typeof newClassSchema>;
 
 /** Validates a request to join a class or an exam session. */
-export const joinSchema = z.strictObject({
+export const joinRequestSchema = z.strictObject({
   pin: z.string().check(z.regex(/^\d{6}$/)),
-  name: textLineSchema(MAX_DISPLAY_NAME_LENGTH),
+  name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
   /** Required for a password-protected exam session. */
   password: z.optional(z.string().check(z.maxLength(100))),
 });
 
 /** Validates the name chosen by a trainee who joined without one. */
-export const seatNameSchema = z.strictObject({ name: textLineSchema(MAX_DISPLAY_NAME_LENGTH) });
+export const seatNameRequestSchema = z.strictObject({ name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH) });
 
-export const passwordSchema = z.strictObject({ password: z.string().check(z.maxLength(100)) });
+export const passwordRequestSchema = z.strictObject({ password: z.string().check(z.maxLength(100)) });
 export const MIN_PASSWORD_LENGTH = 8;
 export const newPasswordSchema = z
   .string()
   .check(z.trim(), z.minLength(MIN_PASSWORD_LENGTH), z.maxLength(100));
-export const passwordChangeSchema = z.extend(passwordSchema, { newPassword: newPasswordSchema });
-export const admissionSchema = z.strictObject({ isLocked: z.boolean() });
+export const passwordChangeSchema = z.extend(passwordRequestSchema, { newPassword: newPasswordSchema });
+export const classLockRequestSchema = z.strictObject({ isLocked: z.boolean() });
 /** Validates a list of seat IDs. An empty list selects all seats. */
 export const seatSelectionSchema = z.strictObject({ seats: z.array(id).check(z.maxLength(2000)) });
 

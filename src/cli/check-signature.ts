@@ -1,5 +1,5 @@
 import { createPublicKey, verify } from 'node:crypto';
-import { type Evidence, getSignaturePayload } from '#exam';
+import { type ExamEvidence, getSignaturePayload } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { UsageError } from './output.ts';
 
@@ -30,8 +30,8 @@ export async function resolvePublicKey(
 }
 
 /** Verifies the evidence signature, against the expected key if there is one, and describes the result. */
-export function checkSignature(
-  evidence: Evidence,
+export function checkEvidenceSignature(
+  evidence: ExamEvidence,
   expectedKey: string | null,
 ): { readonly isGood: boolean; readonly text: string } {
   if (evidence.version === 1) {

@@ -3,7 +3,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import type { ClassCommandOptions } from './class.ts';
 import type { StorageOptions } from './class-storage.ts';
 import { parsePort } from './option-parsers.ts';
-import type { Invocation } from './run-command.ts';
+import type { CliRunState } from './run-command.ts';
 
 const withStorageOptions = (command: Command): Command =>
   command
@@ -28,7 +28,7 @@ function parseProxies(text: string): number | readonly string[] {
   );
 }
 
-export function classCommand(invocation: Invocation): Command {
+export function createClassCliCommand(invocation: CliRunState): Command {
   const command = withStorageOptions(new Command('class'))
     .summary('start or maintain the class server')
     .description(
@@ -58,21 +58,21 @@ export function classCommand(invocation: Invocation): Command {
   return command;
 }
 
-function addMaintenanceCommands(parent: Command, invocation: Invocation): void {
+function addMaintenanceCommands(parent: Command, invocation: CliRunState): void {
   const tasks = () => import('./class-maintenance.ts');
   withStorageOptions(parent.command('backup <file>'))
     .description('back up the database and custom content without stopping the server')
     .action(async (file: string, options: StorageOptions) => {
-      invocation.exitCode = await (await tasks()).backUp(file, options, invocation.output);
+      invocation.exitCode = await (await tasks()).runBackupCommand(file, options, invocation.output);
     });
   withStorageOptions(parent.command('restore <file>'))
     .description('restore a backup into a new data folder or an empty PostgreSQL database')
     .action(async (file: string, options: StorageOptions) => {
-      invocation.exitCode = await (await tasks()).restore(file, options, invocation.output);
+      invocation.exitCode = await (await tasks()).runRestoreCommand(file, options, invocation.output);
     });
   withStorageOptions(parent.command('reset-password'))
     .description('generate a new instructor password and sign out all instructors')
     .action(async (options: StorageOptions) => {
-      invocation.exitCode = await (await tasks()).resetPassword(options, invocation.output);
+      invocation.exitCode = await (await tasks()).runResetPasswordCommand(options, invocation.output);
     });
 }

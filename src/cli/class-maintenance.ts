@@ -17,20 +17,20 @@ function runTask(
   });
 }
 
-export const backUp = (file: string, options: StorageOptions, output: Output): Promise<number> =>
+export const runBackupCommand = (file: string, options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
     await createBackup(database, dataFolderOf(options), file);
     return `Backup written to ${file}. Store the file securely because it contains names, results and signing keys.`;
   });
 
-export const restore = (file: string, options: StorageOptions, output: Output): Promise<number> =>
+export const runRestoreCommand = (file: string, options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'exclusive', output, async (database) => {
     await restoreBackup(database, dataFolderOf(options), file);
     const classes = await (await ClassStore.open(database)).classes();
     return `Backup restored (classes and exam sessions: ${classes.length}). Sign in with the password that was valid when the backup was created.`;
   });
 
-export const resetPassword = (options: StorageOptions, output: Output): Promise<number> =>
+export const runResetPasswordCommand = (options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
     await ClassStore.open(database);
     const password = await new InstructorAccount(database).setPassword();

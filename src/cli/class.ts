@@ -13,7 +13,7 @@ import {
 } from '#server';
 import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
 import { createCustomLevelSource } from './custom-levels.ts';
-import { createClassFileHandler } from './game-server.ts';
+import { createClassroomStaticHandler } from './game-server.ts';
 import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 import { readLtiFile } from './lti-file.ts';
 import { exitCodes, type Output, reportUsageError, type UsageError } from './output.ts';
@@ -114,10 +114,10 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
     const server = await createClassServer({
       store: await ClassStore.open(database),
       // The extension is .ts in the sources and .js in the package.
-      judge: new VerifierProcess(
+      verifier: new VerifierProcess(
         fileURLToPath(new URL(`./verifier${extname(import.meta.url)}`, import.meta.url)),
       ),
-      serveFile: createClassFileHandler(),
+      serveFile: createClassroomStaticHandler(),
       levels: { ids: custom.ids, load },
       exams: createExamSource(folder, (id) => loadBuiltInLevel(id) ?? custom.load(id), output),
       lti: lti.value && { settings: lti.value, loadLevel: load },

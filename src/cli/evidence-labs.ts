@@ -1,10 +1,10 @@
-import type { Evidence, ExamTask, LabReport } from '#exam';
+import type { ExamEvidence, ExamTask, LabReport } from '#exam';
 import { findPlayedLevel, openAnySave, replayRun } from '#released';
-import { listRunSegments, recordRun, type SaveFile, type SaveFileV1 } from '#session';
+import { listRunSegments, type SaveFile, type SaveFileV1, saveToRecordedRun } from '#session';
 import { customLevelFolders } from './custom-levels.ts';
 import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 
-export interface CheckedLab {
+export interface ReplayedEvidenceLab {
   readonly id: string;
   /** Null if the save is not a valid run of this task. */
   readonly report: LabReport | null;
@@ -16,15 +16,19 @@ export interface CheckedLab {
  *
  * @param isTrusted the evidence has a valid signature, which vouches for the level stored in it
  */
-export async function checkLab(
-  { rooms }: Evidence,
+export async function replayEvidenceLab(
+  { rooms }: ExamEvidence,
   task: ExamTask,
   folder: string | undefined,
   isTrusted: boolean,
-): Promise<CheckedLab | null> {
+): Promise<ReplayedEvidenceLab | null> {
   const { id } = task;
   if (task.kind === 'item' || rooms[id] === undefined) return null;
-  const invalid = (reason: string): CheckedLab => ({ id, report: null, notes: [`Lab ${id}: ${reason}`] });
+  const invalid = (reason: string): ReplayedEvidenceLab => ({
+    id,
+    report: null,
+    notes: [`Lab ${id}: ${reason}`],
+  });
   const opened = await openAnySave(rooms[id], () => null);
   if (!opened.ok) return invalid(`The run cannot be replayed: ${opened.error.code} ${opened.error.path}`);
   const save = (typeof rooms[id] === 'string' ? JSON.parse(rooms[id]) : rooms[id]) as SaveFileV1 | SaveFile;
@@ -37,7 +41,7 @@ export async function checkLab(
       report: opened.value.report(),
       notes: [`Lab ${id}: Played with rules version ${save.simVersion}.`],
     };
-  const run = recordRun(save);
+  const run = saveToRecordedRun(save);
   if (!run.entries.every(({ actor }) => actor.startsWith('trainee')))
     return invalid('The run contains actions that the candidate did not perform.');
   const level = isTrusted ? save.level : await playedLevel(save, folder);
@@ -56,5 +60,5 @@ function playedLevel(save: SaveFile, folder: string | undefined) {
   const current = loadLevel(
     isBuiltIn ? save.levelId : (customLevelFolders(folder).get(save.levelId) ?? save.levelId),
   );
-  return findPlayedLevel(current.ok ? current.value : null, save, recordRun(save));
+  return findPlayedLevel(current.ok ? current.value : null, save, saveToRecordedRun(save));
 }

@@ -1,9 +1,9 @@
 import { existsSync, statSync } from 'node:fs';
 import {
-  type Evidence,
-  type EvidenceMismatch,
-  evidenceSchema,
-  findEvidenceMismatches,
+  type ExamEvidence,
+  type ExamEvidenceMismatch,
+  examEvidenceSchema,
+  findExamEvidenceMismatches,
   formatCertificateNumber,
   hasValidChecksum,
   matchesQuestionBank,
@@ -11,15 +11,15 @@ import {
   wasGradedWith,
 } from '#exam';
 import { jsonLimits } from '#files';
-import { findArchivedQuestions } from '#released';
-import { checkSignature, resolvePublicKey } from './check-signature.ts';
-import { checkLab } from './evidence-labs.ts';
+import { findArchivedQuestionBank } from '#released';
+import { checkEvidenceSignature, resolvePublicKey } from './check-signature.ts';
+import { replayEvidenceLab } from './evidence-labs.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { readCustomQuestionBank, selectQuestionBank } from './questions/custom-content.ts';
 import { readQuestionBank } from './questions/read-question-bank.ts';
 import { readJsonText } from './text-file.ts';
 
-export interface EvidenceOptions {
+export interface EvidenceCommandOptions {
   readonly key?: string;
   readonly data?: string;
 }
@@ -30,7 +30,7 @@ export interface EvidenceOptions {
  */
 export async function runEvidenceCommand(
   path: string,
-  options: EvidenceOptions,
+  options: EvidenceCommandOptions,
   output: Output,
 ): Promise<number> {
   const expectedKey = await resolvePublicKey(options.key);
@@ -43,17 +43,17 @@ export async function runEvidenceCommand(
   if (custom?.ok === false) return reportLevelErrors(output, custom.error);
   const current = selectQuestionBank(evidenceFile.exam.id, builtIn, custom?.value ?? null);
   const matches = (bank: QuestionBank) => wasGradedWith(evidenceFile, bank);
-  const original = matches(current) ? current : await findArchivedQuestions(matches);
+  const original = matches(current) ? current : await findArchivedQuestionBank(matches);
   const questionBank = original ?? current;
-  const signature = checkSignature(evidenceFile, expectedKey.value);
+  const signature = checkEvidenceSignature(evidenceFile, expectedKey.value);
   // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer available.
   const isTrusted = signature.isGood && expectedKey.value !== null;
   const checked = await Promise.all(
-    evidenceFile.sitting.tasks.map((task) => checkLab(evidenceFile, task, folder, isTrusted)),
+    evidenceFile.sitting.tasks.map((task) => replayEvidenceLab(evidenceFile, task, folder, isTrusted)),
   );
   const labs = checked.filter((lab) => lab !== null);
   const differences = [
-    ...findEvidenceMismatches(
+    ...findExamEvidenceMismatches(
       evidenceFile,
       questionBank,
       new Map(labs.map(({ id, report }) => [id, report])),
@@ -73,7 +73,7 @@ export async function runEvidenceCommand(
 }
 
 /** Reads an evidence file. If it is invalid, reports the error and returns null. */
-function readEvidence(path: string, output: Output): Evidence | null {
+function readEvidence(path: string, output: Output): ExamEvidence | null {
   const reject = (reason: string) => {
     output.error(`${path}: ${reason}\n  On the exam results page, save the evidence file again.`);
     return null;
@@ -90,7 +90,7 @@ function readEvidence(path: string, output: Output): Evidence | null {
   } catch (error) {
     return reject(`The file is not valid JSON: ${error instanceof Error ? error.message : error}`);
   }
-  const shape = evidenceSchema.safeParse(value);
+  const shape = examEvidenceSchema.safeParse(value);
   if (!shape.success) {
     const [issue] = shape.error.issues;
     return reject(`This is not a valid evidence file: ${issue?.path.join('.')}: ${issue?.message}`);
@@ -101,7 +101,7 @@ function readEvidence(path: string, output: Output): Evidence | null {
 }
 
 /** Finds runs that do not belong to a lab that the candidate started. */
-function findUnexpectedRuns({ rooms, sitting }: Evidence): readonly EvidenceMismatch[] {
+function findUnexpectedRuns({ rooms, sitting }: ExamEvidence): readonly ExamEvidenceMismatch[] {
   const started = sitting.tasks.flatMap((task) =>
     task.kind === 'room' && task.begunAt !== null ? [task.id] : [],
   );
@@ -110,7 +110,7 @@ function findUnexpectedRuns({ rooms, sitting }: Evidence): readonly EvidenceMism
   );
 }
 
-function summaryLines(evidenceFile: Evidence, questionBank: QuestionBank): readonly string[] {
+function summaryLines(evidenceFile: ExamEvidence, questionBank: QuestionBank): readonly string[] {
   const { result, sitting } = evidenceFile;
   const exam = questionBank.exams.find(({ id }) => id === evidenceFile.exam.id);
   const rooms = sitting.tasks.filter(({ kind }) => kind === 'room').length;
@@ -128,7 +128,7 @@ function summaryLines(evidenceFile: Evidence, questionBank: QuestionBank): reado
 }
 
 /** Formats the exam session details that a class server adds to the evidence. */
-function examSessionLines(evidenceFile: Evidence): readonly string[] {
+function examSessionLines(evidenceFile: ExamEvidence): readonly string[] {
   if (evidenceFile.version === 1) return [];
   const { title, candidate, extraMinutes, countsLate, withdrawn } = evidenceFile.held;
   return [
@@ -139,7 +139,7 @@ function examSessionLines(evidenceFile: Evidence): readonly string[] {
   ];
 }
 
-function differenceText({ what, of }: EvidenceMismatch): string {
+function differenceText({ what, of }: ExamEvidenceMismatch): string {
   const texts = {
     exam: `Exam ${of} is missing from this release or has different settings.`,
     item: `Question ${of}: The answer key is different in this release.`,

@@ -21,7 +21,7 @@ export type ListenFailure = 'alreadyRuns' | 'taken' | 'forbidden';
 export const localGameUrl = (port: number): string => `http://${HOST}:${port}/`;
 
 /** Returns a request handler that serves the built game. */
-export function createGameFileHandler() {
+export function createGameStaticHandler() {
   return sirv(DIST_FOLDER, {
     // Read the folder on every request, so that a new build is served immediately.
     dev: true,
@@ -34,9 +34,9 @@ export function createGameFileHandler() {
   });
 }
 
-/** Like `createGameFileHandler`, but marks the page so that it shows the links for joining a class. */
-export function createClassFileHandler() {
-  const serveFile = createGameFileHandler();
+/** Like `createGameStaticHandler`, but marks the page so that it shows the links for joining a class. */
+export function createClassroomStaticHandler() {
+  const serveFile = createGameStaticHandler();
   return (request: IncomingMessage, response: ServerResponse): void => {
     if (!/^\/(?:index\.html)?(?:\?|$)/.test(request.url ?? '')) {
       serveFile(request, response);
@@ -56,7 +56,7 @@ export function createClassFileHandler() {
  * lost.
  */
 export async function serveGame(port: number): Promise<Server | ListenFailure> {
-  const server = createServer(createGameFileHandler());
+  const server = createServer(createGameStaticHandler());
   return new Promise((done, failed) => {
     server.once('listening', () => done(server));
     server.once('error', (error: NodeJS.ErrnoException) => {

@@ -3,7 +3,7 @@ import { yamlLimits } from '#files';
 import { displayPath, readJsonText } from './text-file.ts';
 
 /** Reads a JSON file that people edit, with the limits of a level file. JSON is a subset of YAML, so that parser locates its values. */
-export function readJsonFile(path: string): YamlFile {
+export function readJsonWithLocations(path: string): YamlFile {
   const file = displayPath(path);
   const read = readJsonText(path, yamlLimits);
   if (!read.ok) return createUnreadableYamlFile(file, read.error);

@@ -5,7 +5,7 @@ import { describeSchemaFields } from '#levels';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 
 /** Runs `sim commands`, which lists every command, its fields and where to find it in the interface. */
-export function listCommands({ json }: JsonOption, output: Output): number {
+export function printCommandReference({ json }: JsonOption, output: Output): number {
   const list = (Object.keys(commandSpecs) as CommandType[]).map((type) => {
     const spec = commandSpecs[type];
     return {

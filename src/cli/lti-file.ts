@@ -3,7 +3,7 @@ import { err, ok, type Result } from '#kernel';
 import { LevelErrorCollector, parseWithSchema } from '#levels';
 import { type LtiSettings, ltiSettingsSchema } from '#server';
 import { findSkippedFiles, joinIgnoringCase, listFolderEntries } from './folders.ts';
-import { readJsonFile } from './json-source.ts';
+import { readJsonWithLocations } from './json-source.ts';
 import { type Output, reportLevelErrors } from './output.ts';
 
 const NAME = 'lti.json';
@@ -20,7 +20,7 @@ export function readLtiFile(folder: string, output: Output): Result<LtiSettings 
       );
     return ok(null);
   }
-  const file = readJsonFile(joinIgnoringCase(folder, NAME));
+  const file = readJsonWithLocations(joinIgnoringCase(folder, NAME));
   if (file.problems.length > 0) return err(reportLevelErrors(output, file.problems));
   reportLevelErrors(output, file.warnings);
   const errors = new LevelErrorCollector(([, ...path]) => file.locate(path));

@@ -22,7 +22,7 @@ import {
 } from '#session';
 import { type LoadError, loadLevel } from './load-level.ts';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
-import { readSave } from './read-save.ts';
+import { openSaveOrReport } from './read-save.ts';
 import { formatCounterfactualLines, formatReportLines, formatTimelineLines } from './report-text.ts';
 import { readYamlFile } from './yaml-source.ts';
 
@@ -46,7 +46,7 @@ export async function runPlayCommand(
 ): Promise<number> {
   const { from, seed } = options;
   if (name === undefined && from !== undefined) {
-    const session = await readSave(from, output);
+    const session = await openSaveOrReport(from, output);
     return session === null ? exitCodes.badInput : playSession(session, options, output);
   }
   if (name === undefined || from !== undefined)

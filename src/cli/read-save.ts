@@ -9,7 +9,7 @@ import { type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { readJsonText } from './text-file.ts';
 
 /** Opens a save file from any release. If it is invalid, reports the error and returns null. */
-export async function readSave(path: string, output: Output): Promise<Session | null> {
+export async function openSaveOrReport(path: string, output: Output): Promise<Session | null> {
   if (!existsSync(path) || !statSync(path).isFile()) {
     const remedy = 'Specify a save file that was exported from the game.';
     reportUsageError(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });

@@ -1,6 +1,6 @@
 import type { Session } from '#session';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
-import { readSave } from './read-save.ts';
+import { openSaveOrReport } from './read-save.ts';
 import { formatReportLines } from './report-text.ts';
 
 /**
@@ -8,7 +8,7 @@ import { formatReportLines } from './report-text.ts';
  * invalid.
  */
 export async function runReplayCommand(path: string, { json }: JsonOption, output: Output): Promise<number> {
-  const session = await readSave(path, output);
+  const session = await openSaveOrReport(path, output);
   if (session === null) return exitCodes.badInput;
   const report = session.report();
   const { length } = session.log();

@@ -1,4 +1,4 @@
-import { describeEvent, faultEndParams, lossKindMessageKey } from '#content';
+import { describeEvent, getFaultEndMessageParams, lossKindMessageKey } from '#content';
 import { type DomainEvent, eventsSinceRunStart, type ScoreReport } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import type { CounterfactualList } from '#session';
@@ -63,7 +63,11 @@ export function formatTimelineLines(events: readonly DomainEvent[]): readonly st
   return eventsSinceRunStart(events)
     .filter((event) => event.severity !== 'debug')
     .map((event) => {
-      const text = describeEvent(event, translateEnglish, faultEndParams(event, events, translateEnglish));
+      const text = describeEvent(
+        event,
+        translateEnglish,
+        getFaultEndMessageParams(event, events, translateEnglish),
+      );
       return `  ${formatElapsedTime(event.at)}  ${text}`;
     });
 }

@@ -1,11 +1,11 @@
 import { Command, Option } from 'commander';
-import { type Invocation, programVersion } from './run-command.ts';
+import { type CliRunState, programVersion } from './run-command.ts';
 import type { ScormOptions } from './scorm.ts';
 
 /** `version` is true when the option has no value. */
 type ParsedOptions = Omit<ScormOptions, 'version'> & { readonly version: ScormOptions['version'] | true };
 
-export function scormCommand(invocation: Invocation): Command {
+export function createScormCliCommand(invocation: CliRunState): Command {
   return new Command('scorm')
     .summary('create a SCORM package')
     .description('Creates a SCORM package for a learning management system (LMS).')

@@ -1,7 +1,7 @@
-import type { LmsPackage } from '#lms';
+import type { LmsPackageConfig } from '#lms';
 
 /** The package metadata that the LMS reads. */
-export interface Manifest extends Pick<LmsPackage, 'version'> {
+export interface Manifest extends Pick<LmsPackageConfig, 'version'> {
   readonly id: string;
   readonly title: string;
   /** File paths in the package. The first is the launch page. */

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { zipSync } from 'fflate';
 import { err, ok, type Result } from '#kernel';
-import type { LmsPackage, ScormVersion } from '#lms';
+import type { LmsPackageConfig, ScormVersion } from '#lms';
 import { DIST_FOLDER } from './game-server.ts';
 import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 import { exitCodes, type Output, reportUsageError, type UsageError } from './output.ts';
@@ -70,7 +70,10 @@ const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): 
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
 /** Zips the built game with a manifest and a launch page that connects to the LMS. */
-function createPackage(config: LmsPackage, { id, title }: { readonly id: string; readonly title: string }) {
+function createPackage(
+  config: LmsPackageConfig,
+  { id, title }: { readonly id: string; readonly title: string },
+) {
   const others =
     config.levels.length === 1 ? listBuiltInLevelIds().filter((level) => level !== config.levels[0]) : [];
   const paths = readdirSync(DIST_FOLDER, { recursive: true, withFileTypes: true })
@@ -95,7 +98,7 @@ function createPackage(config: LmsPackage, { id, title }: { readonly id: string;
 }
 
 /** Returns the game's page with the LMS connection script inserted as its first module. */
-function createLaunchPage(config: LmsPackage, paths: readonly string[]): string {
+function createLaunchPage(config: LmsPackageConfig, paths: readonly string[]): string {
   const script = paths.find((path) => /^assets\/join-lms-[^/]*\.js$/.test(path));
   if (script === undefined) throw new Error(`${DIST_FOLDER} does not contain the join-lms script`);
   const data = JSON.stringify(config).replaceAll('"', '&quot;');

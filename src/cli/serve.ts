@@ -9,7 +9,7 @@ export interface ServeOptions {
 }
 
 /** Starts the game server, which runs until it is interrupted. Returns the exit code. */
-export async function serve(options: ServeOptions, output: Output): Promise<number> {
+export async function runServeCommand(options: ServeOptions, output: Output): Promise<number> {
   const { port } = options;
   const server = await serveGame(port);
   if (typeof server === 'string' && server !== 'alreadyRuns')

@@ -1,17 +1,17 @@
 import { Command, Option } from 'commander';
-import type { EvidenceOptions } from './evidence.ts';
+import type { EvidenceCommandOptions } from './evidence.ts';
 import { createIntegerParser, parseDurationMs } from './option-parsers.ts';
 import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
 import type { ItemsCommandOptions } from './questions/items.ts';
-import type { Invocation } from './run-command.ts';
+import type { CliRunState } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
 
 const json = () => new Option('--json', 'print the result as JSON');
 const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
 
 /** Each action imports its own code, so that help and usage errors do not load the engine. */
-export function simCommand(invocation: Invocation): Command {
+export function createSimCliCommand(invocation: CliRunState): Command {
   const sim: Command = new Command('sim')
     .summary('run the simulator without a browser')
     .description('Runs the Cluster Room simulator without a browser.')
@@ -22,7 +22,7 @@ export function simCommand(invocation: Invocation): Command {
   return sim;
 }
 
-function addRunCommands(sim: Command, invocation: Invocation): void {
+function addRunCommands(sim: Command, invocation: CliRunState): void {
   sim
     .command('play')
     .description('Play a level or resume a saved run, and then print the results.')
@@ -67,7 +67,7 @@ function addRunCommands(sim: Command, invocation: Invocation): void {
     });
 }
 
-function addValidationCommands(sim: Command, invocation: Invocation): void {
+function addValidationCommands(sim: Command, invocation: CliRunState): void {
   sim
     .command('levels')
     .description('Validate levels against the simulator.')
@@ -79,7 +79,7 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
     )
     .addHelpText('after', '\nExit codes: 0 = all levels passed, 1 = a level failed, 2 = invalid file.')
     .action(async (levels: string[], { seeds }: { seeds?: number }) => {
-      const { validateLevels: proveLevels } = await import('./validate-levels.ts');
+      const { runLevelsCommand: proveLevels } = await import('./validate-levels.ts');
       invocation.exitCode = proveLevels(levels, seeds, invocation.output);
     });
   sim
@@ -105,19 +105,19 @@ function addValidationCommands(sim: Command, invocation: Invocation): void {
       'after',
       '\nExit codes: 0 = verification succeeded, 1 = verification failed, 2 = invalid file.',
     )
-    .action(async (file: string, options: EvidenceOptions) => {
+    .action(async (file: string, options: EvidenceCommandOptions) => {
       const { runEvidenceCommand: evidence } = await import('./evidence.ts');
       invocation.exitCode = await evidence(file, options, invocation.output);
     });
 }
 
-function addReferenceCommands(sim: Command, invocation: Invocation): void {
+function addReferenceCommands(sim: Command, invocation: CliRunState): void {
   sim
     .command('commands')
     .description('List each simulator command with its fields and its location in the game.')
     .addOption(json())
     .action(async (options: JsonOption) => {
-      const { listCommands } = await import('./list-commands.ts');
+      const { printCommandReference: listCommands } = await import('./list-commands.ts');
       invocation.exitCode = listCommands(options, invocation.output);
     });
   sim

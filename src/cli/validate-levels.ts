@@ -10,7 +10,11 @@ import { reportLoadError } from './play.ts';
 /**
  * Runs `sim levels`, which compiles and validates the specified levels, or all built-in levels by default.
  */
-export function validateLevels(levels: readonly string[], seeds: number | undefined, output: Output): number {
+export function runLevelsCommand(
+  levels: readonly string[],
+  seeds: number | undefined,
+  output: Output,
+): number {
   const names = levels.length > 0 ? levels : listBuiltInLevelIds();
   let code: number = exitCodes.ok;
   for (const name of names)

@@ -37,7 +37,7 @@ export interface ConsoleEntry {
  * The desktop provides the window and title bar, using the translation key `desktop.console.<id>` for the
  * title.
  */
-export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
+export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
   'cluster-administrator': {
     icon: 'cluster',
     folder: 'administrativeTools',
@@ -60,14 +60,14 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'accessories',
     width: 860,
     height: 480,
-    load: lazyView(async () => (await import('./cluster-log/cluster-log.tsx')).ClusterLog),
+    load: lazyView(async () => (await import('./cluster-log/cluster-log.tsx')).ClusterLogViewer),
   },
   services: {
     icon: 'services',
     folder: 'administrativeTools',
     width: 860,
     height: 480,
-    load: lazyView(async () => (await import('./services/services.tsx')).Services),
+    load: lazyView(async () => (await import('./services/services.tsx')).ServicesConsole),
   },
   'command-prompt': {
     icon: 'prompt',
@@ -128,7 +128,7 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'goexchange',
     width: 820,
     height: 520,
-    load: lazyView(async () => (await import('./goexchange/goexchange.tsx')).GoExchange),
+    load: lazyView(async () => (await import('./goexchange/goexchange.tsx')).GoExchangeConsole),
   },
   'goexchange-setup': {
     icon: 'settings',
@@ -150,7 +150,7 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     width: 580,
     height: 560,
     load: lazyView(
-      async () => (await import('./windows-components/windows-components.tsx')).WindowsComponents,
+      async () => (await import('./windows-components/windows-components.tsx')).WindowsComponentsWizard,
     ),
   },
   'service-pack': {
@@ -180,7 +180,7 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'controlPanel',
     width: 520,
     height: 420,
-    load: lazyView(async () => (await import('./iscsi-initiator/iscsi-initiator.tsx')).IscsiInitiator),
+    load: lazyView(async () => (await import('./iscsi-initiator/iscsi-initiator.tsx')).IscsiInitiatorConsole),
   },
   'nlb-manager': {
     icon: 'network',
@@ -194,7 +194,7 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'systemTools',
     width: 700,
     height: 520,
-    load: lazyView(async () => (await import('./backup/backup.tsx')).Backup),
+    load: lazyView(async () => (await import('./backup/backup.tsx')).BackupConsole),
   },
   'computer-management': {
     icon: 'computer',
@@ -225,5 +225,5 @@ export const consoles: Readonly<Record<ConsoleId, ConsoleEntry>> = {
 
 /** Loads consoles in advance so that they still open if the browser goes offline. */
 export async function preloadConsoles(ids: readonly ConsoleId[]): Promise<void> {
-  await Promise.all(ids.map((id) => consoles[id].load.preload()));
+  await Promise.all(ids.map((id) => consoleRegistry[id].load.preload()));
 }

@@ -1,8 +1,8 @@
-import type { ClusterLogKey } from '#domain';
+import type { ClusterLogMessageKey } from '#domain';
 import type { Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
-const complete: AssertTranslated<ClusterLogKey, TranslationKeyOf<'cluster-log', 'about'>> = true;
+const complete: AssertTranslated<ClusterLogMessageKey, TranslationKeyOf<'cluster-log', 'about'>> = true;
 
 /** The ID of the fact that each type of log line illustrates. */
 const factIds = {
@@ -100,12 +100,12 @@ const factIds = {
   'exchange.checkFailed': 'R-35',
   'exchange.noDirectory': 'F-27',
 } as const satisfies Readonly<
-  Record<ClusterLogKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F'}-${number}`>
+  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F'}-${number}`>
 >;
 
 /** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */
 export function explainClusterLogLine(
-  type: ClusterLogKey,
+  type: ClusterLogMessageKey,
   translate: Translate,
 ): { readonly text: string; readonly id: string } {
   return { text: translate(`cluster-log:about.${type}`, {}), id: complete ? factIds[type] : '' };

@@ -1,8 +1,8 @@
-import type { ClusterLogComponent, ClusterLogKey, ClusterLogLevel, ClusterLogLine } from '#domain';
+import type { ClusterLogComponent, ClusterLogLevel, ClusterLogLine, ClusterLogMessageKey } from '#domain';
 import type { Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
-const completeLines: AssertTranslated<ClusterLogKey, TranslationKeyOf<'cluster-log', 'line'>> = true;
+const completeLines: AssertTranslated<ClusterLogMessageKey, TranslationKeyOf<'cluster-log', 'line'>> = true;
 const completeComponents: AssertTranslated<
   ClusterLogComponent,
   TranslationKeyOf<'cluster-log', 'component'>
@@ -49,7 +49,7 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
  * Returns the localized message of a cluster.log line, without its prefix. The wording is ours, not
  * Microsoft's.
  */
-export function describeClusterLogLine(
+export function formatClusterLogMessage(
   { type, params }: Pick<ClusterLogLine, 'type' | 'params'>,
   translate: Translate,
 ): string {

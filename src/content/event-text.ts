@@ -60,7 +60,7 @@ export function localizeEventParams(
  * Returns parameter overrides for an event that ends a fault. Such an event omits the fault kind, which is
  * needed to distinguish drive S from a node named S, so the target is taken from the start of the fault.
  */
-export function faultEndParams(
+export function getFaultEndMessageParams(
   event: DomainEvent,
   events: readonly DomainEvent[],
   translate: Translate,

@@ -6,7 +6,7 @@ export {
   toCanonicalWindowsPath,
 } from './built-in-names.ts';
 export { explainClusterLogLine } from './cluster-log-meaning.ts';
-export { clusterLogComponentKey, clusterLogLevelKey, describeClusterLogLine } from './cluster-log-text.ts';
+export { clusterLogComponentKey, clusterLogLevelKey, formatClusterLogMessage } from './cluster-log-text.ts';
 export { commandNameKey, describeCommand } from './command-text.ts';
 export {
   describeLevelError,
@@ -14,9 +14,14 @@ export {
   describeValidationFinding,
   type LevelErrorText,
 } from './error-text.ts';
-export { describeEvent, eventMessageKey, faultEndParams, localizeEventParams } from './event-text.ts';
+export {
+  describeEvent,
+  eventMessageKey,
+  getFaultEndMessageParams,
+  localizeEventParams,
+} from './event-text.ts';
 export { describeJob } from './job-text.ts';
-export { createPagerCard, type PagerCard, type PagerTone } from './pager.ts';
+export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts';
 export { formatPortLabel } from './port-label.ts';
 export { analysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
 export { faultTargetName } from './target-name.ts';

@@ -4,11 +4,11 @@ import { localizeEventParams } from './event-text.ts';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
 /** A pager card's severity. Alarms play a sound, warnings stay visible, and the other tones are transient. */
-export type PagerTone = 'alarm' | 'warning' | 'good' | 'info';
+export type PagerSeverity = 'alarm' | 'warning' | 'good' | 'info';
 
 /** A pager message. It describes the symptom from the users' point of view and never reveals the cause. */
 export interface PagerCard {
-  readonly tone: PagerTone;
+  readonly tone: PagerSeverity;
   readonly title: string;
   readonly body: string;
 }
@@ -40,7 +40,7 @@ const tones = {
   'technician.called': 'info',
   'technician.mended': 'good',
   'technician.foundNothing': 'warning',
-} as const satisfies Partial<Record<DomainEventType, PagerTone>>;
+} as const satisfies Partial<Record<DomainEventType, PagerSeverity>>;
 
 type PagedEventType = keyof typeof tones;
 

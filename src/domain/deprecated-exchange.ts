@@ -1,10 +1,20 @@
-// Exchange-related names that earlier releases exported. In new code, use the name before `as`.
+// Exchange names that earlier releases exported. In new code, use the name before `as`.
 
 export {
   /** @deprecated */
+  availabilityOverHorizon as currentAvailability,
+  /** @deprecated */
+  countAffectedEvsUsers as usersAffected,
+  /** @deprecated */
+  countAllAffectedUsers as usersWithoutMail,
+  /** @deprecated */
   countUnavailableMailboxes as mailboxesMissing,
   /** @deprecated */
+  countWeightedAffectedEvsUsers as usersCounted,
+  /** @deprecated */
   getClientUserCounts as clientService,
+  /** @deprecated */
+  getIntervalWeightedUsers as countedIn,
   /** @deprecated */
   hasMailServiceStarted as hasServed,
   /** @deprecated */
@@ -13,10 +23,6 @@ export {
   listScoredEvss as servingEvss,
   /** @deprecated */
   lostUserMsForEvs as lostUserMsOf,
-  /** @deprecated */
-  weightedUserCount as countedIn,
-  /** @deprecated */
-  weightedUsersAffected as usersCounted,
 } from './exchange/availability.ts';
 export { /** @deprecated */ meetsSslRequirement as securelyAnswers } from './exchange/certificates.ts';
 export {
@@ -31,7 +37,7 @@ export {
   /** @deprecated */
   sumWeightedUsers as countedUsers,
 } from './exchange/clients.ts';
-export { /** @deprecated */ connectedUsersOnNode as connectedHere } from './exchange/connected-users.ts';
+export { /** @deprecated */ listEvsUserCountsOnNode as connectedHere } from './exchange/connected-users.ts';
 export { /** @deprecated */ isDiskIoStalled as disksWait } from './exchange/disk-stalls.ts';
 export {
   /** @deprecated */
@@ -51,7 +57,11 @@ export {
   /** @deprecated */
   getEvsIpAddress as addressOf,
   /** @deprecated */
+  getEvsMonitoringStatus as serverStatus,
+  /** @deprecated */
   isMonitoredServiceRunning as serviceRuns,
+  /** @deprecated */
+  listExchangeVirtualServers as exchangeServers,
   /** @deprecated */
   listMonitoredServices as watchedOn,
   /** @deprecated */
@@ -65,11 +75,17 @@ export {
   /** @deprecated */
   assignableRoles as givenRoles,
   /** @deprecated */
-  findDefaultPublicServer as publicServerOf,
+  findDefaultPublicStoreServer as publicServerOf,
+  /** @deprecated */
+  findEvsHoldingRole as roleHolder,
+  /** @deprecated */
+  hasRoutingGroupConnector as hasConnector,
+  /** @deprecated */
+  hasServerRole as hasRole,
   /** @deprecated */
   isRoutingGroupRole as isOfRoutingGroup,
   /** @deprecated */
-  listRoleSuccessors as successorsOf,
+  listRoleTransferCandidates as successorsOf,
   /** @deprecated */
   listStoresUsingPublicStore as usersOfPublicStore,
 } from './exchange/server-roles.ts';
@@ -98,8 +114,16 @@ export {
   listDataDriveLetters as dataLettersOf,
   /** @deprecated */
   logsShareDatabaseDisk as logsBesideData,
+  /** @deprecated */
+  MAX_STORAGE_GROUPS as storageGroupLimit,
+  /** @deprecated */
+  MAX_STORES_PER_SERVER as storesPerServerLimit,
+  /** @deprecated */
+  MAX_STORES_PER_STORAGE_GROUP as storesPerGroupLimit,
 } from './exchange/stores.ts';
 export {
+  /** @deprecated */
+  findActiveMaintenanceRun as runningMaintenance,
   /** @deprecated */
   findDesignatedEvs as designatedServer,
   /** @deprecated */
@@ -124,6 +148,8 @@ export {
 } from './goexchange/commands/plan-maintenance-job.ts';
 export { /** @deprecated */ predictMaintenanceResult as prospect } from './goexchange/readiness.ts';
 export {
+  /** @deprecated */
+  computePhaseEndTimes as maintenancePhases,
   /** @deprecated */
   estimateMaintenanceImpact as maintenanceCost,
   /** @deprecated */

@@ -1,5 +1,4 @@
 // Names that earlier releases exported. In new code, use the name before `as`.
-// The Exchange aliases are in deprecated-exchange.ts.
 
 export {
   /** @deprecated */
@@ -9,9 +8,11 @@ export {
   /** @deprecated */
   hostTrafficShare as shareOfHost,
   /** @deprecated */
-  listActiveNlbHosts as nlbLive,
+  listActiveNlbHostIds as nlbLive,
   /** @deprecated */
   lostWebTrafficFraction as lostWebShare,
+  /** @deprecated */
+  nlbHostActions as nlbActions,
   /** @deprecated */
   nlbHostStatus as nlbStatus,
   /** @deprecated */
@@ -24,6 +25,7 @@ export {
   hasAnalysisErrors as analysisBlocks,
 } from './cluster/analysis/analysis.ts';
 export { /** @deprecated */ detectNetworks as detectedNetworks } from './cluster/analysis/networks.ts';
+export { /** @deprecated */ resolveQuorumChoice as proposedQuorum } from './cluster/analysis/storage.ts';
 export {
   /** @deprecated */
   arePartitionedOnNetwork as isCut,
@@ -42,19 +44,33 @@ export {
   /** @deprecated */
   isNodeOperational as isServing,
   /** @deprecated */
+  listAgreedMemberIds as agreedMembers,
+  /** @deprecated */
   listClusterPartitions as partitions,
   /** @deprecated */
-  listOperationalMembers as servingMembers,
+  listNodeIdsInSamePartition as partitionOf,
+  /** @deprecated */
+  listOperationalMemberIds as servingMembers,
 } from './cluster/connectivity.ts';
 export { /** @deprecated */ defaultFailoverPolicy as newGroupPolicy } from './cluster/groups/group-policy.ts';
 export { /** @deprecated */ shouldBeOnline as shallBeOnline } from './cluster/groups/persistent-state.ts';
+export {
+  /** @deprecated */
+  findClusterServiceAccount as serviceAccount,
+  /** @deprecated */
+  listClusterNodes as members,
+} from './cluster/members.ts';
 export { /** @deprecated */ listMissingHardware as missingParts } from './cluster/missing-hardware.ts';
+export { /** @deprecated */ getActiveNetworkName as networkNameOf } from './cluster/network-names.ts';
 export {
   /** @deprecated */ findMissingRequirement as missingPart,
 } from './cluster/resources/completeness.ts';
 export {
   /** @deprecated */ findMountPointProblem as mountProblem,
 } from './cluster/resources/mount-points.ts';
+export {
+  /** @deprecated */ builtInResourceTypeNames as resourceTypeNames,
+} from './cluster/resources/resource-type-rules.ts';
 export {
   /** @deprecated */
   canCreateResourceOfType as mayBeMade,
@@ -71,10 +87,20 @@ export {
   /** @deprecated */
   isSystemAttendant as isAttendant,
   /** @deprecated */
+  listRegisteredResourceTypes as resourceTypesOf,
+  /** @deprecated */
   MTA_TYPE as mtaType,
   /** @deprecated */
   SYSTEM_ATTENDANT_TYPE as attendantType,
 } from './cluster/resources/resource-types.ts';
+export {
+  /** @deprecated */
+  listDirectDependents as dependentsOf,
+  /** @deprecated */
+  listGroupPossibleOwners as possibleOwnersOf,
+  /** @deprecated */
+  listGroupResources as resourcesOf,
+} from './cluster/resources/resources.ts';
 export {
   /** @deprecated */
   interfaceChartId as interfaceChart,
@@ -89,8 +115,14 @@ export {
   /** @deprecated */
   resourceIdFromChartId as resourceIn,
   /** @deprecated */
-  resourceStateFromPath as stateOfPath,
+  resourceStateFromStatePath as stateOfPath,
 } from './cluster/states.ts';
+export {
+  /** @deprecated */
+  findClientNetworkForAddress as clientNetworkOf,
+  /** @deprecated */
+  listVirtualServerGroups as virtualServers,
+} from './cluster/virtual-servers.ts';
 export { /** @deprecated */ chartStatePath as chartPath } from './core/charts.ts';
 export { /** @deprecated */ nameFromId as nameOf } from './core/ids.ts';
 export {
@@ -100,6 +132,8 @@ export {
   rejectedVerdict as refused,
 } from './core/reasons.ts';
 export {
+  /** @deprecated */
+  findCableAtPort as cableAt,
   /** @deprecated */
   findDeviceByName as deviceNamed,
   /** @deprecated */
@@ -115,14 +149,30 @@ export {
   /** @deprecated */
   findResourceByName as resourceNamed,
   /** @deprecated */
+  listDevicePorts as portsOf,
+  /** @deprecated */
   memoizeByIdentity as keptWith,
 } from './core/tables.ts';
 export { /** @deprecated */ CopyOnWriteTables as OwnTables } from './core/tx.ts';
 export { /** @deprecated */ canIssueCommand as mayGive } from './engine/command-specs.ts';
 export { /** @deprecated */ createBaseWorld as bareWorld } from './engine/create-world.ts';
+export { /** @deprecated */ advanceWorldTo as drainUntil } from './engine/engine.ts';
+export { /** @deprecated */ currentMigrationTarget as currentRules } from './engine/migrations.ts';
 export { /** @deprecated */ withSourceComputer as atDesk } from './engine/source-computer.ts';
-export { /** @deprecated */ portLinkState as portLink } from './hardware/devices.ts';
-export { /** @deprecated */ listFreeRackPositions as freePlaces } from './hardware/parts.ts';
+export {
+  /** @deprecated */
+  getPortSegmentId as lanSegment,
+  /** @deprecated */
+  listLivePowerFeeds as powerFeeds,
+  /** @deprecated */
+  portLinkState as portLink,
+} from './hardware/devices.ts';
+export {
+  /** @deprecated */
+  getScsiPortStatus as scsiSetting,
+  /** @deprecated */
+  listFreeRackPositions as freePlaces,
+} from './hardware/parts.ts';
 export {
   /** @deprecated */
   checkCableFits as plugFits,
@@ -134,21 +184,35 @@ export {
   recommendCableKind as cableFor,
 } from './hardware/wiring.ts';
 export { /** @deprecated */ hasPowerButton as hasButton } from './hardware/wiring-graph.ts';
-export { /** @deprecated */ MAX_CLUSTER_LOG_LINES as CLUSTER_LOG_LINES } from './records/cluster-log.ts';
+export {
+  /** @deprecated */
+  buildClusterLog as clusterLog,
+  /** @deprecated */
+  MAX_CLUSTER_LOG_LINES as CLUSTER_LOG_LINES,
+} from './records/cluster-log.ts';
 export {
   /** @deprecated */
   freeDiskSpaceMb as freeMb,
   /** @deprecated */
   requiredDiskSizeMb as diskSizeFor,
 } from './records/free-space.ts';
+export { /** @deprecated */ listNicLoads as connectionLoads } from './records/system-load.ts';
+export { /** @deprecated */ listWindowsEvents as windowsEvents } from './records/windows-events.ts';
 export { /** @deprecated */ listFailoverTests as triesOf } from './run/failover-tests.ts';
 export { /** @deprecated */ listDetectedNodeFailures as noticedFailures } from './run/failure-detection.ts';
 export { /** @deprecated */ getFaultOutcome as happened } from './run/fault-outcome.ts';
-export { /** @deprecated */ pinFaultTarget as sameTarget } from './run/faults/pin-faults.ts';
+export {
+  /** @deprecated */
+  pinFaultsToOccurrences as pinFaults,
+  /** @deprecated */
+  pinFaultTarget as sameTarget,
+} from './run/faults/pin-faults.ts';
+export { /** @deprecated */ listInjectableFaults as possibleFaults } from './run/faults/possible-faults.ts';
 export {
   /** @deprecated */ listTechnicianCallOptions as technicianCalls,
 } from './run/faults/technician-calls.ts';
 export { /** @deprecated */ listUnrepairedFaults as unhealedFaults } from './run/faults/unrepaired-faults.ts';
+export { /** @deprecated */ listInvariantViolations as checkInvariants } from './run/invariants.ts';
 export {
   /** @deprecated */
   listReportedRisks as knownRisks,
@@ -156,12 +220,14 @@ export {
   monitoringModes as monitoringGrades,
 } from './run/monitoring.ts';
 export { /** @deprecated */ getConditionProgress as progressOf } from './run/progress.ts';
+export { /** @deprecated */ listCurrentRiskReasons as riskReasons } from './run/risk.ts';
 export {
   /** @deprecated */
   eventsSinceRunStart as runEvents,
   /** @deprecated */
   faultIdStartedBy as troubleBegunBy,
 } from './run/run-events.ts';
+export { /** @deprecated */ buildScoreReport as scoreReport } from './run/score.ts';
 export {
   /** @deprecated */
   getRemedyCommands as remedyOf,
@@ -207,6 +273,8 @@ export {
   withLocalTimestamps as byOwnClock,
 } from './windows/clock.ts';
 export {
+  /** @deprecated */
+  exchangePrerequisiteComponents as windowsComponents,
   /** @deprecated */
   isIisInstalled as hasInternetServices,
   /** @deprecated */
@@ -262,15 +330,20 @@ export {
   /** @deprecated */
   findTeamByPort as teamWith,
   /** @deprecated */
-  nicAddresses as addressesOf,
+  getNicSegmentId as wireOf,
   /** @deprecated */
-  nicSegment as wireOf,
+  nicAddresses as addressesOf,
 } from './windows/nic-teams.ts';
+export { /** @deprecated */ domainAdministratorGroups as domainGroups } from './windows/principals.ts';
 export {
   /** @deprecated */
   findCanonicalRegistryKey as registryKeySpelled,
   /** @deprecated */
   isKeyOrSubkey as isWithin,
+  /** @deprecated */
+  listAllRegistryValues as registryOf,
+  /** @deprecated */
+  listRegistryKeyValues as registryValuesOf,
 } from './windows/registry.ts';
 export {
   /** @deprecated */
@@ -300,7 +373,7 @@ export {
   /** @deprecated */
   isDiskVisible as seesDisk,
   /** @deprecated */
-  nodesMountingDisk as diskHolders,
+  listNodesWithDiskMounted as diskHolders,
 } from './windows/storage.ts';
 export {
   /** @deprecated */
@@ -309,4 +382,6 @@ export {
   findDiskByLetterOrMountPath as diskAt,
   /** @deprecated */
   findDiskContainingPath as diskOfPath,
+  /** @deprecated */
+  volumeDisplayName as volumeName,
 } from './windows/volumes.ts';

@@ -6,7 +6,7 @@ export type {
 export { shouldBeOnline } from './cluster/groups/persistent-state.ts';
 export { findMissingRequirement } from './cluster/resources/completeness.ts';
 export type { ResourceParameterFields } from './cluster/resources/parameter-fields.ts';
-export { resourceTypeNames } from './cluster/resources/resource-type-rules.ts';
+export { builtInResourceTypeNames } from './cluster/resources/resource-type-rules.ts';
 export type * from './cluster/world.ts';
 export type * from './core/command-spec.ts';
 export { defaultTiming } from './core/default-timing.ts';
@@ -21,21 +21,26 @@ export * from './deprecated.ts';
 export * from './deprecated-exchange.ts';
 export {
   type Command,
-  type CommandError,
   type CommandOf,
+  type CommandParseError,
   type CommandType,
   canIssueCommand,
   commandSpecs,
   parseCommand,
 } from './engine/command-specs.ts';
 export { beginRun, createBaseWorld, createWorld } from './engine/create-world.ts';
-export { drainUntil, executeCommand, nextEventAt, simVersion } from './engine/engine.ts';
-export { currentRules, migrateWorld, type OldWorld, type RulesVersion } from './engine/migrations.ts';
+export { advanceWorldTo, executeCommand, nextEventAt, simVersion } from './engine/engine.ts';
+export {
+  currentMigrationTarget,
+  type MigrationTarget,
+  migrateWorld,
+  type OldWorld,
+} from './engine/migrations.ts';
 export { queryCommand } from './engine/query-command.ts';
 export type * from './engine/world-setup.ts';
 export { clientKinds } from './exchange/client-kinds.ts';
 export type * from './exchange/client-shares.ts';
-export type { StoreFields } from './exchange/commands/exchange-support.ts';
+export type { StoreRefFields } from './exchange/commands/exchange-support.ts';
 export type * from './exchange/world.ts';
 export type * from './goexchange/world.ts';
 export type { DeviceSetup } from './hardware/device-setup.ts';
@@ -43,15 +48,15 @@ export type * from './hardware/shelf.ts';
 export type * from './hardware/world.ts';
 export { type FailoverTest, listFailoverTests } from './run/failover-tests.ts';
 export { faultSpecs } from './run/faults/fault-specs.ts';
-export { type FaultOccurrence, pinFaults, pinFaultTarget } from './run/faults/pin-faults.ts';
-export { type FaultOnTarget, possibleFaults } from './run/faults/possible-faults.ts';
+export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
+export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
 export type * from './run/goal.ts';
-export { checkInvariants } from './run/invariants.ts';
+export { listInvariantViolations } from './run/invariants.ts';
 export type * from './run/ledger.ts';
-export { type MedalMargins, scoreReport, slaBandOf } from './run/score.ts';
+export { buildScoreReport, type MedalMargins, slaBandOf } from './run/score.ts';
 export type * from './run/score-report.ts';
-export type { Remedy, WeaknessId } from './run/weaknesses/weakness.ts';
+export type { RemedyCommand, WeaknessId } from './run/weaknesses/weakness.ts';
 export {
   getRemedyCommands,
   hasWeakness,

@@ -53,7 +53,12 @@ export * from './windows/editions.ts';
 export * from './windows/iscsi.ts';
 export * from './windows/network.ts';
 export * from './windows/nic-teams.ts';
-export { domainGroups, exchangeRoles, localAdministratorsGroup, userRights } from './windows/principals.ts';
+export {
+  domainAdministratorGroups,
+  exchangeRoles,
+  localAdministratorsGroup,
+  userRights,
+} from './windows/principals.ts';
 export * from './windows/registry.ts';
 export * from './windows/security.ts';
 export * from './windows/storage.ts';

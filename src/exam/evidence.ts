@@ -53,7 +53,7 @@ const signatureSchema = z.strictObject({ key: z.string().max(100), value: z.stri
 const format = z.literal('cluster-room-evidence');
 
 /** The record of a finished exam. Anyone with the same release can use it to regrade the exam. */
-export const evidenceSchema = z.discriminatedUnion('version', [
+export const examEvidenceSchema = z.discriminatedUnion('version', [
   // A self-administered exam has no server to sign it.
   z.strictObject({ format, version: z.literal(1), ...contentShape, checksum, signature: z.null() }),
   z.strictObject({
@@ -66,9 +66,9 @@ export const evidenceSchema = z.discriminatedUnion('version', [
   }),
 ]);
 
-export type Evidence = z.output<typeof evidenceSchema>;
-export type SignedEvidence = Extract<Evidence, { version: 2 }>;
-type UnsignedEvidence = Extract<Evidence, { version: 1 }>;
+export type ExamEvidence = z.output<typeof examEvidenceSchema>;
+export type SignedExamEvidence = Extract<ExamEvidence, { version: 2 }>;
+type UnsignedEvidence = Extract<ExamEvidence, { version: 1 }>;
 
 /** The fields that the caller supplies. The others are computed. */
 type Content = Omit<
@@ -87,7 +87,7 @@ const hashesOf = (exam: Exam, bank: QuestionBank, { sitting }: Content) => ({
 });
 
 /** Creates the unsigned evidence for a finished exam. */
-export function createEvidence(exam: Exam, bank: QuestionBank, content: Content): UnsignedEvidence {
+export function createExamEvidence(exam: Exam, bank: QuestionBank, content: Content): UnsignedEvidence {
   const body = {
     format: 'cluster-room-evidence',
     version: 1,
@@ -98,12 +98,12 @@ export function createEvidence(exam: Exam, bank: QuestionBank, content: Content)
 }
 
 /** Creates the evidence for a hosted exam. `sign` receives the canonical text to sign. */
-export function createSignedEvidence(
+export function createSignedExamEvidence(
   exam: Exam,
   bank: QuestionBank,
-  content: Content & Pick<SignedEvidence, 'held'>,
-  sign: (text: string) => SignedEvidence['signature'],
-): SignedEvidence {
+  content: Content & Pick<SignedExamEvidence, 'held'>,
+  sign: (text: string) => SignedExamEvidence['signature'],
+): SignedExamEvidence {
   const body = {
     format: 'cluster-room-evidence',
     version: 2,
@@ -115,15 +115,15 @@ export function createSignedEvidence(
 }
 
 /** Returns the text that the signature covers. */
-export const getSignaturePayload = ({ signature: _, ...body }: SignedEvidence): string =>
+export const getSignaturePayload = ({ signature: _, ...body }: SignedExamEvidence): string =>
   serializeCanonical(body);
 
-export function hasValidChecksum({ checksum, signature: _, ...body }: Evidence): boolean {
+export function hasValidChecksum({ checksum, signature: _, ...body }: ExamEvidence): boolean {
   return hashOf(body) === checksum;
 }
 
 /** Formats the checksum as the number that links a certificate to its evidence file. */
-export const formatCertificateNumber = ({ checksum }: Pick<Evidence, 'checksum'>): string =>
+export const formatCertificateNumber = ({ checksum }: Pick<ExamEvidence, 'checksum'>): string =>
   (checksum.match(/.{4}/g) ?? []).join('-');
 
 // Texts do not affect grading. They are excluded from the hashes so that they can be corrected.
@@ -133,7 +133,7 @@ const hashOfBank = ({ items, rooms: labs }: Pick<QuestionBank, 'items' | 'rooms'
   hashOf({ items: items.map(({ id, objective, point = '' }) => [id, objective, point]), rooms: labs });
 
 /** A discrepancy found while verifying evidence. `of` is the task ID, the exam ID or the recomputed score. */
-export interface EvidenceMismatch {
+export interface ExamEvidenceMismatch {
   readonly what: 'exam' | 'item' | 'tasks' | 'time' | 'room' | 'result';
   readonly of: string;
 }
@@ -145,11 +145,11 @@ export type ReplayedLabReports = ReadonlyMap<string, LabReport | null>;
  * Regrades the exam and lists every discrepancy. `labs` holds the results of replaying the saves in the
  * evidence.
  */
-export function findEvidenceMismatches(
-  evidence: Evidence,
+export function findExamEvidenceMismatches(
+  evidence: ExamEvidence,
   bank: QuestionBank,
   labs: ReplayedLabReports,
-): readonly EvidenceMismatch[] {
+): readonly ExamEvidenceMismatch[] {
   const { sitting } = evidence;
   const exam = bank.exams.find(({ id }) => id === evidence.exam.id);
   if (exam === undefined || hashOfExam(exam) !== evidence.exam.hash || sitting.exam !== exam.id)
@@ -159,7 +159,7 @@ export function findEvidenceMismatches(
     ({ kind, id }) =>
       kind === 'item' && (evidence.items[id] === undefined || evidence.items[id] !== known.get(id)),
   );
-  const found: EvidenceMismatch[] = changed.map(({ id }) => ({ what: 'item', of: id }));
+  const found: ExamEvidenceMismatch[] = changed.map(({ id }) => ({ what: 'item', of: id }));
   if (matchesQuestionBank(evidence, bank))
     found.push(...findDrawMismatches(sitting, createExamAttempt(exam, bank, sitting.seed)));
   const limit = getTimeLimitMs(exam) + (evidence.version === 2 ? evidence.held.extraMinutes * 60_000 : 0);
@@ -179,7 +179,7 @@ export function findEvidenceMismatches(
 }
 
 /** Whether a question bank has the exam rules and the answer keys that the evidence was graded with. */
-export function wasGradedWith(evidence: Evidence, { exams, items }: QuestionBank): boolean {
+export function wasGradedWith(evidence: ExamEvidence, { exams, items }: QuestionBank): boolean {
   const exam = exams.find(({ id }) => id === evidence.exam.id);
   return (
     exam !== undefined &&
@@ -191,7 +191,7 @@ export function wasGradedWith(evidence: Evidence, { exams, items }: QuestionBank
 }
 
 /** Whether the draw can be reproduced with this question bank. Another release may contain more questions. */
-export const matchesQuestionBank = (evidence: Evidence, bank: QuestionBank): boolean =>
+export const matchesQuestionBank = (evidence: ExamEvidence, bank: QuestionBank): boolean =>
   evidence.stock === hashOfBank(bank);
 
 const pointsOf = ({ points }: ExamResult): string => String(points);
@@ -201,7 +201,7 @@ function timesOf(task: ExamTask): readonly number[] {
   return times.filter((at) => at !== null);
 }
 
-function findDrawMismatches({ tasks }: ExamAttempt, drawn: ExamAttempt): readonly EvidenceMismatch[] {
+function findDrawMismatches({ tasks }: ExamAttempt, drawn: ExamAttempt): readonly ExamEvidenceMismatch[] {
   const nameOf = (task: ExamTask | undefined) =>
     task && [task.kind, task.id, task.objective, task.kind === 'room' ? task.seed : ''].join(' ');
   const wrong = tasks.filter((task, index) => nameOf(task) !== nameOf(drawn.tasks[index]));

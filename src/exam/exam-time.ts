@@ -34,17 +34,17 @@ export function advanceExam(
 }
 
 /** The number of attempts remaining. If it is 0, `againAt` is when the next attempt becomes available. */
-export interface AttemptsLeft {
+export interface AttemptAllowance {
   readonly left: number;
   readonly againAt: number | null;
 }
 
 /** @param startTimes the wall-clock start times of earlier attempts */
-export function attemptsLeft(
+export function getAttemptAllowance(
   { attempts: { count, waitHours } }: Pick<Exam, 'attempts'>,
   startTimes: readonly number[],
   now: number,
-): AttemptsLeft {
+): AttemptAllowance {
   const waitMs = waitHours * 3_600_000;
   const recent = clampStartTimes(startTimes, now)
     .filter((at) => now - at < waitMs)

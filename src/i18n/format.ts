@@ -53,6 +53,6 @@ function unsignedDuration(spanMs: number): string {
 }
 
 /** Formats a long date in UTC, so the result does not depend on the time zone. */
-export function formatDay(day: Date): string {
+export function formatLongDate(day: Date): string {
   return new Intl.DateTimeFormat(currentLanguage().tag, { dateStyle: 'long', timeZone: 'UTC' }).format(day);
 }

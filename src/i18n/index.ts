@@ -1,4 +1,4 @@
-export { formatClock, formatDay, formatDuration, formatNumber, formatPercent } from './format.ts';
+export { formatClock, formatDuration, formatLongDate, formatNumber, formatPercent } from './format.ts';
 export {
   currentLanguage,
   i18n,

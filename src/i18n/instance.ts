@@ -1,13 +1,13 @@
 import i18next, { type i18n as I18n, type TFunction } from 'i18next';
 import { getLanguageById, type Language, type LanguageId } from './languages.ts';
-import { loadLanguage } from './load-language.ts';
+import { loadTranslationChunk } from './load-language.ts';
 import type { Namespace } from './resources.ts';
-import type { TranslationChunk } from './text-parts.ts';
+import type { TranslationChunkName } from './text-parts.ts';
 
 /** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;
 
-const loadedParts = new Set<TranslationChunk>();
+const loadedParts = new Set<TranslationChunkName>();
 let current: LanguageId = 'en';
 let latestRequest = 0;
 
@@ -33,7 +33,7 @@ export async function initI18n(language: LanguageId): Promise<void> {
 /**
  * Loads translation chunks for the current language. They are also loaded after any later language change.
  */
-export async function loadTranslations(...parts: readonly TranslationChunk[]): Promise<void> {
+export async function loadTranslations(...parts: readonly TranslationChunkName[]): Promise<void> {
   for (const part of parts) loadedParts.add(part);
   await fetchParts(current);
 }
@@ -76,7 +76,7 @@ export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]
 async function fetchParts(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
   for (const part of loadedParts) {
-    const bundle = await loadLanguage(language, part);
+    const bundle = await loadTranslationChunk(language, part);
     for (const [namespace, tree] of Object.entries(bundle)) {
       if (!i18next.hasResourceBundle(tag, namespace)) i18next.addResourceBundle(tag, namespace, tree);
     }

@@ -2,10 +2,13 @@ import { fetchTexts } from 'virtual:texts';
 import { type LanguageId, translatedLanguageIds } from './languages.ts';
 import { pseudoLocalizeTree } from './pseudo-locale.ts';
 import type { MessageBundle, MessageTree } from './resources.ts';
-import type { TranslationChunk } from './text-parts.ts';
+import type { TranslationChunkName } from './text-parts.ts';
 
 /** Loads one translation chunk. The pseudo-locale is generated at run time from all real languages. */
-export async function loadLanguage(language: LanguageId, part: TranslationChunk): Promise<MessageBundle> {
+export async function loadTranslationChunk(
+  language: LanguageId,
+  part: TranslationChunkName,
+): Promise<MessageBundle> {
   if (language !== 'pseudo') return (await fetchTexts[language][part]()).texts;
   const [english = {}, ...others] = await Promise.all(
     translatedLanguageIds.map(async (id) => (await fetchTexts[id][part]()).texts),

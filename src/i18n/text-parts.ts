@@ -5,7 +5,14 @@ import type { Namespace } from './resources.ts';
  * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
  * and `game` (everything else).
  */
-export type TranslationChunk = 'practice' | 'shell' | 'game' | 'consoles' | 'class' | 'editor' | 'handbook';
+export type TranslationChunkName =
+  | 'practice'
+  | 'shell'
+  | 'game'
+  | 'consoles'
+  | 'class'
+  | 'editor'
+  | 'handbook';
 
 export const chunkByNamespace = {
   common: 'shell',
@@ -39,4 +46,4 @@ export const chunkByNamespace = {
   'consoles-task-manager': 'consoles',
   'consoles-windows': 'consoles',
   'event-reference': 'consoles',
-} as const satisfies Readonly<Record<Namespace, TranslationChunk>>;
+} as const satisfies Readonly<Record<Namespace, TranslationChunkName>>;

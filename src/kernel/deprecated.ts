@@ -10,3 +10,4 @@ export {
   drawRandomBetween as drawBetween,
 } from './rng.ts';
 export { /** @deprecated */ toStatePath as pathOf } from './statechart-host.ts';
+export { /** @deprecated */ addDelay as after } from './time.ts';

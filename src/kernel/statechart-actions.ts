@@ -13,18 +13,18 @@ export type StatechartEffect =
   | { readonly kind: 'cancelTimer'; readonly timerId: string };
 
 /** Mutable state during a statechart step. Each action sees the context changes made by earlier actions. */
-export interface StepState {
+export interface MutableStepState {
   context: Readonly<Record<string, unknown>>;
   readonly event: { readonly type: string };
   readonly effects: StatechartEffect[];
 }
 
 /** An executable action that updates the context or appends an effect. */
-export type CompiledAction = (step: StepState) => void;
+export type CompiledAction = (step: MutableStepState) => void;
 
-export type CompiledGuard = (step: StepState) => boolean;
+export type CompiledGuard = (step: MutableStepState) => boolean;
 
-type Callback = (args: Pick<StepState, 'context' | 'event'>, params?: unknown) => unknown;
+type Callback = (args: Pick<MutableStepState, 'context' | 'event'>, params?: unknown) => unknown;
 
 /** A built-in XState action, which is a function that exposes its configuration as properties. */
 interface BuiltInAction {
@@ -60,7 +60,7 @@ function resolveReference(entry: unknown, table: Readonly<Record<string, unknown
   return { type, params, made: table[type] };
 }
 
-const resolveParams = (params: unknown, { context, event }: StepState): unknown =>
+const resolveParams = (params: unknown, { context, event }: MutableStepState): unknown =>
   isCallback(params) ? params({ context, event }) : params;
 
 /** Compiles an entry, exit or transition action. */

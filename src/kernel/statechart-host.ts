@@ -1,6 +1,6 @@
 import type { AnyStateMachine, StateValue } from 'xstate';
 import { invariant } from './assert.ts';
-import type { StatechartEffect, StepState } from './statechart-actions.ts';
+import type { MutableStepState, StatechartEffect } from './statechart-actions.ts';
 import {
   type CompiledTransition,
   compileTransitionTable,
@@ -19,7 +19,7 @@ export interface ChartState {
  * The result of a statechart step. `changed` is false if the event affected neither the state nor the
  * context.
  */
-export interface ChartStep {
+export interface ChartStepResult {
   readonly state: ChartState;
   readonly effects: readonly StatechartEffect[];
   readonly changed: boolean;
@@ -35,7 +35,7 @@ function getTransitionTable(machine: AnyStateMachine): TransitionTable {
   return table;
 }
 
-interface ActiveStep extends StepState {
+interface ActiveStep extends MutableStepState {
   leaf: LeafState;
   /** Whether the state or context changed at any point in the step, even if it later changed back. */
   changed: boolean;
@@ -46,7 +46,7 @@ function takeTransition(run: ActiveStep, transitions: readonly CompiledTransitio
   const transition = transitions.find(({ guard }) => guard === null || guard(run));
   if (transition === undefined) return false;
   const { leaf, context } = run;
-  for (const action of transition.deeds) action(run);
+  for (const action of transition.actions) action(run);
   run.leaf = transition.to;
   const moved = run.leaf !== leaf || run.context !== context;
   run.changed ||= moved;
@@ -58,7 +58,7 @@ function runToCompletion(
   machine: string,
   run: ActiveStep,
   transitions: readonly CompiledTransition[],
-): ChartStep {
+): ChartStepResult {
   takeTransition(run, transitions);
   while (takeTransition(run, run.leaf.always));
   const { leaf, context, effects, changed } = run;
@@ -66,7 +66,7 @@ function runToCompletion(
 }
 
 /** Starts a statechart, passing `input` to the machine's context factory. */
-export function startChart(machine: AnyStateMachine, input?: unknown): ChartStep {
+export function startChart(machine: AnyStateMachine, input?: unknown): ChartStepResult {
   const { start } = getTransitionTable(machine);
   const contextConfig: unknown = machine.config.context;
   const context = typeof contextConfig === 'function' ? contextConfig({ input }) : (contextConfig ?? {});
@@ -79,7 +79,7 @@ export function stepChart(
   machine: AnyStateMachine,
   state: ChartState,
   event: { readonly type: string },
-): ChartStep {
+): ChartStepResult {
   const leaf = getTransitionTable(machine).leaves.get(toStatePath(state.value));
   invariant(leaf !== undefined, `machine ${machine.id} has no state ${JSON.stringify(state.value)}`);
   const run: ActiveStep = { leaf, context: state.context, event, effects: [], changed: false };

@@ -7,10 +7,10 @@ import {
   compileGuard,
 } from './statechart-actions.ts';
 
-/** A precomputed transition. `deeds` holds its exit, transition and entry actions, in that order. */
+/** A precomputed transition. `actions` holds its exit, transition and entry actions, in that order. */
 export interface CompiledTransition {
   readonly guard: CompiledGuard | null;
-  readonly deeds: readonly CompiledAction[];
+  readonly actions: readonly CompiledAction[];
   readonly to: LeafState;
 }
 
@@ -53,7 +53,7 @@ export function compileTransitionTable(machine: AnyStateMachine): TransitionTabl
   const compileTransition = (node: AnyStateNode, transition: Transition): CompiledTransition => {
     const guard = compileGuard(machine, transition.guard);
     const [target] = transition.target ?? [];
-    if (target === undefined) return { guard, deeds: compileActions(transition.actions), to: leafOf(node) };
+    if (target === undefined) return { guard, actions: compileActions(transition.actions), to: leafOf(node) };
     const depth = retainedDepth(transition, target);
     const exited = pathFromRoot(node).slice(depth).reverse();
     const entered = pathFromRoot(firstLeaf(target)).slice(depth);
@@ -62,7 +62,7 @@ export function compileTransitionTable(machine: AnyStateMachine): TransitionTabl
       ...transition.actions,
       ...entered.flatMap(({ entry }) => entry),
     ];
-    return { guard, deeds: compileActions(actions), to: leafOf(target) };
+    return { guard, actions: compileActions(actions), to: leafOf(target) };
   };
   for (const [node, leaf] of leafByNode) {
     // Events that a state does not handle bubble up to its ancestors.
@@ -81,7 +81,7 @@ export function compileTransitionTable(machine: AnyStateMachine): TransitionTabl
   const first = firstLeaf(machine.root);
   const entries = pathFromRoot(first).flatMap(({ entry }) => entry);
   const leaves = new Map([...leafByNode].map(([node, leaf]) => [node.path.join('.'), leaf]));
-  return { start: { guard: null, deeds: compileActions(entries), to: leafOf(first) }, leaves };
+  return { start: { guard: null, actions: compileActions(entries), to: leafOf(first) }, leaves };
 }
 
 function leavesBelow(node: AnyStateNode): readonly AnyStateNode[] {

@@ -26,6 +26,6 @@ export function hours(value: number): SimTime {
 }
 
 /** Returns the time `delay` milliseconds after `at`. */
-export function after(at: SimTime, delay: number): SimTime {
+export function addDelay(at: SimTime, delay: number): SimTime {
   return ms(at + delay);
 }

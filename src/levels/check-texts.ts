@@ -2,7 +2,7 @@ import type { LevelSources, ScriptedMistake } from './compiled-level.ts';
 import type { LevelErrorCollector } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
-import { type LevelText, textSchema } from './text-schema.ts';
+import { type LevelText, levelTextSchema } from './text-schema.ts';
 import { listFaultsAndColleagueActions, listLevelFaults, listVariants } from './variants.ts';
 
 /** Languages that every level must have. */
@@ -12,7 +12,7 @@ export const requiredLanguages = ['en', 'de'] as const;
 const HINT_STAGES = 3;
 
 /** Checks that the text in each language is complete and matches the level's objectives. */
-export function checkTexts(
+export function parseLevelTextsOrReport(
   sources: LevelSources,
   level: LevelFile,
   errors: LevelErrorCollector,
@@ -23,7 +23,7 @@ export function checkTexts(
   }
   for (const [language, source] of Object.entries(sources.text)) {
     if (source === undefined) continue;
-    const text = parseWithSchema(textSchema, source, ['text', language], errors);
+    const text = parseWithSchema(levelTextSchema, source, ['text', language], errors);
     if (text === null) continue;
     texts[language] = text;
     checkObjectiveTexts(language, text, level.objectives, errors);

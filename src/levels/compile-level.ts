@@ -3,15 +3,15 @@ import {
   type Directory,
   type DiskSetup,
   defaultTiming,
+  exchangePrerequisiteComponents,
   type Shelf,
   type TimingProfile,
   type WorldSetup,
-  windowsComponents,
   withComponentDependencies,
 } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import { checkReferences } from './check-references.ts';
-import { checkMistakeTexts, checkTexts } from './check-texts.ts';
+import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileFaultyRuns, compileSteps } from './compile-script.ts';
 import { compileColleagueActions, compileVariants, toScheduledFault } from './compile-variants.ts';
 import type { LevelSetupSteps, LevelSources, LevelWithFaultyRuns } from './compiled-level.ts';
@@ -45,7 +45,7 @@ export function compileLevel(
   const level = normalizeNameCase(parsed);
   checkReferences(level, errors);
   const objectives = level.objectives.map((objective) => objective.id);
-  const texts = checkTexts(sources, level, errors);
+  const texts = parseLevelTextsOrReport(sources, level, errors);
   const reference = compileSteps(solution.steps, ['solution', 'steps'], errors);
   const past = compileSetupSteps(level, sources, errors);
   const twists = compileVariants(level, errors);
@@ -158,7 +158,9 @@ function toComputer({
   clock,
   ...rest
 }: LevelFile['computers'][number]): ComputerSetup {
-  const installed = exchangePrerequisites ? windowsComponents : withComponentDependencies(components);
+  const installed = exchangePrerequisites
+    ? exchangePrerequisiteComponents
+    : withComponentDependencies(components);
   return {
     ...rest,
     windowsComponents: installed,
@@ -197,7 +199,7 @@ function toShelf({ units, devices, cards }: NonNullable<LevelFile['shelf']>): Sh
       edition,
       left: count,
       disksMb: disks.map(sizeToMb),
-      windowsComponents: exchangePrerequisites ? windowsComponents : [],
+      windowsComponents: exchangePrerequisites ? exchangePrerequisiteComponents : [],
     })),
     cards: cards.map(({ card, count = null }) => ({ card, ...cardModels[card], left: count })),
   };

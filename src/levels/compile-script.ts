@@ -15,7 +15,7 @@ export function compileSteps(
 ): readonly ScriptedCommand[] {
   const compiled: ScriptedCommand[] = [];
   for (const [index, step] of steps.entries()) {
-    const command = checkCommand(step.do, [...base, index, 'do'], errors);
+    const command = parseCommandOrReport(step.do, [...base, index, 'do'], errors);
     if (command === null) continue;
     compiled.push({
       name: step.name ?? '',
@@ -31,7 +31,7 @@ export function compileSteps(
 }
 
 /** Parses a command. If it is invalid, reports the error and returns null. */
-export function checkCommand(
+export function parseCommandOrReport(
   value: unknown,
   base: LevelValuePath,
   errors: LevelErrorCollector,
@@ -55,14 +55,14 @@ export function compileFaultyRuns(
   return file.blunders.map((faultyRun, index) => {
     const base: LevelValuePath = ['blunders', 'blunders', index];
     for (const [place, name] of faultyRun.leaveOut.entries()) {
-      checkName(name, [...names], 'step', [...base, 'leaveOut', place], errors);
+      reportIfUnknownName(name, [...names], 'step', [...base, 'leaveOut', place], errors);
     }
     for (const [place, id] of faultyRun.expect.unmet.entries()) {
-      checkName(id, objectives, 'objective', [...base, 'expect', 'unmet', place], errors);
+      reportIfUnknownName(id, objectives, 'objective', [...base, 'expect', 'unmet', place], errors);
     }
     const inserted = faultyRun.insert.map((insert, place) => {
       const path = [...base, 'insert', place];
-      checkName(insert.after, ['start', ...names], 'step', [...path, 'after'], errors);
+      reportIfUnknownName(insert.after, ['start', ...names], 'step', [...path, 'after'], errors);
       return { after: insert.after, steps: compileSteps(insert.steps, [...path, 'steps'], errors) };
     });
     const { outcome, medal, loss, refused, unmet } = faultyRun.expect;
@@ -78,7 +78,7 @@ export function compileFaultyRuns(
 }
 
 /** Reports an error if `name` is not in `names`. */
-export function checkName(
+export function reportIfUnknownName(
   name: string,
   names: readonly string[],
   what: string,

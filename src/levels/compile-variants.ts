@@ -1,5 +1,5 @@
 import type { ColleagueAction, DelayedTrigger, FlappingCycle, WorldSetup } from '#domain';
-import { checkCommand, compileSteps } from './compile-script.ts';
+import { compileSteps, parseCommandOrReport } from './compile-script.ts';
 import type { VariantPool } from './compiled-level.ts';
 import { toFaultTarget } from './fault-schema.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
@@ -35,7 +35,7 @@ export function compileColleagueActions(
   errors: LevelErrorCollector,
 ): Pick<WorldSetup, 'colleagues'> {
   const colleagues = definitions.flatMap((action, index): ColleagueAction[] => {
-    const command = checkCommand(action.do, [...base, 'colleagues', index, 'do'], errors);
+    const command = parseCommandOrReport(action.do, [...base, 'colleagues', index, 'do'], errors);
     return command === null ? [] : [{ id: `fault:${action.id}`, command, ...toSchedule(action) }];
   });
   return colleagues.length === 0 ? {} : { colleagues };

@@ -1,7 +1,17 @@
 // Names that earlier releases exported. In new code, use the name before `as`.
 
 export { /** @deprecated */ findDeviceModel as deviceModel } from './device-models.ts';
-export { /** @deprecated */ getFaultTargetKinds as targetsOf } from './forms.ts';
+export { /** @deprecated */ examObjectiveIds as examObjectives } from './exam-objectives.ts';
+export {
+  /** @deprecated */
+  getFaultTargetFormFields as targetForms,
+  /** @deprecated */
+  getFaultTargetKinds as targetsOf,
+  /** @deprecated */
+  getObjectiveFormFields as objectiveForms,
+  /** @deprecated */
+  getStepFormFields as stepForms,
+} from './forms.ts';
 export { /** @deprecated */ describeSchemaFields as fieldsOf } from './json-schema.ts';
 export { /** @deprecated */ LevelErrorCollector as LevelErrors } from './level-error.ts';
 export { /** @deprecated */ parseWithSchema as checkShape } from './parse-with-schema.ts';

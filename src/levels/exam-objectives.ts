@@ -1,5 +1,5 @@
 /** The exam objective IDs. Their descriptions are in `exams/objectives.yaml`. */
-export const examObjectives = [
+export const examObjectiveIds = [
   '70-293.plan-clusters',
   '70-293.plan-balancing',
   '70-293.recover-nodes',

@@ -49,11 +49,11 @@ function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] |
 }
 
 /** Returns the form fields for each objective condition. */
-export const objectiveForms = (): FormFieldsByKind => formsOf(objectiveConditionSchema);
+export const getObjectiveFormFields = (): FormFieldsByKind => formsOf(objectiveConditionSchema);
 /** Returns the form fields for each checklist step condition. */
-export const stepForms = (): FormFieldsByKind => formsOf(stepConditionSchema);
+export const getStepFormFields = (): FormFieldsByKind => formsOf(stepConditionSchema);
 /** Returns the form fields for each fault target. */
-export const targetForms = (): FormFieldsByKind => formsOf(faultTargetSchema);
+export const getFaultTargetFormFields = (): FormFieldsByKind => formsOf(faultTargetSchema);
 
 /** Returns the target kinds that a fault kind supports. */
 export const getFaultTargetKinds = (kind: FaultKind): readonly string[] => faultSpecs[kind].hits;

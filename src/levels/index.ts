@@ -13,15 +13,15 @@ export {
   deviceModels,
   findDeviceModel,
 } from './device-models.ts';
-export { examObjectives } from './exam-objectives.ts';
+export { examObjectiveIds } from './exam-objectives.ts';
 export {
   type FormField,
   type FormFieldsByKind,
   faultKinds,
+  getFaultTargetFormFields,
   getFaultTargetKinds,
-  objectiveForms,
-  stepForms,
-  targetForms,
+  getObjectiveFormFields,
+  getStepFormFields,
 } from './forms.ts';
 export { describeSchemaFields, type FieldDescription, levelJsonSchema } from './json-schema.ts';
 export {

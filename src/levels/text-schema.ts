@@ -4,7 +4,7 @@ const line = z.string().min(1).max(200);
 const paragraph = z.string().min(1).max(2_000);
 
 /** The schema for `text.<lang>.yaml`. */
-export const textSchema = z.strictObject({
+export const levelTextSchema = z.strictObject({
   title: line.max(60),
   summary: line,
   briefing: z.array(paragraph).min(1).describe('The briefing, as a list of paragraphs.'),
@@ -45,4 +45,4 @@ export const textSchema = z.strictObject({
 });
 
 /** A level's text in one language. It is plain text, so any markup is displayed literally. */
-export type LevelText = z.output<typeof textSchema>;
+export type LevelText = z.output<typeof levelTextSchema>;

@@ -1,4 +1,4 @@
-import { checkName } from './compile-script.ts';
+import { reportIfUnknownName } from './compile-script.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
 import type { FaultyRunsFile, ScriptFile } from './script-schema.ts';
@@ -77,14 +77,14 @@ export function checkVariantReferences(
 ): void {
   const ids = listVariants(level).map(({ twist }) => twist.id);
   const check = (name: string | undefined, path: LevelValuePath) => {
-    if (name !== undefined) checkName(name, ids, 'variant', [...path, 'for'], errors);
+    if (name !== undefined) reportIfUnknownName(name, ids, 'variant', [...path, 'for'], errors);
   };
   const faults = listFaultsAndColleagueActions(level).map(({ trouble }) => trouble.id);
   for (const [index, step] of solution.steps.entries()) {
     const path = ['solution', 'steps', index];
     check(step.for, path);
     if (step.untilFault !== undefined)
-      checkName(step.untilFault, faults, 'fault', [...path, 'untilFault'], errors);
+      reportIfUnknownName(step.untilFault, faults, 'fault', [...path, 'untilFault'], errors);
   }
   for (const [index, faultyRun] of blunders.entries()) check(faultyRun.for, ['blunders', 'blunders', index]);
 }

@@ -1,5 +1,5 @@
 export { type CompactRun, expandToRecordedRun, expandToSaveFile, toCompactRun } from './compact-run.ts';
-export type { LmsPackage } from './lms-package.ts';
+export type { LmsPackageConfig } from './lms-package.ts';
 export { computePackageResult, type LmsLevelResult } from './package-result.ts';
 export { packValue, unpackValue } from './packed-text.ts';
 export type { ScormResult, ScormVersion } from './scorm-api.ts';

@@ -1,7 +1,7 @@
 import type { ScormVersion } from './scorm-api.ts';
 
 /** A SCORM package's configuration, which is stored in the page's `data-lms` attribute. */
-export interface LmsPackage {
+export interface LmsPackageConfig {
   readonly version: ScormVersion;
   /** The IDs of the graded levels. Empty for an exam package. */
   readonly levels: readonly string[];

@@ -1,4 +1,11 @@
-import { members, registryOf, resourceTypeNames, resourceTypesOf, rows, type World } from '#domain';
+import {
+  builtInResourceTypeNames,
+  listAllRegistryValues,
+  listClusterNodes,
+  listRegisteredResourceTypes,
+  rows,
+  type World,
+} from '#domain';
 import { type ClusterObjectType, parseClusterCommandLine } from './cluster/cluster-command-line.ts';
 import { clusterSubcommands } from './cluster/cluster-program.ts';
 import { programNames } from './programs/registry.ts';
@@ -15,7 +22,7 @@ export interface Completion {
 const subcommandNames = ['node', 'group', 'resource', 'resourcetype', 'network', 'netinterface'];
 
 /** Completes program names, cluster object names and the options of the current subcommand. */
-export function completeLine(world: World, line: string): Completion {
+export function getTabCompletions(world: World, line: string): Completion {
   const tokens = tokenize(line);
   const last = endsInsideToken(line) ? (tokens.at(-1) ?? '') : '';
   const before = line.slice(0, line.length - last.length);
@@ -43,7 +50,7 @@ function partToComplete(word: string): readonly [lead: string, part: string] {
 function candidates(world: World, earlier: readonly string[], last: string): readonly string[] {
   const [program] = earlier;
   if (program === undefined) return programNames;
-  const nodes = members(world).map(({ name }) => name);
+  const nodes = listClusterNodes(world).map(({ name }) => name);
   if (/^reg(\.exe)?$/i.test(stripQuotes(program)))
     return earlier.length === 1 ? ['query', 'add'] : registryKeys(world).map((key) => `HKLM\\${key}`);
   if (!/^cluster(\.exe)?$/i.test(stripQuotes(program)))
@@ -66,24 +73,24 @@ function optionsOf(object: ClusterObjectType): readonly string[] {
 
 function valuesFor(world: World, option: string): readonly string[] {
   const groups = rows(world, 'group').map(({ name }) => name);
-  const nodes = members(world).map(({ name }) => name);
+  const nodes = listClusterNodes(world).map(({ name }) => name);
   if (/^.(group|moveto)/i.test(option)) return [...nodes, ...groups];
   if (/^.(adddep|removedep|quorum)/i.test(option)) return rows(world, 'resource').map(({ name }) => name);
   if (/^.(setnetpri|net)/i.test(option)) return rows(world, 'network').map(({ name }) => name);
   if (/^.addcheck/i.test(option)) return registryKeys(world);
   if (/^.removecheck/i.test(option)) return rows(world, 'resource').flatMap((row) => row.checkpoints ?? []);
-  return /^.type/i.test(option) ? resourceTypeNames : nodes;
+  return /^.type/i.test(option) ? builtInResourceTypeNames : nodes;
 }
 
 /** Returns the registry keys that contain a value on any server. */
 function registryKeys(world: World): readonly string[] {
-  return rows(world, 'node').flatMap((node) => registryOf(node).map(({ key }) => key));
+  return rows(world, 'node').flatMap((node) => listAllRegistryValues(node).map(({ key }) => key));
 }
 
 function namesOf(world: World, object: ClusterObjectType): readonly string[] {
   if (object === 'group') return rows(world, 'group').map(({ name }) => name);
   if (object === 'resource') return rows(world, 'resource').map(({ name }) => name);
-  if (object === 'resourceType') return resourceTypesOf(world).map(({ name }) => name);
+  if (object === 'resourceType') return listRegisteredResourceTypes(world).map(({ name }) => name);
   if (object === 'network') return rows(world, 'network').map(({ name }) => name);
-  return object === 'node' ? members(world).map(({ name }) => name) : [];
+  return object === 'node' ? listClusterNodes(world).map(({ name }) => name) : [];
 }

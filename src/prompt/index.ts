@@ -1,13 +1,13 @@
-export { type Completion, completeLine } from './completion.ts';
+export { type Completion, getTabCompletions } from './completion.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export type {
   CommandLinePlan,
   PromptColumn,
   PromptEffect,
   PromptFormatter,
-  PromptLine,
+  PromptMessageParams,
   PromptOutcome,
-  PromptParams,
+  PromptOutputItem,
   PromptTranslator,
   PromptWait,
   ShellState,

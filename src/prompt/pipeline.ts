@@ -1,11 +1,11 @@
-import { findProgram, moreProgram } from './programs/text-files.ts';
+import { findExeProgram, moreProgram } from './programs/text-files.ts';
 import type { CommandLinePlan, Program, ProgramResponse, PromptFormatter } from './prompt-types.ts';
 import { renderOutput } from './render.ts';
 import { messageLine, outputResponse } from './responses.ts';
 import { splitOnce } from './tokens.ts';
 
 /** The programs that accept piped input. */
-const filters: Readonly<Record<string, Program>> = { find: findProgram, more: moreProgram };
+const filters: Readonly<Record<string, Program>> = { find: findExeProgram, more: moreProgram };
 
 /** Splits a command line at unquoted pipe characters. */
 export function splitPipeline(line: string): readonly [first: string, ...rest: string[]] {
@@ -40,4 +40,4 @@ export function pipeThrough(
 }
 
 /** The response to a pipeline with an empty stage. */
-export const pipeSyntaxError: ProgramResponse = outputResponse([messageLine('shell.badSyntax')], 1);
+export const pipeSyntaxErrorResponse: ProgramResponse = outputResponse([messageLine('shell.badSyntax')], 1);

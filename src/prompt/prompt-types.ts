@@ -12,7 +12,7 @@ export interface ShellState {
 }
 
 /** Values for a message's placeholders. */
-export type PromptParams = Readonly<Record<string, string | number>>;
+export type PromptMessageParams = Readonly<Record<string, string | number>>;
 
 /** A table column. `width` is the minimum width in characters. The last column is not padded. */
 export interface PromptColumn {
@@ -22,15 +22,15 @@ export interface PromptColumn {
 }
 
 /** Output text, either a translatable message or a literal string. */
-export type PromptText =
-  | { readonly kind: 'text'; readonly key: PromptMessageKey; readonly params: PromptParams }
+export type PromptOutputText =
+  | { readonly kind: 'text'; readonly key: PromptMessageKey; readonly params: PromptMessageParams }
   | { readonly kind: 'raw'; readonly text: string };
 
 /** An output item: text, a labeled field, a table, or the engine's explanation of a rejection or warning. */
-export type PromptLine =
-  | PromptText
+export type PromptOutputItem =
+  | PromptOutputText
   /** A label and a value separated by dots, as in `ipconfig` output. */
-  | { readonly kind: 'field'; readonly label: PromptMessageKey; readonly value: PromptText }
+  | { readonly kind: 'field'; readonly label: PromptMessageKey; readonly value: PromptOutputText }
   | {
       readonly kind: 'table';
       readonly columns: readonly PromptColumn[];
@@ -47,7 +47,7 @@ export interface PromptWait {
 
 /** A command line's final output and exit code. */
 export interface PromptOutcome {
-  readonly output: readonly PromptLine[];
+  readonly output: readonly PromptOutputItem[];
   /** A Windows error code. 0 means success, and 997 means that the operation is still in progress. */
   readonly exitCode: number;
 }
@@ -60,7 +60,7 @@ export interface CommandLinePlan {
   /** Submit these in order, and stop at the first rejection. */
   readonly commands: readonly Command[];
   /** Output to print before the commands are submitted. */
-  readonly opening: readonly PromptLine[];
+  readonly opening: readonly PromptOutputItem[];
   readonly waitFor: PromptWait | null;
   /** Computes the final output. Call it with the current world after submitting the commands and waiting. */
   readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutcome;
@@ -71,7 +71,7 @@ export interface CommandLinePlan {
 
 /** Translates output messages. The CLI and the Command Prompt window each provide an implementation. */
 export interface PromptTranslator {
-  readonly text: (key: PromptMessageKey, params: PromptParams) => string;
+  readonly text: (key: PromptMessageKey, params: PromptMessageParams) => string;
   readonly reason: (reason: ReasonCode, params: ReasonParams) => string;
 }
 
@@ -99,7 +99,7 @@ export type Program = (call: ProgramCall) => ProgramResponse;
 /** A program's response. Omitted fields default to doing nothing. */
 export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome'>> & {
   /** Fixed output, used when there is no `outcome` function. */
-  readonly output?: readonly PromptLine[];
+  readonly output?: readonly PromptOutputItem[];
   readonly exitCode?: number;
   readonly outcome?: CommandLinePlan['outcome'];
 };

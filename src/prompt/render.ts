@@ -1,8 +1,11 @@
-import type { PromptColumn, PromptLine, PromptText, PromptTranslator } from './prompt-types.ts';
+import type { PromptColumn, PromptOutputItem, PromptOutputText, PromptTranslator } from './prompt-types.ts';
 import type { PromptMessageKey } from './text-keys.ts';
 
 /** Renders output as localized lines of monospaced text. */
-export function renderOutput(output: readonly PromptLine[], texts: PromptTranslator): readonly string[] {
+export function renderOutput(
+  output: readonly PromptOutputItem[],
+  texts: PromptTranslator,
+): readonly string[] {
   return output.flatMap((line) => {
     if (line.kind === 'raw') return line.text.split('\n');
     if (line.kind === 'text') return texts.text(line.key, line.params).split('\n');
@@ -15,7 +18,7 @@ export function renderOutput(output: readonly PromptLine[], texts: PromptTransla
 /** The width of a field label, including its dot leader. */
 const labelWidth = 36;
 
-function renderField(label: PromptMessageKey, value: PromptText, texts: PromptTranslator): string {
+function renderField(label: PromptMessageKey, value: PromptOutputText, texts: PromptTranslator): string {
   const dotted = `${texts.text(label, {})} `.padEnd(labelWidth, '. ').slice(0, labelWidth);
   const shown = value.kind === 'raw' ? value.text : texts.text(value.key, value.params);
   return `        ${dotted}: ${shown}`.trimEnd();

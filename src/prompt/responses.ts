@@ -3,35 +3,35 @@ import { toWindowsErrorCode, type WindowsErrorCode } from './errors.ts';
 import type {
   ProgramResponse,
   PromptColumn,
-  PromptLine,
-  PromptParams,
-  PromptText,
+  PromptMessageParams,
+  PromptOutputItem,
+  PromptOutputText,
   PromptWait,
 } from './prompt-types.ts';
 import type { PromptMessageKey } from './text-keys.ts';
 
 /** Creates an output line from a translation key. */
-export function messageLine(key: PromptMessageKey, params: PromptParams = {}): PromptText {
+export function messageLine(key: PromptMessageKey, params: PromptMessageParams = {}): PromptOutputText {
   return { kind: 'text', key, params };
 }
 
 /** Creates an output line that is printed without translation, such as a name, an address or `echo` text. */
-export function rawLine(text: string): PromptText {
+export function rawLine(text: string): PromptOutputText {
   return { kind: 'raw', text };
 }
 
-export const blankLine: PromptLine = rawLine('');
+export const blankLine: PromptOutputItem = rawLine('');
 
 /** Creates a table in the style of cluster.exe. */
 export function tableOutput(
   columns: readonly PromptColumn[],
   rows: readonly (readonly string[])[],
-): PromptLine {
+): PromptOutputItem {
   return { kind: 'table', columns, rows };
 }
 
 /** Creates a response that prints output and issues no commands. */
-export function outputResponse(output: readonly PromptLine[], exitCode = 0): ProgramResponse {
+export function outputResponse(output: readonly PromptOutputItem[], exitCode = 0): ProgramResponse {
   return { output, exitCode };
 }
 
@@ -39,7 +39,7 @@ export function outputResponse(output: readonly PromptLine[], exitCode = 0): Pro
  * Returns a heading such as `System error 5013 has occurred (0x00001395).`, followed by the error's
  * description.
  */
-export function systemErrorLines(code: WindowsErrorCode): readonly PromptLine[] {
+export function systemErrorLines(code: WindowsErrorCode): readonly PromptOutputItem[] {
   const hex = code.toString(16).padStart(8, '0');
   return [messageLine('error.heading', { code, hex }), messageLine(`error.e${code}`)];
 }
@@ -47,32 +47,32 @@ export function systemErrorLines(code: WindowsErrorCode): readonly PromptLine[] 
 /** Creates a response that prints a Windows error and optional details, and exits with that error code. */
 export function systemErrorResponse(
   code: WindowsErrorCode,
-  ...details: readonly PromptLine[]
+  ...details: readonly PromptOutputItem[]
 ): ProgramResponse {
   return outputResponse([...systemErrorLines(code), ...details], code);
 }
 
 /** The engine commands that a command line issues, and how to report their result. */
-export interface CommandPlan {
+export interface CommandResponseOptions {
   readonly commands: readonly Command[];
-  readonly opening?: readonly PromptLine[];
+  readonly opening?: readonly PromptOutputItem[];
   readonly wait?: PromptWait | null;
   /** Whether the user explicitly requested the wait. Only then is a timeout reported. */
   readonly waitWasAsked?: boolean;
   /** Returns the output to print after the commands are accepted. */
-  readonly getOutput?: (world: World) => readonly PromptLine[];
+  readonly getOutput?: (world: World) => readonly PromptOutputItem[];
   /** Whether to print the commands' warnings after the output. */
   readonly tellsWarnings?: boolean;
   /** Returns an error code if the operation failed even though its commands were accepted. */
   readonly getFailureCode?: (world: World) => WindowsErrorCode | null;
   /** Formats a rejection or failure. Defaults to the cluster.exe format. */
-  readonly formatError?: (code: WindowsErrorCode) => readonly PromptLine[];
+  readonly formatError?: (code: WindowsErrorCode) => readonly PromptOutputItem[];
   /** Maps a rejection's error code to a program-specific one. */
   readonly mapErrorCode?: (code: WindowsErrorCode) => WindowsErrorCode;
 }
 
 /** Creates the response for a command line that changes the world. */
-export function commandResponse(plan: CommandPlan): ProgramResponse {
+export function commandResponse(plan: CommandResponseOptions): ProgramResponse {
   const { commands, opening = [], wait = null, getOutput, getFailureCode } = plan;
   const { formatError = systemErrorLines, mapErrorCode = (code) => code } = plan;
   return {
@@ -98,7 +98,7 @@ export function commandResponse(plan: CommandPlan): ProgramResponse {
   };
 }
 
-function warningLines(verdict: Verdict): readonly PromptLine[] {
+function warningLines(verdict: Verdict): readonly PromptOutputItem[] {
   return verdict.ok ? verdict.warnings.map((warning) => ({ kind: 'reason' as const, ...warning })) : [];
 }
 

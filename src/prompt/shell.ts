@@ -1,5 +1,5 @@
 import { findNodeByName, queryCommand, type World, withSourceComputer } from '#domain';
-import { findFilterByName, pipeSyntaxError, pipeThrough, splitPipeline } from './pipeline.ts';
+import { findFilterByName, pipeSyntaxErrorResponse, pipeThrough, splitPipeline } from './pipeline.ts';
 import { programs } from './programs/registry.ts';
 import type {
   CommandLinePlan,
@@ -10,7 +10,7 @@ import type {
   ShellState,
 } from './prompt-types.ts';
 import { messageLine, outputResponse } from './responses.ts';
-import { hasOutsideQuotes, stripQuotes, tokenize } from './tokens.ts';
+import { hasUnquotedSeparator, stripQuotes, tokenize } from './tokens.ts';
 
 /** The exit code that cmd.exe uses for an unrecognized command. */
 const EXIT_COMMAND_NOT_FOUND = 9009;
@@ -72,9 +72,9 @@ function createPlan(world: World, at: ShellState, response: ProgramResponse): Co
  * Otherwise returns null.
  */
 function findSyntaxError(line: string, pipedStages: readonly string[]): ProgramResponse | null {
-  if (hasOutsideQuotes(line, '<>&')) return outputResponse([messageLine('shell.noPipes')], 1);
+  if (hasUnquotedSeparator(line, '<>&')) return outputResponse([messageLine('shell.noPipes')], 1);
   if (splitPipeline(line).length > 1 && splitPipeline(line).some((part) => part.trim() === ''))
-    return pipeSyntaxError;
+    return pipeSyntaxErrorResponse;
   const reads = pipedStages.every((part) => findFilterByName(parseProgramCall(part).name) !== undefined);
   return reads ? null : outputResponse([messageLine('shell.noPipes')], 1);
 }

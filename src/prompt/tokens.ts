@@ -46,7 +46,7 @@ export function splitList(token: string, separators = ','): readonly string[] {
 }
 
 /** Whether the line contains any of these characters outside quotes. */
-export function hasOutsideQuotes(line: string, separators: string): boolean {
+export function hasUnquotedSeparator(line: string, separators: string): boolean {
   return findSeparators(line, separators).length > 0;
 }
 

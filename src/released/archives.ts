@@ -53,7 +53,7 @@ export async function findPlayedLevel(
 }
 
 /** Finds the newest released question bank that satisfies a condition. */
-export async function findArchivedQuestions(
+export async function findArchivedQuestionBank(
   matches: (bank: QuestionBank) => boolean,
 ): Promise<QuestionBank | null> {
   for (const archive of archives) {

@@ -1,3 +1,3 @@
-export { findArchivedQuestions, findPlayedLevel } from './archives.ts';
+export { findArchivedQuestionBank, findPlayedLevel } from './archives.ts';
 export { openAnySave } from './open-any-save.ts';
-export { replayEarlierRules, replayRun } from './replay-run.ts';
+export { replayEarlierRuleSegments, replayRun } from './replay-run.ts';

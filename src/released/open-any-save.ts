@@ -1,4 +1,4 @@
-import { currentRules, type RulesVersion } from '#domain';
+import { currentMigrationTarget, type MigrationTarget } from '#domain';
 import { ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
@@ -21,10 +21,10 @@ const NEEDS_ARCHIVE: readonly SaveError['code'][] = ['simVersion', 'level', 'lev
 export async function openAnySave(
   json: unknown,
   findLevel: FindLevel,
-  rules: RulesVersion = currentRules,
+  rules: MigrationTarget = currentMigrationTarget,
 ): Promise<Opened> {
   const opened = openSave(json, findLevel, rules);
-  if (opened.ok) return ok(await withOriginalCriteria(opened.value));
+  if (opened.ok) return ok(await withOriginalMedalCriteria(opened.value));
   if (!NEEDS_ARCHIVE.includes(opened.error.code)) return opened;
   const save = (typeof json === 'string' ? JSON.parse(json) : json) as SaveFileV1;
   if (save.version !== 1 || save.simVersion !== 9) return opened;
@@ -35,7 +35,10 @@ export async function openAnySave(
 }
 
 /** Attaches the previous rules' medal criteria to a session that has just been migrated for the first time. */
-export async function withOriginalCriteria(session: Session, resume = continueSession): Promise<Session> {
+export async function withOriginalMedalCriteria(
+  session: Session,
+  resume = continueSession,
+): Promise<Session> {
   const { base, level, seed } = session;
   const { world } = session.frame();
   const isJustMigrated = base?.world === world && base.rules !== world.simVersion;

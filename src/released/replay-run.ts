@@ -13,7 +13,7 @@ import {
 } from '#session';
 import type { ArchivedEngine } from './archive-types.ts';
 import { loadArchivedEngine } from './archives.ts';
-import { openAnySave, withOriginalCriteria } from './open-any-save.ts';
+import { openAnySave, withOriginalMedalCriteria } from './open-any-save.ts';
 
 const UNSUPPORTED = err<ReplayFailure>({ seq: null, why: 'rules' });
 
@@ -26,7 +26,7 @@ export async function replayRun(
   seed: number,
   run: RecordedRun,
 ): Promise<Result<Session, ReplayFailure>> {
-  const started = await replayEarlierRules(level, seed, run);
+  const started = await replayEarlierRuleSegments(level, seed, run);
   if (!started.ok || run.simVersion !== simVersion) return started;
   const offset = run.earlier?.at(-1)?.seq ?? 0;
   const failure = replaySegment(started.value, run.entries.slice(offset), run, offset);
@@ -34,7 +34,7 @@ export async function replayRun(
 }
 
 /** Replays only the segments that predate the current rules. If there are none, the session is at the level's start. */
-export async function replayEarlierRules(
+export async function replayEarlierRuleSegments(
   level: CompiledLevel,
   seed: number,
   run: RecordedRun,
@@ -71,5 +71,5 @@ function isAscending(segments: readonly RunSegment[]): boolean {
 /** Migrates a save to an archived release as that release did, including the medal criteria. */
 async function migrateTo(engine: ArchivedEngine, save: SaveFile): Promise<Result<Session, unknown>> {
   const opened = engine.openSave(save, () => null);
-  return opened.ok ? ok(await withOriginalCriteria(opened.value, engine.continueSession)) : opened;
+  return opened.ok ? ok(await withOriginalMedalCriteria(opened.value, engine.continueSession)) : opened;
 }

@@ -1,4 +1,4 @@
-import { findGroupByName, resourcesOf } from '#domain';
+import { findGroupByName, listGroupResources } from '#domain';
 import { type LabBuilder, systemAttendantParameters } from './lab-builder.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type { GivenEvs } from './scenario-schema.ts';
@@ -54,7 +54,7 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
     parameters: systemAttendantParameters(builder.world, [resourceName('Disk')]),
   });
   const group = findGroupByName(builder.world, name);
-  for (const resource of group === undefined ? [] : resourcesOf(builder.world, group)) {
+  for (const resource of group === undefined ? [] : listGroupResources(builder.world, group)) {
     const short = shortNames[resource.resourceType];
     if (short !== undefined)
       builder.submitWhenAllowed({

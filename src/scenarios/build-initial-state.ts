@@ -1,6 +1,6 @@
 import { beginRun, createBaseWorld, findNetworkByName, type World, type WorldSetup } from '#domain';
 import { err, ms, ok, type Result } from '#kernel';
-import { createWorldTarget, type ScriptTarget } from '#session';
+import { type ScriptTarget, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
@@ -31,14 +31,14 @@ export interface ScenarioLab {
 /**
  * Builds a scenario's `given` state using only commands, so that it is always a state a trainee could reach.
  */
-export function buildInitialState(
+export function buildInitialLab(
   scenario: Pick<TestScenario, 'given' | 'steps'>,
 ): Result<ScenarioLab, string> {
   const { given } = scenario;
   const plan = createLabPlan(scenario);
   const groups = (given.groups ?? []).flatMap(expandGroupTemplate);
   try {
-    const builder = new LabBuilder(createWorldTarget(buildBaseCluster(plan, given.seed ?? 1)), plan);
+    const builder = new LabBuilder(worldToScriptTarget(buildBaseCluster(plan, given.seed ?? 1)), plan);
     if (plan.members > 0) setNetworks(builder, given);
     for (const group of groups) buildGroup(builder, group);
     for (const evs of given.evs ?? []) {
@@ -52,7 +52,7 @@ export function buildInitialState(
     if (builder.world.now > 0) throw new LabBuildError('building the initial cluster took too long');
     builder.stage.advanceTo(ms(0));
     const setup = createLabSetup(plan);
-    return ok({ stage: createWorldTarget(beginRun(builder.world, setup)), plan, setup });
+    return ok({ stage: worldToScriptTarget(beginRun(builder.world, setup)), plan, setup });
   } catch (problem) {
     if (problem instanceof LabBuildError) return err(problem.message);
     throw problem;
@@ -69,7 +69,7 @@ function buildBaseCluster(plan: LabPlan, seed: number): World {
   const known = clusterCache.get(key);
   if (known !== undefined) return known;
   const builder = new LabBuilder(
-    createWorldTarget(createBaseWorld(createLabSetup(plan), seed, ms(LAB_BUILD_START_MS))),
+    worldToScriptTarget(createBaseWorld(createLabSetup(plan), seed, ms(LAB_BUILD_START_MS))),
     plan,
   );
   builder.prepareWindows();

@@ -1,6 +1,6 @@
 import { type Command, defaultPortRule, findNlbHostByName, nlbHostStatus, type World } from '#domain';
 import type { LabBuilder } from './lab-builder.ts';
-import { adapterNameFor, type LabPlan, publicNetwork } from './lab-setup.ts';
+import { adapterNameFor, getPublicNetworkName, type LabPlan } from './lab-setup.ts';
 import {
   expandNlbHosts,
   type GivenNlb,
@@ -18,7 +18,7 @@ const clusterAddress = '10.1.0.210';
 
 function hostFields(plan: LabPlan, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
   const { name, priority, initialState = 'started', retainSuspended } = host;
-  const adapter = adapterNameFor(plan, publicNetwork(plan));
+  const adapter = adapterNameFor(plan, getPublicNetworkName(plan));
   return { node: name, adapter, priority, initialState, ...omitUndefined({ retainSuspended }) };
 }
 

@@ -4,15 +4,15 @@ import {
   findNodeByName,
   findResourceByName,
   freeDiskSpaceMb,
-  nodesMountingDisk,
-  riskReasons,
+  listCurrentRiskReasons,
+  listNodesWithDiskMounted,
   rows,
-  volumeName,
+  volumeDisplayName,
   type World,
 } from '#domain';
 import { sizeToMb } from '#levels';
 import type { DiskStep } from './disk-schema.ts';
-import type { ExpectationMismatch } from './hardware.ts';
+import type { ExpectationCheckResult } from './hardware.ts';
 import { omitUndefined } from './properties.ts';
 import type { Expectation } from './scenario-schema.ts';
 
@@ -57,7 +57,7 @@ function isWithin(mb: number, { atLeast, atMost }: Expectation['free'] = {}): bo
 export function checkVolume(
   world: World,
   { volume, fileSystem, at, heldBy, free, size }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const ofResource = findResourceByName(world, volume?.resource ?? '')?.parameters.disk;
   const disk = rows(world, 'disk').find(({ id, number }) => number === volume?.disk || id === ofResource);
   if (disk === undefined) return `disk ${volume?.disk ?? volume?.resource} does not exist`;
@@ -66,10 +66,10 @@ export function checkVolume(
   const system = disk.volume?.fileSystem ?? 'none';
   if (fileSystem !== undefined && fileSystem !== system)
     return `the file system on disk ${disk.number} is ${system}`;
-  const where = volumeName(world, disk);
+  const where = volumeDisplayName(world, disk);
   if (at !== undefined && at !== where)
     return `disk ${disk.number} ${where ? `is mounted at ${where}` : 'has no drive letter or mount path'}`;
-  const holders = nodesMountingDisk(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
+  const holders = listNodesWithDiskMounted(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
   const matches =
     heldBy === undefined ||
     (holders.length === heldBy.length && holders.every((node) => heldBy.includes(node)));
@@ -80,7 +80,7 @@ export function checkVolume(
 export function checkCpuUsage(
   world: World,
   { processors, atLeast, atMost }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const node = findNodeByName(world, processors?.node ?? '');
   if (node === undefined) return `computer ${processors?.node} does not exist`;
   const { cpuPercent } = computerLoad(world, node);
@@ -89,8 +89,8 @@ export function checkCpuUsage(
 }
 
 /** Checks whether a single point of failure or an overload risk exists. */
-export function checkRisk(world: World, { risk, is = true }: Expectation): ExpectationMismatch {
-  const reasons = riskReasons(world);
+export function checkRisk(world: World, { risk, is = true }: Expectation): ExpectationCheckResult {
+  const reasons = listCurrentRiskReasons(world);
   const isPresent = reasons.some((reason) => reason === risk);
   return isPresent === is ? null : `current risks: ${reasons.join(', ') || 'none'}`;
 }

@@ -1,7 +1,6 @@
 import {
   type ComputerNode,
   computerState,
-  exchangeServers,
   findBackupByNumber,
   findEvsByName,
   findGroupByName,
@@ -10,28 +9,29 @@ import {
   findResourceByName,
   findStoreByName,
   getDismountReason,
+  getEvsMonitoringStatus,
   groupState,
   interfaceState,
   isClusterServiceActive,
+  listExchangeVirtualServers,
+  listWindowsEvents,
   lostUserMsForEvs,
   networkState,
   nodeState,
   quorumOwner,
   resourceState,
-  resourceStateFromPath,
+  resourceStateFromStatePath,
   rows,
-  serverStatus,
   type WindowsEvent,
   type World,
-  windowsEvents,
 } from '#domain';
 import { checkCpuUsage, checkRisk, checkVolume } from './disk-steps.ts';
 import { checkMaintenanceRun } from './goexchange-steps.ts';
-import { checkAnalysis, checkDiskVisibility, type ExpectationMismatch } from './hardware.ts';
+import { checkConfigurationAnalysis, checkDiskVisibility, type ExpectationCheckResult } from './hardware.ts';
 import { checkMailboxAccess } from './mail-expectation.ts';
 import { checkNlbHost } from './nlb-expectation.ts';
 
-export type { ExpectationMismatch };
+export type { ExpectationCheckResult };
 
 import type { Expectation } from './scenario-schema.ts';
 
@@ -45,14 +45,14 @@ export interface ExpectationBaseline {
   readonly lostAtStart: Readonly<Record<string, number>>;
 }
 
-type Checker = (world: World, expected: Expectation, since: ExpectationBaseline) => ExpectationMismatch;
+type Checker = (world: World, expected: Expectation, since: ExpectationBaseline) => ExpectationCheckResult;
 
 /** Returns a description of the first mismatch, or null if the expectation is met. */
 export function findMismatch(
   world: World,
   expected: Expectation,
   since: ExpectationBaseline,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   for (const key of getSelectorKeys(expected)) {
     const found = checkers[key](world, expected, since);
     if (found !== null) return found;
@@ -87,18 +87,18 @@ const selectors = [
 ] as const;
 
 /** A key that identifies the subject of an expectation. */
-export type ExpectationSelector = (typeof selectors)[number];
+export type ExpectationSelectorKey = (typeof selectors)[number];
 
 /**
  * Returns an expectation's selector keys. When used with `exists`, `group` is a filter rather than a
  * selector.
  */
-export function getSelectorKeys(expected: Expectation): readonly ExpectationSelector[] {
-  const isFilter = (key: ExpectationSelector): boolean => key === 'group' && expected.exists !== undefined;
+export function getSelectorKeys(expected: Expectation): readonly ExpectationSelectorKey[] {
+  const isFilter = (key: ExpectationSelectorKey): boolean => key === 'group' && expected.exists !== undefined;
   return selectors.filter((key) => expected[key] !== undefined && !isFilter(key));
 }
 
-const checkers: Readonly<Record<ExpectationSelector, Checker>> = {
+const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   node: checkNode,
   group: checkGroup,
   resource: checkResource,
@@ -128,7 +128,7 @@ const checkers: Readonly<Record<ExpectationSelector, Checker>> = {
     return held === undefined || held === isHeld ? null : `the quorum is ${isHeld ? '' : 'not '}held`;
   },
   disk: checkDiskVisibility,
-  analysis: checkAnalysis,
+  analysis: checkConfigurationAnalysis,
   event: checkEvent,
   exists: checkExists,
   started: checkStartOrder,
@@ -145,7 +145,10 @@ const checkers: Readonly<Record<ExpectationSelector, Checker>> = {
   usersWithMail: checkMailboxAccess,
 };
 
-function checkBackup(world: World, { backup, holds = [], without = [] }: Expectation): ExpectationMismatch {
+function checkBackup(
+  world: World,
+  { backup, holds = [], without = [] }: Expectation,
+): ExpectationCheckResult {
   const node = findNodeByName(world, backup?.node ?? '');
   const set = node === undefined ? undefined : findBackupByNumber(node, backup?.number ?? 0);
   if (set === undefined) return `backup ${backup?.number} of ${backup?.node} does not exist`;
@@ -160,7 +163,7 @@ function checkComputer(
   world: World,
   node: ComputerNode,
   { screen, exchange, domain }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const state = computerState(world, node.id);
   if (screen !== undefined && state !== screen) return `the state of computer ${node.name} is "${state}"`;
   if (exchange !== undefined && (node.exchange !== null) !== exchange)
@@ -173,7 +176,7 @@ function checkComputer(
 function checkNode(
   world: World,
   { node: name = '', service, nodeId, ...expected }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const node = findNodeByName(world, name);
   if (node === undefined) return `node ${name} does not exist`;
   const wrong = checkComputer(world, node, expected);
@@ -185,14 +188,17 @@ function checkNode(
   return compareState(`node ${name}`, state, expected);
 }
 
-function checkGroup(world: World, { group: name = '', ...expected }: Expectation): ExpectationMismatch {
+function checkGroup(world: World, { group: name = '', ...expected }: Expectation): ExpectationCheckResult {
   const group = findGroupByName(world, name);
   if (group === undefined) return `group ${name} does not exist`;
   const wrongOwner = compareOwner(`group ${name}`, world.entities.node[group.owner]?.name ?? '', expected);
   return wrongOwner ?? compareState(`group ${name}`, groupState(world, group), expected);
 }
 
-function checkResource(world: World, { resource: name = '', ...expected }: Expectation): ExpectationMismatch {
+function checkResource(
+  world: World,
+  { resource: name = '', ...expected }: Expectation,
+): ExpectationCheckResult {
   const resource = findResourceByName(world, name);
   if (resource === undefined) return `resource ${name} does not exist`;
   const owner = world.entities.group[resource.group]?.owner;
@@ -209,14 +215,14 @@ export function checkStateHistory(
   world: World,
   { resource: name, ...expected }: Expectation,
   sinceEvent: number,
-): readonly ExpectationMismatch[] {
+): readonly ExpectationCheckResult[] {
   const row = name === undefined ? undefined : findResourceByName(world, name);
   if (row === undefined) return [];
   return world.events.slice(sinceEvent).flatMap((event) => {
     if (event.type !== 'resource.stateChanged' || event.data.resource !== row.name) return [];
     const wrongOwner = compareOwner(`resource ${row.name}`, event.data.node, expected);
     return [
-      wrongOwner ?? compareState(`resource ${row.name}`, resourceStateFromPath(event.data.to), expected),
+      wrongOwner ?? compareState(`resource ${row.name}`, resourceStateFromStatePath(event.data.to), expected),
     ];
   });
 }
@@ -224,7 +230,7 @@ export function checkStateHistory(
 function checkGroups(
   world: World,
   { groups: pattern = '', ownersAtLeast, allState }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const pieces = pattern.split('*').map((piece) => piece.replaceAll(/[^\w\s]/g, String.raw`\$&`));
   const shape = new RegExp(`^${pieces.join('.*')}$`);
   const chosen = rows(world, 'group').filter(({ name }) => shape.test(name));
@@ -236,12 +242,12 @@ function checkGroups(
   return other === undefined ? null : `group ${other.name} is ${groupState(world, other)}`;
 }
 
-function checkEvent(world: World, expected: Expectation, since: ExpectationBaseline): ExpectationMismatch {
+function checkEvent(world: World, expected: Expectation, since: ExpectationBaseline): ExpectationCheckResult {
   const { event: id, source, on, log, about, count } = expected;
   const from = since[expected.since ?? 'lastFault'];
   const logs = rows(world, 'node')
     .filter(({ name }) => on === undefined || name === on)
-    .flatMap(({ name }) => windowsEvents(world, name));
+    .flatMap(({ name }) => listWindowsEvents(world, name));
   const matches = (entry: WindowsEvent): boolean =>
     entry.eventId === id &&
     entry.at >= from &&
@@ -257,7 +263,10 @@ function checkEvent(world: World, expected: Expectation, since: ExpectationBasel
  * Checks whether an object exists. `type` and `group`, either inside or next to `exists`, match any resource
  * of that type in the group.
  */
-function checkExists(world: World, { exists = {}, is = true, ...beside }: Expectation): ExpectationMismatch {
+function checkExists(
+  world: World,
+  { exists = {}, is = true, ...beside }: Expectation,
+): ExpectationCheckResult {
   const { node, resource, network, evs, type = beside.type, group = beside.group } = exists;
   const groupRow = group === undefined ? undefined : findGroupByName(world, group);
   const found =
@@ -281,7 +290,7 @@ function checkStartOrder(
   world: World,
   { started = [] }: Expectation,
   since: ExpectationBaseline,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const wanted = Array.isArray(started) ? started : started.together;
   const starts = world.events.flatMap((event) =>
     event.type === 'resource.starting' &&
@@ -303,7 +312,7 @@ function checkStartOrder(
 }
 
 /** Checks a mailbox store, which defaults to the EVS's first store. */
-function checkStore(world: World, { store: where, mounted, mailboxes }: Expectation): ExpectationMismatch {
+function checkStore(world: World, { store: where, mounted, mailboxes }: Expectation): ExpectationCheckResult {
   const evs = findEvsByName(world, where?.evs ?? '');
   const name = where?.store ?? `Mailbox Store (${where?.evs})`;
   const placed =
@@ -316,15 +325,15 @@ function checkStore(world: World, { store: where, mounted, mailboxes }: Expectat
 }
 
 /** Checks the Servers list in Exchange System Manager. */
-function checkServers(world: World, { exchangeServers: wanted = [] }: Expectation): ExpectationMismatch {
-  const found = exchangeServers(world).map((evs) => evs.name);
+function checkServers(world: World, { exchangeServers: wanted = [] }: Expectation): ExpectationCheckResult {
+  const found = listExchangeVirtualServers(world).map((evs) => evs.name);
   return found.join() === wanted.join() ? null : `the Exchange servers are ${found.join(', ')}`;
 }
 
-function checkMonitoring(world: World, { monitoring, status }: Expectation): ExpectationMismatch {
+function checkMonitoring(world: World, { monitoring, status }: Expectation): ExpectationCheckResult {
   const evs = findEvsByName(world, monitoring?.evs ?? '');
   if (evs === undefined) return `EVS ${monitoring?.evs} does not exist`;
-  const { state } = serverStatus(world, evs);
+  const { state } = getEvsMonitoringStatus(world, evs);
   return status === undefined || status === state ? null : `${evs.name} is ${state}`;
 }
 
@@ -333,7 +342,7 @@ function checkDowntime(
   world: World,
   expected: Expectation,
   { lostAtStart }: ExpectationBaseline,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const name = expected.lostUserMinutes?.evs ?? '';
   const evs = findEvsByName(world, name);
   if (evs === undefined) return `EVS ${name} does not exist`;
@@ -355,7 +364,7 @@ function compareState(
   what: string,
   state: string,
   { state: wanted, stateNot }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const wrong = (wanted !== undefined && state !== wanted) || state === stateNot;
   return wrong ? `${what} is ${state}` : null;
 }
@@ -364,7 +373,7 @@ function compareOwner(
   what: string,
   is: string,
   { owner, ownerNot, ownerIn }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const isOwner = (name: string): boolean => name.toLowerCase() === is.toLowerCase();
   const wrong =
     (owner !== undefined && !isOwner(owner)) ||

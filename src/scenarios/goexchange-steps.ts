@@ -8,7 +8,7 @@ import {
   sameName,
   type World,
 } from '#domain';
-import type { ExpectationMismatch } from './hardware.ts';
+import type { ExpectationCheckResult } from './hardware.ts';
 import { omitUndefined } from './properties.ts';
 import type { Expectation, ScenarioStep } from './scenario-schema.ts';
 import type { StepContext } from './step-context.ts';
@@ -77,7 +77,10 @@ const resultLabels: Readonly<Record<MaintenanceResult, Expectation['result']>> =
  * Checks a run in a node's GOexchange history, selected by 1-based number. Defaults to the latest run
  * (GX-39).
  */
-export function checkMaintenanceRun(world: World, { goexchange, result }: Expectation): ExpectationMismatch {
+export function checkMaintenanceRun(
+  world: World,
+  { goexchange, result }: Expectation,
+): ExpectationCheckResult {
   const { node = '', run: number = 0 } = goexchange ?? {};
   const run = findNodeByName(world, node)?.goexchange?.runs.at(number - 1);
   if (run === undefined) return `the run was not found in the GOexchange history on ${node}`;

@@ -11,7 +11,7 @@ import {
   rows,
   type World,
 } from '#domain';
-import { firstRack } from './lab-racks.ts';
+import { FIRST_RACK_NAME } from './lab-racks.ts';
 import {
   adapterNameFor,
   FC_SWITCH_NAMES,
@@ -25,7 +25,7 @@ import type { Expectation, ScenarioStep } from './scenario-schema.ts';
 import type { StepContext } from './step-context.ts';
 
 /** A description of the actual state if an expectation fails, or null if it is met. */
-export type ExpectationMismatch = string | null;
+export type ExpectationCheckResult = string | null;
 
 /** The name that scenarios use for the storage array. */
 const ARRAY_ALIAS = 'array';
@@ -100,7 +100,7 @@ export function nicTeamCommands(
 }
 
 /** Changes a connection's IP address or subnet mask and preserves its other settings (I-1). */
-export function connectionCommands(
+export function changeIpSettingsCommands(
   { node, network, ...changed }: NonNullable<ScenarioStep['connection']>,
   { world, plan }: StepContext,
 ): readonly Command[] {
@@ -126,9 +126,9 @@ export function installDeviceCommands(
   { model, name, unit }: NonNullable<ScenarioStep['place']>,
   world: World,
 ): readonly Command[] {
-  const placed = rows(world, 'device').filter(({ rack }) => rack === firstRack);
+  const placed = rows(world, 'device').filter(({ rack }) => rack === FIRST_RACK_NAME);
   const tops = placed.map((device) => device.unit + device.heightUnits);
-  return [{ type: 'placeDevice', model, name, rack: firstRack, unit: unit ?? Math.max(...tops) }];
+  return [{ type: 'placeDevice', model, name, rack: FIRST_RACK_NAME, unit: unit ?? Math.max(...tops) }];
 }
 
 /** Returns a device or card to the parts shelf. */
@@ -141,7 +141,7 @@ export function removePartCommands(given: NonNullable<ScenarioStep['takeOut']>):
 export function checkDiskVisibility(
   world: World,
   { disk: name = '', seenBy = [] }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const disk = findResourceByName(world, name)?.parameters.disk;
   if (disk === undefined) return `disk ${name} does not exist`;
   const visibleTo = rows(world, 'node').flatMap((node) =>
@@ -155,7 +155,10 @@ const codesOf = (tasks: readonly AnalysisTask[]): readonly string[] =>
   tasks.flatMap(({ code, children }) => [code, ...codesOf(children)]);
 
 /** Checks what the configuration analysis would report if the computer were added to the cluster now. */
-export function checkAnalysis(world: World, { analysis, finds, lacks }: Expectation): ExpectationMismatch {
+export function checkConfigurationAnalysis(
+  world: World,
+  { analysis, finds, lacks }: Expectation,
+): ExpectationCheckResult {
   const name = analysis?.node ?? '';
   if (findNodeByName(world, name) === undefined) return `computer ${name} does not exist`;
   const found = codesOf(

@@ -5,11 +5,11 @@ import {
   findNodeByName,
   findResourceByName,
   groupState,
-  members,
+  listClusterNodes,
+  listGroupResources,
   nodeState,
   type ResourceTypeName,
   resourceState,
-  resourcesOf,
   rows,
   runningJobs,
   type World,
@@ -18,11 +18,11 @@ import { type ScriptTarget, simulateUntil } from '#session';
 import { formatRejection } from './format-rejection.ts';
 import {
   adapterNameFor,
+  getPublicNetworkName,
   hostAddressOn,
   ISCSI_NETWORK_NAME,
   ISCSI_PORTAL_ADDRESS,
   type LabPlan,
-  publicNetwork,
   STORAGE_ARRAY_NAME,
   witnessShare,
 } from './lab-setup.ts';
@@ -167,7 +167,7 @@ export class LabBuilder {
   }
 
   stateOf(node: string): string {
-    const row = members(this.world).find(({ name }) => name === node);
+    const row = listClusterNodes(this.world).find(({ name }) => name === node);
     return row === undefined ? 'none' : nodeState(this.world, row.id);
   }
 
@@ -175,7 +175,7 @@ export class LabBuilder {
     this.waitUntil(`group ${group} is Online`, () => {
       const row = findGroupByName(this.world, group);
       if (row === undefined) return false;
-      return groupState(this.world, row) === 'Online' && resourcesOf(this.world, row).length > 0;
+      return groupState(this.world, row) === 'Online' && listGroupResources(this.world, row).length > 0;
     });
   }
 
@@ -217,7 +217,7 @@ export class LabBuilder {
   #freeDisks(): void {
     for (const group of rows(this.world, 'group').filter(({ name }) => name.startsWith('Disk Group '))) {
       this.submitWhenAllowed({ type: 'offlineGroup', group: group.name });
-      for (const { name } of resourcesOf(this.world, group))
+      for (const { name } of listGroupResources(this.world, group))
         this.submitWhenAllowed({ type: 'deleteResource', resource: name });
       this.submitWhenAllowed({ type: 'deleteGroup', group: group.name });
     }
@@ -242,7 +242,7 @@ export class LabBuilder {
   }
 
   #connection(node: string, host: number, network: string): Command {
-    const isPublic = network === publicNetwork(this.plan);
+    const isPublic = network === getPublicNetworkName(this.plan);
     return {
       type: 'configureConnection',
       node,
@@ -310,7 +310,7 @@ function defaultParameters(
   if (type === 'Microsoft Exchange System Attendant') return systemAttendantParameters(world, dependsOn);
   if (type === 'IP Address') {
     const used = rows(world, 'resource').filter((row) => row.resourceType === type).length + before;
-    return { address: `10.1.1.${used}`, mask: '255.255.0.0', network: publicNetwork(plan) };
+    return { address: `10.1.1.${used}`, mask: '255.255.0.0', network: getPublicNetworkName(plan) };
   }
   if (type === 'Network Name') return { networkName: name.replaceAll(/[^A-Za-z0-9-]/g, '').slice(0, 15) };
   if (type !== 'Physical Disk') return programParameters[type]?.(name) ?? {};

@@ -1,7 +1,7 @@
 import type { Command } from '#domain';
 import type { Result } from '#kernel';
-import { createWorldTarget } from '#session';
-import { buildInitialState, type ScenarioLab } from './build-initial-state.ts';
+import { worldToScriptTarget } from '#session';
+import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
 import { createStepRunner } from './run-scenario.ts';
 import type { InitialState, ScenarioStep } from './scenario-schema.ts';
 import { stepToCommands } from './step-commands.ts';
@@ -24,7 +24,7 @@ export function buildScenarioLab({
   deeds,
   checks,
 }: LabDefinition): Result<ScenarioLab, string> {
-  return buildInitialState({ given, steps: [...steps, ...Object.values(deeds).flat(), ...checks] });
+  return buildInitialLab({ given, steps: [...steps, ...Object.values(deeds).flat(), ...checks] });
 }
 
 /** Returns the commands that each step would submit. Runs the steps on a copy, leaving the lab unchanged. */
@@ -32,7 +32,7 @@ export function previewStepCommands(
   lab: ScenarioLab,
   steps: readonly ScenarioStep[],
 ): readonly (readonly Command[])[] {
-  const copy = { ...lab, stage: createWorldTarget(lab.stage.world()) };
+  const copy = { ...lab, stage: worldToScriptTarget(lab.stage.world()) };
   const runStep = createStepRunner(copy);
   return steps.map((step) => {
     const commands = stepToCommands(step, copy.stage.world(), lab.plan);

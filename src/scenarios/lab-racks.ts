@@ -2,12 +2,12 @@ import type { DeviceSetup } from '#domain';
 import { type DeviceModel, deviceModels } from '#levels';
 
 /** The first rack to be filled. Parts from the shelf are also installed here. */
-export const firstRack = 'A';
+export const FIRST_RACK_NAME = 'A';
 /** The height of a standard rack. */
 const RACK_UNITS = 42;
 
 /** Placeholder values for a device that has not been assigned a rack position. */
-export const defaultPlacement = { model: 'lab', rack: firstRack, unit: 1, heightUnits: 1 } as const;
+export const defaultPlacement = { model: 'lab', rack: FIRST_RACK_NAME, unit: 1, heightUnits: 1 } as const;
 
 /** Bottom to top. Heavy devices go at the bottom, and cables run from above. */
 const order: readonly DeviceSetup['deviceKind'][] = [
@@ -26,8 +26,8 @@ export function assignRackPositions(
   return [...placed, ...stackDevices(feeds.toReversed(), 1 + Math.max(...placed.map(numberOfRack)))];
 }
 
-const rackOf = (number: number): string => String.fromCharCode(firstRack.charCodeAt(0) + number);
-const numberOfRack = ({ rack }: DeviceSetup): number => rack.charCodeAt(0) - firstRack.charCodeAt(0);
+const rackOf = (number: number): string => String.fromCharCode(FIRST_RACK_NAME.charCodeAt(0) + number);
+const numberOfRack = ({ rack }: DeviceSetup): number => rack.charCodeAt(0) - FIRST_RACK_NAME.charCodeAt(0);
 
 function stackDevices(devices: readonly DeviceSetup[], firstNumber: number): readonly DeviceSetup[] {
   let [number, unit] = [firstNumber, 1];

@@ -6,6 +6,7 @@ import {
   type Directory,
   defaultTiming,
   deviceId,
+  exchangePrerequisiteComponents,
   type Mailboxes,
   type PartPort,
   type PortKind,
@@ -13,7 +14,6 @@ import {
   type WindowsComponent,
   type WindowsEdition,
   type WorldSetup,
-  windowsComponents,
 } from '#domain';
 import { cardModels, deviceModels, timeOfDayToMs } from '#levels';
 import { assignRackPositions, defaultPlacement } from './lab-racks.ts';
@@ -78,7 +78,7 @@ export interface LabPlan {
 }
 
 /** Returns the name of the network that connects to clients and the gateway. */
-export function publicNetwork({ networks }: LabPlan): string {
+export function getPublicNetworkName({ networks }: LabPlan): string {
   return networks.find((name) => name === 'public') ?? networks[0] ?? 'public';
 }
 
@@ -113,7 +113,7 @@ export function hostAddressOn(
   network: string,
   host: number,
 ): { address: string; mask: string } {
-  if (network === publicNetwork(plan)) return { address: `10.1.0.${host + 20}`, mask: '255.255.0.0' };
+  if (network === getPublicNetworkName(plan)) return { address: `10.1.0.${host + 20}`, mask: '255.255.0.0' };
   return { address: `192.168.${plan.networks.indexOf(network) + 10}.${host}`, mask: '255.255.255.0' };
 }
 
@@ -153,7 +153,7 @@ export function createLabSetup(plan: LabPlan): WorldSetup {
       name,
       device: name,
       edition: plan.editions[name] ?? 'enterprise',
-      windowsComponents: plan.components[name] ?? windowsComponents,
+      windowsComponents: plan.components[name] ?? exchangePrerequisiteComponents,
       outsideDomain: plan.outsideDomain.includes(name),
     })),
     directory: {
@@ -333,7 +333,7 @@ const fibrePortCount = ({ nodes }: LabPlan): number => Math.max(8, nodes.length 
 function lanSwitch(plan: LabPlan, network: string): DeviceSetup {
   const count = Math.max(16, plan.nodes.length + 1);
   const ports: readonly PortSpec[] = [...numberedPorts('', count, 'rj45'), ['psu1', 'inlet']];
-  return device(switchNameFor(network), 'lanSwitch', ports, network === publicNetwork(plan));
+  return device(switchNameFor(network), 'lanSwitch', ports, network === getPublicNetworkName(plan));
 }
 
 const powerStrip = ({ name }: DeviceSetup): DeviceSetup =>
@@ -345,7 +345,7 @@ const powerCable = ({ name }: DeviceSetup): CableSetup =>
 function lanCables(plan: LabPlan): readonly CableSetup[] {
   const { nodes, networks } = plan;
   return [
-    cable('lan', `${DOMAIN_CONTROLLER_NAME}/nic1`, `${switchNameFor(publicNetwork(plan))}/1`),
+    cable('lan', `${DOMAIN_CONTROLLER_NAME}/nic1`, `${switchNameFor(getPublicNetworkName(plan))}/1`),
     ...networks.flatMap((network) =>
       nodes.map((node) =>
         cable('lan', `${node}/${adapterNameFor(plan, network)}`, switchPortFor(nodes, node, network)),

@@ -10,7 +10,7 @@ import {
   sameName,
   type World,
 } from '#domain';
-import type { ExpectationMismatch } from './hardware.ts';
+import type { ExpectationCheckResult } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
 /**
@@ -38,7 +38,7 @@ function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string) 
 export function checkMailboxAccess(
   world: World,
   { usersWithMail = {}, atLeast = 0, atMost = 100 }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const { evs, storageGroup, by } = usersWithMail;
   const chosen = rows(world, 'evs')
     .filter(({ name }) => sameName(name, evs ?? name))

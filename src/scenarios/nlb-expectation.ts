@@ -1,5 +1,5 @@
 import { findNlbHostByName, hostTrafficShare, nlbHostStatus, type World } from '#domain';
-import type { ExpectationMismatch } from './hardware.ts';
+import type { ExpectationCheckResult } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
 /** Values up to 1 are fractions. Larger values are percentages. */
@@ -15,7 +15,7 @@ const EPSILON = 1e-9;
 export function checkNlbHost(
   world: World,
   { nlbHost: name = '', port, ...expected }: Expectation,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const { nlb } = world;
   const host = findNlbHostByName(world, name);
   if (nlb === undefined || host === undefined) return `NLB host ${name} does not exist`;

@@ -1,5 +1,11 @@
 import { z } from 'zod';
-import { type NlbAffinity, type NlbFiltering, type NlbPortRule, nlbActions, nlbPortActions } from '#domain';
+import {
+  type NlbAffinity,
+  type NlbFiltering,
+  type NlbPortRule,
+  nlbHostActions,
+  nlbPortActions,
+} from '#domain';
 
 const name = z.string().min(1);
 const port = z.number().int().min(0).max(65_535);
@@ -82,7 +88,7 @@ export const nlbStepSchema = z.discriminatedUnion('do', [
     retainSuspended: z.boolean().optional(),
   }),
   z.strictObject({ do: z.literal('deleteHost'), host: name }),
-  z.strictObject({ do: z.literal('control'), host: name, action: z.enum(nlbActions) }),
+  z.strictObject({ do: z.literal('control'), host: name, action: z.enum(nlbHostActions) }),
   z.strictObject({
     do: z.literal('controlPort'),
     host: name,

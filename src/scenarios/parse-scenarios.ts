@@ -1,4 +1,4 @@
-import { resourceTypeNames } from '#domain';
+import { builtInResourceTypeNames } from '#domain';
 import { err, findClosestMatch, ok, type Result } from '#kernel';
 import {
   type LevelError,
@@ -16,7 +16,7 @@ import {
   type GivenResource,
   type GivenVirtualServer,
   type ScenarioStep,
-  scenarioSchema,
+  scenarioFileSchema,
   type TestScenario,
 } from './scenario-schema.ts';
 import { statesByKind } from './scenario-states.ts';
@@ -29,7 +29,7 @@ export function parseScenarios(
   locate: SourceLocator,
 ): Result<readonly TestScenario[], readonly LevelError[]> {
   const errors = new LevelErrorCollector(locate);
-  const file = parseWithSchema(scenarioSchema, value, ['scenarios'], errors);
+  const file = parseWithSchema(scenarioFileSchema, value, ['scenarios'], errors);
   if (file === null) return err(errors.list);
   for (const [index, scenario] of file.cases.entries()) {
     const at: LevelValuePath = ['scenarios', 'cases', index];
@@ -141,21 +141,21 @@ class ScenarioChecker {
   #checkGroups(): void {
     for (const [index, group] of (this.#scenario.given.groups ?? []).entries()) {
       const at = [...this.#at, 'given', 'groups', index];
-      this.#checkName('node', group.owner, [...at, 'owner']);
+      this.#reportIfUnknownName('node', group.owner, [...at, 'owner']);
       for (const [place, node] of (group.preferredOwners ?? []).entries())
-        this.#checkName('node', node, [...at, 'preferredOwners', place]);
+        this.#reportIfUnknownName('node', node, [...at, 'preferredOwners', place]);
       for (const [place, resource] of (group.resources ?? []).entries()) {
         const here = [...at, 'resources', place];
         for (const [owner, node] of (resource.possibleOwners ?? []).entries())
-          this.#checkName('node', node, [...here, 'possibleOwners', owner]);
+          this.#reportIfUnknownName('node', node, [...here, 'possibleOwners', owner]);
         this.#checkType(resource.type, [...here, 'type']);
       }
     }
   }
 
   #checkType(type: string | undefined, at: LevelValuePath): void {
-    if (type === undefined || resourceTypeNames.includes(type)) return;
-    this.#reportUnknown('resource type', type, resourceTypeNames, at);
+    if (type === undefined || builtInResourceTypeNames.includes(type)) return;
+    this.#reportUnknown('resource type', type, builtInResourceTypeNames, at);
   }
 
   #checkStep(step: ScenarioStep, at: LevelValuePath): void {
@@ -174,10 +174,14 @@ class ScenarioChecker {
 
   #checkSimple(step: ScenarioStep, at: LevelValuePath): void {
     const { create, addDependency, set, fault, heal } = step;
-    this.#checkName('node', typeof step.run === 'object' ? step.run.on : undefined, [...at, 'run', 'on']);
+    this.#reportIfUnknownName('node', typeof step.run === 'object' ? step.run.on : undefined, [
+      ...at,
+      'run',
+      'on',
+    ]);
     if (create !== undefined) this.#checkCreation(create, [...at, 'create']);
-    this.#checkName('resource', addDependency?.from, [...at, 'addDependency', 'from']);
-    this.#checkName('resource', addDependency?.on, [...at, 'addDependency', 'on']);
+    this.#reportIfUnknownName('resource', addDependency?.from, [...at, 'addDependency', 'from']);
+    this.#reportIfUnknownName('resource', addDependency?.on, [...at, 'addDependency', 'on']);
     for (const key of [
       'pause',
       'resume',
@@ -188,31 +192,34 @@ class ScenarioChecker {
       'shutdown',
       'reboot',
     ] as const)
-      this.#checkName('node', step[key], [...at, key]);
-    this.#checkName(
+      this.#reportIfUnknownName('node', step[key], [...at, key]);
+    this.#reportIfUnknownName(
       'node',
       typeof step.startService === 'object' ? step.startService.node : step.startService,
       [...at, 'startService'],
     );
-    this.#checkName('evs', step.removeEvs, [...at, 'removeEvs']);
-    this.#checkName('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
-    this.#checkName('node', step.certificate, [...at, 'certificate']);
-    this.#checkName('node', typeof step.setup === 'object' ? step.setup.node : step.setup, [...at, 'setup']);
+    this.#reportIfUnknownName('evs', step.removeEvs, [...at, 'removeEvs']);
+    this.#reportIfUnknownName('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
+    this.#reportIfUnknownName('node', step.certificate, [...at, 'certificate']);
+    this.#reportIfUnknownName('node', typeof step.setup === 'object' ? step.setup.node : step.setup, [
+      ...at,
+      'setup',
+    ]);
     for (const key of ['disks', 'connection', 'install', 'uninstall', 'goexchange'] as const)
-      this.#checkName('node', step[key]?.node, [...at, key, 'node']);
-    this.#checkName('node', step.nlb?.host, [...at, 'nlb', 'host']);
-    this.#checkName('resource', step.fail, [...at, 'fail']);
-    this.#checkName('group', step.move?.group, [...at, 'move', 'group']);
-    if (step.move?.to !== 'best') this.#checkName('node', step.move?.to, [...at, 'move', 'to']);
+      this.#reportIfUnknownName('node', step[key]?.node, [...at, key, 'node']);
+    this.#reportIfUnknownName('node', step.nlb?.host, [...at, 'nlb', 'host']);
+    this.#reportIfUnknownName('resource', step.fail, [...at, 'fail']);
+    this.#reportIfUnknownName('group', step.move?.group, [...at, 'move', 'group']);
+    if (step.move?.to !== 'best') this.#reportIfUnknownName('node', step.move?.to, [...at, 'move', 'to']);
     this.#checkOneTarget(set, [...at, 'set'], ['resource', 'group', 'network']);
     for (const key of ['online', 'offline', 'delete'] as const) {
       this.#checkOneTarget(step[key], [...at, key], ['group', 'resource']);
-      this.#checkName('group', step[key]?.group, [...at, key, 'group']);
-      this.#checkName('resource', step[key]?.resource, [...at, key, 'resource']);
+      this.#reportIfUnknownName('group', step[key]?.group, [...at, key, 'group']);
+      this.#reportIfUnknownName('resource', step[key]?.resource, [...at, key, 'resource']);
     }
     if (set !== undefined) {
       for (const kind of ['resource', 'group', 'network'] as const)
-        this.#checkName(kind, set[kind], [...at, 'set', kind]);
+        this.#reportIfUnknownName(kind, set[kind], [...at, 'set', kind]);
     }
     for (const [key, part] of Object.entries({ fault, heal })) {
       if (part === undefined) continue;
@@ -220,7 +227,7 @@ class ScenarioChecker {
         if (part[kind] === undefined && !(key === 'heal' && kind === 'between'))
           this.#errors.add([...at, key], 'key.missing', { key: kind });
       for (const kind of ['node', 'network', 'resource', 'evs'] as const)
-        this.#checkName(kind, part[kind], [...at, key, kind]);
+        this.#reportIfUnknownName(kind, part[kind], [...at, key, kind]);
     }
   }
 
@@ -228,7 +235,7 @@ class ScenarioChecker {
     const chosen = getSelectorKeys(expected);
     if (chosen.length !== 1) this.#errors.add(at, 'expect.one', { found: chosen.join(', ') || '-' });
     for (const kind of ['node', 'network', 'group', 'resource'] as const)
-      this.#checkName(kind, expected[kind], [...at, kind]);
+      this.#reportIfUnknownName(kind, expected[kind], [...at, kind]);
     for (const kind of ['node', 'group', 'resource', 'network', 'interface', 'nlbHost'] as const) {
       const possible: readonly string[] = statesByKind[kind];
       for (const key of ['state', 'stateNot'] as const) {
@@ -237,15 +244,15 @@ class ScenarioChecker {
           this.#reportUnknown('state', state, possible, [...at, key]);
       }
     }
-    for (const node of expected.heldBy ?? []) this.#checkName('node', node, [...at, 'heldBy']);
-    this.#checkName('node', expected.processors?.node, [...at, 'processors', 'node']);
-    this.#checkName('node', expected.goexchange?.node, [...at, 'goexchange', 'node']);
-    this.#checkName('evs', expected.usersWithMail?.evs, [...at, 'usersWithMail', 'evs']);
-    this.#checkName('resource', expected.volume?.resource, [...at, 'volume', 'resource']);
-    this.#checkName('node', expected.nlbHost, [...at, 'nlbHost']);
-    this.#checkName('node', expected.analysis?.node, [...at, 'analysis', 'node']);
-    this.#checkName('node', expected.interface?.node, [...at, 'interface', 'node']);
-    this.#checkName('network', expected.interface?.network, [...at, 'interface', 'network']);
+    for (const node of expected.heldBy ?? []) this.#reportIfUnknownName('node', node, [...at, 'heldBy']);
+    this.#reportIfUnknownName('node', expected.processors?.node, [...at, 'processors', 'node']);
+    this.#reportIfUnknownName('node', expected.goexchange?.node, [...at, 'goexchange', 'node']);
+    this.#reportIfUnknownName('evs', expected.usersWithMail?.evs, [...at, 'usersWithMail', 'evs']);
+    this.#reportIfUnknownName('resource', expected.volume?.resource, [...at, 'volume', 'resource']);
+    this.#reportIfUnknownName('node', expected.nlbHost, [...at, 'nlbHost']);
+    this.#reportIfUnknownName('node', expected.analysis?.node, [...at, 'analysis', 'node']);
+    this.#reportIfUnknownName('node', expected.interface?.node, [...at, 'interface', 'node']);
+    this.#reportIfUnknownName('network', expected.interface?.network, [...at, 'interface', 'network']);
   }
 
   #checkCreation(
@@ -255,7 +262,7 @@ class ScenarioChecker {
     if (resource === undefined) {
       this.#checkOneTarget({ group, evs, virtualServer }, at, ['group', 'evs', 'virtualServer']);
       const server = expandNameShorthand<GivenVirtualServer>(virtualServer);
-      this.#checkName('group', server?.inGroup, [...at, 'virtualServer', 'inGroup']);
+      this.#reportIfUnknownName('group', server?.inGroup, [...at, 'virtualServer', 'inGroup']);
       const application = expandNameShorthand<GivenResource>(server?.application);
       if (application !== undefined)
         this.#checkType(application.type, [...at, 'virtualServer', 'application', 'type']);
@@ -263,7 +270,7 @@ class ScenarioChecker {
     }
     if (typeof resource === 'object') this.#checkType(resource.type, [...at, 'resource', 'type']);
     if (group === undefined) this.#errors.add(at, 'key.missing', { key: 'group' });
-    else this.#checkName('group', typeof group === 'string' ? group : group.name, [...at, 'group']);
+    else this.#reportIfUnknownName('group', typeof group === 'string' ? group : group.name, [...at, 'group']);
   }
 
   /** Requires exactly one target, because a step without a target would silently do nothing. */
@@ -277,7 +284,7 @@ class ScenarioChecker {
     if (named.length !== 1) this.#errors.add(at, 'step.one', { found: named.join(', ') || '-' });
   }
 
-  #checkName(kind: ObjectKind, name: string | undefined, at: LevelValuePath): void {
+  #reportIfUnknownName(kind: ObjectKind, name: string | undefined, at: LevelValuePath): void {
     if (name === undefined || (this.#hasDynamicNames && kind !== 'node')) return;
     if (!this.#names[kind].some((known) => known.toLowerCase() === name.toLowerCase()))
       this.#reportUnknown(kind, name, this.#names[kind], at);

@@ -11,13 +11,13 @@ import {
 import { eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import { initialShellState, interpretCommandLine, isFailureExitCode, toWindowsErrorCode } from '#prompt';
-import { createWorldTarget, simulateUntil } from '#session';
+import { simulateUntil, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
-import { buildInitialState, type ScenarioLab } from './build-initial-state.ts';
+import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
 import {
   checkStateHistory,
   type ExpectationBaseline,
-  type ExpectationMismatch,
+  type ExpectationCheckResult,
   findMismatch,
   getDowntimeByEvs,
 } from './expectations.ts';
@@ -62,13 +62,13 @@ const RECENT_EVENT_COUNT = 10;
 const dayMs = 86_400_000;
 
 /** Runs a scenario in a new lab, or in a copy of `built`, and stops at the first step that fails. */
-export function runScenario(scenario: TestScenario, built = buildInitialState(scenario)): ScenarioResult {
+export function runScenario(scenario: TestScenario, built = buildInitialLab(scenario)): ScenarioResult {
   const { id, cites = [] } = scenario;
   if (!built.ok) {
     const failure = { step: 0, wanted: scenario.given, was: built.error, atMs: 0, events: [] };
     return { id, cites, failure, trace: [] };
   }
-  const runner = new StepRunner({ ...built.value, stage: createWorldTarget(built.value.stage.world()) });
+  const runner = new StepRunner({ ...built.value, stage: worldToScriptTarget(built.value.stage.world()) });
   for (const [index, step] of scenario.steps.entries()) {
     const actual = runner.run(step);
     if (actual === null) continue;
@@ -85,7 +85,7 @@ export function runScenario(scenario: TestScenario, built = buildInitialState(sc
 }
 
 /** Returns a function that runs one step in the lab and returns a failure description, or null on success. */
-export function createStepRunner(lab: ScenarioLab): (step: ScenarioStep) => ExpectationMismatch {
+export function createStepRunner(lab: ScenarioLab): (step: ScenarioStep) => ExpectationCheckResult {
   const runner = new StepRunner(lab);
   return (step) => runner.run(step);
 }
@@ -142,7 +142,7 @@ class StepRunner {
   }
 
   /** Runs one step. Returns a failure description, or null on success. */
-  run(step: ScenarioStep): ExpectationMismatch {
+  run(step: ScenarioStep): ExpectationCheckResult {
     const { wait, at, clock, expect, within, never, always, refused, colleague, fault } = step;
     if (wait !== undefined) return this.#advanceTo(this.atMs + timeSpanToMs(wait));
     if (at !== undefined) return this.#advanceTo(timeSpanToMs(at));
@@ -173,14 +173,14 @@ class StepRunner {
   }
 
   /** Also accepts a transient state that the previous step entered and left at the current time. */
-  #within({ time, expect }: NonNullable<ScenarioStep['within']>): ExpectationMismatch {
+  #within({ time, expect }: NonNullable<ScenarioStep['within']>): ExpectationCheckResult {
     const { events, now } = this.#world;
     const sinceEvent = now === this.#lastRequest ? this.#eventsBefore : events.length;
     const wasMet = this.#advanceUntil(time, () => this.#checkStates(expect, sinceEvent).includes(null));
     return wasMet ? null : findMismatch(this.#world, expect, this.#since);
   }
 
-  #always({ for: span, expect }: NonNullable<ScenarioStep['always']>): ExpectationMismatch {
+  #always({ for: span, expect }: NonNullable<ScenarioStep['always']>): ExpectationCheckResult {
     const sinceEvent = this.#world.events.length;
     const findViolation = () =>
       this.#checkStates(expect, sinceEvent).find((result) => result !== null) ?? null;
@@ -188,21 +188,21 @@ class StepRunner {
     return findViolation();
   }
 
-  #never({ for: span, expect }: NonNullable<ScenarioStep['never']>): ExpectationMismatch {
+  #never({ for: span, expect }: NonNullable<ScenarioStep['never']>): ExpectationCheckResult {
     const sinceEvent = this.#world.events.length;
     const wasMet = this.#advanceUntil(span, () => this.#checkStates(expect, sinceEvent).includes(null));
     return wasMet ? 'the condition became true' : null;
   }
 
   /** Checks the current state and every state since event index `sinceEvent`. */
-  #checkStates(expect: Expectation, sinceEvent: number): readonly ExpectationMismatch[] {
+  #checkStates(expect: Expectation, sinceEvent: number): readonly ExpectationCheckResult[] {
     return [
       findMismatch(this.#world, expect, this.#since),
       ...checkStateHistory(this.#world, expect, sinceEvent),
     ];
   }
 
-  #runAction(step: ScenarioStep): ExpectationMismatch {
+  #runAction(step: ScenarioStep): ExpectationCheckResult {
     this.#eventsBefore = this.#world.events.length;
     if (step.fault !== undefined) this.#lastFault = this.#world.now;
     if (step.fault?.flapping !== undefined)
@@ -229,7 +229,7 @@ class StepRunner {
   }
 
   /** Takes a few simulated seconds, because the network name and disk must come online first (E-29). */
-  #createEvs(evs: GivenEvs): ExpectationMismatch {
+  #createEvs(evs: GivenEvs): ExpectationCheckResult {
     try {
       buildEvs(new LabBuilder(this.#lab.stage, this.#lab.plan), evs);
       return null;
@@ -240,8 +240,8 @@ class StepRunner {
   }
 
   /** Runs the step on a copy of the lab, so that commands accepted before the rejection have no effect. */
-  #expectRejection({ step, code }: NonNullable<ScenarioStep['refused']>): ExpectationMismatch {
-    const trial: ScenarioLab = { ...this.#lab, stage: createWorldTarget(this.#world) };
+  #expectRejection({ step, code }: NonNullable<ScenarioStep['refused']>): ExpectationCheckResult {
+    const trial: ScenarioLab = { ...this.#lab, stage: worldToScriptTarget(this.#world) };
     if (step.run !== undefined) return expectCommandLineFailure(trial, step.run, code);
     const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
     if (evs !== undefined)
@@ -279,7 +279,7 @@ class StepRunner {
     for (const step of this.#scheduler.takeDue(this.atMs, isMet)) this.#runAction(step);
   }
 
-  #advanceTo(atMs: number): ExpectationMismatch {
+  #advanceTo(atMs: number): ExpectationCheckResult {
     if (atMs < this.atMs) return `the specified time has already passed (current time: ${this.atMs} ms)`;
     this.#advanceUntilMs(atMs, () => false);
     return null;
@@ -328,7 +328,7 @@ function expectCommandLineFailure(
   lab: ScenarioLab,
   line: NonNullable<ScenarioStep['run']>,
   code: string | number | undefined,
-): ExpectationMismatch {
+): ExpectationCheckResult {
   const { exitCode, verdicts } = runCommandLine(lab, line);
   if (!isFailureExitCode(exitCode)) return 'the step was accepted';
   const reasons = verdicts.flatMap((verdict) => (verdict.ok ? [] : [verdict.reason]));

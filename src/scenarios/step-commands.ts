@@ -13,7 +13,7 @@ import { diskCommand } from './disk-steps.ts';
 import { deviceFailureFault, injectFaultCommands, repairCommands } from './fault-steps.ts';
 import { goExchangeStepHandlers } from './goexchange-steps.ts';
 import {
-  connectionCommands,
+  changeIpSettingsCommands,
   installDeviceCommands,
   iscsiCommands,
   lunMaskCommands,
@@ -117,7 +117,7 @@ const stepHandlers: StepHandlers = {
   mask: (value, { world }) => lunMaskCommands(value, world),
   scsi: (value) => scsiCommands(value),
   team: (value, { plan }) => nicTeamCommands(value, plan),
-  connection: connectionCommands,
+  connection: changeIpSettingsCommands,
   iscsi: (value) => iscsiCommands(value),
   place: (value, { world }) => installDeviceCommands(value, world),
   takeOut: (value) => removePartCommands(value),

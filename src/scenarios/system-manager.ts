@@ -50,7 +50,7 @@ const fields = z.strictObject({
 export type SystemManagerStep = z.output<typeof fields>;
 
 /** Requires each action to have all of its required fields and no others. */
-export const systemManagerSchema = fields.refine(
+export const systemManagerStepSchema = fields.refine(
   (step) => parseCommand(commandValue(step, 'A')).ok,
   'Include all required fields and remove any that do not apply to this action.',
 );

@@ -1,11 +1,11 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { passwordChangeSchema, passwordSchema } from '#classroom';
+import { passwordChangeSchema, passwordRequestSchema } from '#classroom';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import type { InstructorAccount } from './instructor-account.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 
 /** A hook that admits only a signed-in instructor. Tokens cannot be guessed, so an expired one is not rate limited. */
-export const requireInstructor = (account: InstructorAccount) => async (request: FastifyRequest) => {
+export const createInstructorAuthHook = (account: InstructorAccount) => async (request: FastifyRequest) => {
   if (!(await account.hasSession(getBearerToken(request)))) throw new HttpError(403, 'notTrainer');
 };
 
@@ -16,7 +16,7 @@ export function addAccountRoutes(app: FastifyInstance, account: InstructorAccoun
     limiter.check(request, 'wrongPassword', () => account.verifyPassword(password));
 
   app.post('/class/trainer', async (request) => {
-    await checkPassword(request, parseRequest(passwordSchema, request.body).password);
+    await checkPassword(request, parseRequest(passwordRequestSchema, request.body).password);
     return { token: await account.startSession() };
   });
 
@@ -25,7 +25,7 @@ export function addAccountRoutes(app: FastifyInstance, account: InstructorAccoun
     return {};
   });
 
-  app.post('/class/trainer/password', { onRequest: requireInstructor(account) }, async (request) => {
+  app.post('/class/trainer/password', { onRequest: createInstructorAuthHook(account) }, async (request) => {
     const { password, newPassword } = parseRequest(passwordChangeSchema, request.body);
     await checkPassword(request, password);
     await account.setPassword(newPassword);

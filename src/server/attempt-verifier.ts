@@ -3,8 +3,8 @@ import { type AttemptResult, getLevelStorageKey, type Seat } from '#classroom';
 import { simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { FIRST_RECORDED_RULES } from '#session';
-import type { ClassStore, DeskState } from './store/class-store.ts';
+import { FIRST_RECORDED_RULES_VERSION } from '#session';
+import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
 import type { VerificationSummary } from './verifier/run-verifier.ts';
 import { ReplayError, type VerifierProcess } from './verifier/verifier-process.ts';
 import { UNSUPPORTED_RULES_FAILURE } from './verifier/verify-run.ts';
@@ -17,7 +17,7 @@ interface SeatCache {
   /** The results of attempts that have ended, by attempt number. */
   readonly ended: Map<number, AttemptResult>;
   /** The state that the verifier process last replayed. */
-  latest: { readonly state: DeskState; readonly result: AttemptResult } | null;
+  latest: { readonly state: ReportedDeskState; readonly result: AttemptResult } | null;
   /** Serializes verification, because the verifier follows one attempt per seat. */
   queue: Promise<unknown>;
   usedAt: number;
@@ -40,7 +40,7 @@ export class AttemptVerifier {
   }
 
   /** The results of a seat's attempts, from the first through the one that `state` describes. */
-  verifyThrough(seat: Seat, state: DeskState): Promise<readonly AttemptResult[]> {
+  verifyThrough(seat: Seat, state: ReportedDeskState): Promise<readonly AttemptResult[]> {
     const cache = this.cacheOf(seat);
     const results = cache.queue.then(() => this.collect(seat, state, cache));
     cache.queue = results.then(
@@ -88,7 +88,11 @@ export class AttemptVerifier {
     return cache;
   }
 
-  private async collect(seat: Seat, state: DeskState, cache: SeatCache): Promise<readonly AttemptResult[]> {
+  private async collect(
+    seat: Seat,
+    state: ReportedDeskState,
+    cache: SeatCache,
+  ): Promise<readonly AttemptResult[]> {
     const { ended } = cache;
     if (cache.latest?.state.attempt !== state.attempt && !ended.has(state.attempt)) {
       for (const result of await this.store.results.ofSeat(seat.id)) ended.set(result.attempt, result);
@@ -108,7 +112,7 @@ export class AttemptVerifier {
     ended.set(result.attempt, result);
   }
 
-  private async verify(seat: Seat, state: DeskState, cache: SeatCache): Promise<AttemptResult> {
+  private async verify(seat: Seat, state: ReportedDeskState, cache: SeatCache): Promise<AttemptResult> {
     const previous = cache.latest !== null && isSameSegment(cache.latest.state, state) ? cache.latest : null;
     // A run that has failed is replayed again only when its log grows, not on every heartbeat.
     const isUnchanged =
@@ -129,7 +133,11 @@ export class AttemptVerifier {
   }
 
   /** Replays the entries after number `after`, or the whole attempt if it is null. */
-  private async replay(seat: Seat, state: DeskState, after: number | null): Promise<VerificationSummary> {
+  private async replay(
+    seat: Seat,
+    state: ReportedDeskState,
+    after: number | null,
+  ): Promise<VerificationSummary> {
     const levelKey = getLevelStorageKey(seat.settings);
     await this.loadLevel(levelKey);
     const run = await this.store.run(seat.id, state, after ?? 0);
@@ -139,7 +147,7 @@ export class AttemptVerifier {
       seat: seat.id,
       seed: seat.seed,
       levelKey,
-      oldestRules: seat.settings.simVersion ?? FIRST_RECORDED_RULES,
+      oldestRules: seat.settings.simVersion ?? FIRST_RECORDED_RULES_VERSION,
       orders: orders.filter(({ to }) => to === 'all' || to.includes(seat.id)),
       isWhole: after === null,
       run,
@@ -165,7 +173,7 @@ export class AttemptVerifier {
   }
 }
 
-const isSameSegment = (a: DeskState, b: DeskState): boolean =>
+const isSameSegment = (a: ReportedDeskState, b: ReportedDeskState): boolean =>
   a.attempt === b.attempt &&
   a.simVersion === b.simVersion &&
   serializeCanonical(a.earlier) === serializeCanonical(b.earlier);

@@ -3,7 +3,7 @@ import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import { MAX_MESSAGE_LENGTH } from '#classroom';
-import { addAccountRoutes, requireInstructor } from './account-routes.ts';
+import { addAccountRoutes, createInstructorAuthHook } from './account-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
@@ -26,7 +26,7 @@ import type { VerifierProcess } from './verifier/verifier-process.ts';
 
 export interface ClassServerOptions extends HttpOptions {
   readonly store: ClassStore;
-  readonly judge: VerifierProcess;
+  readonly verifier: VerifierProcess;
   /** Serves the built game. */
   readonly serveFile: (request: IncomingMessage, response: ServerResponse) => void;
   readonly levels: LevelProvider;
@@ -48,7 +48,7 @@ const CLEANUP_INTERVAL_MS = 10 * 60_000;
 
 /** Creates the class server, which serves the game, the HTTP API and the desks' WebSockets on one port. */
 export async function createClassServer(options: ClassServerOptions): Promise<ClassServer> {
-  const { store, judge: verifier, serveFile, levels, lti, now = Date.now } = options;
+  const { store, verifier, serveFile, levels, lti, now = Date.now } = options;
   const app = createHttpApp(options);
   const account = new InstructorAccount(store.database);
   const attempts = new AttemptVerifier(store, verifier, app.log);
@@ -68,7 +68,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(
     async (instructor) => {
-      instructor.addHook('onRequest', requireInstructor(account));
+      instructor.addHook('onRequest', createInstructorAuthHook(account));
       addClassRoutes(instructor, store, overview, levels);
       addSeatManagementRoutes(instructor, store);
       addExamSessionRoutes(instructor, store, exams, grader, options.exams);

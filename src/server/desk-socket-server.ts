@@ -4,14 +4,14 @@ import {
   clientMessageSchema,
   type InstructorCommand,
   type LogAck,
-  type LogMessage,
+  type LogUploadMessage,
   MAX_MESSAGE_LENGTH,
   type Seat,
   type ServerMessage,
 } from '#classroom';
 import { simVersion } from '#domain';
 import { hashToken, newId } from './secrets.ts';
-import type { ClassStore, DeskState, LogChunk } from './store/class-store.ts';
+import type { ClassStore, LogChunk, ReportedDeskState } from './store/class-store.ts';
 
 /** Log chunks that arrive within this interval are written in one transaction. */
 const BATCH_MS = 15;
@@ -41,12 +41,12 @@ export class DeskSocketServer {
   private writing: Promise<void> | null = null;
   private readonly heartbeatTimer: ReturnType<typeof setInterval>;
   private readonly log: FastifyBaseLogger;
-  private readonly onAttemptEnded: (seat: Seat, state: DeskState) => void;
+  private readonly onAttemptEnded: (seat: Seat, state: ReportedDeskState) => void;
 
   constructor(
     store: ClassStore,
     log: FastifyBaseLogger,
-    onAttemptEnded: (seat: Seat, state: DeskState) => void,
+    onAttemptEnded: (seat: Seat, state: ReportedDeskState) => void,
   ) {
     this.store = store;
     this.log = log;
@@ -114,7 +114,7 @@ export class DeskSocketServer {
     if (message.data.t === 'hello') await this.handleHello(client, message.data);
     else if (client.seat === null) client.socket.close(1008, 'no hello');
     else if (client.socket.readyState === client.socket.OPEN)
-      this.handleLog(client, client.seat, message.data as unknown as LogMessage);
+      this.handleLog(client, client.seat, message.data as unknown as LogUploadMessage);
   }
 
   private async handleHello(
@@ -136,9 +136,9 @@ export class DeskSocketServer {
     this.sendNewer(client, seat, await this.store.commandsAfter(seat.classId, client.sent));
   }
 
-  private handleLog(client: Client, seat: Seat, { t: _, from, entries, ...state }: LogMessage): void {
-    const isAnew = state.attempt > client.kept.attempt;
-    const before = isAnew ? { attempt: state.attempt, seq: 0 } : client.kept;
+  private handleLog(client: Client, seat: Seat, { t: _, from, entries, ...state }: LogUploadMessage): void {
+    const isNewAttempt = state.attempt > client.kept.attempt;
+    const before = isNewAttempt ? { attempt: state.attempt, seq: 0 } : client.kept;
     const isGap = from > before.seq + 1 || state.attempt < before.attempt;
     const isContiguous = entries.every(({ seq }, index) => seq === from + index);
     if (isGap || !isContiguous) {
@@ -159,7 +159,7 @@ export class DeskSocketServer {
       seq,
       heard,
       acted,
-      isAnew,
+      isNewAttempt,
     };
     this.waiting.push({ line: client, piece });
     this.writing ??= this.write();
@@ -174,7 +174,7 @@ export class DeskSocketServer {
       await this.store.addChunks(batch.map(({ piece }) => piece));
       for (const { line: client, piece } of batch) {
         send(client, { t: 'kept', attempt: piece.attempt, seq: piece.seq });
-        if (client.seat !== null && (piece.isFinished || piece.isAnew))
+        if (client.seat !== null && (piece.isFinished || piece.isNewAttempt))
           this.onAttemptEnded(client.seat, piece);
       }
     } catch (error) {

@@ -9,7 +9,7 @@ export {
   type LtiSettings,
   ltiSettingsSchema,
   ltiStartupText,
-  readLtiSettings,
+  parseLtiSettings,
 } from './lti/platforms.ts';
 export { ClassStore } from './store/class-store.ts';
 export { openDataFolder } from './store/data-folder.ts';

@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import {
-  admissionSchema,
+  classLockRequestSchema,
   getLevelStorageKey,
   type InstructorCommandBody,
   instructorCommandSchema,
@@ -81,7 +81,7 @@ export function addClassRoutes(
 
   app.post<ById>('/classes/:id/admission', async ({ params, body }) => {
     if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
-    await store.setLocked(params.id, parseRequest(admissionSchema, body).isLocked);
+    await store.setLocked(params.id, parseRequest(classLockRequestSchema, body).isLocked);
     return {};
   });
 

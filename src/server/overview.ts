@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AttemptResult, DeskOverview, InjectableFault, Seat } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
-import type { ClassStore, DeskState } from './store/class-store.ts';
+import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
 import type { Grade } from './verifier/run-verifier.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
@@ -48,7 +48,7 @@ export class ClassOverviewService {
   }
 
   /** The attempt's grade so far, or null if it cannot be verified. */
-  async grade(seat: Seat, state: DeskState): Promise<Grade | null> {
+  async grade(seat: Seat, state: ReportedDeskState): Promise<Grade | null> {
     const result = (await this.attempts.verifyThrough(seat, state)).at(-1);
     return result?.score ? { points: result.score.points, isOver: result.row?.outcome !== 'running' } : null;
   }
@@ -56,7 +56,7 @@ export class ClassOverviewService {
 
 function deskOf(
   seat: Seat,
-  state: DeskState | undefined,
+  state: ReportedDeskState | undefined,
   attempts: readonly AttemptResult[],
 ): Omit<DeskOverview, 'isAskedFor'> {
   return {

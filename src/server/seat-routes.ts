@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { getLevelStorageKey, isPlaceholderName, joinSchema, seatNameSchema } from '#classroom';
+import { getLevelStorageKey, isPlaceholderName, joinRequestSchema, seatNameRequestSchema } from '#classroom';
 import { simVersion } from '#domain';
 import type { HostedExamService } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
-import { constantTimeEquals, hashToken, newId, SEED_RANGE } from './secrets.ts';
+import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
 /** Joining with a name that is taken only requests that seat. The instructor grants or denies the request. */
@@ -24,7 +24,7 @@ function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExam
   };
 
   app.post('/class/join', async (request) => {
-    const { pin, name, password } = parseRequest(joinSchema, request.body);
+    const { pin, name, password } = parseRequest(joinRequestSchema, request.body);
     const current = await store.seatBy('token', hashToken(getBearerToken(request)));
     const isReturning =
       current?.name.toLowerCase() === name.toLowerCase() &&
@@ -41,7 +41,7 @@ function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExam
       id: newId(),
       classId,
       name,
-      seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEED_RANGE),
+      seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEED_UPPER_BOUND),
     };
     const related = settings.exam === undefined ? [] : [exams.enrollment(seat, settings.seeds)];
     if (!isLocked && (await store.addSeat(seat, hashToken(token), Date.now(), related)))
@@ -61,7 +61,7 @@ export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: Ho
   });
 
   app.post('/class/seat/name', async (request) => {
-    const { name } = parseRequest(seatNameSchema, request.body);
+    const { name } = parseRequest(seatNameRequestSchema, request.body);
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (seat === null) throw new HttpError(404, 'noSeat');
     if (!isPlaceholderName(seat.name) || !(await store.renameSeat(seat, name)))

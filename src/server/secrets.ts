@@ -7,7 +7,7 @@ export const newId = (): string => randomBytes(16).toString('base64url');
 export const hashToken = (token: string): string => createHash('sha256').update(token).digest('base64url');
 
 /** The exclusive upper bound for seeds, which keeps them short enough to read aloud. */
-export const SEED_RANGE = 1_000_000;
+export const SEED_UPPER_BOUND = 1_000_000;
 
 /** Generates a six-digit PIN. */
 export const newPin = (): string => String(randomInt(1_000_000)).padStart(6, '0');

@@ -1,6 +1,7 @@
 import {
+  buildScoreReport,
   type Command,
-  type CommandError,
+  type CommandParseError,
   CopyOnWriteTables,
   canIssueCommand,
   executeCommand,
@@ -9,7 +10,6 @@ import {
   queryCommand,
   rejectedVerdict,
   type ScoreReport,
-  scoreReport,
   type Verdict,
   type World,
 } from '#domain';
@@ -77,7 +77,7 @@ export function restoreSession(
   return new LiveSession(level, seed, { world, log, timeline, base, report, takenBack });
 }
 
-const describeProblem = ({ path, message }: CommandError): string =>
+const describeProblem = ({ path, message }: CommandParseError): string =>
   path === '' ? message : `${path}: ${message}`;
 
 interface SessionState {
@@ -225,7 +225,7 @@ class LiveSession implements Session {
       // Computing par requires extra simulation runs, so defer it until the run has ended.
       const floorUserMs = world.goal.outcome === 'running' ? null : unavoidableLoss(this);
       const margins = this.base?.criteria?.margins;
-      const report = scoreReport(world, { horizonMs: level.horizonMs, floorUserMs, margins });
+      const report = buildScoreReport(world, { horizonMs: level.horizonMs, floorUserMs, margins });
       this.cachedReport = { world, report: { ...report, ...this.undoCountField() } };
     }
     return this.cachedReport.report;

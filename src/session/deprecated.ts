@@ -25,9 +25,9 @@ export {
 export { /** @deprecated */ createObjectiveTracker as createDirector } from './objective-tracker.ts';
 export {
   /** @deprecated */
-  createSessionTarget as stageOf,
+  sessionToScriptTarget as stageOf,
   /** @deprecated */
-  createWorldTarget as bareStage,
+  worldToScriptTarget as bareStage,
 } from './play-script.ts';
 export { /** @deprecated */ upgradeVersion1Save as laterSave } from './save-file.ts';
 export {

@@ -8,19 +8,19 @@ export type * from './counterfactual/counterfactual-types.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export { continueSession, createSession, restoreSession } from './create-session.ts';
 export * from './deprecated.ts';
-export { advanceSetup, getInitialWorld, runSetupSteps } from './initial-world.ts';
+export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
 export { filterByVariants, instantiateLevel, listEncounteredVariants } from './instantiate-level.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
 export { openSave } from './open-save.ts';
 export { createPacer, type Pacer, type PacerHost } from './pacer.ts';
-export { createSessionTarget, createWorldTarget, runScript } from './play-script.ts';
+export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-script.ts';
 export {
-  FIRST_RECORDED_RULES,
+  FIRST_RECORDED_RULES_VERSION,
   fullLog,
   isReplayable,
   listRunSegments,
-  recordRun,
-  recordSession,
+  saveToRecordedRun,
+  sessionToRecordedRun,
   truncateRun,
 } from './recorded-run.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';

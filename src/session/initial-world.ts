@@ -3,7 +3,7 @@ import { invariant, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { instantiateLevel } from './instantiate-level.ts';
 import { memoizeByLevelAndSeed } from './memoize.ts';
-import { createWorldTarget } from './play-script.ts';
+import { worldToScriptTarget } from './play-script.ts';
 import { runStepwise, type ScriptResult } from './script-runner.ts';
 import type { Session } from './session-types.ts';
 
@@ -13,7 +13,7 @@ interface SetupResult {
 }
 
 const setupStepper = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
-  const target = createWorldTarget(createBaseWorld(level.setup, seed, ms(-(level.past?.lengthMs ?? 0))));
+  const target = worldToScriptTarget(createBaseWorld(level.setup, seed, ms(-(level.past?.lengthMs ?? 0))));
   const steps = runStepwise(target, level.past?.steps ?? [], 0);
   let setup: SetupResult | null = null;
   return (): SetupResult | null => {
@@ -27,13 +27,13 @@ const setupStepper = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
 });
 
 /** Simulates one more event of a level's setup steps. Returns null until they are complete; the result is then cached. */
-export const advanceSetup = (level: CompiledLevel, seed: number): SetupResult | null =>
+export const simulateNextSetupEvent = (level: CompiledLevel, seed: number): SetupResult | null =>
   setupStepper(instantiateLevel(level, seed), seed)();
 
 /** Plays a level's setup steps up to time 0. */
 export function runSetupSteps(level: CompiledLevel, seed: number): SetupResult {
   for (;;) {
-    const setup = advanceSetup(level, seed);
+    const setup = simulateNextSetupEvent(level, seed);
     if (setup !== null) return setup;
   }
 }

@@ -1,18 +1,18 @@
 import {
   canIssueCommand,
-  checkInvariants,
-  currentRules,
+  currentMigrationTarget,
+  listInvariantViolations,
+  type MigrationTarget,
   migrateWorld,
   type OldWorld,
   parseCommand,
-  type RulesVersion,
   type World,
 } from '#domain';
 import { err, hashOf, ms, ok, type Result, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { continueSession, restoreSession } from './create-session.ts';
 import { instantiateLevel } from './instantiate-level.ts';
-import { isReplayable, recordRun } from './recorded-run.ts';
+import { isReplayable, saveToRecordedRun } from './recorded-run.ts';
 import { computeSaveChecksum } from './save-file.ts';
 import { findSaveShapeError } from './save-shape.ts';
 import type { SaveError, SaveFile, SaveFileV1, Session } from './session-types.ts';
@@ -30,7 +30,7 @@ type SavedState = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 export function openSave(
   json: unknown,
   findLevel: (id: string) => CompiledLevel | null,
-  rules: RulesVersion = currentRules,
+  rules: MigrationTarget = currentMigrationTarget,
 ): OpenResult {
   const parsed = parseJson(json);
   if (!parsed.ok) return parsed;
@@ -64,7 +64,7 @@ function withSavedSolution(current: CompiledLevel, { reference }: CompiledLevel)
   return isDifferent ? { ...current, reference } : current;
 }
 
-function openVersion1Save(save: SaveFileV1, level: CompiledLevel | null, rules: RulesVersion): OpenResult {
+function openVersion1Save(save: SaveFileV1, level: CompiledLevel | null, rules: MigrationTarget): OpenResult {
   if (save.simVersion !== rules.version) return fail('simVersion', 'simVersion', String(save.simVersion));
   if (level === null) return fail('level', 'levelId', save.levelId);
   if (level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
@@ -94,7 +94,7 @@ function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, stat
  * Resumes from the saved world, because replaying the log under different rules could give a different
  * result.
  */
-function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesVersion): OpenResult {
+function migrateSave(save: SaveFile, level: CompiledLevel, rules: MigrationTarget): OpenResult {
   const actualHash = hashOf(save.world);
   if (actualHash !== save.hash) return fail('hash', 'world', actualHash);
   const world = migrateWorld(save.world as unknown as OldWorld, save.simVersion, rules);
@@ -105,7 +105,7 @@ function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesVersion):
   const base = {
     world,
     rules: save.simVersion,
-    ...(isReplayable(save) ? { history: recordRun(save) } : {}),
+    ...(isReplayable(save) ? { history: saveToRecordedRun(save) } : {}),
     ...(criteria === undefined ? {} : { criteria }),
   };
   return ok(continueSession(level, save.seed, base, { ...save, takenBack: save.takenBack ?? 0 }));
@@ -113,7 +113,7 @@ function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesVersion):
 
 function findInvariantViolation(world: World): string | null {
   try {
-    return checkInvariants(world)[0] ?? null;
+    return listInvariantViolations(world)[0] ?? null;
   } catch (error) {
     return messageOf(error);
   }

@@ -1,5 +1,5 @@
 import type { DomainEvent, World } from '#domain';
-import { computerState, rows, runningMaintenance, usersWithoutMail } from '#domain/selectors';
+import { computerState, countAllAffectedUsers, findActiveMaintenanceRun, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createFailureDetector } from './failures.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
@@ -208,10 +208,10 @@ function hasVisibleEvent(frame: Frame): boolean {
 function needsIntervention(world: World): boolean {
   const hasRunningJob =
     rows(world, 'job').some((job) => job.state === 'running') ||
-    rows(world, 'node').some((node) => runningMaintenance(node) !== undefined);
+    rows(world, 'node').some((node) => findActiveMaintenanceRun(node) !== undefined);
   const isStartingOrStopping = rows(world, 'node').some((node) => {
     const state = computerState(world, node.id);
     return state === 'starting' || state === 'shuttingDown';
   });
-  return !hasRunningJob && !isStartingOrStopping && usersWithoutMail(world) > 0;
+  return !hasRunningJob && !isStartingOrStopping && countAllAffectedUsers(world) > 0;
 }

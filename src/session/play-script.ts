@@ -13,11 +13,11 @@ export function runScript(
   script: readonly ScriptedCommand[],
   untilMs: number,
 ): ScriptResult {
-  return runScriptOnTarget(createSessionTarget(session), script, untilMs);
+  return runScriptOnTarget(sessionToScriptTarget(session), script, untilMs);
 }
 
 /** Adapts a session for running scripts. `actorOf` determines the actor that is logged for each command. */
-export function createSessionTarget(
+export function sessionToScriptTarget(
   session: Session,
   actorOf: (command: Command) => Actor = () => 'script',
 ): ScriptTarget {
@@ -36,13 +36,13 @@ export function runScriptOnWorld(
   script: readonly ScriptedCommand[],
   untilMs: number,
 ): ScriptResult & { readonly world: World } {
-  const target = createWorldTarget(start);
+  const target = worldToScriptTarget(start);
   const run = runScriptOnTarget(target, script, untilMs);
   return { ...run, world: target.world() };
 }
 
 /** Adapts a world for running scripts as the `script` actor. No log or checkpoints are recorded. */
-export function createWorldTarget(start: World): ScriptTarget {
+export function worldToScriptTarget(start: World): ScriptTarget {
   let world = start;
   let seq = 0;
   return {

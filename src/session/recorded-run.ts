@@ -2,7 +2,7 @@ import { simVersion } from '#domain';
 import type { RecordedRun, RunSegment, SaveFile, Session } from './session-types.ts';
 
 /** The oldest rules under which classes, exams and SCORM packages recorded runs. Their logs may lack a version. */
-export const FIRST_RECORDED_RULES = 10;
+export const FIRST_RECORDED_RULES_VERSION = 10;
 
 type RunSource = Pick<SaveFile, 'base' | 'log' | 'at' | 'hash' | 'simVersion'>;
 
@@ -27,7 +27,7 @@ export function listRunSegments({
 }
 
 /** Extracts the run from a save. Migration does not change the record until play continues. */
-export function recordRun(save: RunSource): RecordedRun {
+export function saveToRecordedRun(save: RunSource): RecordedRun {
   const history = save.base?.history;
   if (history !== undefined && save.log.length === 0 && save.at === history.now) return history;
   return {
@@ -39,15 +39,17 @@ export function recordRun(save: RunSource): RecordedRun {
   };
 }
 
-/** Equivalent to `recordRun(session.save())`, without the cost of scoring and sealing a save. */
-export function recordSession(session: Session): RecordedRun {
+/** Equivalent to `saveToRecordedRun(session.save())`, without the cost of scoring and sealing a save. */
+export function sessionToRecordedRun(session: Session): RecordedRun {
   const at = session.frame().world.now;
-  return recordRun({ base: session.base, log: session.log(), at, hash: session.hash(), simVersion });
+  return saveToRecordedRun({ base: session.base, log: session.log(), at, hash: session.hash(), simVersion });
 }
 
 /** Whether the save contains enough history to be replayed from the start of the level. */
 export function isReplayable(save: Pick<RunSource, 'base' | 'simVersion'>): boolean {
-  return save.base === null ? save.simVersion >= FIRST_RECORDED_RULES : save.base.history !== undefined;
+  return save.base === null
+    ? save.simVersion >= FIRST_RECORDED_RULES_VERSION
+    : save.base.history !== undefined;
 }
 
 /** Truncates a run to its first `count` entries. */

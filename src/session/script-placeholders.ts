@@ -1,5 +1,5 @@
 import type { Command, World } from '#domain';
-import { members, rows } from '#domain/selectors';
+import { listClusterNodes, rows } from '#domain/selectors';
 
 /** Placeholders for names that are unknown until a fault occurs. */
 const HIT = '{hit}';
@@ -11,7 +11,7 @@ export function resolvePlaceholders(world: World, command: Command): Command {
   if (!text.includes(HIT) && !text.includes(SURVIVOR)) return command;
   const hit = latestFaultTarget(world);
   if (hit === null) return command;
-  const survivor = members(world).find((node) => node.name !== hit)?.name ?? SURVIVOR;
+  const survivor = listClusterNodes(world).find((node) => node.name !== hit)?.name ?? SURVIVOR;
   return JSON.parse(
     text.replaceAll(HIT, escapeForJson(hit)).replaceAll(SURVIVOR, escapeForJson(survivor)),
   ) as Command;

@@ -1,8 +1,8 @@
 import {
+  advanceWorldTo,
   type Command,
   CopyOnWriteTables,
   type DomainEvent,
-  drainUntil,
   executeCommand,
   nextEventAt,
   type World,
@@ -92,9 +92,9 @@ export function advanceWorld(
   let current = world;
   for (let next = nextEventAt(current); next !== null && next <= at; next = nextEventAt(current)) {
     if (visit(current)) writableTables.letGo();
-    current = drainUntil(current, next, writableTables);
+    current = advanceWorldTo(current, next, writableTables);
   }
-  return current.now < at ? drainUntil(current, at, writableTables) : current;
+  return current.now < at ? advanceWorldTo(current, at, writableTables) : current;
 }
 
 /** Replays the log from a checkpoint up to `at`. */

@@ -1,9 +1,9 @@
 import {
+  buildScoreReport,
   type DowntimeCauseRow,
   type FailoverTest,
   listFailoverTests,
   rows,
-  scoreReport,
   type World,
 } from '#domain';
 import { serializeCanonical } from '#kernel';
@@ -70,7 +70,7 @@ function findRepeatedFailovers(world: World): ReadonlySet<string> {
 }
 
 const scoreWithoutPar = (world: World, { horizonMs }: CompiledLevel) =>
-  scoreReport(world, { horizonMs, floorUserMs: null });
+  buildScoreReport(world, { horizonMs, floorUserMs: null });
 
 /**
  * Plays the reference solution and caches the result by seed. Returns null if it does not complete the level.

@@ -6,8 +6,8 @@ export { LineList, type LineListProps, type TextLine } from './collection/line-l
 export { type ListColumn, type ListSort, type RowIcon, sortRows } from './collection/list-model.ts';
 export { ListView, type ListViewProps } from './collection/list-view.tsx';
 export {
-  type Task,
   TaskList,
+  type TaskListItem,
   type TaskListProps,
   type TaskStatus,
   worstStatus,
@@ -42,7 +42,7 @@ export { ProgressBar, type ProgressBarProps } from './fields/progress-bar.tsx';
 export { RadioGroup, type RadioGroupProps } from './fields/radio-group.tsx';
 export { Select, type SelectProps } from './fields/select.tsx';
 export { PasswordField, TextField, type TextFieldProps } from './fields/text-field.tsx';
-export { Icon, type IconName, type IconProps, type IconState } from './icon/icon.tsx';
+export { Icon, type IconName, type IconOverlayName, type IconProps } from './icon/icon.tsx';
 export { ConsoleFrame, type ConsoleFrameProps } from './layout/console-frame.tsx';
 export { GroupBox, type GroupBoxProps } from './layout/group-box.tsx';
 export { SplitPane, type SplitPaneProps } from './layout/split-pane.tsx';
@@ -54,10 +54,10 @@ export { MenuBar, type MenuBarProps } from './menu/menu-bar.tsx';
 export { isSeparator, type MenuEntry, type MenuItem, type MenuSeparator } from './menu/menu-model.ts';
 export { StartMenu, type StartMenuProps } from './menu/start-menu.tsx';
 export { type ContextMenuHandle, useContextMenu } from './menu/use-context-menu.tsx';
-export { type Caption, Captions } from './shell/captions.tsx';
+export { type SoundCaption, SoundCaptions } from './shell/captions.tsx';
 export { Card, type CardProps } from './shell/card.tsx';
 export { type Segment, SegmentedControl, type SegmentedControlProps } from './shell/segmented-control.tsx';
-export { type Tone, ToneIcon } from './shell/tone.tsx';
+export { type StatusTone, ToneIcon } from './shell/tone.tsx';
 export { VisuallyHidden } from './shell/visually-hidden.tsx';
 export {
   type Appearance,
@@ -66,7 +66,7 @@ export {
   isMotionReduced,
   type ThemeChoice,
 } from './theme/apply-theme.ts';
-export { useText } from './use-text.ts';
+export { useTranslator } from './use-text.ts';
 export {
   COMPACT_WIDTH_PX,
   Desktop,
@@ -83,9 +83,9 @@ export {
   type WindowManager,
 } from './window/use-window-manager.ts';
 export { useWindowShortcuts, type WindowShortcuts } from './window/use-window-shortcuts.ts';
-export { useCloseWindow, useWindowTitle } from './window/window-context.ts';
+export { useCloseWindow, useSetWindowTitle } from './window/window-context.ts';
 export {
-  INITIAL_WINDOW_STATE,
+  INITIAL_WINDOW_MANAGER_STATE,
   type OpenWindowOptions,
   type WindowManagerState,
   windowReducer,

@@ -4,7 +4,7 @@ import { i18n, onLanguageChange, t } from '#i18n';
 const language = () => i18n.language;
 
 /** Returns the translation function and rerenders the component when the language changes. */
-export function useText(): typeof t {
+export function useTranslator(): typeof t {
   useSyncExternalStore(onLanguageChange, language, language);
   return t;
 }

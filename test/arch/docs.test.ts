@@ -9,7 +9,7 @@ import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { faultyRunsSchema, scriptSchema } from '../../src/levels/script-schema.ts';
 import { requiredFaultFields } from '../../src/scenarios/fault-schema.ts';
-import { scenarioSchema } from '../../src/scenarios/scenario-schema.ts';
+import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 
 const MAX_LINE_LENGTH = 110;
 
@@ -37,7 +37,7 @@ function linkTargetExists(from: string, link: string): boolean {
 
 /** Schemas by an example's first key. Other examples are treated as `level.yaml` fragments. */
 const schemas: Readonly<Record<string, z.ZodType>> = {
-  cases: scenarioSchema,
+  cases: scenarioFileSchema,
   steps: scriptSchema,
   blunders: faultyRunsSchema,
   items: questionFileSchema,

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import type { Evidence } from '#exam';
+import type { ExamEvidence } from '#exam';
 import { hashOf } from '#kernel';
 import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
 import { runSimCli } from '../../src/cli/run.ts';
@@ -123,16 +123,16 @@ async function runEvidenceCommand(text: string): Promise<string> {
 }
 
 /** Modifies an evidence file and recomputes its checksum, as a forger would. */
-function forged(text: string, change: (evidence: Evidence) => void): string {
-  const { checksum: _, signature, ...whole } = JSON.parse(text) as Evidence;
-  change(whole as Evidence);
+function forged(text: string, change: (evidence: ExamEvidence) => void): string {
+  const { checksum: _, signature, ...whole } = JSON.parse(text) as ExamEvidence;
+  change(whole as ExamEvidence);
   return JSON.stringify({ ...whole, checksum: hashOf(whole), signature });
 }
 
 async function checkEvidence(text: string): Promise<void> {
   expect(await runEvidenceCommand(text)).toMatch(/^0 [\s\S]*Verification succeeded/);
   expect(await runEvidenceCommand(text.replace('"begunAt": 1', '"begunAt": 2'))).toMatch(/^2 .*damaged/);
-  const forgeries: readonly (readonly [(evidence: Evidence) => void, string])[] = [
+  const forgeries: readonly (readonly [(evidence: ExamEvidence) => void, string])[] = [
     [
       ({ result }) => Object.assign(result, { points: 900, isPassed: true }),
       'Result: The recalculated score',

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { simVersion } from '#domain';
-import { type Evidence, formatCertificateNumber, isCorrectAnswer } from '#exam';
+import { type ExamEvidence, formatCertificateNumber, isCorrectAnswer } from '#exam';
 import { questions } from '../../src/released/archive/questions-8a3d0fce.js';
 import { readFixture, readJsonFixture } from '../released/fixtures.ts';
 import { NextRelease } from '../released/next-release.ts';
@@ -44,7 +44,7 @@ it('a released profile opens its finished and unfinished runs, and loads an arch
 });
 
 it('a finished exam is reviewed with its original answer keys', async () => {
-  const evidence = readJsonFixture<Evidence>('10/evidence-unsigned.json');
+  const evidence = readJsonFixture<ExamEvidence>('10/evidence-unsigned.json');
   const missed = evidence.sitting.tasks.filter(
     (task) =>
       task.kind === 'room' ||
@@ -68,7 +68,7 @@ it('an unfinished exam gets the score that the release would have given', async 
     page.waitForEvent('download'),
     page.getByRole('button', { name: 'Save evidence file' }).click(),
   ]);
-  const { result, items } = readJsonFixture<Evidence>('10/evidence-continued.json');
+  const { result, items } = readJsonFixture<ExamEvidence>('10/evidence-continued.json');
   expect(JSON.parse(readFileSync(await download.path(), 'utf8'))).toMatchObject({ result, items });
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkInvariants } from '#domain';
+import { listInvariantViolations } from '#domain';
 import { createSession, instantiateLevel, runScript } from '#session';
 import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
@@ -13,5 +13,5 @@ it.each(listBuiltInLevelIds())('the reference solution for level %s earns gold',
   const { refused } = runScript(session, instantiateLevel(level, seed).reference, level.setup.deadlineMs + 1);
   expect(refused).toEqual([]);
   expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
-  expect(checkInvariants(session.frame().world)).toEqual([]);
+  expect(listInvariantViolations(session.frame().world)).toEqual([]);
 });

@@ -8,7 +8,7 @@ import {
   type StateValue,
 } from 'xstate';
 import { getAdjacencyMap } from 'xstate/graph';
-import { type ChartState, type ChartStep, startChart, stepChart } from '#kernel';
+import { type ChartState, type ChartStepResult, startChart, stepChart } from '#kernel';
 import { MARKER_ACTION, type MarkedMachine, markTransitions } from './mark-transitions.ts';
 import { startWithXState, stepWithXState } from './xstate-host.ts';
 
@@ -159,7 +159,7 @@ function checkStep(
  * Records a mismatch unless both steps have the same state, context, actions, parameters and timers, in the
  * same order.
  */
-function compare(place: string, own: ChartStep, expected: ChartStep, coverage: Coverage): void {
+function compare(place: string, own: ChartStepResult, expected: ChartStepResult, coverage: Coverage): void {
   if (isDeepStrictEqual(own, expected)) return;
   coverage.faults.add(
     `${place}: the engine returned ${JSON.stringify(own)}, XState ${JSON.stringify(expected)}`,

@@ -1,5 +1,5 @@
 import { type AnyStateMachine, initialTransition, type StateValue, transition } from 'xstate';
-import type { ChartState, ChartStep, StatechartEffect } from '#kernel';
+import type { ChartState, ChartStepResult, StatechartEffect } from '#kernel';
 
 interface XStateAction {
   readonly type: string;
@@ -11,14 +11,14 @@ export function stepWithXState(
   machine: AnyStateMachine,
   state: ChartState,
   event: { type: string },
-): ChartStep {
+): ChartStepResult {
   const before = machine.resolveState({ value: state.value, context: state.context });
   const [next, actions] = transition(machine, before, event);
   return stepOf(state.machine, next, actions, next !== before);
 }
 
 /** Starts a statechart in XState. */
-export function startWithXState(machine: AnyStateMachine, input?: unknown): ChartStep {
+export function startWithXState(machine: AnyStateMachine, input?: unknown): ChartStepResult {
   const [next, actions] = initialTransition(machine, input);
   if (next.status === 'error') throw next.error;
   return stepOf(machine.id, next, actions, true);
@@ -29,7 +29,7 @@ function stepOf(
   { value, context }: { readonly value: StateValue; readonly context: ChartState['context'] },
   actions: readonly XStateAction[],
   changed: boolean,
-): ChartStep {
+): ChartStepResult {
   return { state: { machine, value, context }, effects: actions.map(effectOf), changed };
 }
 

@@ -120,7 +120,7 @@ describe.each(levelIds)('%s', (id) => {
     const storage = createInMemoryStore();
     vi.stubGlobal('window', { clusterRoomKeeper: storage });
     vi.stubGlobal('location', { hash: '' });
-    const { importFile } = await import('../../src/app/game/import-file.ts');
+    const { importSaveOrProgress: importFile } = await import('../../src/app/game/import-file.ts');
     const imported = await importFile(JSON.stringify(finished.save()), await openServices());
     expect(imported).toEqual({ kind: 'run', levelId: id, hasEnded: true });
     expect((await resume(storage, id)).report()).toEqual(finished.report());

@@ -1,6 +1,6 @@
-import { type Command, drainUntil, executeCommand, nextEventAt, type World } from '#domain';
+import { advanceWorldTo, type Command, executeCommand, nextEventAt, type World } from '#domain';
 import { ms } from '#kernel';
-import { buildInitialState } from '../../src/scenarios/build-initial-state.ts';
+import { buildInitialLab } from '../../src/scenarios/build-initial-state.ts';
 import type { InitialState } from '../../src/scenarios/scenario-schema.ts';
 
 /** The elapsed wall-clock time and the number of events scheduled during it. */
@@ -16,7 +16,7 @@ export const nodeNames = (count: number): readonly string[] => NAMES.slice(0, co
 
 /** Builds a cluster from a scenario's `given` block by running commands. All resources end up online. */
 export function buildCluster(setup: InitialState): World {
-  const lab = buildInitialState({ given: setup, steps: [] });
+  const lab = buildInitialLab({ given: setup, steps: [] });
   if (!lab.ok) throw new Error(`Cannot build the benchmark cluster: ${lab.error}`);
   return { ...lab.value.stage.world(), events: [] };
 }
@@ -53,8 +53,8 @@ export function advanceTime(world: World, waitMs: number): World {
   const until = ms(world.now + waitMs);
   let next = world;
   for (let at = nextEventAt(next); at !== null && at <= until; at = nextEventAt(next))
-    next = drainUntil(next, at);
-  return drainUntil(next, until);
+    next = advanceWorldTo(next, at);
+  return advanceWorldTo(next, until);
 }
 
 /** Executes a command and returns the resulting world. A rejected command has no effect. */

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import WebSocket from 'ws';
-import { Desk, type LogMessage } from '#classroom';
+import { Desk, type LogUploadMessage } from '#classroom';
 import { simVersion } from '#domain';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -16,12 +16,16 @@ const SYNC_MS = 1000;
  * seconds per command and fast-forwards through longer waits at 60x. Recording them in advance keeps the browsers'
  * simulation off the machine under test.
  */
-export function recordMessages(level: CompiledLevel, seed: number, limit: number): readonly LogMessage[] {
+export function recordMessages(
+  level: CompiledLevel,
+  seed: number,
+  limit: number,
+): readonly LogUploadMessage[] {
   const reference = level.reference.map((step) => ({ ...step, waitMs: Math.max(step.waitMs, THINK_MS) }));
   const { entries, endMs } = solutionOf({ ...level, reference }, seed);
   const session = createSession({ level: { ...level }, seed });
   const desk = new Desk(session, { orders: [], have: 0, restarts: 0 }, () => {}, Date.now);
-  const messages: LogMessage[] = [];
+  const messages: LogUploadMessage[] = [];
   for (let now = 0; now < endMs && messages.length < limit; ) {
     const seq = session.log().length;
     const next = entries[seq];
@@ -39,9 +43,9 @@ export class RecordedTrainee {
   readonly lagsMs: number[] = [];
   private unverified: { readonly now: number; readonly sentAt: number }[] = [];
   private readonly token: string;
-  private readonly messages: readonly LogMessage[];
+  private readonly messages: readonly LogUploadMessage[];
 
-  constructor(token: string, messages: readonly LogMessage[]) {
+  constructor(token: string, messages: readonly LogUploadMessage[]) {
     this.token = token;
     this.messages = messages;
   }

@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { lostUserMs, usersWithoutMail } from '#domain/selectors';
+import { countAllAffectedUsers, lostUserMs } from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
 import { type Cost, costRow } from './baseline.ts';
 import type { Measurement } from './measure.ts';
@@ -18,7 +18,7 @@ export function playIdleDay(start: World, advance: (world: World, until: SimTime
   let world = start;
   for (let elapsed = TICK_MS; elapsed <= DAY_MS; elapsed += TICK_MS) {
     world = advance(world, ms(start.now + elapsed));
-    if (usersWithoutMail(world) > 0 || lostUserMs(world) !== lostBefore)
+    if (countAllAffectedUsers(world) > 0 || lostUserMs(world) !== lostBefore)
       throw new Error(`The idle day had an outage at ${world.now} ms`);
   }
   if (world.now !== start.now + DAY_MS) throw new Error(`The idle day ended early, at ${world.now} ms`);

@@ -1,6 +1,6 @@
 import {
   type Command,
-  domainGroups,
+  domainAdministratorGroups,
   exchangeRoles,
   findAccountByName,
   rows,
@@ -23,7 +23,7 @@ const memberships: CommandGenerator = (world, pick) => [
     account: pickAccount(pick),
     node,
   })),
-  { type: 'addToGroup', group: pickFrom(domainGroups, pick), account: pickAccount(pick) },
+  { type: 'addToGroup', group: pickFrom(domainAdministratorGroups, pick), account: pickAccount(pick) },
 ];
 
 /** Generates logon and permission commands. */

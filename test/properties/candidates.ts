@@ -1,14 +1,14 @@
 import {
   type Command,
   type CommandType,
+  listClusterNodes,
   listPlugTargets,
-  members,
+  listRegisteredResourceTypes,
   type PortId,
-  resourceTypesOf,
   rows,
   type World,
 } from '#domain';
-import { listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { createServiceAccount } from '../support/build-cluster.ts';
 import { accountCommandGenerators } from './account-candidates.ts';
 import { backupCommandGenerators } from './backup-candidates.ts';
@@ -198,7 +198,7 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
     each(nodeNames(world), (node) => ({ type: 'addNode', node, password: credentials(world).password })),
   moveGroup: (world) =>
     groupNames(world).flatMap((group) =>
-      ['', ...namesOf(members(world))].map((to) => ({ type: 'moveGroup' as const, group, to })),
+      ['', ...namesOf(listClusterNodes(world))].map((to) => ({ type: 'moveGroup' as const, group, to })),
     ),
   onlineGroup: (world) => each(groupNames(world), (group) => ({ type: 'onlineGroup', group })),
   offlineGroup: (world) => each(groupNames(world), (group) => ({ type: 'offlineGroup', group })),
@@ -217,9 +217,10 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
   onlineResource: (world) => each(resourceNames(world), (resource) => ({ type: 'onlineResource', resource })),
   offlineResource: (world) =>
     each(resourceNames(world), (resource) => ({ type: 'offlineResource', resource })),
-  injectFault: (world) => listFaultCandidates(world).map((each) => ({ type: 'injectFault', ...each })),
-  healFault: (world) => listFaultCandidates(world).map((each) => ({ type: 'healFault', ...each })),
-  callTechnician: (world) => listFaultCandidates(world).map((each) => ({ type: 'callTechnician', ...each })),
+  injectFault: (world) => listAllFaultTargetPairs(world).map((each) => ({ type: 'injectFault', ...each })),
+  healFault: (world) => listAllFaultTargetPairs(world).map((each) => ({ type: 'healFault', ...each })),
+  callTechnician: (world) =>
+    listAllFaultTargetPairs(world).map((each) => ({ type: 'callTechnician', ...each })),
   failResource: (world) => each(resourceNames(world), (resource) => ({ type: 'failResource', resource })),
   setRegistryValue: (world, pick) =>
     each(nodeNames(world), (node) => ({
@@ -260,9 +261,12 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
     { type: 'createResourceType', resourceType: `Type ${pick % 3}`, dll: 'own.dll' },
   ],
   deleteResourceType: (world) =>
-    resourceTypesOf(world).map(({ name }) => ({ type: 'deleteResourceType' as const, resourceType: name })),
+    listRegisteredResourceTypes(world).map(({ name }) => ({
+      type: 'deleteResourceType' as const,
+      resourceType: name,
+    })),
   setResourceTypeProperties: (world, pick) =>
-    resourceTypesOf(world).map(({ name }) => ({
+    listRegisteredResourceTypes(world).map(({ name }) => ({
       type: 'setResourceTypeProperties' as const,
       resourceType: name,
       looksAliveMs: 500 + (pick % 5) * 3_000,

@@ -1,14 +1,17 @@
 import {
   chartStatePath,
   groupState,
+  listGroupResources,
   type Resource,
   resourceState,
-  resourcesOf,
   rows,
   type World,
 } from '#domain';
-import { listOperationalMembers, partitionOf } from '../../src/domain/cluster/connectivity.ts';
-import { possibleOwnersOf } from '../../src/domain/cluster/resources/resources.ts';
+import {
+  listNodeIdsInSamePartition,
+  listOperationalMemberIds,
+} from '../../src/domain/cluster/connectivity.ts';
+import { listGroupPossibleOwners } from '../../src/domain/cluster/resources/resources.ts';
 
 type Group = ReturnType<typeof rows<'group'>>[number];
 
@@ -25,7 +28,7 @@ export class FailureTracker {
   /** Updates the recorded reasons. Call this after every event. */
   observe(world: World): void {
     for (const group of rows(world, 'group'))
-      for (const resource of resourcesOf(world, group)) {
+      for (const resource of listGroupResources(world, group)) {
         if (resourceState(world, resource.id) !== 'Failed') this.#seen.delete(resource.id);
         else if (
           chartStatePath(world, `resource:${resource.id}`) === 'failed.given' &&
@@ -51,7 +54,7 @@ function findFailureReason(world: World, group: Group, resource: Resource): Offl
   const recent = resource.failures.filter((at) => at > world.now - resource.restartPeriodMs);
   const isOwnerAble =
     chartStatePath(world, `clussvc:${group.owner}`) === 'up' &&
-    possibleOwnersOf(world, group).includes(group.owner);
+    listGroupPossibleOwners(world, group).includes(group.owner);
   if (isOwnerAble && recent.length <= resource.restartThreshold) return null;
   if (resource.restartAction === 'restart') return 'R-48';
   const moves = group.failovers.filter((at) => at > world.now - group.failoverPeriodHours * 3_600_000);
@@ -61,10 +64,10 @@ function findFailureReason(world: World, group: Group, resource: Resource): Offl
 
 /** Lists the possible owners that are Up and can communicate with the group's current owner. */
 function targetsOf(world: World, group: Group): readonly string[] {
-  const reachable = listOperationalMembers(world).includes(group.owner)
-    ? partitionOf(world, group.owner)
-    : listOperationalMembers(world);
-  return possibleOwnersOf(world, group).filter(
+  const reachable = listOperationalMemberIds(world).includes(group.owner)
+    ? listNodeIdsInSamePartition(world, group.owner)
+    : listOperationalMemberIds(world);
+  return listGroupPossibleOwners(world, group).filter(
     (node) =>
       node !== group.owner && reachable.includes(node) && chartStatePath(world, `clussvc:${node}`) === 'up',
   );
@@ -92,7 +95,7 @@ export function checkRecovery(world: World, tracker: FailureTracker): RecoveryRe
   for (const group of rows(world, 'group')) {
     if (chartStatePath(world, `group:${group.id}`) !== 'idle')
       unexplained.push(`${group.name} is ${chartStatePath(world, `group:${group.id}`)}`);
-    for (const resource of resourcesOf(world, group)) {
+    for (const resource of listGroupResources(world, group)) {
       if (resourceState(world, resource.id) === 'Online') continue;
       const reason = whyNotOnline(world, group, resource, tracker);
       if (reason === null)
@@ -117,7 +120,7 @@ function whyNotOnline(
   if (state !== 'Offline') return null;
   if (!resource.possibleOwners.includes(group.owner)) return 'R-52';
   // When a group exceeds its failover threshold, its other resources are taken offline.
-  const siblings = resourcesOf(world, group);
+  const siblings = listGroupResources(world, group);
   if (
     siblings.some(
       (other) => resourceState(world, other.id) === 'Failed' && tracker.reasonFor(other) === 'P-7',

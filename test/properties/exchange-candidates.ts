@@ -1,10 +1,10 @@
 import {
   type Command,
+  exchangePrerequisiteComponents,
   protocolServices,
   rows,
   serviceStartTypes,
   type World,
-  windowsComponents,
 } from '#domain';
 import { pickFrom } from './pick-from.ts';
 
@@ -39,7 +39,7 @@ export const exchangeCommandGenerators = {
     each(nodeNames(world), (node) => ({
       type: 'installWindowsComponents',
       node,
-      components: [pickFrom(windowsComponents, pick)],
+      components: [pickFrom(exchangePrerequisiteComponents, pick)],
     })),
   installExchange: (world, pick) =>
     each(nodeNames(world), (node) => ({

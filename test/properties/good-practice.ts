@@ -1,5 +1,5 @@
 import { type Command, type Group, rows, type World } from '#domain';
-import { groupState, isGroupBusy, members } from '#domain/selectors';
+import { groupState, isGroupBusy, listClusterNodes } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { LevelWithFaultyRuns } from '#levels';
 import { createSession, runScript, type Session } from '#session';
@@ -39,7 +39,7 @@ const moveAway =
   (group: string): DrillStep =>
   (session) => {
     const { world } = session.frame();
-    for (const { name: to } of members(world)) {
+    for (const { name: to } of listClusterNodes(world)) {
       const command = { type: 'moveGroup', group, to } as const;
       if (session.query(command).ok && moveSucceeds(session, command, group, to)) return command;
     }

@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import { ms } from '#kernel';
-import { buildInitialState } from '../../src/scenarios/build-initial-state.ts';
+import { buildInitialLab } from '../../src/scenarios/build-initial-state.ts';
 import type { InitialState } from '../../src/scenarios/scenario-schema.ts';
 
 const names = ['A', 'B', 'C', 'D', 'E'] as const;
@@ -74,7 +74,7 @@ const cache = new Map<number, World>();
 export function getLivenessCluster(count: number): World {
   const cached = cache.get(count);
   if (cached !== undefined) return cached;
-  const lab = buildInitialState({ given: defineCluster(count), steps: [] });
+  const lab = buildInitialLab({ given: defineCluster(count), steps: [] });
   if (!lab.ok) throw new Error(`Cannot build a ${count}-node cluster: ${lab.error}`);
   const { stage } = lab.value;
   for (const node of names.slice(0, count))

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { faultSpecs } from '../../src/domain/run/faults/fault-specs.ts';
-import { listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { runLivenessTrials } from './liveness.ts';
 import { getLivenessCluster } from './liveness-cluster.ts';
 
@@ -8,7 +8,7 @@ const DEFAULT_SEEDS = 1_000;
 const SEEDS = Number(process.env['LIVENESS_SEEDS'] ?? DEFAULT_SEEDS);
 
 test('the test cluster has a target for every kind of fault', () => {
-  const kinds = listFaultCandidates(getLivenessCluster(3)).map(({ fault }) => fault);
+  const kinds = listAllFaultTargetPairs(getLivenessCluster(3)).map(({ fault }) => fault);
   expect([...new Set(kinds)].sort()).toEqual(Object.keys(faultSpecs).sort());
 });
 

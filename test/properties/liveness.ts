@@ -1,17 +1,17 @@
 import fc from 'fast-check';
 import {
+  advanceWorldTo,
   type Command,
-  checkInvariants,
   computerState,
-  drainUntil,
   executeCommand,
+  listInvariantViolations,
   nextEventAt,
   queryCommand,
   rows,
   type World,
 } from '#domain';
 import { ms } from '#kernel';
-import { type FaultOnTarget, listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { type FaultOnTarget, listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { checkRecovery, FailureTracker, type OfflineReason } from './check-recovery.ts';
 import { getLivenessCluster, withSeed } from './liveness-cluster.ts';
 
@@ -102,8 +102,8 @@ class Trial {
   #advance(waitMs: number): void {
     const until = ms(this.world.now + waitMs);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world))
-      this.#observe(drainUntil(this.world, at));
-    this.world = drainUntil(this.world, until);
+      this.#observe(advanceWorldTo(this.world, at));
+    this.world = advanceWorldTo(this.world, until);
   }
 
   #observe(next: World): void {
@@ -114,7 +114,7 @@ class Trial {
 
 /** Picks the fault kind before the target, so that kinds with many targets are not overrepresented. */
 function pickFault(world: World, pick: number): FaultOnTarget | undefined {
-  const faults = listFaultCandidates(world);
+  const faults = listAllFaultTargetPairs(world);
   const kinds = [...new Set(faults.map(({ fault }) => fault))];
   const targets = faults.filter(({ fault }) => fault === kinds[pick % kinds.length]);
   return targets[Math.floor(pick / kinds.length) % targets.length];
@@ -167,7 +167,7 @@ export function runLivenessTrials(count: number, seed: number): LivenessStats {
         for (const one of disruptions) trial.disrupt(one);
         trial.repair();
         const { unexplained, reasons: met } = checkRecovery(trial.world, trial.tracker);
-        const problems = [...unexplained, ...checkInvariants(trial.world)];
+        const problems = [...unexplained, ...listInvariantViolations(trial.world)];
         if (problems.length > 0)
           throw new Error(`Unexplained state: ${problems.join('; ')}\nafter\n${trial.commandLog.join('\n')}`);
         runs += 1;

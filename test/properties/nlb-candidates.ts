@@ -2,7 +2,7 @@ import {
   type Command,
   defaultPortRule,
   type NlbPortRule,
-  nlbActions,
+  nlbHostActions,
   nlbPortActions,
   rows,
   type World,
@@ -55,7 +55,7 @@ export const nlbCommandGenerators = {
     perNode(world, (node) => ({
       type: 'controlNlbHost',
       node,
-      action: nlbActions[pick % nlbActions.length] ?? 'start',
+      action: nlbHostActions[pick % nlbHostActions.length] ?? 'start',
     })),
   setNlbPortRules: (world, pick) => {
     const command = { type: 'setNlbPortRules' as const, rules: ruleSets[pick % ruleSets.length] ?? [] };

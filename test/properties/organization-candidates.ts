@@ -1,7 +1,7 @@
 import {
   assignableRoles,
   type Command,
-  exchangeServers,
+  listExchangeVirtualServers,
   mailProtocols,
   rows,
   storesOf,
@@ -16,7 +16,7 @@ type CommandGenerator = (world: World, pick: number) => readonly Command[];
 /** Lists every store on every server, plus a nonexistent store. */
 function listStoreTargets(world: World, pick: number) {
   const node = nodeOf(world, pick);
-  const real = exchangeServers(world).flatMap((evs) =>
+  const real = listExchangeVirtualServers(world).flatMap((evs) =>
     storesOf(evs).map(({ group, store }) => ({
       node,
       server: evs.name,
@@ -29,7 +29,7 @@ function listStoreTargets(world: World, pick: number) {
 
 function groupsOf(world: World, pick: number) {
   const node = nodeOf(world, pick);
-  const real = exchangeServers(world).flatMap((evs) =>
+  const real = listExchangeVirtualServers(world).flatMap((evs) =>
     evs.storageGroups.map(({ name }) => ({ node, server: evs.name, storageGroup: name })),
   );
   return [...real, { node, server: 'NODE1', storageGroup: 'First Storage Group' }];
@@ -37,7 +37,7 @@ function groupsOf(world: World, pick: number) {
 
 /** Pairs each server with the next one, including a nonexistent server. */
 function pairsOf(world: World, pick: number) {
-  const names = [...exchangeServers(world).map(({ name }) => name), 'EVS9'];
+  const names = [...listExchangeVirtualServers(world).map(({ name }) => name), 'EVS9'];
   const node = nodeOf(world, pick);
   return names.map((server, index) => ({ node, server, other: pickFrom(names, index + 1) }));
 }
@@ -132,7 +132,7 @@ export const organizationCommandGenerators = {
       publicServer: pickFrom(pairsOf(world, pick), pick).server,
     })),
   setProtocolProperties: (world, pick) =>
-    exchangeServers(world).map(({ name }) => ({
+    listExchangeVirtualServers(world).map(({ name }) => ({
       type: 'setProtocolProperties',
       node: nodeOf(world, pick),
       server: name,
@@ -143,7 +143,7 @@ export const organizationCommandGenerators = {
     })),
   installCertificate: (world, pick) => [{ type: 'installCertificate', node: nodeOf(world, pick) }],
   setMonitoring: (world, pick) =>
-    exchangeServers(world).map(({ name }) => ({
+    listExchangeVirtualServers(world).map(({ name }) => ({
       type: 'setMonitoring',
       node: nodeOf(world, pick),
       server: name,

@@ -1,4 +1,4 @@
-import { drainUntil, type World } from '#domain';
+import { advanceWorldTo, type World } from '#domain';
 import { ms } from '#kernel';
 import { Tx } from '../../src/domain/core/tx.ts';
 import { settle } from '../../src/domain/engine/engine.ts';
@@ -13,5 +13,5 @@ export function injectFaultNow(world: World, { fault: faultKind, target }: Fault
   tx.put('fault', id, { ...plan, state: 'scheduled', strikesAt: world.now });
   triggerPlannedFault(tx, id);
   settle(tx);
-  return drainUntil(tx.world, ms(world.now));
+  return advanceWorldTo(tx.world, ms(world.now));
 }

@@ -1,14 +1,14 @@
 import fc from 'fast-check';
 import {
-  checkInvariants,
-  drainUntil,
+  advanceWorldTo,
+  buildScoreReport,
+  countWeightedAffectedEvsUsers,
   executeCommand,
+  listInvariantViolations,
   listScoredEvss,
   lostUserMs,
   nextEventAt,
-  scoreReport,
   type World,
-  weightedUsersAffected,
 } from '#domain';
 import { ms } from '#kernel';
 import { injectFaultNow } from './random-faults.ts';
@@ -50,8 +50,8 @@ export class RandomRun {
   advance(waitMs: number): void {
     const until = ms(this.world.now + waitMs);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world))
-      this.observe(drainUntil(this.world, at));
-    this.observe(drainUntil(this.world, until));
+      this.observe(advanceWorldTo(this.world, at));
+    this.observe(advanceWorldTo(this.world, until));
   }
 
   /** Waits for the cluster to settle and throws if it does not. A scheduled fault may disrupt it once. */
@@ -81,14 +81,14 @@ export class RandomRun {
   /** State is constant between events, so users affected after one event remain affected until the next. */
   private observe(next: World): void {
     const affectedUsers = listScoredEvss(this.world).reduce(
-      (sum, { id }) => sum + weightedUsersAffected(this.world, id),
+      (sum, { id }) => sum + countWeightedAffectedEvsUsers(this.world, id),
       0,
     );
     this.lostUserMs += (next.now - this.world.now) * affectedUsers;
     this.world = next;
-    const report = scoreReport(next, { horizonMs: 86_400_000, floorUserMs: null });
+    const report = buildScoreReport(next, { horizonMs: 86_400_000, floorUserMs: null });
     const attributedUserMs = report.causes.reduce((sum, { userMs }) => sum + userMs, 0);
-    const violations = [...checkInvariants(next)];
+    const violations = [...listInvariantViolations(next)];
     if (report.lostUserMs !== this.lostUserMs)
       violations.push(`the ledger reports ${report.lostUserMs} user-ms, expected ${this.lostUserMs}`);
     if (attributedUserMs !== report.lostUserMs)

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { type Command, type FaultKind, type FaultTarget, queryCommand, type World } from '#domain';
-import { listFaultCandidates } from '../../src/domain/run/faults/possible-faults.ts';
+import { listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { generateCandidateCommands } from './candidates.ts';
 import type { commandFamilies } from './families.ts';
 
@@ -62,7 +62,7 @@ export const randomSteps: fc.Arbitrary<readonly RandomStep[]> = fc.array(
 /** Resolves a step to the first valid candidate, starting at `step.pick`. */
 export function resolveRandomStep(world: World, step: RandomStep): RandomAction {
   if (step.family === 'fault') {
-    const faults = listFaultCandidates(world);
+    const faults = listAllFaultTargetPairs(world);
     return faults[step.pick % faults.length] ?? null;
   }
   let last: Command | null = null;

@@ -1,4 +1,4 @@
-import { chartStatePath, groupState, resourceState, resourcesOf, rows, type World } from '#domain';
+import { chartStatePath, groupState, listGroupResources, resourceState, rows, type World } from '#domain';
 
 /**
  * The states in which a statechart may remain indefinitely. It must always leave any other state without
@@ -29,7 +29,7 @@ function listStuckResources(world: World): readonly string[] {
     .filter(({ failovers, failoverThreshold }) => failovers.length < failoverThreshold)
     .flatMap(
       (group) =>
-        resourcesOf(world, group).filter(({ possibleOwners }) => possibleOwners.includes(group.owner)),
+        listGroupResources(world, group).filter(({ possibleOwners }) => possibleOwners.includes(group.owner)),
     )
     .filter(({ id, wantOnline }) => wantOnline && resourceState(world, id) === 'Offline')
     .filter(({ dependsOn }) => dependsOn.every((id) => resourceState(world, id) === 'Online'))

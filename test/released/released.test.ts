@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { currentRules } from '#domain';
-import { FIRST_RECORDED_RULES, openSave, type SaveFile } from '#session';
+import { currentMigrationTarget } from '#domain';
+import { FIRST_RECORDED_RULES_VERSION, openSave, type SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/archives.ts';
 import {
   finishSolution,
@@ -28,8 +28,8 @@ describe.each(releasedVersions)('a save from rules version %s', (release) => {
 });
 
 it('every earlier rules version that a server may have stored has an archived engine', async () => {
-  const versions = [...releasedVersions.map(Number), currentRules.version - 1].filter(
-    (version) => version >= FIRST_RECORDED_RULES,
+  const versions = [...releasedVersions.map(Number), currentMigrationTarget.version - 1].filter(
+    (version) => version >= FIRST_RECORDED_RULES_VERSION,
   );
   for (const version of versions)
     expect(await loadArchivedEngine(version), `rules ${version}`).not.toBeNull();

@@ -1,9 +1,9 @@
 /* Simulates browser clients after an upgrade. The upgrade test calls these functions in the next release. */
-import type { HostedExamSeat } from '#exam';
+import type { CandidateExamData } from '#exam';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
-import { createSession, recordRun, type SaveFile, type Session } from '#session';
+import { createSession, type SaveFile, type Session, saveToRecordedRun } from '#session';
 import { restoreLabRun } from '../../src/app/hosted-exam/restore-lab-run.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
@@ -79,7 +79,7 @@ export async function resumeClass(url: string, { tokens, remaining }: ServerFixt
 
 export async function resumeExam(url: string, { tokens, remaining }: ServerFixture): Promise<void> {
   const client = new InstructorClient(url).setToken(tokens['Working'] ?? '');
-  const { paper, rooms, acts } = await client.request<HostedExamSeat<CompiledLevel>>('GET', 'exam');
+  const { paper, rooms, acts } = await client.request<CandidateExamData<CompiledLevel>>('GET', 'exam');
   const [task, level] = [paper?.sitting.tasks.at(-1), paper?.levels.at(-1)];
   const run = rooms[task?.id ?? ''];
   if (task?.kind !== 'room' || level === undefined || run === undefined)
@@ -91,7 +91,7 @@ export async function resumeExam(url: string, { tokens, remaining }: ServerFixtu
   await client.request('POST', 'exam/news', {
     from: acts.length,
     acts: [{ at: 4000, act: { act: 'finish' } }],
-    rooms: { [task.id]: recordRun(session.save()) },
+    rooms: { [task.id]: saveToRecordedRun(session.save()) },
   });
 }
 

@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { currentRules, type RulesVersion } from '#domain';
+import { currentMigrationTarget, type MigrationTarget } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
 import { runScript, type Session } from '#session';
@@ -9,15 +9,15 @@ import { readFixture, readJsonFixture } from './fixtures.ts';
 export const releasedVersions = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
 
 /** The next rules version, which forces every save to migrate. */
-export const nextRules: RulesVersion = {
-  version: currentRules.version + 1,
-  migrations: { ...currentRules.migrations, [currentRules.version]: (world) => world },
+export const nextRules: MigrationTarget = {
+  version: currentMigrationTarget.version + 1,
+  migrations: { ...currentMigrationTarget.migrations, [currentMigrationTarget.version]: (world) => world },
 };
 
 export const readSaveFixture = (release: string, name: string): string =>
   readFixture(`${release}/${name}.json`).toString();
 
-export async function openSaveOrThrow(json: unknown, rules?: RulesVersion): Promise<Session> {
+export async function openSaveOrThrow(json: unknown, rules?: MigrationTarget): Promise<Session> {
   const session = await openAnySave(json, getBuiltInLevel, rules);
   if (!session.ok) throw new Error(JSON.stringify(session.error));
   return session.value;

@@ -7,8 +7,8 @@ import type { ScormVersion } from '#lms';
 import { openAnySave } from '#released';
 import { fullLog, runScript, type Session } from '#session';
 import { type ExamRecord, parseExamRecord } from '../../src/app/exam/exam-record.ts';
-import { bankOfExam } from '../../src/app/exam/question-bank.ts';
-import { lmsStatus } from '../../src/app/lms/lms-status.ts';
+import { loadBankForRunningExam } from '../../src/app/exam/question-bank.ts';
+import { lmsStatusStore } from '../../src/app/lms/lms-status.ts';
 import type { KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import type { RunRecord } from '../../src/app/store/runs.ts';
 import { MockBrowser, type PackageContent } from '../support/lms/mock-browser.ts';
@@ -65,7 +65,7 @@ function play(session: Session, steps: FixtureRun['remaining']): void {
 }
 
 async function resume(store: KeyValueStore, key: string): Promise<Session> {
-  expect(lmsStatus.get()).toMatchObject({ isForeign: false, isLong: false });
+  expect(lmsStatusStore.get()).toMatchObject({ isForeign: false, isLong: false });
   const { save, levelId } = (await store.read(key)) as RunRecord;
   const level = await loadLevel(levelId);
   const opened = await openAnySave(save, () => level);
@@ -118,7 +118,7 @@ it('an unfinished exam is graded with its original answer keys', async () => {
   const lab = await resume(store, key);
   play(lab, remaining);
   runScript(lab, [], lab.level.setup.deadlineMs + 1);
-  const bank = await bankOfExam(running);
+  const bank = await loadBankForRunningExam(running);
   const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
   expect(gradeExam(rules, running.sitting, bank, new Map([[lab.level.id, lab.report()]])).points).toBe(
     exam?.points,

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { type ScoreReport, simVersion } from '#domain';
-import type { Evidence, HostedExamResult } from '#exam';
+import type { ExamEvidence, HostedExamResult } from '#exam';
 import { hashOf } from '#kernel';
 import type { SaveFile } from '#session';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -105,12 +105,12 @@ it('withdrawing an unanswered question raises the score from 877 to 899', async 
 
 it('genuine evidence still passes verification, and forged evidence still fails', async () => {
   const released = ['signed', 'unsigned'].map((name) =>
-    readJsonFixture<Evidence>(`10/evidence-${name}.json`),
+    readJsonFixture<ExamEvidence>(`10/evidence-${name}.json`),
   );
   const reissued = await Promise.all(
     ['Graded', 'Ungraded', 'Working'].map(async (name) => (await resultOf(name)).evidence),
   );
-  const { checksum: _, signature, ...content } = readJsonFixture<Evidence>('10/evidence-unsigned.json');
+  const { checksum: _, signature, ...content } = readJsonFixture<ExamEvidence>('10/evidence-unsigned.json');
   const forged = { ...content, result: { ...content.result, points: 1000, isPassed: true } };
   const verdicts = await inNextRelease<string[]>('verifyEvidence', [
     ...released,

@@ -14,8 +14,8 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { LogEntry } from '#classroom';
 import { openSqlite } from '#server';
-import { classCommand } from '../../src/cli/class-command.ts';
-import { runCommand } from '../../src/cli/run-command.ts';
+import { createClassCliCommand } from '../../src/cli/class-command.ts';
+import { runCliCommand } from '../../src/cli/run-command.ts';
 import { readFixture } from '../released/fixtures.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
@@ -39,7 +39,7 @@ function newFolder(files: Readonly<Record<string, string | Buffer>> = {}): strin
 async function run(...args: readonly string[]): Promise<string> {
   const lines: string[] = [];
   const print = (line: string) => lines.push(line);
-  return `${await runCommand(classCommand, args, { line: print, error: print })} ${lines.join('\n')}`;
+  return `${await runCliCommand(createClassCliCommand, args, { line: print, error: print })} ${lines.join('\n')}`;
 }
 
 const tryToServe = async (...args: readonly string[]) =>

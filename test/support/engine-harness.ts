@@ -1,9 +1,9 @@
 import {
+  advanceWorldTo,
   type Command,
-  checkInvariants,
   createWorld,
-  drainUntil,
   executeCommand,
+  listInvariantViolations,
   nextEventAt,
   type Verdict,
   type World,
@@ -49,10 +49,10 @@ export class EngineHarness {
   wait(milliseconds: number): void {
     const until = ms(this.world.now + milliseconds);
     for (let at = nextEventAt(this.world); at !== null && at <= until; at = nextEventAt(this.world)) {
-      this.world = drainUntil(this.world, at);
+      this.world = advanceWorldTo(this.world, at);
       this.check();
     }
-    this.world = drainUntil(this.world, until);
+    this.world = advanceWorldTo(this.world, until);
   }
 
   /** Advances time until the condition is true and returns the elapsed time in ms. */
@@ -67,7 +67,7 @@ export class EngineHarness {
   }
 
   private check(): void {
-    const violations = checkInvariants(this.world);
+    const violations = listInvariantViolations(this.world);
     if (violations.length > 0) throw new Error(`at ${this.world.now} ms: ${violations.join('; ')}`);
   }
 }

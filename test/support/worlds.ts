@@ -3,10 +3,10 @@ import {
   type DeviceId,
   type DeviceSetup,
   defaultTiming,
+  exchangePrerequisiteComponents,
   type PortId,
   type World,
   type WorldSetup,
-  windowsComponents,
 } from '#domain';
 import { hours } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
@@ -50,7 +50,7 @@ export function twoNodeRoom(): WorldSetup {
       name,
       device: name,
       edition: 'enterprise',
-      windowsComponents,
+      windowsComponents: exchangePrerequisiteComponents,
     })),
     directory: exampleActiveDirectory('DC1'),
     accounts: [],

@@ -13,8 +13,8 @@ import { BriefingText, BriefingTopologyAndObjectives } from './briefing-sections
 /** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId }: { readonly levelId: string }) {
   const { t, i18n } = useTranslation('app');
-  const { keeper } = useServices();
-  const level = usePromise(() => loadAnyLevel(keeper, levelId), levelId);
+  const { storage } = useServices();
+  const level = usePromise(() => loadAnyLevel(storage, levelId), levelId);
   if (level === null) return <Loading />;
   const text = getLocalizedLevelText(level, i18n.language);
   return (

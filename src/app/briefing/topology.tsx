@@ -31,13 +31,13 @@ export function TopologyDiagram({ setup }: { readonly setup: WorldSetup }) {
       <svg viewBox={`0 0 ${width} ${TOPOLOGY_DIMENSIONS.height}`} role="img" aria-label={description}>
         <Users x={width / 2} text={users} />
         <Lines plan={plan} />
-        <Box {...SWITCH} x={8} width={width - 16} name={names.switches.join(' · ')} kind="switch" />
+        <DeviceBox {...SWITCH} x={8} width={width - 16} name={names.switches.join(' · ')} kind="switch" />
         {plan.frame !== null && <ClusterOutline {...plan.frame} name={t('app:brief.cluster')} />}
         {plan.computers.map(({ name, x, isNode }) => (
-          <Box key={name} {...NODE} x={x} name={name} kind={isNode ? 'node' : 'server'} />
+          <DeviceBox key={name} {...NODE} x={x} name={name} kind={isNode ? 'node' : 'server'} />
         ))}
         {plan.arrays.map(({ name, x, disksMb }) => (
-          <Box
+          <DeviceBox
             key={name}
             {...ARRAY}
             x={x}
@@ -94,7 +94,7 @@ function ClusterOutline(props: { readonly x: number; readonly width: number; rea
   );
 }
 
-function Box(props: {
+function DeviceBox(props: {
   readonly x: number;
   readonly y: number;
   readonly width: number;

@@ -12,10 +12,10 @@ const LATE_MS = 3000;
  * The class side panel, with the sync status, the raise-hand button and instructor messages. It never blocks
  * the game.
  */
-export function ClassPanel({ open }: { readonly open: ActiveSeat }) {
+export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
   const connection = useStore(open.line);
-  const isRaised = useStore(open.dealings.isHandRaised);
+  const isRaised = useStore(open.instructorChannel.isHandRaised);
   const isLate = useIsLate(connection.waitsSince);
   const state = connection.isUp ? (isLate ? 'late' : 'up') : 'down';
   return (
@@ -23,7 +23,7 @@ export function ClassPanel({ open }: { readonly open: ActiveSeat }) {
       <h2 className="app-eyebrow" id="class-strip">
         {t('strip.title')}: {open.seat.settings.title}
       </h2>
-      <TraineeName open={open} />
+      <TraineeName activeSeat={open} />
       <p className="class-line" data-state={state} role="status">
         {t(`strip.${state}`)}
       </p>
@@ -32,21 +32,21 @@ export function ClassPanel({ open }: { readonly open: ActiveSeat }) {
         className="app-button"
         data-size="small"
         aria-pressed={isRaised}
-        onClick={() => open.dealings.raiseHand(!isRaised)}
+        onClick={() => open.instructorChannel.raiseHand(!isRaised)}
       >
         {t(isRaised ? 'strip.handUp' : 'strip.hand')}
       </button>
-      <ControlRequest open={open} />
-      <InstructorMessage open={open} />
+      <ControlRequest activeSeat={open} />
+      <InstructorMessage activeSeat={open} />
     </section>
   );
 }
 
 /** Lets the trainee grant, deny or revoke the instructor's control of the desk. */
-function ControlRequest({ open }: { readonly open: ActiveSeat }) {
+function ControlRequest({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const isRequested = useStore(open.dealings.isWanted);
-  const isGranted = useStore(open.dealings.isLent);
+  const isRequested = useStore(open.instructorChannel.isWanted);
+  const isGranted = useStore(open.instructorChannel.isLent);
   const prompt = t('follow.question');
   useEffect(() => {
     if (isRequested) announce(prompt);
@@ -57,7 +57,7 @@ function ControlRequest({ open }: { readonly open: ActiveSeat }) {
       className="app-button"
       data-size="small"
       data-kind={kind}
-      onClick={() => open.dealings.lend(isYes)}
+      onClick={() => open.instructorChannel.lend(isYes)}
     >
       {text}
     </button>
@@ -82,9 +82,9 @@ function ControlRequest({ open }: { readonly open: ActiveSeat }) {
 }
 
 /** Shows the instructor's latest message until it is dismissed, and announces it to screen readers. */
-function InstructorMessage({ open }: { readonly open: ActiveSeat }) {
+function InstructorMessage({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const messages = useStore(open.dealings.said);
+  const messages = useStore(open.instructorChannel.messages);
   const [closed, setClosed] = useState(messages.length);
   const newest = messages.at(-1);
   const isNew = newest !== undefined && messages.length > closed;

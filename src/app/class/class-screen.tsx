@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { DisconnectReason } from '#classroom';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import { RoomScreen } from '../play/room-screen.tsx';
+import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { ClassPanel } from './class-panel.tsx';
+import { TraineeClassPanel } from './class-panel.tsx';
 import { JoinForm } from './join-form.tsx';
 import { renderLtiLaunchPage } from './lti-launch.tsx';
 import { abandonSeat, type OpenSeatResult, openSeat } from './open-seat.ts';
@@ -26,19 +26,19 @@ const HostedExamScreen = lazyView(async () => {
 /** How often to retry while waiting for a seat or for the server. */
 const RETRY_MS = 2000;
 
-interface ClassScreenProps {
+interface TraineeClassScreenProps {
   readonly pin: string | null;
   /** The subroute within an exam session. */
   readonly path: readonly string[];
 }
 
 /** The trainee's view of a class. LTI launches also redirect here, with a seat token or an error code. */
-export function ClassScreen({ pin, path }: ClassScreenProps) {
+export function TraineeClassScreen({ pin, path }: TraineeClassScreenProps) {
   return renderLtiLaunchPage(pin) ?? <SeatView pin={pin} path={path} />;
 }
 
 /** Shows the join form, a waiting page or the trainee's seat. */
-function SeatView({ pin, path }: ClassScreenProps) {
+function SeatView({ pin, path }: TraineeClassScreenProps) {
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
   const [entry, setEntry] = useState<OpenSeatResult | null>(null);
@@ -71,11 +71,11 @@ function SeatView({ pin, path }: ClassScreenProps) {
       return <Loading />;
     case 'seat':
       return (
-        <RoomScreen
+        <GameLayout
           key={attempt}
           game={entry.open.game}
           onRestart={() => void entry.open.restart().then(enterAgain)}
-          aside={<ClassPanel open={entry.open} />}
+          aside={<TraineeClassPanel activeSeat={entry.open} />}
         />
       );
     case 'exam':

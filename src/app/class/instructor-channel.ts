@@ -5,7 +5,7 @@ import { createStore, type ReadableStore } from '../store/external-store.ts';
 /** The messages, raised hand and control requests that a trainee and the instructor exchange. */
 export interface InstructorChannel {
   /** The instructor's messages, oldest first. A scheduled message appears when it is due. */
-  readonly said: ReadableStore<readonly InstructorCommand[]>;
+  readonly messages: ReadableStore<readonly InstructorCommand[]>;
   readonly isHandRaised: ReadableStore<boolean>;
   /**
    * Whether the instructor has requested control of the desk (`isWanted`) or has been granted it (`isLent`).
@@ -31,7 +31,7 @@ export function createInstructorChannel(
   known: readonly InstructorCommand[],
   onChange: (state: Pick<Desk, 'isHandRaised' | 'isLent' | 'isAsked'>) => void,
 ): InstructorChannel & { take(newer: readonly InstructorCommand[]): void } {
-  const said = createStore<readonly InstructorCommand[]>([]);
+  const messages = createStore<readonly InstructorCommand[]>([]);
   let waiting = listMessages(known);
   const showDueMessages = () => {
     if (waiting.length === 0) return;
@@ -40,7 +40,7 @@ export function createInstructorChannel(
     const due = waiting.filter(isDue);
     if (due.length === 0) return;
     waiting = waiting.filter((command) => !isDue(command));
-    said.set([...said.get(), ...due]);
+    messages.set([...messages.get(), ...due]);
   };
   showDueMessages();
   session.subscribe(showDueMessages);
@@ -55,7 +55,7 @@ export function createInstructorChannel(
     reportState();
   };
   return {
-    said,
+    messages,
     isHandRaised,
     isWanted,
     isLent,

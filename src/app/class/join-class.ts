@@ -1,14 +1,14 @@
 import { apiRequest } from '../api/api-request.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { readSeat, storeToken } from './stored-seat.ts';
+import { readSeat, storeSeatToken } from './stored-seat.ts';
 
 /** A request for a taken seat is stored separately, so that it cannot replace a seat that this browser already has. */
 const requestKey = (pin: string): string => `seat-request:${pin}`;
 
 /** Joins a class, or requests the seat if the name is taken. A returning trainee can rejoin offline. */
-export async function joinClass({ keeper }: Services, pin: string, name: string, password?: string) {
-  const stored = await readSeat(keeper, pin);
+export async function joinClass({ storage }: AppServices, pin: string, name: string, password?: string) {
+  const stored = await readSeat(storage, pin);
   const response = await apiRequest<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
     token: stored?.token ?? '',
     body: { pin, name, ...(password === undefined ? {} : { password }) },
@@ -18,31 +18,31 @@ export async function joinClass({ keeper }: Services, pin: string, name: string,
     return isOwn && response.error.code === 'noServer' ? ({ ok: true } as const) : response;
   }
   const { token, isTaken } = response.value;
-  await cancelSeatRequest(keeper, pin);
-  await (isTaken ? keeper.write(requestKey(pin), token) : storeToken(keeper, pin, token));
+  await cancelSeatRequest(storage, pin);
+  await (isTaken ? storage.write(requestKey(pin), token) : storeSeatToken(storage, pin, token));
   return response;
 }
 
 /** The state of this browser's seat request. Returns null if there is none, or if it has been granted. */
-export async function checkSeatRequest(
-  keeper: KeyValueStore,
+export async function fetchSeatRequestStatus(
+  storage: KeyValueStore,
   pin: string,
 ): Promise<'waits' | 'denied' | null> {
-  const token = await keeper.read(requestKey(pin));
+  const token = await storage.read(requestKey(pin));
   if (typeof token !== 'string') return null;
   const response = await apiRequest<{ readonly waits?: true }>('GET', 'seat', { token });
   if (!response.ok) return response.error.code === 'noSeat' ? 'denied' : 'waits';
   if (response.value.waits) return 'waits';
-  await storeToken(keeper, pin, token);
-  await keeper.remove(requestKey(pin));
+  await storeSeatToken(storage, pin, token);
+  await storage.remove(requestKey(pin));
   return null;
 }
 
 /** Withdraws this browser's seat request. Returns false if there was none. */
-export async function cancelSeatRequest(keeper: KeyValueStore, pin: string): Promise<boolean> {
-  const token = await keeper.read(requestKey(pin));
+export async function cancelSeatRequest(storage: KeyValueStore, pin: string): Promise<boolean> {
+  const token = await storage.read(requestKey(pin));
   if (typeof token !== 'string') return false;
-  await keeper.remove(requestKey(pin));
+  await storage.remove(requestKey(pin));
   void apiRequest('DELETE', 'seat/request', { token });
   return true;
 }

@@ -14,21 +14,21 @@ import { openAnySave, replayRun } from '#released';
 import { createSession, fullLog, type RecordedRun, type Session } from '#session';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { browserSocketHost } from '../api/browser-socket-host.ts';
-import { activateClassSession, closeActiveGame } from '../game/active-game.ts';
+import { activateSessionWithContext, closeActiveGame } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { archiveRun, type RunRecord, writeRun } from '../store/runs.ts';
 import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
-import { cancelSeatRequest, checkSeatRequest } from './join-class.ts';
+import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
 import {
   deleteStoredSeat,
   INITIAL_DESK_STATE,
   readSeat,
   type StoredSeat,
-  storeToken,
+  storeSeatToken,
   writeSeat,
 } from './stored-seat.ts';
 
@@ -44,7 +44,7 @@ export interface ActiveSeat {
   readonly seat: Seat;
   readonly game: Game;
   readonly line: ReadableStore<ConnectionState>;
-  readonly dealings: InstructorChannel;
+  readonly instructorChannel: InstructorChannel;
   /** Replaces a placeholder name with the trainee's chosen name. */
   rename(name: string): Promise<Result<unknown, ApiError>>;
   /** Restarts the level as a new attempt. */
@@ -107,15 +107,15 @@ async function restoreLatestRun(
  * Opens this browser's seat in a class. If the server cannot be reached, the game resumes from local data.
  */
 export async function openSeat(
-  services: Services,
+  services: AppServices,
   pin: string,
   onOver: (why: DisconnectReason) => void,
 ): Promise<OpenSeatResult> {
   // Save any open game first, because it may belong to this seat.
   await closeActiveGame();
-  const request = await checkSeatRequest(services.keeper, pin);
+  const request = await fetchSeatRequestStatus(services.storage, pin);
   if (request !== null) return { kind: request };
-  const stored = await readSeat(services.keeper, pin);
+  const stored = await readSeat(services.storage, pin);
   if (stored === null) return { kind: 'join' };
   const { token } = stored;
   const response = await apiRequest<SeatResponse | { readonly waits: true } | { readonly isExam: true }>(
@@ -126,7 +126,7 @@ export async function openSeat(
   if (!response.ok && response.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
   const known = response.ok ? response.value : null;
   if (known !== null && 'waits' in known) return { kind: 'waits' };
-  if (known === null && (await hasHostedExamRecord(services.keeper, pin, token)))
+  if (known === null && (await hasHostedExamRecord(services.storage, pin, token)))
     return { kind: 'exam', token };
   if (known !== null && 'isExam' in known) return { kind: 'exam', token };
   const found = await restoreLatestRun(stored, known);
@@ -136,7 +136,7 @@ export async function openSeat(
 }
 
 async function activateSeat(
-  services: Services,
+  services: AppServices,
   pin: string,
   { seat, token }: StoredSeat & { readonly seat: Seat },
   { session, memory, run }: RestoredRun,
@@ -157,8 +157,8 @@ async function activateSeat(
     connection.sync();
   });
   const save = (stored: Partial<StoredSeat> & Pick<StoredSeat, 'run'>) =>
-    writeSeat(services.keeper, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
-  const game = await activateClassSession(services, session, run ?? { hints: {}, joined: [] }, {
+    writeSeat(services.storage, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
+  const game = await activateSessionWithContext(services, session, run ?? { hints: {}, joined: [] }, {
     isOwn: true,
     home: { screen: 'class', pin },
     createPacer: (_session, host) =>
@@ -181,7 +181,7 @@ async function activateSeat(
     seat,
     game,
     line: state,
-    dealings: channel,
+    instructorChannel: channel,
     rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
     async restart() {
       close();
@@ -193,15 +193,15 @@ async function activateSeat(
 }
 
 /** Also saves a finished class run as a personal run, so that it remains after the class is deleted. */
-function withPersonalCopy({ keeper, ownLevels }: Services, save: (run: RunRecord) => Promise<void>) {
+function withPersonalCopy({ storage, ownLevels }: AppServices, save: (run: RunRecord) => Promise<void>) {
   let isCopied = false;
   return async (run: RunRecord) => {
     await save(run);
     const isKnown = levelIndex.some(({ id }) => id === run.levelId) || run.levelId in ownLevels.get();
     if (run.outcome === 'running' || isCopied || !isKnown) return;
     isCopied = true;
-    await archiveRun(keeper, run.levelId);
-    await writeRun(keeper, run);
+    await archiveRun(storage, run.levelId);
+    await writeRun(storage, run);
   };
 }
 
@@ -229,11 +229,11 @@ function syncOnChange({ session, director }: Game, desk: Desk, connection: DeskC
 }
 
 /** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */
-export async function storeLaunchToken({ keeper }: Services, pin: string, token: string): Promise<void> {
-  await storeToken(keeper, pin, token);
+export async function storeLaunchToken({ storage }: AppServices, pin: string, token: string): Promise<void> {
+  await storeSeatToken(storage, pin, token);
 }
 
 /** Withdraws a pending seat request or, if there is none, forgets this browser's seat. */
-export async function abandonSeat({ keeper }: Services, pin: string): Promise<void> {
-  if (!(await cancelSeatRequest(keeper, pin))) await deleteStoredSeat(keeper, pin);
+export async function abandonSeat({ storage }: AppServices, pin: string): Promise<void> {
+  if (!(await cancelSeatRequest(storage, pin))) await deleteStoredSeat(storage, pin);
 }

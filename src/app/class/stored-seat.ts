@@ -35,7 +35,7 @@ export async function deleteStoredSeat(store: KeyValueStore, pin: string): Promi
 export const INITIAL_DESK_STATE: SavedDeskState = { orders: [], have: 0, restarts: 0 };
 
 /** Makes this token the browser's seat in a class. The stored run is kept only if the token is unchanged. */
-export async function storeToken(store: KeyValueStore, pin: string, token: string): Promise<void> {
+export async function storeSeatToken(store: KeyValueStore, pin: string, token: string): Promise<void> {
   if ((await readSeat(store, pin))?.token !== token)
     await writeSeat(store, pin, { version: 1, token, seat: null, ...INITIAL_DESK_STATE, run: null });
 }

@@ -6,7 +6,7 @@ import { formatApiError } from '../api/error-text.ts';
 import type { ActiveSeat } from './open-seat.ts';
 
 /** Shows the trainee's name, and lets them choose one if they joined without it. */
-export function TraineeName({ open }: { readonly open: ActiveSeat }) {
+export function TraineeName({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
   const [name, setName] = useState(open.seat.name);
   const [isChoosing, setChoosing] = useState(false);

@@ -3,11 +3,11 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { PlayView } from '../rack-room/view.ts';
+import type { PlayViewId } from '../rack-room/view.ts';
 import { announce } from '../shell/announcements.ts';
 import { elementBounds, type Guidance } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
-import { type Box, boundingBox, cornerPositions, placeBubble } from './place-bubble.ts';
+import { boundingBox, cornerPositions, type PageRect, placeBubble } from './place-bubble.ts';
 import './coach.css';
 
 /** The target is located repeatedly because windows move and wizard pages change. */
@@ -23,7 +23,7 @@ const JUMP_KEY = 'F9';
 export function Coach(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
-  readonly onView: (view: PlayView) => void;
+  readonly onView: (view: PlayViewId) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('coach');
@@ -62,7 +62,7 @@ export function Coach(props: {
         // biome-ignore lint/suspicious/noArrayIndexKey: the first place stays the first
         <span key={index} className="coach-mark" style={boxStyle(box)} aria-hidden="true" />
       ))}
-      <Bubble pointer={guidance}>
+      <Bubble guidance={guidance}>
         {guidance.perform !== undefined && (
           <button type="button" className="app-button" data-size="small" disabled={isShowing} onClick={show}>
             {t('show')}
@@ -90,16 +90,10 @@ export function Coach(props: {
   );
 }
 
-function Bubble({
-  pointer: guidance,
-  children,
-}: {
-  readonly pointer: Guidance;
-  readonly children: React.ReactNode;
-}) {
+function Bubble({ guidance, children }: { readonly guidance: Guidance; readonly children: React.ReactNode }) {
   const { t } = useTranslation('coach');
   const box = useRef<HTMLElement>(null);
-  const [place, setPlace] = useState<Box | null>(null);
+  const [place, setPlace] = useState<PageRect | null>(null);
   useLayoutEffect(() => {
     if (box.current === null) return;
     const { width, height } = elementBounds(box.current);
@@ -206,9 +200,9 @@ function focusOn(element: HTMLElement): void {
   element.focus();
 }
 
-const boxStyle = ({ left, top, width, height }: Box): CSSProperties => ({ left, top, width, height });
+const boxStyle = ({ left, top, width, height }: PageRect): CSSProperties => ({ left, top, width, height });
 
-const isSame = (a: Box, b: Box): boolean =>
+const isSame = (a: PageRect, b: PageRect): boolean =>
   a.left === b.left && a.top === b.top && a.width === b.width && a.height === b.height;
 
 function isSameGuidance(a: Guidance, b: Guidance): boolean {

@@ -1,5 +1,11 @@
 import type { CommandOf, CommandType, World } from '#domain';
-import { findNodeByName, listDomainAccounts, resourcesOf, rows, serviceAccount } from '#domain/selectors';
+import {
+  findClusterServiceAccount,
+  findNodeByName,
+  listDomainAccounts,
+  listGroupResources,
+  rows,
+} from '#domain/selectors';
 import { t } from '#i18n';
 import type { ConsoleId } from '#levels';
 
@@ -261,7 +267,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
         },
         text(
           t('consoles-cluadmin:field.password'),
-          serviceAccount(world)?.password ?? '',
+          findClusterServiceAccount(world)?.password ?? '',
           t('coach:field.servicePassword'),
         ),
       ],
@@ -299,7 +305,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     }),
   onlineResource: ({ resource }, world) => {
     const group = rows(world, 'group').find((row) =>
-      resourcesOf(world, row).some(({ name }) => name === resource),
+      listGroupResources(world, row).some(({ name }) => name === resource),
     );
     return clusterPath(world, {
       title: '',

@@ -1,5 +1,5 @@
 import { t } from '#i18n';
-import type { Box } from './place-bubble.ts';
+import type { PageRect } from './place-bubble.ts';
 
 /** One coach instruction and the control that it highlights. */
 export interface Guidance {
@@ -8,7 +8,7 @@ export interface Guidance {
   /** The reason for the instruction. */
   readonly why: string;
   /** The areas to highlight. Empty if there is no control to use. */
-  readonly boxes: readonly Box[];
+  readonly boxes: readonly PageRect[];
   /** The target element. Null for a location on the rack room canvas. */
   readonly element: HTMLElement | null;
   /** Set if the control was not found, because its window is still opening or no path is defined. */
@@ -18,13 +18,13 @@ export interface Guidance {
 }
 
 /** Whether an element is visible and interactive. */
-export function isUsable(element: Element): boolean {
+export function isElementInteractive(element: Element): boolean {
   return element.getClientRects().length > 0 && element.closest('[inert], [hidden]') === null;
 }
 
 /** Finds the first usable element with this accessible name. */
 export function findElementByName(root: ParentNode, selector: string, name: string): HTMLElement | null {
-  const all = [...root.querySelectorAll<HTMLElement>(selector)].filter(isUsable);
+  const all = [...root.querySelectorAll<HTMLElement>(selector)].filter(isElementInteractive);
   return all.find((element) => accessibleName(element) === name) ?? null;
 }
 
@@ -90,7 +90,7 @@ export function selectRow(line: HTMLElement): void {
   line.dispatchEvent(new MouseEvent('click', common));
 }
 
-export function elementBounds(element: Element): Box {
+export function elementBounds(element: Element): PageRect {
   const { left, top, width, height } = element.getBoundingClientRect();
   return { left, top, width, height };
 }

@@ -1,12 +1,16 @@
 import type { CommandOf, Device, World } from '#domain';
-import { cableAt, rows } from '#domain/selectors';
+import { findCableAtPort, rows } from '#domain/selectors';
 import { t } from '#i18n';
 
 /** Explains a cable. A device's second power cord or storage path is there for redundancy. */
-export function cableReason(world: World, { from, to, cableKind }: CommandOf<'connectCable'>): string {
+export function explainCablePurpose(
+  world: World,
+  { from, to, cableKind }: CommandOf<'connectCable'>,
+): string {
   const port = world.entities.port[from]?.portKind === 'outlet' ? to : from;
   const device = rows(world, 'device').find(({ ports }) => ports.includes(port));
-  const isRedundant = device?.ports.some((id) => cableAt(world, id)?.cableKind === cableKind) === true;
+  const isRedundant =
+    device?.ports.some((id) => findCableAtPort(world, id)?.cableKind === cableKind) === true;
   const values = { device: device?.name ?? '' };
   return isRedundant && (cableKind === 'power' || cableKind === 'fc')
     ? t(`coach:redundantCable.${cableKind}`, values)
@@ -14,7 +18,7 @@ export function cableReason(world: World, { from, to, cableKind }: CommandOf<'co
 }
 
 /** Explains why a device must be turned on at this point. */
-export function powerOnReason(world: World, { deviceKind }: Device): string {
+export function explainPowerOnStep(world: World, { deviceKind }: Device): string {
   if (deviceKind !== 'server') return t('coach:task.device');
   return t(world.cluster === null ? 'coach:task.firstServer' : 'coach:task.standbyServer');
 }

@@ -1,11 +1,11 @@
 import { describeCommand } from '#content';
 import type { Command } from '#domain';
-import { usersWithoutMail } from '#domain/selectors';
+import { countAllAffectedUsers } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import { type Guidance, isUsable, pointAtControl, statusGuidance } from './guidance.ts';
-import { nextStep } from './next-step.ts';
+import { type Guidance, isElementInteractive, pointAtControl, statusGuidance } from './guidance.ts';
+import { getNextSolutionStep } from './next-step.ts';
 import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPowerButton } from './point-in-room.ts';
 
@@ -14,7 +14,7 @@ const FASTER = '.top-pace [role=radio]:nth-of-type(3)';
 
 /** Returns the guidance for the trainee's next action. */
 export function nextGuidance(game: Game, room: RoomHandle | null): Guidance {
-  const step = nextStep(game.session);
+  const step = getNextSolutionStep(game.session);
   if (step.kind === 'ended')
     return pointAtSelector('.top-ended a', t('coach:why.ended')) ?? statusGuidance('ended');
   if (step.kind === 'wait') return pointAtTime(game, step.isBusy);
@@ -31,7 +31,7 @@ function pointAtCommand(context: Parameters<typeof pointAtCable>[0], command: Co
 function pointAtTime({ pacer, session }: Game, isBusy: boolean): Guidance {
   const pace = pacer.pace();
   // Skip installations and idle time, but let the trainee watch a failover.
-  if (pace !== 'paused' && usersWithoutMail(session.frame().world) === 0)
+  if (pace !== 'paused' && countAllAffectedUsers(session.frame().world) === 0)
     return (
       pointAtSelector('.top-next', t(isBusy ? 'coach:why.ahead' : 'coach:why.quiet')) ??
       statusGuidance('busy')
@@ -44,7 +44,7 @@ function pointAtTime({ pacer, session }: Game, isBusy: boolean): Guidance {
 
 function pointAtSelector(selector: string, why: string): Guidance | null {
   const element = document.querySelector<HTMLElement>(selector);
-  if (element === null || !isUsable(element)) return null;
+  if (element === null || !isElementInteractive(element)) return null;
   return pointAtControl(element, why);
 }
 

@@ -1,19 +1,19 @@
 import type { Command, CommandOf, PortId, World } from '#domain';
 import {
-  cableAt,
   chartStatePath,
   computerState,
+  findCableAtPort,
   findNicOnNetwork,
   isGroupBusy,
-  members,
-  portsOf,
+  listClusterNodes,
+  listDevicePorts,
   rows,
 } from '#domain/selectors';
 import { hasUnresolvedPlaceholders, resolvePlaceholders, type Session } from '#session';
 import { isStepComplete } from './step-completion.ts';
 
 /** The trainee's next action: submit a command, wait, or nothing because the run has ended. */
-export type NextStep =
+export type NextSolutionStep =
   | { readonly kind: 'give'; readonly command: Command }
   /** `isBusy` means that an operation is in progress and can be fast-forwarded. */
   | { readonly kind: 'wait'; readonly isBusy: boolean }
@@ -24,7 +24,7 @@ export type NextStep =
  * world, so the trainee can take a different approach. Steps are skipped if their objective is met or their
  * result already exists.
  */
-export function nextStep(session: Session): NextStep {
+export function getNextSolutionStep(session: Session): NextSolutionStep {
   const { world } = session.frame();
   if (world.goal.outcome !== 'running') return { kind: 'ended' };
   const isBusy = hasPendingOperation(world);
@@ -73,7 +73,7 @@ function adaptCommand(world: World, command: Command): Command {
 /** Selects the network by address, because the trainee may have named it differently. */
 function withMatchingNetwork(world: World, command: CommandOf<'createResource'>): Command {
   const { address } = command.parameters as { readonly address?: string };
-  const [first] = members(world);
+  const [first] = listClusterNodes(world);
   if (address === undefined || first === undefined) return command;
   const [part] = address.split('.');
   const network = rows(world, 'network').find((row) =>
@@ -88,9 +88,10 @@ function withFreePorts(world: World, command: CommandOf<'connectCable'>): Comman
   const free = (wanted: PortId): PortId => {
     const port = world.entities.port[wanted];
     const device = port === undefined ? undefined : world.entities.device[port.device];
-    if (port === undefined || device === undefined || cableAt(world, wanted) === undefined) return wanted;
-    const others = portsOf(world, device).filter(
-      ({ id, portKind }) => portKind === port.portKind && cableAt(world, id) === undefined,
+    if (port === undefined || device === undefined || findCableAtPort(world, wanted) === undefined)
+      return wanted;
+    const others = listDevicePorts(world, device).filter(
+      ({ id, portKind }) => portKind === port.portKind && findCableAtPort(world, id) === undefined,
     );
     return others[0]?.id ?? wanted;
   };

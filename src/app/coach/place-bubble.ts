@@ -1,5 +1,5 @@
 /** A box on the page, in CSS pixels. */
-export interface Box {
+export interface PageRect {
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -14,7 +14,7 @@ interface Size {
 /** The margin between the bubble and its target or the viewport edge. */
 const GAP = 12;
 
-export function boundingBox(boxes: readonly Box[]): Box {
+export function boundingBox(boxes: readonly PageRect[]): PageRect {
   const left = Math.min(...boxes.map((box) => box.left));
   const top = Math.min(...boxes.map((box) => box.top));
   const right = Math.max(...boxes.map((box) => box.left + box.width));
@@ -23,14 +23,14 @@ export function boundingBox(boxes: readonly Box[]): Box {
 }
 
 /** The area of the intersection, in square pixels. */
-export function overlapArea(a: Box, b: Box): number {
+export function overlapArea(a: PageRect, b: PageRect): number {
   const width = Math.min(a.left + a.width, b.left + b.width) - Math.max(a.left, b.left);
   const height = Math.min(a.top + a.height, b.top + b.height) - Math.max(a.top, b.top);
   return width > 0 && height > 0 ? width * height : 0;
 }
 
 /** Bubble positions in the four corners of a box, bottom corners first. */
-export function cornerPositions(box: Box, bubble: Size): readonly Box[] {
+export function cornerPositions(box: PageRect, bubble: Size): readonly PageRect[] {
   const [left, right] = [box.left + GAP, box.left + box.width - bubble.width - GAP];
   const [top, bottom] = [box.top + GAP, box.top + box.height - bubble.height - GAP];
   return [
@@ -46,15 +46,15 @@ export function cornerPositions(box: Box, bubble: Size): readonly Box[] {
  * uncovered, most important first.
  */
 export function placeBubble(
-  keepClear: readonly Box[],
-  preferred: readonly Box[],
+  keepClear: readonly PageRect[],
+  preferred: readonly PageRect[],
   bubble: Size,
   view: Size,
-): Box {
+): PageRect {
   const [target] = keepClear;
   const corner = preferred[0] ?? { left: GAP, top: view.height - bubble.height - GAP, ...bubble };
   if (target === undefined) return corner;
-  const inView = (left: number, top: number): Box => ({
+  const inView = (left: number, top: number): PageRect => ({
     left: Math.max(GAP, Math.min(left, view.width - bubble.width - GAP)),
     top: Math.max(GAP, Math.min(top, view.height - bubble.height - GAP)),
     ...bubble,
@@ -71,7 +71,7 @@ export function placeBubble(
       inView(middle.x, box.top - bubble.height - GAP),
     ];
   });
-  const cost = (place: Box): number =>
+  const cost = (place: PageRect): number =>
     keepClear.reduce(
       (sum, box, index) => sum + overlapArea(place, box) * 1000 ** (keepClear.length - index - 1),
       0,

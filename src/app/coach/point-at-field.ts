@@ -1,6 +1,6 @@
 import { t } from '#i18n';
 import type { GuidedField } from './console-paths.ts';
-import { elementText, type Guidance, isUsable, pointAtControl } from './guidance.ts';
+import { elementText, type Guidance, isElementInteractive, pointAtControl } from './guidance.ts';
 
 /** Points at the next field to set, or returns null if every visible field is correct. */
 export function pointAtField(dialog: HTMLElement, fields: readonly GuidedField[]): Guidance | null {
@@ -102,11 +102,11 @@ function findFieldControl<E extends HTMLElement = HTMLElement>(
 ): E | null {
   const named = findByText(dialog, '.c-label', label);
   const part = named?.closest('.c-field')?.querySelector<E>(selector) ?? null;
-  return part !== null && isUsable(part) ? part : null;
+  return part !== null && isElementInteractive(part) ? part : null;
 }
 
 function findByText(dialog: HTMLElement, selector: string, text: string): HTMLElement | null {
-  const all = [...dialog.querySelectorAll<HTMLElement>(selector)].filter(isUsable);
+  const all = [...dialog.querySelectorAll<HTMLElement>(selector)].filter(isElementInteractive);
   return all.find((one) => elementText(one) === text) ?? null;
 }
 

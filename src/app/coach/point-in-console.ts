@@ -6,7 +6,7 @@ import {
   elementText,
   findElementByName,
   type Guidance,
-  isUsable,
+  isElementInteractive,
   pointAtControl,
   selectRow,
   statusGuidance,
@@ -20,10 +20,12 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   const option = inOpenList(path);
   if (option !== null) return option;
   const desktop = document.querySelector<HTMLElement>(`.c-desktop[aria-label="${path.node}"]`);
-  const menu = [...document.querySelectorAll<HTMLElement>('.c-popover [role=menu]')].find(isUsable);
+  const menu = [...document.querySelectorAll<HTMLElement>('.c-popover [role=menu]')].find(
+    isElementInteractive,
+  );
   if (desktop !== null && menu !== undefined && desktop.closest('[inert]') !== null)
     return inContextMenu(desktop, menu, path);
-  if (desktop === null || !isUsable(desktop)) return pointAtScreen(path.node);
+  if (desktop === null || !isElementInteractive(desktop)) return pointAtScreen(path.node);
   const title = t(`consoles-cluadmin:desktop.console.${path.console}`);
   const windows = [...desktop.querySelectorAll<HTMLElement>('.c-window')];
   const window = windows.find((one) => elementText(one.querySelector('.c-titlebar-text')).includes(title));
@@ -32,7 +34,8 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   const task = [...desktop.querySelectorAll<HTMLElement>('.c-taskbar-button')].find((one) =>
     elementText(one).includes(title),
   );
-  const isBehind = !isUsable(window) || windows.some((one) => one !== window && isAbove(one, window));
+  const isBehind =
+    !isElementInteractive(window) || windows.some((one) => one !== window && isAbove(one, window));
   // Clicking the taskbar button of the active window would minimize it.
   if (isBehind && task?.getAttribute('aria-pressed') === 'false')
     return pointAtControl(task, t('coach:navigation.activate', { title }));
@@ -41,7 +44,9 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
 
 /** An open drop-down list makes the rest of the page inert. */
 function inOpenList({ fields = [] }: ConsolePath): Guidance | null {
-  const options = [...document.querySelectorAll<HTMLElement>('.c-drop-list [role=option]')].filter(isUsable);
+  const options = [...document.querySelectorAll<HTMLElement>('.c-drop-list [role=option]')].filter(
+    isElementInteractive,
+  );
   for (const option of options) {
     const field = fields.find((one) => one.kind === 'choice' && one.value === elementText(option));
     if (field !== undefined) return pointAtControl(option, field.why);
@@ -76,11 +81,13 @@ function inContextMenu(
 function pointAtScreen(node: string): Guidance | null {
   const logon = document.querySelector<HTMLElement>('.kvm-logon');
   const button = logon?.querySelector<HTMLElement>('.c-dialog button[data-default], button[data-default]');
-  if (button && isUsable(button)) return pointAtControl(button, t('coach:navigation.logon'));
+  if (button && isElementInteractive(button)) return pointAtControl(button, t('coach:navigation.logon'));
   const screen =
     findElementByName(document, '.kvm-servers button[aria-pressed=false]', node) ??
     findElementByName(document, '.screens button[aria-pressed=false]', t('room:kvm.open', { node })) ??
-    [...document.querySelectorAll<HTMLElement>('.tabs .tab:nth-child(3):not([aria-current])')].find(isUsable);
+    [...document.querySelectorAll<HTMLElement>('.tabs .tab:nth-child(3):not([aria-current])')].find(
+      isElementInteractive,
+    );
   return screen ? pointAtControl(screen, t('coach:navigation.screen', { node })) : null;
 }
 
@@ -92,13 +99,15 @@ function startMenuPath({ console }: ConsolePath, title: string): readonly string
 
 /** Points into the window's topmost dialog or its wizard, if it has one. */
 function inDialog(window: HTMLElement, path: ConsolePath): Guidance | null {
-  const dialogs = [...window.querySelectorAll<HTMLElement>('.c-dialog')].filter(isUsable);
+  const dialogs = [...window.querySelectorAll<HTMLElement>('.c-dialog')].filter(isElementInteractive);
   const dialog = dialogs.at(-1) ?? window.querySelector<HTMLElement>('.c-wizard-window');
   if (dialog === null) return null;
-  const answer = [...dialog.querySelectorAll<HTMLElement>('button[data-default]')].find(isUsable);
+  const answer = [...dialog.querySelectorAll<HTMLElement>('button[data-default]')].find(isElementInteractive);
   const title = elementText(dialog.querySelector('.c-titlebar-text'));
   const isExpected = dialogs.length === 0 || path.dialogs.includes(title);
-  const others = [...dialog.querySelectorAll<HTMLElement>('.c-dialog-buttons button')].filter(isUsable);
+  const others = [...dialog.querySelectorAll<HTMLElement>('.c-dialog-buttons button')].filter(
+    isElementInteractive,
+  );
   // A message box may have a single Close button and no default button.
   const main = answer ?? (others.length === 1 ? others[0] : undefined);
   if (path.question !== undefined && elementText(dialog).includes(path.question)) {
@@ -133,7 +142,9 @@ const isDisabled = (button: HTMLElement): boolean =>
 
 /** Points at the item to select, and then at the menu command. */
 function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsolePath): Guidance | null {
-  const lines = [...window.querySelectorAll<HTMLElement>('[role=row], [role=option]')].filter(isUsable);
+  const lines = [...window.querySelectorAll<HTMLElement>('[role=row], [role=option]')].filter(
+    isElementInteractive,
+  );
   // Prefer the tree, because the details pane can list the same folder.
   const isInTree = (line: HTMLElement) => line.closest('.c-tree') !== null;
   const found = select.map((name, index) => {
@@ -158,12 +169,16 @@ function inMenus(root: HTMLElement, entries: readonly string[], why: string): Gu
     const item = entries[entries.lastIndexOf(menu) + 1];
     return item === undefined ? why : t('coach:navigation.menu', { menu, item });
   };
-  const open = [...document.querySelectorAll<HTMLElement>('.c-popover [role^=menuitem]')].filter(isUsable);
+  const open = [...document.querySelectorAll<HTMLElement>('.c-popover [role^=menuitem]')].filter(
+    isElementInteractive,
+  );
   for (const name of inside.toReversed()) {
     const entry = open.find((one) => elementText(one.querySelector('.c-menu-label')) === name);
     if (entry !== undefined) return isDisabled(entry) ? null : pointAtControl(entry, reasonFor(name), name);
   }
-  const all = [...root.querySelectorAll<HTMLElement>('.c-menubar-item, .c-start-button')].filter(isUsable);
+  const all = [...root.querySelectorAll<HTMLElement>('.c-menubar-item, .c-start-button')].filter(
+    isElementInteractive,
+  );
   const start = all.find((one) => elementText(one) === bar);
   return start === undefined ? null : pointAtControl(start, reasonFor(elementText(start)));
 }
@@ -179,7 +194,7 @@ function firstText(line: HTMLElement): string {
 }
 
 function isAbove(one: HTMLElement, other: HTMLElement): boolean {
-  if (!isUsable(one) || Number(one.style.zIndex) < Number(other.style.zIndex)) return false;
+  if (!isElementInteractive(one) || Number(one.style.zIndex) < Number(other.style.zIndex)) return false;
   const [a, b] = [one.getBoundingClientRect(), other.getBoundingClientRect()];
   return a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 }

@@ -6,22 +6,31 @@ import { plugInCable, pressPower } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import type { RackTarget } from '../rack-room/rack-target.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import { elementBounds, findElementByName, type Guidance, isUsable, pointAtControl } from './guidance.ts';
-import { cableReason, powerOnReason } from './hardware-reasons.ts';
-import type { Box } from './place-bubble.ts';
+import {
+  elementBounds,
+  findElementByName,
+  type Guidance,
+  isElementInteractive,
+  pointAtControl,
+} from './guidance.ts';
+import { explainCablePurpose, explainPowerOnStep } from './hardware-reasons.ts';
+import type { PageRect } from './place-bubble.ts';
 
 /** Half the side length of the highlight around a port or button. */
 const HALF = 12;
 
 /** The session and the rack room canvas, which is null until it has loaded. */
-export interface RoomContext {
+export interface RoomGuidanceContext {
   readonly session: Session;
   readonly room: RoomHandle | null;
 }
 
 /** Points at the ports to connect: in the wiring list if it is open, and otherwise in the rack room. */
-export function pointAtCable(context: RoomContext, command: CommandOf<'connectCable'>): Guidance | null {
-  const why = cableReason(context.session.frame().world, command);
+export function pointAtCable(
+  context: RoomGuidanceContext,
+  command: CommandOf<'connectCable'>,
+): Guidance | null {
+  const why = explainCablePurpose(context.session.frame().world, command);
   return (
     inConnectDialog(command) ??
     inWiringList(`tr[data-port="${command.from}"] button`, why) ??
@@ -39,12 +48,12 @@ export function pointAtCable(context: RoomContext, command: CommandOf<'connectCa
 }
 
 export function pointAtPowerButton(
-  context: RoomContext,
+  context: RoomGuidanceContext,
   { device }: CommandOf<'pressPowerButton'>,
 ): Guidance | null {
   const row = rows(context.session.frame().world, 'device').find(({ name }) => name === device);
   if (row === undefined) return null;
-  const why = powerOnReason(context.session.frame().world, row);
+  const why = explainPowerOnStep(context.session.frame().world, row);
   const name = t('room:wiring.pressNamed', { device });
   return (
     inWiringList(`button[aria-label="${name}"]`, why) ??
@@ -88,14 +97,14 @@ function inWiringList(selector: string, why: string): Guidance | null {
 function pointAtRoom(): Guidance | null {
   const why = t('coach:why.room');
   const tab = document.querySelector('.play[data-view=pager] .tabs .tab');
-  if (tab instanceof HTMLElement && isUsable(tab)) return pointAtControl(tab, why);
+  if (tab instanceof HTMLElement && isElementInteractive(tab)) return pointAtControl(tab, why);
   const back = findElementByName(document, '.kvm-switch button', t('room:kvm.close'));
   return back === null ? null : pointAtControl(back, why);
 }
 
 /** Highlights locations on the canvas, or the button that brings them into view. */
 function onCanvas(
-  { room }: RoomContext,
+  { room }: RoomGuidanceContext,
   places: readonly RackTarget[],
   pointer: Omit<Guidance, 'boxes'>,
 ): Guidance | null {
@@ -110,7 +119,7 @@ function onCanvas(
     const other = t(`room:rackTools.${room.side() === 'rear' ? 'front' : 'rear'}`);
     return tool(t('room:rackTools.flip', { side: other }), t('coach:why.flip'));
   }
-  const boxes = found.flatMap((at): readonly Box[] =>
+  const boxes = found.flatMap((at): readonly PageRect[] =>
     at === null ? [] : [{ left: at.x - HALF, top: at.y - HALF, width: 2 * HALF, height: 2 * HALF }],
   );
   const isInside = boxes.every(

@@ -5,8 +5,8 @@ import {
   findGroupByName,
   findNodeByName,
   groupState,
+  listClusterNodes,
   listDomainAccounts,
-  members,
   resourceState,
   rows,
 } from '#domain/selectors';
@@ -59,7 +59,7 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   createUser: (world, { name }) =>
     world.cluster !== null || listDomainAccounts(world).some((one) => one.name === name),
   createCluster: (world) => world.cluster !== null,
-  addNode: (world, { node }) => members(world).some(({ name }) => name === node),
+  addNode: (world, { node }) => listClusterNodes(world).some(({ name }) => name === node),
   createGroup: (world, { group }) => findGroupByName(world, group) !== undefined,
   createResource: (world, { resourceType }, before) => {
     const existing = rows(world, 'resource').filter((row) => row.resourceType === resourceType);

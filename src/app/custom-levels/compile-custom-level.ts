@@ -29,10 +29,10 @@ export const toLevelCompilation = (parsed: ParsedLevel): LevelCompilation => ({
 
 /** Loads the built-in presets. */
 export const loadPresetFiles = async (): Promise<ReadonlyMap<string, Uint8Array>> =>
-  encodeFiles(await loadLevelFiles('presets'), 'presets/');
+  encodeFilesAsUtf8(await loadLevelFiles('presets'), 'presets/');
 
 /** Encodes file contents as UTF-8, adding `prefix` to each name. */
-export function encodeFiles(texts: LevelFileContents, prefix = ''): ReadonlyMap<string, Uint8Array> {
+export function encodeFilesAsUtf8(texts: LevelFileContents, prefix = ''): ReadonlyMap<string, Uint8Array> {
   const encoder = new TextEncoder();
   return new Map(Object.entries(texts).map(([name, text]) => [prefix + name, encoder.encode(text)]));
 }

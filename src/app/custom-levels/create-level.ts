@@ -1,15 +1,15 @@
 import { loadLevelFiles } from 'virtual:level-files';
 import { createBlankLevelFiles, editYaml } from '#authoring';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { isCustomLevelId, stripCustomPrefix, toCustomLevelId } from '../store/custom-level-index.ts';
-import { compileCustomLevel, encodeFiles, summarizeCustomLevel } from './compile-custom-level.ts';
+import { compileCustomLevel, encodeFilesAsUtf8, summarizeCustomLevel } from './compile-custom-level.ts';
 import { type LevelFileContents, readCustomLevelFiles, saveCustomLevel } from './level-store.ts';
 
 /** Lower numbers are reserved for built-in levels. */
 const FIRST_NUMBER = 30;
 
 /** Creates a blank custom level, or a copy of the level `from`. Returns the new ID. */
-export async function createLevel(services: Services, from: string | null): Promise<string> {
+export async function createCustomLevel(services: AppServices, from: string | null): Promise<string> {
   const taken = Object.keys(services.ownLevels.get()).map((id) => stripCustomPrefix(id).slice(0, 2));
   let number = FIRST_NUMBER;
   while (taken.includes(String(number)) && number < 99) number += 1;
@@ -21,13 +21,15 @@ export async function createLevel(services: Services, from: string | null): Prom
     services,
     levelId,
     files,
-    summarizeCustomLevel(await compileCustomLevel(encodeFiles(files), '')),
+    summarizeCustomLevel(await compileCustomLevel(encodeFilesAsUtf8(files), '')),
   );
   return levelId;
 }
 
-async function copyOf({ keeper }: Services, from: string, id: string): Promise<LevelFileContents> {
-  const files = isCustomLevelId(from) ? await readCustomLevelFiles(keeper, from) : await loadLevelFiles(from);
+async function copyOf({ storage }: AppServices, from: string, id: string): Promise<LevelFileContents> {
+  const files = isCustomLevelId(from)
+    ? await readCustomLevelFiles(storage, from)
+    : await loadLevelFiles(from);
   if (files === null) throw new Error(`There is no level ${JSON.stringify(from)}`);
   return { ...files, 'level.yaml': editYaml(files['level.yaml'] ?? '', ['id'], id) };
 }

@@ -3,8 +3,8 @@ import { stripCustomPrefix } from '../store/custom-level-index.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 
 /** Downloads a custom level as a ZIP file. The compression module is loaded on demand. */
-export async function exportLevel(store: KeyValueStore, levelId: string): Promise<void> {
-  const { zipOfLevel } = await import('./zip-of-level.ts');
+export async function downloadLevelZip(store: KeyValueStore, levelId: string): Promise<void> {
+  const { createLevelZip: zipOfLevel } = await import('./zip-of-level.ts');
   const zip = await zipOfLevel(store, levelId);
   download(`${stripCustomPrefix(levelId)}.zip`, new Blob([zip], { type: 'application/zip' }));
 }

@@ -10,14 +10,14 @@ import { findSizeError, yamlLimits } from '#files';
 import { loadTranslations, translate } from '#i18n';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { type CustomLevelSummary, isCustomLevelId, toCustomLevelId } from '../store/custom-level-index.ts';
 import type { ChosenFile } from './chosen-files.ts';
-import { compileCustomLevel, encodeFiles, summarizeCustomLevel } from './compile-custom-level.ts';
+import { compileCustomLevel, encodeFilesAsUtf8, summarizeCustomLevel } from './compile-custom-level.ts';
 import { type LevelFileContents, saveCustomLevel } from './level-store.ts';
 
 /** A localized level error. */
-export interface LevelProblem {
+export interface LocalizedLevelError {
   /** File, line and column. */
   readonly place: string;
   /** The YAML key path within the file. */
@@ -27,29 +27,29 @@ export interface LevelProblem {
 }
 
 /** An imported level that passed all checks but has not been saved yet. */
-export interface CheckedImport {
+export interface ImportableLevel {
   readonly levelId: string;
   readonly files: LevelFileContents;
   readonly level: CustomLevelSummary;
 }
 
 /** The valid levels in the selected files, and the errors in the invalid ones. */
-export interface LevelImport {
-  readonly levels: readonly CheckedImport[];
-  readonly problems: readonly LevelProblem[];
+export interface LevelImportResult {
+  readonly levels: readonly ImportableLevel[];
+  readonly problems: readonly LocalizedLevelError[];
 }
 
 /** The full level ID must fit within the 80 characters that a save allows. */
 const MAX_ID_LENGTH = 60;
 
 /** Reads and checks the levels in a folder or ZIP file without saving them. */
-export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<LevelImport> {
+export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<LevelImportResult> {
   await loadTranslations('game');
   const files = await filesIn(chosen);
   if (!files.ok) return { levels: [], problems: [localizeLevelError(files.error)] };
   const folders = findLevelFolders([...files.value.keys()]);
-  const levels: CheckedImport[] = [];
-  const problems: LevelProblem[] = [];
+  const levels: ImportableLevel[] = [];
+  const problems: LocalizedLevelError[] = [];
   // If no level folder was found, check the root so that the error names the missing file.
   for (const folder of folders.length === 0 ? [''] : folders) {
     const checked = await compileCustomLevel(files.value, folder);
@@ -76,11 +76,11 @@ export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<Le
 
 /** Imports the levels from a progress file. Existing levels are not overwritten. */
 export async function importMissingLevels(
-  services: Services,
+  services: AppServices,
   levels: readonly LevelFileContents[],
 ): Promise<void> {
   for (const texts of levels) {
-    const checked = await compileCustomLevel(encodeFiles(texts), '');
+    const checked = await compileCustomLevel(encodeFilesAsUtf8(texts), '');
     const { id } = (checked.parsed.sources.level ?? {}) as { readonly id?: unknown };
     const levelId = toCustomLevelId(String(id));
     if (isCustomLevelId(levelId) && services.ownLevels.get()[levelId] === undefined)
@@ -89,13 +89,13 @@ export async function importMissingLevels(
 }
 
 export async function saveImportedLevels(
-  services: Services,
-  levels: readonly CheckedImport[],
+  services: AppServices,
+  levels: readonly ImportableLevel[],
 ): Promise<void> {
   for (const { levelId, files, level } of levels) await saveCustomLevel(services, levelId, files, level);
 }
 
-export function localizeLevelError(error: LevelError): LevelProblem {
+export function localizeLevelError(error: LevelError): LocalizedLevelError {
   const place = `${error.file}:${error.line}:${error.column}`;
   return { place, path: error.path, ...describeLevelError(error, translate) };
 }

@@ -1,10 +1,13 @@
 import { useTranslation } from 'react-i18next';
-import type { LevelProblem } from './import-levels.ts';
+import type { LocalizedLevelError } from './import-levels.ts';
 
 const MAX_SHOWN = 20;
 
 /** Lists the errors in a level's files with their locations and remedies, as the command line does. */
-export function LevelProblems(props: { readonly title: string; readonly problems: readonly LevelProblem[] }) {
+export function LevelErrorList(props: {
+  readonly title: string;
+  readonly problems: readonly LocalizedLevelError[];
+}) {
   const { t } = useTranslation('app');
   const hiddenCount = props.problems.length - MAX_SHOWN;
   return (

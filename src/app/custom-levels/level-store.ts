@@ -1,8 +1,8 @@
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { type CustomLevelSummary, toAuthoringLevelId } from '../store/custom-level-index.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
-import { deleteRuns } from '../store/runs.ts';
+import { deleteRunsForLevel } from '../store/runs.ts';
 
 /** File contents by name, such as `level.yaml`, `text.en.yaml` and `presets/<name>.yaml`. */
 export type LevelFileContents = Readonly<Record<string, string>>;
@@ -12,11 +12,11 @@ const KEY_PREFIX = 'level:';
 const modes = ['build', 'start', 'solve'] as const;
 
 /** Returns a custom level's files and undo history (`before`), or null if the level does not exist. */
-export async function readLevelWithHistory(
-  keeper: KeyValueStore,
+export async function readLevelWithUndoHistory(
+  storage: KeyValueStore,
   levelId: string,
 ): Promise<{ readonly files: LevelFileContents; readonly before: readonly LevelFileContents[] } | null> {
-  const stored = await keeper.read(KEY_PREFIX + levelId);
+  const stored = await storage.read(KEY_PREFIX + levelId);
   if (!isRecord(stored) || !isRecord(stored['files'])) return null;
   const { files, before } = stored;
   return {
@@ -27,29 +27,29 @@ export async function readLevelWithHistory(
 
 /** Returns null if the level does not exist. */
 export async function readCustomLevelFiles(
-  keeper: KeyValueStore,
+  storage: KeyValueStore,
   levelId: string,
 ): Promise<LevelFileContents | null> {
-  return (await readLevelWithHistory(keeper, levelId))?.files ?? null;
+  return (await readLevelWithUndoHistory(storage, levelId))?.files ?? null;
 }
 
 /** Saves a level's files and undo history without updating its course map entry. */
 export async function saveLevelFiles(
-  keeper: KeyValueStore,
+  storage: KeyValueStore,
   levelId: string,
   files: LevelFileContents,
   before: readonly LevelFileContents[],
 ): Promise<void> {
-  await keeper.write(KEY_PREFIX + levelId, { version: 1, files, before });
+  await storage.write(KEY_PREFIX + levelId, { version: 1, files, before });
 }
 
 /** Returns the files of every custom level. */
 export async function readAllCustomLevels({
-  keeper,
+  storage,
   ownLevels,
-}: Services): Promise<readonly LevelFileContents[]> {
+}: AppServices): Promise<readonly LevelFileContents[]> {
   const levels = await Promise.all(
-    Object.keys(ownLevels.get()).map((id) => readCustomLevelFiles(keeper, id)),
+    Object.keys(ownLevels.get()).map((id) => readCustomLevelFiles(storage, id)),
   );
   return levels.filter((level) => level !== null);
 }
@@ -59,21 +59,21 @@ export async function readAllCustomLevels({
  * level.
  */
 export async function saveCustomLevel(
-  { keeper, ownLevels }: Services,
+  { storage, ownLevels }: AppServices,
   levelId: string,
   files: LevelFileContents,
   level: CustomLevelSummary,
 ): Promise<void> {
-  await saveLevelFiles(keeper, levelId, files, []);
+  await saveLevelFiles(storage, levelId, files, []);
   await ownLevels.change((now) => ({ ...now, [levelId]: level }));
 }
 
 /** Deletes a level with its runs and its medal. */
-export async function deleteCustomLevel(services: Services, levelId: string): Promise<void> {
-  const { keeper, ownLevels, progress } = services;
+export async function deleteCustomLevel(services: AppServices, levelId: string): Promise<void> {
+  const { storage, ownLevels, progress } = services;
   await ownLevels.change(({ [levelId]: _, ...rest }) => rest);
   await progress.change(({ levels: { [levelId]: _, ...levels }, ...rest }) => ({ ...rest, levels }));
   for (const id of [levelId, ...modes.map((mode) => toAuthoringLevelId(levelId, mode))])
-    await deleteRuns(keeper, id);
-  await keeper.remove(KEY_PREFIX + levelId);
+    await deleteRunsForLevel(storage, id);
+  await storage.remove(KEY_PREFIX + levelId);
 }

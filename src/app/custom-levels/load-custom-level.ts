@@ -3,7 +3,7 @@ import { loadTranslations, t } from '#i18n';
 import type { CompiledLevel, LevelText, LevelWithFaultyRuns } from '#levels';
 import { stripAuthoringSuffix } from '../store/custom-level-index.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { compileCustomLevel, encodeFiles } from './compile-custom-level.ts';
+import { compileCustomLevel, encodeFilesAsUtf8 } from './compile-custom-level.ts';
 import { readCustomLevelFiles } from './level-store.ts';
 
 /**
@@ -18,7 +18,7 @@ export async function loadAuthoringLevel(
   await loadTranslations('editor');
   const files = await readCustomLevelFiles(store, stripAuthoringSuffix(authoringId));
   if (files === null) throw new Error(`There is no level ${JSON.stringify(authoringId)}`);
-  const { parsed } = await compileCustomLevel(encodeFiles(files), '');
+  const { parsed } = await compileCustomLevel(encodeFilesAsUtf8(files), '');
   const level = compileForAuthoringMode(mode, parsed, getAuthoringModeText(mode));
   if (level.ok) return { ...level.value, id: authoringId };
   const [{ file, line, code } = { file: '', line: 0, code: '' }] = level.error;
@@ -43,7 +43,7 @@ export function getAuthoringModeText(mode: AuthoringMode): LevelText {
 export async function loadCustomLevel(store: KeyValueStore, levelId: string): Promise<LevelWithFaultyRuns> {
   const files = await readCustomLevelFiles(store, levelId);
   if (files === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);
-  const { compiled } = await compileCustomLevel(encodeFiles(files), '');
+  const { compiled } = await compileCustomLevel(encodeFilesAsUtf8(files), '');
   if (compiled.ok) return { ...compiled.value, id: levelId };
   const [{ file, line, code } = { file: '', line: 0, code: '' }] = compiled.error;
   throw new Error(`${levelId} cannot be played: ${file}:${line}: ${code}`);

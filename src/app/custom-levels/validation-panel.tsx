@@ -13,8 +13,8 @@ import './validation-panel.css';
  */
 export function ValidationPanel(props: { readonly levelId: string; readonly onClose: () => void }) {
   const { t } = useTranslation('app');
-  const { keeper } = useServices();
-  const state = useLevelValidation(() => loadCustomLevel(keeper, props.levelId));
+  const { storage } = useServices();
+  const state = useLevelValidation(() => loadCustomLevel(storage, props.levelId));
   return (
     <section className="own-proof" aria-label={t('own.proofTitle')}>
       {state.kind === 'running' && (
@@ -29,7 +29,7 @@ export function ValidationPanel(props: { readonly levelId: string; readonly onCl
       )}
       <div role="status">
         {state.kind === 'failed' && <p>{t('own.proofFailed')}</p>}
-        {state.kind === 'done' && <ValidationSummary proof={state.proof} />}
+        {state.kind === 'done' && <ValidationSummary result={state.proof} />}
       </div>
       <button type="button" className="app-button" data-size="small" onClick={props.onClose}>
         {t(state.kind === 'running' ? 'own.stopProof' : 'shell.close')}
@@ -38,7 +38,7 @@ export function ValidationPanel(props: { readonly levelId: string; readonly onCl
   );
 }
 
-function ValidationSummary({ proof: { faults, remarks } }: { readonly proof: LevelValidationResult }) {
+function ValidationSummary({ result: { faults, remarks } }: { readonly result: LevelValidationResult }) {
   const { t } = useTranslation('app');
   return (
     <>

@@ -1,6 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
-import { formatDay } from '#i18n';
+import { formatLongDate } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { LevelMetadataLine } from '../shell/level-metadata-line.tsx';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
@@ -18,7 +18,7 @@ export function DailyChallengeCard() {
     <section className="app-card next-card" aria-labelledby="day-case">
       <div>
         <h2 className="app-eyebrow" id="day-case">
-          {t('day.title', { day: formatDay(now) })}
+          {t('day.title', { day: formatLongDate(now) })}
         </h2>
         <p className="next-name">{title}</p>
         <p>{t('day.body')}</p>

@@ -37,7 +37,7 @@ interface Props {
   readonly session: Session;
   readonly world: World;
   /** Moves the debrief's timeline to the given time. */
-  readonly onAt: (at: number) => void;
+  readonly onSeek: (at: number) => void;
 }
 
 /** Shows which weaknesses added downtime, and how much downtime there would have been without them. */
@@ -125,7 +125,7 @@ function SavingItem(
           type="button"
           className="app-button"
           data-kind="quiet"
-          onClick={() => props.onAt(Math.max(saving.since, saving.outage - 1))}
+          onClick={() => props.onSeek(Math.max(saving.since, saving.outage - 1))}
         >
           {t('spared.show')}
         </button>

@@ -21,7 +21,7 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
         levelId={levelId}
         error={opened.error}
         save={opened.save}
-        onStartAnew={() => navigate({ screen: 'play', levelId, seed: null })}
+        onRestart={() => navigate({ screen: 'play', levelId, seed: null })}
       />
     );
   }

@@ -21,11 +21,11 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter, type EventFormatter } from './event-formatter.ts';
-import { EventLog } from './event-log.tsx';
+import { DebriefEventList } from './event-log.tsx';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { ShareResultCard } from './share-result.tsx';
 import { WorldSnapshotView } from './snapshot-views.tsx';
-import { Timeline } from './timeline.tsx';
+import { DebriefTimeline } from './timeline.tsx';
 import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
 import { useBackgroundReplays } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
@@ -54,16 +54,16 @@ export function DebriefView({ session, back }: { readonly session: Session; read
           variants={variants}
           text={text}
           report={report}
-          answers={reference?.answers ?? null}
+          approaches={reference?.answers ?? null}
         />
         {report.outcome !== 'running' && <NextLevelCard after={{ levelId: session.level.id, report }} />}
         <MigrationNotice session={session} />
         {report.lostUserMs > 0 && (
-          <AvoidableDowntimeCard search={search} session={session} world={world} onAt={seekAndScroll} />
+          <AvoidableDowntimeCard search={search} session={session} world={world} onSeek={seekAndScroll} />
         )}
         <UnrepairedFaults world={world} formatEvent={formatEvent} />
         <section ref={timeline} className="app-card debrief-card" aria-labelledby="timeline-title">
-          <Timeline
+          <DebriefTimeline
             world={world}
             at={at}
             onSeek={setAt}
@@ -88,7 +88,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
           </div>
           <section className="app-card debrief-card" aria-labelledby="log-title">
             <h2 id="log-title">{t('log.title')}</h2>
-            <EventLog world={world} at={at} onAt={setAt} words={formatEvent} />
+            <DebriefEventList world={world} at={at} onSeek={setAt} formatEvent={formatEvent} />
           </section>
         </div>
         <div className="debrief-columns">

@@ -1,4 +1,4 @@
-import { describeCommand, describeEvent, faultEndParams } from '#content';
+import { describeCommand, describeEvent, getFaultEndMessageParams } from '#content';
 import type { Command, DomainEvent } from '#domain';
 import { translate } from '#i18n';
 import type { CommandLogEntry } from '#kernel';
@@ -17,7 +17,7 @@ export function createEventFormatter(
     if (event.type === 'objective.met')
       return describeEvent(event, translate, { objective: objectiveTitle(event.data.objective) });
     if (event.type !== 'command.accepted' && event.type !== 'command.refused')
-      return describeEvent(event, translate, faultEndParams(event, events, translate));
+      return describeEvent(event, translate, getFaultEndMessageParams(event, events, translate));
     const loggedCommand = commandsBySeq.get(event.data.seq);
     return describeEvent(
       event,

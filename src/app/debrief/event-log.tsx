@@ -6,11 +6,11 @@ import type { EventFormatter } from './event-formatter.ts';
 import { createTimelineMarks } from './timeline-model.ts';
 
 /** Lists the timeline's events as text. Clicking an event moves the slider to it. */
-export function EventLog(props: {
+export function DebriefEventList(props: {
   readonly world: World;
   readonly at: number;
-  readonly words: EventFormatter;
-  readonly onAt: (at: number) => void;
+  readonly formatEvent: EventFormatter;
+  readonly onSeek: (at: number) => void;
 }) {
   const { t } = useTranslation('debrief');
   const { world, at } = props;
@@ -33,10 +33,10 @@ export function EventLog(props: {
             data-tone={tone}
             data-past={event.at <= at}
             aria-current={event.id === current ? 'true' : undefined}
-            onClick={() => props.onAt(event.at)}
+            onClick={() => props.onSeek(event.at)}
           >
             <span className="event-time">{formatSimulatedClock(world, event.at)}</span>
-            <span>{props.words(event)}</span>
+            <span>{props.formatEvent(event)}</span>
           </button>
         </li>
       ))}

@@ -21,10 +21,10 @@ import {
   createTimelineMarks,
   findLatestMark,
   getIncidentTimeRange,
+  getSliderStopAtOffset,
   laneSymbols,
   listOutages,
   listSliderStops,
-  stepSlider,
   type TimelineMark,
   timelineLanes,
 } from './timeline-model.ts';
@@ -32,7 +32,7 @@ import { useElementWidth } from './use-width.ts';
 import './timeline.css';
 
 /** The run's timeline, with a slider that steps from event to event. */
-export function Timeline(props: {
+export function DebriefTimeline(props: {
   readonly world: World;
   readonly at: number;
   readonly onSeek: (at: number) => void;
@@ -170,7 +170,7 @@ function Slider(props: {
       event.key
     ];
     const ends = { Home: stops[0], End: stops.at(-1) }[event.key];
-    const target = ends ?? (steps && stepSlider(stops, at, steps));
+    const target = ends ?? (steps && getSliderStopAtOffset(stops, at, steps));
     if (target === undefined) return;
     event.preventDefault();
     onSeek(target);

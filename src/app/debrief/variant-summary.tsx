@@ -11,11 +11,11 @@ interface Props {
   readonly variants: readonly string[];
   readonly text: LevelText | null | undefined;
   readonly report: ScoreReport;
-  readonly answers: ApproachComparison | null;
+  readonly approaches: ApproachComparison | null;
 }
 
 /** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
-export function VariantSummaryCard({ variants, text, report, answers }: Props) {
+export function VariantSummaryCard({ variants, text, report, approaches: answers }: Props) {
   const { t } = useTranslation('debrief');
   const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
   if (report.outcome === 'running' || (describedVariants.length === 0 && answers === null)) return null;
@@ -46,10 +46,10 @@ function DowntimeComparison({
   const maxMs = Math.max(1, ...[own, right, ...tempting].map(({ lostUserMs }) => lostUserMs));
   return (
     <ul className="case-costs" aria-label={t('case.costs')}>
-      <DowntimeBar kind="own" cost={own} mostMs={maxMs} />
-      <DowntimeBar kind="right" cost={right} mostMs={maxMs} />
+      <DowntimeBar kind="own" cost={own} maxMs={maxMs} />
+      <DowntimeBar kind="right" cost={right} maxMs={maxMs} />
       {tempting.map((one) => (
-        <DowntimeBar key={one.id} kind="tempting" cost={one} mostMs={maxMs} why={text?.tempting?.[one.id]} />
+        <DowntimeBar key={one.id} kind="tempting" cost={one} maxMs={maxMs} why={text?.tempting?.[one.id]} />
       ))}
     </ul>
   );
@@ -58,11 +58,11 @@ function DowntimeComparison({
 function DowntimeBar(props: {
   readonly kind: 'own' | 'right' | 'tempting';
   readonly cost: ApproachOutcome;
-  readonly mostMs: number;
+  readonly maxMs: number;
   readonly why?: string | undefined;
 }) {
   const { t } = useTranslation('debrief');
-  const { kind, cost, mostMs: maxMs, why } = props;
+  const { kind, cost, maxMs, why } = props;
   const minutes = formatNumber(cost.lostUserMs / USER_MS_PER_MINUTE, 0);
   return (
     <li data-kind={kind}>

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { type DraftLanguage, type DraftText, draftLanguages } from './draft.ts';
-import { TextField } from './fields.tsx';
+import { DebouncedTextField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** Edits one level text in both languages, side by side. */
@@ -20,7 +20,7 @@ export function BilingualTextField(props: {
   return (
     <div className="editor-texts">
       {draftLanguages.map((language) => (
-        <TextField
+        <DebouncedTextField
           key={language}
           label={`${props.label} (${t(`language.${language}`)})`}
           lang={language}

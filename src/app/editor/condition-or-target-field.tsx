@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { FormField, FormFieldsByKind } from '#levels';
 import { choiceLabelKeys, type FieldChoice } from './choice-labels.ts';
-import { SelectField, TextField } from './fields.tsx';
+import { DebouncedTextField, SelectField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
@@ -26,7 +26,7 @@ const defaultFor = ({ name, type, choices }: FormField): unknown =>
   defaults[name] ?? (type === 'number' ? 1 : type === 'choice' ? choices[0] : '');
 
 /** Creates a value of the given kind, with defaults for all required fields. */
-export function createDefaultValue(
+export function createDefaultConditionOrTarget(
   forms: FormFieldsByKind,
   kind: string,
   faults: readonly string[],
@@ -42,7 +42,7 @@ export function ConditionOrTargetField(props: {
   readonly path: readonly (string | number)[];
   readonly value: ConditionOrTarget;
   readonly forms: FormFieldsByKind;
-  readonly words: 'need' | 'target';
+  readonly labelKeyPrefix: 'need' | 'target';
   readonly kinds?: readonly string[];
 }) {
   const { t } = useTranslation('editor');
@@ -50,7 +50,7 @@ export function ConditionOrTargetField(props: {
   const { path, value, forms } = props;
   const kinds = props.kinds ?? Object.keys(forms);
   const faults = (state.level.faults ?? []).map(({ id }) => id);
-  const nameOf = (kind: string) => t(`${props.words}.${kind}` as 'need.clusterFormed');
+  const nameOf = (kind: string) => t(`${props.labelKeyPrefix}.${kind}` as 'need.clusterFormed');
   return (
     <div className="editor-row">
       <SelectField
@@ -58,7 +58,9 @@ export function ConditionOrTargetField(props: {
         value={value.kind}
         options={kinds.map((id) => ({ id, text: nameOf(id) }))}
         onChange={(kind) =>
-          draft.edit([{ file: 'level.yaml', path, value: createDefaultValue(forms, kind, faults) }])
+          draft.edit([
+            { file: 'level.yaml', path, value: createDefaultConditionOrTarget(forms, kind, faults) },
+          ])
         }
       />
       <ValueFields path={path} value={value} forms={forms} />
@@ -109,7 +111,7 @@ function ValueField(props: {
     return type === 'texts' ? typed.split(',').map((part) => part.trim()) : typed;
   };
   return (
-    <TextField
+    <DebouncedTextField
       label={label}
       type={type === 'number' ? 'number' : 'text'}
       value={Array.isArray(props.value) ? props.value.join(', ') : String(props.value ?? '')}

@@ -9,20 +9,20 @@ import {
 } from '#authoring';
 import type { LevelFileInput, ScriptStepInput } from '#levels';
 import {
-  encodeFiles,
+  encodeFilesAsUtf8,
   type LevelCompilation,
   loadPresetFiles,
   summarizeCustomLevel,
   toLevelCompilation,
 } from '../custom-levels/compile-custom-level.ts';
-import { type LevelProblem, localizeLevelError } from '../custom-levels/import-levels.ts';
+import { type LocalizedLevelError, localizeLevelError } from '../custom-levels/import-levels.ts';
 import {
   type LevelFileContents,
-  readLevelWithHistory,
+  readLevelWithUndoHistory,
   saveLevelFiles,
 } from '../custom-levels/level-store.ts';
 import { getAuthoringModeText } from '../custom-levels/load-custom-level.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { createStore, type Store } from '../store/external-store.ts';
 
 /** The languages that every level must provide. */
@@ -80,7 +80,7 @@ export interface DraftState {
   readonly solution: readonly ScriptStepInput[];
   readonly mistakes: readonly DraftFaultyRun[];
   /** The level's errors, or null while a check is pending. */
-  readonly problems: readonly LevelProblem[] | null;
+  readonly problems: readonly LocalizedLevelError[] | null;
   readonly canUndo: boolean;
 }
 
@@ -92,16 +92,16 @@ const MAX_UNDO_STEPS = 100;
 const CHECK_AFTER_MS = 500;
 
 /** The level being edited. Applies and undoes edits, saves after each change, and checks for errors. */
-export class Draft {
+export class LevelDraft {
   readonly state: Store<DraftState>;
   readonly levelId: string;
-  readonly #services: Services;
+  readonly #services: AppServices;
   readonly #presets: ReadonlyMap<string, Uint8Array>;
   #before: readonly UndoEntry[];
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(
-    services: Services,
+    services: AppServices,
     levelId: string,
     stored: { readonly files: LevelFileContents; readonly before: readonly UndoEntry[] },
     presets: ReadonlyMap<string, Uint8Array>,
@@ -138,7 +138,7 @@ export class Draft {
   }
 
   /** Returns the errors that prevent an authoring mode from opening. */
-  problemsOf(mode: AuthoringMode): readonly LevelProblem[] {
+  problemsOf(mode: AuthoringMode): readonly LocalizedLevelError[] {
     const opened = compileForAuthoringMode(
       mode,
       this.#parse(this.state.get().files),
@@ -148,12 +148,14 @@ export class Draft {
   }
 
   #parse(files: LevelFileContents): ParsedLevel {
-    return parseLevelFiles(createLevelFileReader(new Map([...this.#presets, ...encodeFiles(files)]), ''));
+    return parseLevelFiles(
+      createLevelFileReader(new Map([...this.#presets, ...encodeFilesAsUtf8(files)]), ''),
+    );
   }
 
   #show(files: LevelFileContents): void {
     this.state.set(stateOf(files, this.#parse(files), this.#before.length > 0));
-    void saveLevelFiles(this.#services.keeper, this.levelId, files, this.#before);
+    void saveLevelFiles(this.#services.storage, this.levelId, files, this.#before);
     this.#checkLater(CHECK_AFTER_MS);
   }
 
@@ -187,11 +189,11 @@ function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: bo
 }
 
 /** Opens a custom level for editing. */
-export async function openDraft(services: Services, levelId: string): Promise<Draft> {
+export async function openDraft(services: AppServices, levelId: string): Promise<LevelDraft> {
   const [stored, presets] = await Promise.all([
-    readLevelWithHistory(services.keeper, levelId),
+    readLevelWithUndoHistory(services.storage, levelId),
     loadPresetFiles(),
   ]);
   if (stored === null) throw new Error(`There is no level ${JSON.stringify(levelId)}`);
-  return new Draft(services, levelId, stored, presets);
+  return new LevelDraft(services, levelId, stored, presets);
 }

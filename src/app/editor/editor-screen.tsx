@@ -1,14 +1,14 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
-import { exportLevel } from '../custom-levels/export-level.ts';
+import { downloadLevelZip } from '../custom-levels/export-level.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
-import { type Draft, openDraft } from './draft.ts';
+import { type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
 import { HardwareSection } from './hardware-section.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
@@ -68,7 +68,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
 
 function Toolbar({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('editor');
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const { draft, state } = useDraft();
   return (
     <div className="app-row">
@@ -86,7 +86,7 @@ function Toolbar({ levelId }: { readonly levelId: string }) {
           {t('check.title')} ({state.problems.length})
         </button>
       )}
-      <button type="button" className="app-button" onClick={() => void exportLevel(keeper, levelId)}>
+      <button type="button" className="app-button" onClick={() => void downloadLevelZip(storage, levelId)}>
         {t('export')}
       </button>
       {state.problems?.length === 0 && (
@@ -110,14 +110,14 @@ function goTo(headingId: string): void {
   heading?.focus({ preventScroll: true });
 }
 
-function undo(draft: Draft, announcement: string): void {
+function undo(draft: LevelDraft, announcement: string): void {
   if (!draft.state.get().canUndo) return;
   draft.undo();
   announce(announcement);
 }
 
 /** Handles Ctrl+Z, except in text fields, which keep their native undo. */
-function useUndoKey(draft: Draft): void {
+function useUndoKey(draft: LevelDraft): void {
   const { t } = useTranslation('editor');
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {

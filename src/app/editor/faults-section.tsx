@@ -1,21 +1,27 @@
 import { useTranslation } from 'react-i18next';
-import { faultKinds, getFaultTargetKinds, type LevelFileInput, objectiveForms, targetForms } from '#levels';
+import {
+  faultKinds,
+  getFaultTargetFormFields,
+  getFaultTargetKinds,
+  getObjectiveFormFields,
+  type LevelFileInput,
+} from '#levels';
 import {
   type ConditionOrTarget,
   ConditionOrTargetField,
-  createDefaultValue,
+  createDefaultConditionOrTarget,
   ValueFields,
 } from './condition-or-target-field.tsx';
 import { createAppendEdits } from './draft.ts';
-import { SelectField, TextField } from './fields.tsx';
+import { DebouncedTextField, SelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
-import { RemoveButton, Section } from './section.tsx';
+import { EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 type Fault = NonNullable<LevelFileInput['faults']>[number];
 
-const targets = targetForms();
-const conditions = objectiveForms();
+const targets = getFaultTargetFormFields();
+const conditions = getObjectiveFormFields();
 
 /** Edits the level's faults, including their targets and timing. */
 export function FaultsSection() {
@@ -35,7 +41,7 @@ export function FaultsSection() {
     draft.edit(createAppendEdits('level.yaml', ['faults'], faults, [value]));
   };
   return (
-    <Section id="faults" title={t('faults.title')} text={t('faults.text')}>
+    <EditorSection id="faults" title={t('faults.title')} text={t('faults.text')}>
       <ol className="editor-list">
         {faults.map((fault, index) => (
           <li key={fault.id}>
@@ -48,7 +54,7 @@ export function FaultsSection() {
           {t('faults.add')}
         </button>
       </div>
-    </Section>
+    </EditorSection>
   );
 }
 
@@ -72,7 +78,10 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         onChange={(kind) => {
           const [first = 'cluster', ...others] = getFaultTargetKinds(kind);
           const keepsTarget = [first, ...others].includes(fault.target.kind);
-          set({ kind, ...(keepsTarget ? {} : { target: createDefaultValue(targets, first, []) }) });
+          set({
+            kind,
+            ...(keepsTarget ? {} : { target: createDefaultConditionOrTarget(targets, first, []) }),
+          });
         }}
       />
       <ConditionOrTargetField
@@ -80,7 +89,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         path={[...path, 'target']}
         value={fault.target as unknown as ConditionOrTarget}
         forms={targets}
-        words="target"
+        labelKeyPrefix="target"
         kinds={getFaultTargetKinds(fault.kind)}
       />
       <SelectField
@@ -90,7 +99,9 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
           id,
           text: id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),
         }))}
-        onChange={(kind) => set({ when: kind === '' ? undefined : createDefaultValue(conditions, kind, []) })}
+        onChange={(kind) =>
+          set({ when: kind === '' ? undefined : createDefaultConditionOrTarget(conditions, kind, []) })
+        }
       />
       {when !== undefined && (
         <div className="editor-row">
@@ -125,7 +136,7 @@ function DelayFields(props: {
   return (
     <div className="editor-row">
       {([0, 1] as const).map((end) => (
-        <TextField
+        <DebouncedTextField
           key={end}
           label={t(end === 0 ? 'editor:faults.from' : 'editor:faults.to')}
           value={delay[end]}

@@ -3,7 +3,7 @@ import { useEffect, useId, useState } from 'react';
 const DEBOUNCE_MS = 600;
 
 /** A text field that commits its value when typing pauses and when it loses focus. */
-export function TextField(props: {
+export function DebouncedTextField(props: {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;

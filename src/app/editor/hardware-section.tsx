@@ -1,12 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type AuthoringMode, computeHardwareEdits } from '#authoring';
-import type { LevelProblem } from '../custom-levels/import-levels.ts';
-import { LevelProblems } from '../custom-levels/level-problems.tsx';
+import type { LocalizedLevelError } from '../custom-levels/import-levels.ts';
+import { LevelErrorList } from '../custom-levels/level-problems.tsx';
 import { navigate } from '../routes/use-route.ts';
 import { toAuthoringLevelId } from '../store/custom-level-index.ts';
-import { PendingRecording } from './pending-recording.tsx';
-import { Section } from './section.tsx';
+import { PendingRecordingPrompt } from './pending-recording.tsx';
+import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** Summarizes the level's devices and cables, which the author places in the rack room. */
@@ -15,15 +15,15 @@ export function HardwareSection() {
   const { draft, state } = useDraft();
   const { devices = [], cables = [] } = state.level;
   return (
-    <Section
+    <EditorSection
       id="hardware"
       title={t('hardware.title')}
       text={t('hardware.text', { devices: devices.length, cables: cables.length })}
     >
-      <PendingRecording
-        workshop="build"
+      <PendingRecordingPrompt
+        mode="build"
         text={() => t('pending.build')}
-        takings={[
+        actions={[
           {
             text: t('pending.take'),
             apply: (session) =>
@@ -36,20 +36,20 @@ export function HardwareSection() {
           },
         ]}
       />
-      <AuthoringModeButton workshop="build" text={t('hardware.open')} />
-    </Section>
+      <AuthoringModeButton mode="build" text={t('hardware.open')} />
+    </EditorSection>
   );
 }
 
 /** Opens the rack room in an authoring mode, or lists the errors that prevent it. */
-export function AuthoringModeButton(props: { readonly workshop: AuthoringMode; readonly text: string }) {
+export function AuthoringModeButton(props: { readonly mode: AuthoringMode; readonly text: string }) {
   const { t } = useTranslation('editor');
   const { draft } = useDraft();
-  const [problems, setProblems] = useState<readonly LevelProblem[]>([]);
+  const [problems, setProblems] = useState<readonly LocalizedLevelError[]>([]);
   const open = () => {
-    const found = draft.problemsOf(props.workshop);
+    const found = draft.problemsOf(props.mode);
     setProblems(found);
-    const levelId = toAuthoringLevelId(draft.levelId, props.workshop);
+    const levelId = toAuthoringLevelId(draft.levelId, props.mode);
     if (found.length === 0) navigate({ screen: 'play', levelId, seed: null });
   };
   return (
@@ -60,7 +60,7 @@ export function AuthoringModeButton(props: { readonly workshop: AuthoringMode; r
         </button>
       </div>
       {problems.length > 0 && (
-        <LevelProblems title={t('workshop.closed', { count: problems.length })} problems={problems} />
+        <LevelErrorList title={t('workshop.closed', { count: problems.length })} problems={problems} />
       )}
     </>
   );

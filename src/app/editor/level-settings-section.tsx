@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { consoleIds } from '#levels';
-import { CheckboxGroupField, SelectField, TextField } from './fields.tsx';
-import { Section } from './section.tsx';
+import { CheckboxGroupField, DebouncedTextField, SelectField } from './fields.tsx';
+import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
@@ -28,7 +28,7 @@ export function LevelSettingsSection() {
   const { level } = state;
   const set = (path: readonly string[], value: unknown) => draft.edit([{ file: 'level.yaml', path, value }]);
   return (
-    <Section id="setting" title={t('editor:setting.title')}>
+    <EditorSection id="setting" title={t('editor:setting.title')}>
       <div className="editor-row">
         <SelectField
           label={t('editor:setting.weekday')}
@@ -36,18 +36,18 @@ export function LevelSettingsSection() {
           options={weekdays.map((id, index) => ({ id, text: t(`common:weekday.${index as 0}`) }))}
           onChange={(id) => set(['weekday'], id)}
         />
-        <TextField
+        <DebouncedTextField
           label={t('editor:setting.starts')}
           value={level.starts ?? ''}
           onChange={(value) => set(['starts'], value)}
         />
-        <TextField
+        <DebouncedTextField
           label={t('editor:setting.deadline')}
           value={level.deadline ?? ''}
           hint={t('editor:setting.spanHint')}
           onChange={(value) => set(['deadline'], value)}
         />
-        <TextField
+        <DebouncedTextField
           label={t('editor:setting.mailUsers')}
           type="number"
           value={String(level.mailUsers ?? '')}
@@ -61,7 +61,7 @@ export function LevelSettingsSection() {
         options={consoleIds.map((id) => ({ id, text: t(`consoles-cluadmin:desktop.console.${id}`) }))}
         onChange={(ids) => set(['tools'], ids)}
       />
-    </Section>
+    </EditorSection>
   );
 }
 
@@ -74,7 +74,7 @@ function CourseFields() {
   return (
     <>
       <div className="editor-row">
-        <TextField
+        <DebouncedTextField
           label={t('editor:setting.minutes')}
           type="number"
           value={String(course?.minutes ?? '')}

@@ -1,14 +1,14 @@
 import { useTranslation } from 'react-i18next';
-import { type LevelFileInput, objectiveForms, stepForms } from '#levels';
+import { getObjectiveFormFields, getStepFormFields, type LevelFileInput } from '#levels';
 import { BilingualTextField } from './bilingual-text-field.tsx';
 import {
   type ConditionOrTarget,
   ConditionOrTargetField,
-  createDefaultValue,
+  createDefaultConditionOrTarget,
 } from './condition-or-target-field.tsx';
 import { createAppendEdits, draftLanguages, type FileEdit } from './draft.ts';
 import { CheckboxGroupField } from './fields.tsx';
-import { RemoveButton, Section } from './section.tsx';
+import { EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 type Objective = LevelFileInput['objectives'][number];
@@ -20,8 +20,8 @@ export function nextUnusedId(prefix: string, taken: readonly string[]): string {
   return `${prefix}-${number}`;
 }
 
-const forObjectives = objectiveForms();
-const forSteps = stepForms();
+const forObjectives = getObjectiveFormFields();
+const forSteps = getStepFormFields();
 
 /** Edits the level's objectives and their hints. */
 export function ObjectivesSection() {
@@ -33,14 +33,14 @@ export function ObjectivesSection() {
       'goal',
       objectives.map((one) => one.id),
     );
-    const need = createDefaultValue(forObjectives, 'clusterFormed', []);
+    const need = createDefaultConditionOrTarget(forObjectives, 'clusterFormed', []);
     draft.edit([
       ...createAppendEdits('level.yaml', ['objectives'], objectives, [{ id, need }]),
       ...textEdits(['objectives', id], { title: '', hints: ['', '', ''] }),
     ]);
   };
   return (
-    <Section id="objectives" title={t('objectives.title')} text={t('objectives.text')}>
+    <EditorSection id="objectives" title={t('objectives.title')} text={t('objectives.text')}>
       <ol className="editor-list">
         {objectives.map((objective, index) => (
           <li key={objective.id}>
@@ -53,7 +53,7 @@ export function ObjectivesSection() {
           {t('objectives.add')}
         </button>
       </div>
-    </Section>
+    </EditorSection>
   );
 }
 
@@ -78,7 +78,7 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
         path={[...path, 'need']}
         value={need as unknown as ConditionOrTarget}
         forms={forObjectives}
-        words="need"
+        labelKeyPrefix="need"
       />
       {before.length > 0 && (
         <CheckboxGroupField
@@ -134,7 +134,7 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
       'step',
       steps.map((one) => one.id),
     );
-    const value = { id: step, need: createDefaultValue(forSteps, 'cabled', []) };
+    const value = { id: step, need: createDefaultConditionOrTarget(forSteps, 'cabled', []) };
     draft.edit([
       ...createAppendEdits('level.yaml', path, steps, [value]),
       ...textEdits(['objectives', id, 'steps', step], ''),
@@ -159,7 +159,7 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
               path={[...path, position, 'need']}
               value={step.need as unknown as ConditionOrTarget}
               forms={forSteps}
-              words="need"
+              labelKeyPrefix="need"
             />
             <BilingualTextField
               label={t('objectives.name')}

@@ -7,7 +7,7 @@ import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { usePromise } from '../shell/use-promise.ts';
 import { toAuthoringLevelId } from '../store/custom-level-index.ts';
-import { deleteRuns } from '../store/runs.ts';
+import { deleteRunsForLevel } from '../store/runs.ts';
 import { focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -23,30 +23,30 @@ const sectionOf = { build: 'hardware', start: 'start', solve: 'solution' } as co
 /**
  * Offers to apply or discard the actions recorded in an authoring mode. Renders nothing if there are none.
  */
-export function PendingRecording(props: {
-  readonly workshop: AuthoringMode;
+export function PendingRecordingPrompt(props: {
+  readonly mode: AuthoringMode;
   readonly text: (session: Session) => ReactNode;
-  readonly takings: readonly ApplyRecordingAction[];
+  readonly actions: readonly ApplyRecordingAction[];
 }) {
   const { t } = useTranslation('editor');
   const services = useServices();
   const { draft } = useDraft();
-  const runId = toAuthoringLevelId(draft.levelId, props.workshop);
+  const runId = toAuthoringLevelId(draft.levelId, props.mode);
   const [count, setCount] = useState(0);
   const record = usePromise(() => loadLatestRun(services, runId).catch(() => null), `${runId}#${count}`);
   if (record?.kind !== 'session' || record.session.deeds().length === 0) return null;
   const { session } = record;
   const finish = async () => {
-    focusSection(sectionOf[props.workshop]);
+    focusSection(sectionOf[props.mode]);
     await closeAndArchiveRun(services, runId);
-    await deleteRuns(services.keeper, runId);
+    await deleteRunsForLevel(services.storage, runId);
     setCount(count + 1);
   };
   return (
     <div className="app-notice editor-pending">
       <p>{props.text(session)}</p>
       <div className="app-row">
-        {props.takings.map(({ text, apply }) => (
+        {props.actions.map(({ text, apply }) => (
           <button
             key={text}
             type="button"

@@ -2,7 +2,7 @@ import type { generateFaultyRuns } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
 
 /** Generates faulty runs in a worker, so that the editor stays responsive. */
-export async function searchFaultyRuns(
+export async function generateFaultyRunsInWorker(
   level: LevelWithFaultyRuns,
 ): Promise<ReturnType<typeof generateFaultyRuns>> {
   const worker = new Worker(new URL('./faulty-runs-worker.ts', import.meta.url), { type: 'module' });

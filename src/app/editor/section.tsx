@@ -7,7 +7,7 @@ export function focusSection(id: string): void {
 }
 
 /** An editor section with a focusable heading. */
-export function Section(props: {
+export function EditorSection(props: {
   readonly id: string;
   readonly title: string;
   readonly text?: string;

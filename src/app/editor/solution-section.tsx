@@ -5,9 +5,9 @@ import type { Session } from '#session';
 import { createAppendEdits } from './draft.ts';
 import { AuthoringModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
-import { PendingRecording } from './pending-recording.tsx';
-import { searchFaultyRuns } from './search-faulty-runs.ts';
-import { RemoveButton, Section } from './section.tsx';
+import { PendingRecordingPrompt } from './pending-recording.tsx';
+import { generateFaultyRunsInWorker } from './search-faulty-runs.ts';
+import { EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** Manages the reference solution and the faulty runs, which the author records by playing the level. */
@@ -29,14 +29,14 @@ export function SolutionSection() {
     ]);
   };
   return (
-    <Section id="solution" title={t('editor:solution.title')} text={t('editor:solution.text')}>
+    <EditorSection id="solution" title={t('editor:solution.title')} text={t('editor:solution.text')}>
       <p>
         {solution.length === 0
           ? t('editor:solution.none')
           : t('editor:solution.steps', { count: solution.length })}
       </p>
-      <PendingRecording
-        workshop="solve"
+      <PendingRecordingPrompt
+        mode="solve"
         text={(session) => {
           const { outcome, medal } = session.report();
           return t('editor:pending.solve', {
@@ -44,14 +44,14 @@ export function SolutionSection() {
             medal: t(`app:medal.${medal}`),
           });
         }}
-        takings={[
+        actions={[
           { text: t('editor:pending.asSolution'), apply: saveAsSolution },
           ...(solution.length === 0 ? [] : [{ text: t('editor:pending.asMistake'), apply: saveAsFaultyRun }]),
         ]}
       />
-      <AuthoringModeButton workshop="solve" text={t('editor:solution.open')} />
+      <AuthoringModeButton mode="solve" text={t('editor:solution.open')} />
       <FaultyRuns />
-    </Section>
+    </EditorSection>
   );
 }
 
@@ -64,7 +64,7 @@ function FaultyRuns() {
     const { compiled } = draft.check();
     if (!compiled.ok) return;
     setSearch('running');
-    const found = await searchFaultyRuns(compiled.value);
+    const found = await generateFaultyRunsInWorker(compiled.value);
     const added = found.filter(({ id }) => !mistakes.some((one) => one.id === id));
     if (added.length > 0) draft.edit(createAppendEdits('blunders.yaml', ['blunders'], mistakes, added));
     setSearch(added.length);

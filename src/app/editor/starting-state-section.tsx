@@ -3,8 +3,8 @@ import { recordSetupSteps } from '#authoring';
 import { createAppendEdits } from './draft.ts';
 import { SelectField } from './fields.tsx';
 import { AuthoringModeButton } from './hardware-section.tsx';
-import { PendingRecording } from './pending-recording.tsx';
-import { focusSection, Section } from './section.tsx';
+import { PendingRecordingPrompt } from './pending-recording.tsx';
+import { EditorSection, focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 const exchange: readonly string[] = [
@@ -40,7 +40,7 @@ export function StartingStateSection() {
     ids.find((id) => combinations[id].join() === (past?.presets ?? []).join()) ?? 'own';
   const edit = (path: readonly string[], value: unknown) => ({ file: 'level.yaml', path, value });
   return (
-    <Section id="start" title={t('start.title')} text={t('start.text')}>
+    <EditorSection id="start" title={t('start.title')} text={t('start.text')}>
       <SelectField
         label={t('start.ready')}
         value={chosen}
@@ -73,10 +73,10 @@ export function StartingStateSection() {
           </button>
         </div>
       )}
-      <PendingRecording
-        workshop="start"
+      <PendingRecordingPrompt
+        mode="start"
         text={() => t('pending.start')}
-        takings={[
+        actions={[
           {
             text: t('pending.take'),
             apply: (session) => {
@@ -90,7 +90,7 @@ export function StartingStateSection() {
           },
         ]}
       />
-      <AuthoringModeButton workshop="start" text={t('start.open')} />
-    </Section>
+      <AuthoringModeButton mode="start" text={t('start.open')} />
+    </EditorSection>
   );
 }

@@ -1,13 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { BilingualTextField, joinParagraphs, splitParagraphs } from './bilingual-text-field.tsx';
 import type { DraftText } from './draft.ts';
-import { Section } from './section.tsx';
+import { EditorSection } from './section.tsx';
 
 /** Edits the texts that the trainee reads before and after a run. */
 export function StorySection() {
   const { t } = useTranslation('editor');
   return (
-    <Section id="story" title={t('story.title')}>
+    <EditorSection id="story" title={t('story.title')}>
       <BilingualTextField label={t('story.name')} path={['title']} read={({ title }) => title ?? ''} />
       <BilingualTextField
         label={t('story.summary')}
@@ -38,7 +38,7 @@ export function StorySection() {
         lines={4}
         hint={t('story.paragraphs')}
       />
-    </Section>
+    </EditorSection>
   );
 }
 

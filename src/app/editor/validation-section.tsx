@@ -1,8 +1,8 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LazyValidationPanel } from '../custom-levels/lazy-validation-panel.tsx';
-import { LevelProblems } from '../custom-levels/level-problems.tsx';
-import { focusSection, Section } from './section.tsx';
+import { LevelErrorList } from '../custom-levels/level-problems.tsx';
+import { EditorSection, focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** Lists the draft's errors, and offers validation when there are none. */
@@ -16,11 +16,11 @@ export function ValidationSection() {
     focusSection('check');
   };
   return (
-    <Section id="check" title={t('editor:proof.title')} text={t('editor:proof.text')}>
+    <EditorSection id="check" title={t('editor:proof.title')} text={t('editor:proof.text')}>
       {problems === null && <p>{t('editor:check.reading')}</p>}
       {problems?.length === 0 && <p>{t('editor:check.none')}</p>}
       {problems !== null && problems.length > 0 && (
-        <LevelProblems title={t('editor:check.some', { count: problems.length })} problems={problems} />
+        <LevelErrorList title={t('editor:check.some', { count: problems.length })} problems={problems} />
       )}
       {isValidating && (
         <Suspense fallback={null}>
@@ -39,6 +39,6 @@ export function ValidationSection() {
           </button>
         </div>
       )}
-    </Section>
+    </EditorSection>
   );
 }

@@ -1,13 +1,13 @@
 import { type ReactNode, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Evidence, formatCertificateNumber } from '#exam';
+import { type ExamEvidence, formatCertificateNumber } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { useExamEnvironment } from './exam-environment.ts';
 
 /** A printable practice certificate for a passed exam. */
-export function Certificate(props: {
-  readonly evidence: Evidence;
+export function PrintableCertificate(props: {
+  readonly evidence: ExamEvidence;
   readonly name: string;
   readonly back: Route;
   /** Controls that appear above the certificate and are not printed. */
@@ -59,7 +59,7 @@ export function SelfIssuedCertificate({
   evidence,
   back,
 }: {
-  readonly evidence: Evidence;
+  readonly evidence: ExamEvidence;
   readonly back: Route;
 }) {
   const { t } = useTranslation('exam');
@@ -83,5 +83,5 @@ export function SelfIssuedCertificate({
       <p>{t('certificate.number', { number: formatCertificateNumber(evidence) })}</p>
     </>
   );
-  return <Certificate evidence={evidence} name={name} back={back} tools={tools} footer={footer} />;
+  return <PrintableCertificate evidence={evidence} name={name} back={back} tools={tools} footer={footer} />;
 }

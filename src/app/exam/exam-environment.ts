@@ -2,7 +2,7 @@ import { createContext, useContext } from 'react';
 import type { Exam, ExamObjective, ExamQuestion } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { Route } from '../routes/route.ts';
-import type { LevelTitle } from '../shell/level-title.ts';
+import type { LevelTitleAndSummary } from '../shell/level-title.ts';
 import type { RunRecord } from '../store/runs.ts';
 
 /** The data and navigation that let self-administered and hosted exams share the same pages. */
@@ -15,7 +15,7 @@ export interface ExamEnvironment {
   readonly pageOf: (...page: readonly string[]) => Route;
   /** The route for leaving the exam to resume it later. Null if the timer cannot be paused. */
   readonly wayOut: Route | null;
-  readonly textOf: (levelId: string) => LevelTitle & { readonly minutes?: number };
+  readonly textOf: (levelId: string) => LevelTitleAndSummary & { readonly minutes?: number };
   readonly rooms: LabStorage;
 }
 

@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
-import { RoomScreen } from '../play/room-screen.tsx';
+import { GameLayout } from '../play/room-screen.tsx';
 import { useWorld } from '../play/use-frame.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -41,11 +41,11 @@ function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
   );
   const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
   if (entry === null) return <Loading />;
-  if (entry.game === null) return <OtherTabNotice task={task} onFree={enterAgain} />;
+  if (entry.game === null) return <OtherTabNotice task={task} onLockAcquired={enterAgain} />;
   const { game } = entry;
   const panel = <ExamPanel game={game} time={time} onEnd={onEnd} />;
-  const isToBrief = game.session.frame().world.now === 0;
-  return <RoomScreen onRestart={enterAgain} aside={panel} game={game} showsBriefing={isToBrief} />;
+  const showsBriefing = game.session.frame().world.now === 0;
+  return <GameLayout onRestart={enterAgain} aside={panel} game={game} showsBriefing={showsBriefing} />;
 }
 
 /** The side panel with the exam timer and a link back to the task list. */
@@ -92,7 +92,13 @@ function ExamPanel(props: { readonly game: Game; readonly time: ReactNode; reado
 }
 
 /** Shown while the lab is open in another tab. */
-function OtherTabNotice({ task, onFree }: { readonly task: LabTask; readonly onFree: () => void }) {
+function OtherTabNotice({
+  task,
+  onLockAcquired: onFree,
+}: {
+  readonly task: LabTask;
+  readonly onLockAcquired: () => void;
+}) {
   const { t } = useTranslation('app');
   const environment = useExamEnvironment();
   // biome-ignore lint/correctness/useExhaustiveDependencies: every action creates a new task object

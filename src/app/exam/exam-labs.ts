@@ -2,10 +2,10 @@ import type { ExamAttempt, ExamTask, LabReport } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { createPacer, createSession, type Session } from '#session';
-import { activateClassSession, closeActiveGame } from '../game/active-game.ts';
+import { activateSessionWithContext, closeActiveGame } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { acquireRunLock, waitForRunLock } from '../game/run-lock.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
 import type { RunRecord } from '../store/runs.ts';
@@ -43,7 +43,11 @@ export async function readLabRun(
 let entering: Promise<unknown> = Promise.resolve();
 
 /** Starts or resumes a lab. Returns null if it is open in another tab. */
-export function enterLab(services: Services, source: ExamEnvironment, task: LabTask): Promise<Game | null> {
+export function enterLab(
+  services: AppServices,
+  source: ExamEnvironment,
+  task: LabTask,
+): Promise<Game | null> {
   // Serialize the calls. Otherwise, an overlapping call could leave a game open that keeps autosaving.
   const entry = entering.then(() => enter(services, source, task));
   entering = entry.catch(() => {});
@@ -51,23 +55,23 @@ export function enterLab(services: Services, source: ExamEnvironment, task: LabT
   return entry;
 }
 
-async function enter(services: Services, source: ExamEnvironment, task: LabTask): Promise<Game | null> {
+async function enter(services: AppServices, source: ExamEnvironment, task: LabTask): Promise<Game | null> {
   const { rooms, pageOf } = source;
   const key = rooms.keyOf(task.id);
   // Save any open game first, because it may be this lab.
   await closeActiveGame();
   if (!(await acquireRunLock(key))) return null;
   const level = toExamLevel(await rooms.load(task.id));
-  const run = await readLabRun(services.keeper, rooms, task.id);
+  const run = await readLabRun(services.storage, rooms, task.id);
   const session =
     run === null ? createSession({ level, seed: task.seed }) : await openLabSave(run.save, level);
-  return activateClassSession(services, session, run ?? { hints: {}, joined: [] }, {
+  return activateSessionWithContext(services, session, run ?? { hints: {}, joined: [] }, {
     isOwn: true,
     home: pageOf('room'),
     tasks: pageOf(),
     createPacer,
     async saveRun(record) {
-      await services.keeper.write(key, record);
+      await services.storage.write(key, record);
       rooms.onSaved?.(record);
     },
   });

@@ -15,9 +15,9 @@ const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
 /** Lists the available exams and the attempts remaining for each. */
 export function ExamList() {
   const { t } = useTranslation('exam');
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const records = usePromise(
-    () => Promise.all(exams.map(async ({ id }) => parseExamRecord(await keeper.read(`exam:${id}`)))),
+    () => Promise.all(exams.map(async ({ id }) => parseExamRecord(await storage.read(`exam:${id}`)))),
     'exams',
   );
   return (

@@ -1,12 +1,12 @@
 import type { Exam } from '#exam';
 import {
   advanceExam,
-  attemptsLeft,
   type ElapsedExamTime,
   type ExamAction,
   type ExamAttempt,
   type ExamResult,
   examAttemptSchema,
+  getAttemptAllowance,
 } from '#exam';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
@@ -20,7 +20,7 @@ export interface RunningExam extends ElapsedExamTime {
 }
 
 /** The summary of a graded attempt. The details are in its evidence. */
-export interface PastExam extends Pick<ExamResult, 'points' | 'isPassed'> {
+export interface PastAttemptSummary extends Pick<ExamResult, 'points' | 'isPassed'> {
   readonly number: string;
   readonly finishedAt: number;
 }
@@ -31,7 +31,7 @@ export interface ExamRecord {
   /** The wall-clock start time of each attempt. */
   readonly begun: readonly number[];
   readonly running: RunningExam | null;
-  readonly past: readonly PastExam[];
+  readonly past: readonly PastAttemptSummary[];
 }
 
 /** Opens an exam's record as a store that is synchronized across tabs. */
@@ -47,7 +47,7 @@ export function parseExamRecord(value: unknown): ExamRecord {
     begun: listed('begun').filter((at): at is number => typeof at === 'number'),
     running: parseRunning(record['running']),
     past: listed('past').filter(
-      (one): one is PastExam =>
+      (one): one is PastAttemptSummary =>
         isRecord(one) && typeof one['number'] === 'string' && typeof one['points'] === 'number',
     ),
   };
@@ -83,6 +83,6 @@ export function startAttempt(
   attempt: Pick<RunningExam, 'sitting' | 'bank'>,
   now: number,
 ): ExamRecord {
-  if (record.running !== null || attemptsLeft(exam, record.begun, now).left === 0) return record;
+  if (record.running !== null || getAttemptAllowance(exam, record.begun, now).left === 0) return record;
   return { ...record, begun: [...record.begun, now], running: { ...attempt, usedMs: 0, seenAt: now } };
 }

@@ -14,8 +14,8 @@ import { useStore } from '../store/external-store.ts';
 import { type ExamEnvironment, ExamEnvironmentProvider } from './exam-environment.ts';
 import { type ExamRecord, openExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
-import { readEvidence } from './grade-and-store-exam.ts';
-import { bankOfEvidence, bankOfExam } from './question-bank.ts';
+import { readExamEvidence } from './grade-and-store-exam.ts';
+import { loadBankForGradedExam, loadBankForRunningExam } from './question-bank.ts';
 import { ResultPage } from './result-page.tsx';
 import { RunningExamPage } from './running-page.tsx';
 import { StartPage } from './start-page.tsx';
@@ -25,20 +25,20 @@ import './exam.css';
 export function ExamScreen(props: { readonly examId: string; readonly page: readonly string[] }) {
   const { examId } = props;
   const [number, part = null] = props.page;
-  const { keeper } = useServices();
-  const record = usePromise(() => openExamRecord(keeper, examId), examId);
+  const { storage } = useServices();
+  const record = usePromise(() => openExamRecord(storage, examId), examId);
   if (number !== undefined && number !== 'room')
     return <Finished examId={examId} number={number} part={part} />;
   if (record === null) return <Loading />;
-  return <CurrentAttempt key={examId} examId={examId} record={record} isInRoom={number === 'room'} />;
+  return <CurrentAttempt key={examId} examId={examId} record={record} isInLab={number === 'room'} />;
 }
 
 function Finished(props: { readonly examId: string; readonly number: string; readonly part: string | null }) {
   const { examId, number, part } = props;
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const found = usePromise(async () => {
-    const evidence = await readEvidence(keeper, number);
-    return { evidence, bank: evidence === null ? stock : await bankOfEvidence(evidence) };
+    const evidence = await readExamEvidence(storage, number);
+    return { evidence, bank: evidence === null ? stock : await loadBankForGradedExam(evidence) };
   }, number);
   if (found === null) return <Loading />;
   const { evidence, bank } = found;
@@ -54,12 +54,12 @@ function Finished(props: { readonly examId: string; readonly number: string; rea
 function CurrentAttempt(props: {
   readonly examId: string;
   readonly record: CrossTabStore<ExamRecord>;
-  readonly isInRoom: boolean;
+  readonly isInLab: boolean;
 }) {
-  const { examId, record, isInRoom } = props;
+  const { examId, record, isInLab: isInRoom } = props;
   const { running, begun } = useStore(record);
   const bank = usePromise(
-    async () => (running === null ? stock : bankOfExam(running)),
+    async () => (running === null ? stock : loadBankForRunningExam(running)),
     `${running?.sitting.seed}`,
   );
   if (bank === null) return <Loading />;

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { attemptsLeft, type Exam } from '#exam';
+import { type Exam, getAttemptAllowance } from '#exam';
 
 /** Returns a function that formats a wall-clock timestamp in the current language. */
 export function useDateTimeFormatter(): (at: number) => string {
@@ -27,7 +27,7 @@ export function useExamSummaryWithAttempts(
   const { t } = useTranslation('exam');
   const formatTime = useDateTimeFormatter();
   const facts = useExamSummary(exam);
-  const { left, againAt } = attemptsLeft(exam, startTimes, Date.now());
+  const { left, againAt } = getAttemptAllowance(exam, startTimes, Date.now());
   return {
     facts,
     attempts:

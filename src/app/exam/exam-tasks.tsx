@@ -12,31 +12,31 @@ const ANNOUNCE_AT_MINUTES: readonly number[] = [10, 5, 1];
 const ExamLabScreen = lazyView(async () => (await import('./exam-lab-screen.tsx')).ExamLabScreen);
 
 /** Shows the current task, the task list and the timer of an exam in progress. */
-export function ExamTasks(props: {
-  readonly sitting: ExamAttempt;
-  readonly leftMs: number;
-  readonly isInRoom: boolean;
+export function ExamAttemptView(props: {
+  readonly attempt: ExamAttempt;
+  readonly remainingMs: number;
+  readonly isInLab: boolean;
   readonly act: (act: ExamAction) => void;
   /** A status message to show next to the timer. */
   readonly note?: ReactNode;
 }) {
-  const { sitting, leftMs, isInRoom, act, note } = props;
+  const { attempt: sitting, remainingMs: leftMs, isInLab: isInRoom, act, note } = props;
   const onLabEnd = useCallback(() => act({ act: 'endRoom' }), [act]);
   const task = sitting.tasks[sitting.now];
   const time = (
     <>
       {note}
-      <TimeLeft leftMs={leftMs} />
+      <TimeLeft remainingMs={leftMs} />
     </>
   );
   if (task === undefined) return null;
   if (isInRoom && task.kind === 'room' && task.begunAt !== null)
     return <ExamLabScreen key={task.id} task={task} time={time} onEnd={onLabEnd} />;
-  return <TasksPage sitting={sitting} task={task} time={time} act={act} />;
+  return <TasksPage attempt={sitting} task={task} time={time} act={act} />;
 }
 
 /** Shows the remaining time. It is announced only at the thresholds above. */
-function TimeLeft({ leftMs }: { readonly leftMs: number }) {
+function TimeLeft({ remainingMs: leftMs }: { readonly remainingMs: number }) {
   const { t } = useTranslation('exam');
   const minutes = Math.ceil(leftMs / 60_000);
   const before = useRef(minutes);

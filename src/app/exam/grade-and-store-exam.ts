@@ -1,8 +1,8 @@
 import {
-  createEvidence,
-  type Evidence,
+  createExamEvidence,
   type ExamAttempt,
-  evidenceSchema,
+  type ExamEvidence,
+  examEvidenceSchema,
   formatCertificateNumber,
   gradeExam,
   isCorrectAnswer,
@@ -13,7 +13,7 @@ import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import type { ExamEnvironment } from './exam-environment.ts';
 import type { ExamRecord, RunningExam } from './exam-record.ts';
-import { bankOfExam } from './question-bank.ts';
+import { loadBankForRunningExam } from './question-bank.ts';
 
 const keyOf = (number: string): string => `evidence:${number}`;
 
@@ -44,7 +44,7 @@ async function gradeAndStore(
   begunAt: number,
 ): Promise<string> {
   const { sitting, seenAt: finishedAt } = running;
-  const bank = await bankOfExam(running);
+  const bank = await loadBankForRunningExam(running);
   const { exam, rooms: labStorage } = environment;
   const hasLabs = sitting.tasks.some((task) => task.kind === 'room' && task.begunAt !== null);
   // Load the replay code only if the candidate started a lab.
@@ -54,7 +54,7 @@ async function gradeAndStore(
     reports: new Map(),
   };
   const result = gradeExam(exam, sitting, bank, reports);
-  const evidence = createEvidence(exam, bank, { begunAt, finishedAt, sitting, rooms: saves, result });
+  const evidence = createExamEvidence(exam, bank, { begunAt, finishedAt, sitting, rooms: saves, result });
   const number = formatCertificateNumber(evidence);
   await store.write(keyOf(number), evidence);
   const { points, isPassed } = result;
@@ -88,7 +88,7 @@ async function scheduleReviews(
 }
 
 /** Returns the stored evidence for a certificate number, or null if it is missing or invalid. */
-export async function readEvidence(store: KeyValueStore, number: string): Promise<Evidence | null> {
-  const read = evidenceSchema.safeParse(await store.read(keyOf(number)));
+export async function readExamEvidence(store: KeyValueStore, number: string): Promise<ExamEvidence | null> {
+  const read = examEvidenceSchema.safeParse(await store.read(keyOf(number)));
   return read.success ? read.data : null;
 }

@@ -3,7 +3,7 @@ import type { Exam } from '#exam';
 import { formatPercent } from '#i18n';
 
 /** The list items that explain grading, for both self-administered and hosted exams. */
-export function GradingRules({ exam }: { readonly exam: Exam }) {
+export function GradingRuleListItems({ exam }: { readonly exam: Exam }) {
   const { t } = useTranslation('exam');
   return (
     <>

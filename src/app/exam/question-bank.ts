@@ -1,23 +1,24 @@
 import { stock } from 'virtual:items';
-import { type Evidence, type QuestionBank, wasGradedWith } from '#exam';
+import { type ExamEvidence, type QuestionBank, wasGradedWith } from '#exam';
 import { hashOf } from '#kernel';
 import type { RunningExam } from './exam-record.ts';
 
 /** The digest of the bank in release 8a3d0fce, which did not record one with its exams. */
 const UNRECORDED_BANK = '4259e226f4be3a14';
 
-export const bankDigest = ({ items, exams, rooms }: QuestionBank): string => hashOf({ items, exams, rooms });
+export const hashQuestionBank = ({ items, exams, rooms }: QuestionBank): string =>
+  hashOf({ items, exams, rooms });
 
 async function findBank(matches: (bank: QuestionBank) => boolean): Promise<QuestionBank> {
   if (matches(stock)) return stock;
-  const { findArchivedQuestions } = await import('#released');
+  const { findArchivedQuestionBank: findArchivedQuestions } = await import('#released');
   return (await findArchivedQuestions(matches)) ?? stock;
 }
 
 /** The questions, keys and exam rules that were current when the exam started. */
-export const bankOfExam = ({ bank = UNRECORDED_BANK }: RunningExam): Promise<QuestionBank> =>
-  findBank((candidate) => bankDigest(candidate) === bank);
+export const loadBankForRunningExam = ({ bank = UNRECORDED_BANK }: RunningExam): Promise<QuestionBank> =>
+  findBank((candidate) => hashQuestionBank(candidate) === bank);
 
 /** The bank that a finished exam was graded with. */
-export const bankOfEvidence = (evidence: Evidence): Promise<QuestionBank> =>
+export const loadBankForGradedExam = (evidence: ExamEvidence): Promise<QuestionBank> =>
   findBank((candidate) => wasGradedWith(evidence, candidate));

@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Evidence } from '#exam';
+import type { ExamEvidence } from '#exam';
 import { SelfIssuedCertificate } from './certificate.tsx';
 import { useExamEnvironment } from './exam-environment.ts';
 import { ResultView } from './result-view.tsx';
 
 interface ResultProps {
-  readonly evidence: Evidence;
+  readonly evidence: ExamEvidence;
   readonly number: string;
   /** The subpage: `certificate`, a lab's level ID, or null for the result itself. */
   readonly part: string | null;

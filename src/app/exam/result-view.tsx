@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
-  type Evidence,
+  type ExamEvidence,
   type ExamTask,
   formatCertificateNumber,
   isCorrectAnswer,
@@ -19,7 +19,7 @@ import { useDateTimeFormatter } from './exam-summary.ts';
 const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
 
 interface ResultViewProps {
-  readonly evidence: Evidence;
+  readonly evidence: ExamEvidence;
   /** The level ID of the lab to review, or null to show the result. */
   readonly part: string | null;
   /** Returns the route to the result or one of its subpages. */

@@ -8,7 +8,7 @@ import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useExamEnvironment } from './exam-environment.ts';
 import { advanceExamRecord, type ExamRecord, type RunningExam } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
-import { ExamTasks } from './exam-tasks.tsx';
+import { ExamAttemptView } from './exam-tasks.tsx';
 import { startExamTimer } from './exam-timer.ts';
 import { gradeAndStoreExam } from './grade-and-store-exam.ts';
 
@@ -28,7 +28,7 @@ export function RunningExamPage(props: RunningProps & { readonly isInRoom: boole
   const act = useExam(exam, props.record, running);
   if (sitting.finishedAt !== null) return <Grading {...props} />;
   const leftMs = Math.max(0, getTimeLimitMs(exam) - running.usedMs);
-  return <ExamTasks sitting={sitting} leftMs={leftMs} isInRoom={isInRoom} act={act} />;
+  return <ExamAttemptView attempt={sitting} remainingMs={leftMs} isInLab={isInRoom} act={act} />;
 }
 
 /** Runs the exam timer and returns a function that dispatches the candidate's actions. */
@@ -63,12 +63,12 @@ function useExam(
 /** Grades a finished exam and navigates to the result. */
 function Grading({ exam, record, running }: RunningProps) {
   const { t } = useTranslation('exam');
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const { rooms } = useExamEnvironment();
   const [problem, setProblem] = useState<{ readonly error: unknown } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a finished exam is graded only once
   useEffect(() => {
-    gradeAndStoreExam(keeper, { exam, rooms }, record, running).then(
+    gradeAndStoreExam(storage, { exam, rooms }, record, running).then(
       (number) => navigate(examRoute(exam.id, number), 'replace'),
       (error: unknown) => setProblem({ error }),
     );

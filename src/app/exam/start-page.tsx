@@ -1,18 +1,18 @@
 import { stock } from 'virtual:items';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { attemptsLeft, clampStartTimes, createExamAttempt, type Exam } from '#exam';
+import { clampStartTimes, createExamAttempt, type Exam, getAttemptAllowance } from '#exam';
 import { selectTranslation } from '#i18n';
 import { createRandomSeed } from '../game/random-seed.ts';
 import { hrefOf } from '../routes/route.ts';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
-import type { ExamRecord, PastExam } from './exam-record.ts';
+import type { ExamRecord, PastAttemptSummary } from './exam-record.ts';
 import { startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { useDateTimeFormatter, useExamSummaryWithAttempts } from './exam-summary.ts';
-import { GradingRules } from './grading-rules.tsx';
-import { bankDigest } from './question-bank.ts';
+import { GradingRuleListItems } from './grading-rules.tsx';
+import { hashQuestionBank } from './question-bank.ts';
 
 /** Shows an exam's rules, the start button and earlier results. */
 export function StartPage({
@@ -33,7 +33,9 @@ export function StartPage({
   const begin = () => {
     const now = Date.now();
     const sitting = createExamAttempt(exam, stock, createRandomSeed());
-    void record.change((before) => startAttempt(before, exam, { sitting, bank: bankDigest(stock) }, now));
+    void record.change((before) =>
+      startAttempt(before, exam, { sitting, bank: hashQuestionBank(stock) }, now),
+    );
   };
   const { count, waitHours: hours } = exam.attempts;
   return (
@@ -52,7 +54,7 @@ export function StartPage({
           <ul>
             <li>{t('start.time', { minutes: exam.minutes })}</li>
             <li>{t(exam.saveAndReturn ? 'start.stands' : 'start.goesOn')}</li>
-            <GradingRules exam={exam} />
+            <GradingRuleListItems exam={exam} />
             <li>{t('start.attempts', { count, hours })}</li>
           </ul>
           <div className="app-row">
@@ -60,7 +62,7 @@ export function StartPage({
               type="button"
               className="app-button"
               data-kind="primary"
-              disabled={attemptsLeft(exam, begun, Date.now()).left === 0}
+              disabled={getAttemptAllowance(exam, begun, Date.now()).left === 0}
               onClick={begin}
             >
               {t('start.begin')}
@@ -75,7 +77,7 @@ export function StartPage({
   );
 }
 
-function PastResults({ exam, past }: { readonly exam: Exam; readonly past: readonly PastExam[] }) {
+function PastResults({ exam, past }: { readonly exam: Exam; readonly past: readonly PastAttemptSummary[] }) {
   const { t } = useTranslation('exam');
   const formatTime = useDateTimeFormatter();
   return (

@@ -10,14 +10,14 @@ import { useExamEnvironment } from './exam-environment.ts';
 
 /** Shows the current task, the task navigation and the exit controls. */
 export function TasksPage(props: {
-  readonly sitting: ExamAttempt;
+  readonly attempt: ExamAttempt;
   readonly task: ExamTask;
   readonly time: ReactNode;
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
   const { items } = useExamEnvironment();
-  const { sitting, task, time, act } = props;
+  const { attempt: sitting, task, time, act } = props;
   const { now, tasks } = sitting;
   const heading = useRef<HTMLHeadingElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: focuses the heading when the task changes
@@ -57,7 +57,7 @@ export function TasksPage(props: {
             </button>
           </div>
         </div>
-        <TaskList tasks={tasks} now={now} onTask={goTo} />
+        <TaskList tasks={tasks} currentIndex={now} onTask={goTo} />
         <ExitControls tasks={tasks} act={act} />
       </main>
     </div>
@@ -173,7 +173,7 @@ function LabIntro(props: {
 
 function TaskList(props: {
   readonly tasks: readonly ExamTask[];
-  readonly now: number;
+  readonly currentIndex: number;
   readonly onTask: (task: number) => void;
 }) {
   const { t } = useTranslation('exam');
@@ -195,7 +195,7 @@ function TaskList(props: {
                 className="app-button"
                 data-done={isTaskComplete(task, items)}
                 data-flagged={task.isFlagged}
-                aria-current={index === props.now ? 'step' : undefined}
+                aria-current={index === props.currentIndex ? 'step' : undefined}
                 aria-label={labelParts.join(', ')}
                 onClick={() => props.onTask(index)}
               >

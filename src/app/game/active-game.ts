@@ -3,10 +3,10 @@ import { createSession, type SaveError, type Session } from '#session';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { currentRoute } from '../routes/use-route.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { createStore } from '../store/external-store.ts';
 import { archiveRun, getRunSeed, type RunRecord, readRun } from '../store/runs.ts';
-import { type Game, type RunContext, startGame } from './game.ts';
+import { type Game, type GameModeContext, startGame } from './game.ts';
 import { createRandomSeed } from './random-seed.ts';
 import {
   acquireRunLock,
@@ -56,7 +56,11 @@ export function getResumeRoute(session: Session): Route {
 }
 
 /** Resumes the level's run or starts a new one. Never overwrites a run in progress. */
-export function openGame(services: Services, levelId: string, seed: number | null): Promise<OpenGameResult> {
+export function openGame(
+  services: AppServices,
+  levelId: string,
+  seed: number | null,
+): Promise<OpenGameResult> {
   // Serialize calls so that concurrent callers receive the same game.
   const entry = openQueue.then(() => resumeOrStart(services, levelId, seed));
   openQueue = entry.then(
@@ -69,17 +73,17 @@ export function openGame(services: Services, levelId: string, seed: number | nul
 let openQueue: Promise<void> = Promise.resolve();
 
 async function resumeOrStart(
-  services: Services,
+  services: AppServices,
   levelId: string,
   seed: number | null,
 ): Promise<OpenGameResult> {
-  const level = await loadAnyLevel(services.keeper, levelId);
+  const level = await loadAnyLevel(services.storage, levelId);
   const known = findActiveGame(levelId, seed);
   if (known !== null) return { kind: 'game', game: known };
   await closeActiveGame();
   // Acquire the lock before reading, so that no other tab is still writing the save.
   if (!(await acquireRunLock(levelId))) return { kind: 'otherTab' };
-  const run = await readRun(services.keeper, levelId);
+  const run = await readRun(services.storage, levelId);
   if (run !== null && run.outcome === 'running') {
     const running = getRunSeed(run);
     if (seed !== null && running !== null && running !== seed)
@@ -93,21 +97,21 @@ async function resumeOrStart(
 }
 
 /** Makes an existing session, such as a fork, the active game. Archives the level's previous run. */
-export async function activateSession(services: Services, session: Session): Promise<Game> {
+export async function activateSession(services: AppServices, session: Session): Promise<Game> {
   await closeActiveGame();
   await forceAcquireRunLock(session.level.id);
-  await archiveRun(services.keeper, session.level.id);
+  await archiveRun(services.storage, session.level.id);
   const game = adopt(services, session);
   await game.flush();
   return game;
 }
 
 /** Makes a class or exam session the active game. */
-export async function activateClassSession(
-  services: Services,
+export async function activateSessionWithContext(
+  services: AppServices,
   session: Session,
   saved: Pick<RunRecord, 'hints' | 'joined'>,
-  context: RunContext,
+  context: GameModeContext,
 ): Promise<Game> {
   await closeActiveGame();
   current = startGame(services, session, saved, context);
@@ -115,15 +119,15 @@ export async function activateClassSession(
 }
 
 /** Archives the level's saved run, so that the level starts from the beginning next time. */
-export async function closeAndArchiveRun(services: Services, levelId: string): Promise<void> {
+export async function closeAndArchiveRun(services: AppServices, levelId: string): Promise<void> {
   await closeActiveGame();
   await forceAcquireRunLock(levelId);
-  await archiveRun(services.keeper, levelId);
+  await archiveRun(services.storage, levelId);
 }
 
 /** Loads the level's latest run, finished or not, for the debrief. */
 export async function loadLatestRun(
-  services: Services,
+  services: AppServices,
   levelId: string,
 ): Promise<
   | { readonly kind: 'session'; readonly session: Session }
@@ -132,8 +136,8 @@ export async function loadLatestRun(
 > {
   if (current?.session.level.id === levelId && !current.isExam)
     return { kind: 'session', session: current.session };
-  const level = await loadAnyLevel(services.keeper, levelId);
-  const run = await readRun(services.keeper, levelId);
+  const level = await loadAnyLevel(services.storage, levelId);
+  const run = await readRun(services.storage, levelId);
   if (run === null) return { kind: 'none' };
   const restored = await openAnySave(run.save, (id) => (id === level.id ? level : null));
   return restored.ok
@@ -149,7 +153,7 @@ export async function closeActiveGame(): Promise<void> {
 }
 
 function adopt(
-  services: Services,
+  services: AppServices,
   session: Session,
   saved: Pick<RunRecord, 'hints' | 'joined'> = { hints: {}, joined: [] },
 ): Game {

@@ -17,7 +17,7 @@ export interface Autosaver {
 export function startAutosave(
   persist: (run: RunRecord) => Promise<void>,
   session: Session,
-  { director, deeds }: { readonly director: ObjectiveTracker; readonly deeds: UndoHistory },
+  { director, undoHistory }: { readonly director: ObjectiveTracker; readonly undoHistory: UndoHistory },
 ): Autosaver {
   let savedWorld: unknown = null;
   let savedLogLength = session.log().length;
@@ -39,7 +39,7 @@ export function startAutosave(
       save: session.save(),
       outcome: world.goal.outcome,
       hints: director.shown(),
-      joined: deeds.groupedCommandSeqs(),
+      joined: undoHistory.groupedCommandSeqs(),
       updatedAt: Date.now(),
     });
     if (savedLogLength > 0) void requestPersistentStorage();

@@ -1,7 +1,7 @@
 import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
 import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { parseAuthoringMode } from '../store/custom-level-index.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { type RunRecord, writeRun } from '../store/runs.ts';
@@ -25,7 +25,7 @@ export interface Game {
   /** The route to the exam's task list, or null outside an exam. */
   readonly tasks: Route | null;
   readonly director: ReturnType<typeof createObjectiveTracker>;
-  readonly deeds: UndoHistory;
+  readonly undoHistory: UndoHistory;
   /** Saves pending changes and resolves when they are stored. */
   flush(): Promise<void>;
   /** Stops the clock and autosaving. The session remains readable. */
@@ -33,7 +33,7 @@ export interface Game {
 }
 
 /** Defines how a run is stored and paced in solo play, a class or an exam. */
-export interface RunContext {
+export interface GameModeContext {
   saveRun(run: RunRecord): Promise<void>;
   /** Creates the pacer. While its `isLed` store is true, the trainee cannot change the speed. */
   createPacer(session: Session, host: PacerHost): Pacer & { readonly isLed?: ReadableStore<boolean> };
@@ -46,8 +46,8 @@ export interface RunContext {
 
 const alwaysFalse = createStore(false);
 
-const createSoloContext = ({ keeper }: Services): RunContext => ({
-  saveRun: (run) => writeRun(keeper, run),
+const createSoloContext = ({ storage: autosaver }: AppServices): GameModeContext => ({
+  saveRun: (run) => writeRun(autosaver, run),
   createPacer,
   isOwn: true,
   home: null,
@@ -55,13 +55,13 @@ const createSoloContext = ({ keeper }: Services): RunContext => ({
 
 /** Creates a game that paces the session, autosaves it, and records the result in the user's progress. */
 export function startGame(
-  services: Services,
+  services: AppServices,
   session: Session,
   { hints, joined }: Pick<RunRecord, 'hints' | 'joined'>,
   context = createSoloContext(services),
 ): Game {
   const director = createObjectiveTracker(session, hints);
-  const deeds = createUndoHistory(session, joined);
+  const undoHistory = createUndoHistory(session, joined);
   const pacer = context.createPacer(session, {
     now: () => performance.now(),
     schedule(callback) {
@@ -73,14 +73,14 @@ export function startGame(
   const applySpeedSettings = () => pacer.setSlowsDown(settings.get().slowsDown);
   applySpeedSettings();
   const unsubscribeSettings = settings.subscribe(applySpeedSettings);
-  const keeper = startAutosave(context.saveRun, session, { director, deeds });
+  const autosaver = startAutosave(context.saveRun, session, { director, undoHistory });
   const isExam = context.tasks !== undefined;
   const isTrial = context.home?.screen === 'try';
   const stopRecording =
-    context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, keeper) : () => {};
+    context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};
   const onVisibility = () => {
     pacer.setHidden(document.hidden);
-    if (document.hidden) void keeper.flush();
+    if (document.hidden) void autosaver.flush();
   };
   document.addEventListener('visibilitychange', onVisibility);
   pacer.setHidden(document.hidden);
@@ -94,21 +94,21 @@ export function startGame(
     isTrial,
     tasks: context.tasks ?? null,
     director,
-    deeds,
-    flush: () => keeper.flush(),
+    undoHistory,
+    flush: () => autosaver.flush(),
     async close() {
       document.removeEventListener('visibilitychange', onVisibility);
       unsubscribeSettings();
       pacer.stop();
       stopRecording();
-      deeds.stop();
-      await keeper.stop();
+      undoHistory.stop();
+      await autosaver.stop();
     },
   };
 }
 
 /** Records the result once, when the run ends. Ignores runs that have already ended. */
-function recordResultOnEnd(services: Services, session: Session, keeper: Autosaver): () => void {
+function recordResultOnEnd(services: AppServices, session: Session, autosaver: Autosaver): () => void {
   const isRunning = () => session.frame().world.goal.outcome === 'running';
   // Runs started from the level editor do not earn medals.
   if (!isRunning() || parseAuthoringMode(session.level.id) !== null) return () => {};
@@ -119,7 +119,7 @@ function recordResultOnEnd(services: Services, session: Session, keeper: Autosav
     setTimeout(async () => {
       const report = session.report();
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
-      await keeper.flush();
+      await autosaver.flush();
       void services.progress.change((current) => addRunToProgress(current, session.level.id, report));
       import('../progress/schedule-level-review.ts').then(
         ({ scheduleLevelReview: rememberRun }) => rememberRun(services, session.level.id, report),

@@ -5,8 +5,8 @@ import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { mergeProgress } from '../progress/progress.ts';
 import { isProgressFile, parseProgressFile } from '../progress/progress-file.ts';
-import type { Services } from '../services/services.ts';
-import { lookUpLevelTitle } from '../shell/level-title.ts';
+import type { AppServices } from '../services/services.ts';
+import { getLevelTitleAndSummary } from '../shell/level-title.ts';
 import { isCustomLevelId } from '../store/custom-level-index.ts';
 import { isRecord } from '../store/parse.ts';
 import { type RunRecord, readRun, writeArchivedRun, writeRun } from '../store/runs.ts';
@@ -20,7 +20,7 @@ export type ImportResult =
   | { readonly kind: 'refused'; readonly text: string };
 
 /** Imports a progress file or a save. The file is validated first, so an invalid file changes nothing. */
-export async function importFile(text: string, services: Services): Promise<ImportResult> {
+export async function importSaveOrProgress(text: string, services: AppServices): Promise<ImportResult> {
   // The error messages are in the game translations, which the title screen does not load.
   await loadTranslations('game');
   const value = parseJson(text);
@@ -28,7 +28,7 @@ export async function importFile(text: string, services: Services): Promise<Impo
   return importRun(value ?? text, services);
 }
 
-async function importRun(value: unknown, services: Services): Promise<ImportResult> {
+async function importRun(value: unknown, services: AppServices): Promise<ImportResult> {
   const levels = await loadAllLevels();
   const opened = await openAnySave(value, (id) => levels.get(id) ?? null);
   if (!opened.ok) {
@@ -42,15 +42,15 @@ async function importRun(value: unknown, services: Services): Promise<ImportResu
   if (isCustomLevelMissing(services, levelId)) {
     return { kind: 'refused', text: t('app:import.runRefused', { problem: t('app:import.levelMissing') }) };
   }
-  const existing = await readRun(services.keeper, levelId);
+  const existing = await readRun(services.storage, levelId);
   if (existing?.outcome === 'running') {
-    const { title } = lookUpLevelTitle(levelId, i18n.language, services.ownLevels.get());
+    const { title } = getLevelTitleAndSummary(levelId, i18n.language, services.ownLevels.get());
     return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
   }
   const { outcome } = session.frame().world.goal;
   // Close the active game, which would otherwise be shown instead of the imported one.
   await closeAndArchiveRun(services, levelId);
-  await writeRun(services.keeper, {
+  await writeRun(services.storage, {
     version: 1,
     levelId,
     save: value,
@@ -63,7 +63,7 @@ async function importRun(value: unknown, services: Services): Promise<ImportResu
 }
 
 /** Always imports medals and settings. Each run is accepted or rejected individually. */
-async function importProgress(value: unknown, services: Services): Promise<ImportResult> {
+async function importProgress(value: unknown, services: AppServices): Promise<ImportResult> {
   const file = parseProgressFile(value);
   if (file === null) return { kind: 'refused', text: t('app:import.progressVersion') };
   await services.settings.change(() => file.settings);
@@ -84,7 +84,7 @@ async function importProgress(value: unknown, services: Services): Promise<Impor
       const problem = opened.ok ? t('app:import.levelMissing') : describeSaveError(opened.error, translate);
       warnings.push(
         t('app:import.runLeftOut', {
-          level: lookUpLevelTitle(run.levelId, i18n.language, services.ownLevels.get()).title,
+          level: getLevelTitleAndSummary(run.levelId, i18n.language, services.ownLevels.get()).title,
           problem,
         }),
       );
@@ -94,14 +94,14 @@ async function importProgress(value: unknown, services: Services): Promise<Impor
 }
 
 /** Stores an imported run. If the level has a run in progress, the imported run goes to the archive. */
-async function storeImportedRun({ keeper }: Services, run: RunRecord): Promise<void> {
-  const existing = await readRun(keeper, run.levelId);
-  if (existing?.outcome === 'running') await writeArchivedRun(keeper, run);
-  else await writeRun(keeper, run);
+async function storeImportedRun({ storage }: AppServices, run: RunRecord): Promise<void> {
+  const existing = await readRun(storage, run.levelId);
+  if (existing?.outcome === 'running') await writeArchivedRun(storage, run);
+  else await writeRun(storage, run);
 }
 
 /** Whether the ID refers to a custom level that is not stored in this browser. */
-const isCustomLevelMissing = ({ ownLevels }: Services, levelId: string): boolean =>
+const isCustomLevelMissing = ({ ownLevels }: AppServices, levelId: string): boolean =>
   isCustomLevelId(levelId) && ownLevels.get()[levelId] === undefined;
 
 function parseJson(text: string): unknown {

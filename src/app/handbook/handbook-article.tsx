@@ -1,7 +1,7 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
-import { Drawing } from './drawings/drawing.tsx';
+import { HandbookDiagram } from './drawings/drawing.tsx';
 import { listWindowsEventsForPage } from './links.ts';
 import { PageLinks, PageNavigationContext } from './page-link.tsx';
 import { getDemoRouteName, type HandbookPage } from './pages.ts';
@@ -23,7 +23,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPage }) {
       {drawn !== undefined && (
         <div className="handbook-tiles">
           {drawn.map((one) => (
-            <Drawing key={one} id={one} />
+            <HandbookDiagram key={one} id={one} />
           ))}
         </div>
       )}

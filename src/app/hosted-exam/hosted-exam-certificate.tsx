@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { HostedExamResult } from '#exam';
-import { Certificate } from '../exam/certificate.tsx';
+import { PrintableCertificate } from '../exam/certificate.tsx';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { QrCode } from '../shell/qr-code.tsx';
 
@@ -31,5 +31,5 @@ export function HostedExamCertificate({
       </div>
     </>
   );
-  return <Certificate evidence={evidence} name={name} back={back} footer={footer} />;
+  return <PrintableCertificate evidence={evidence} name={name} back={back} footer={footer} />;
 }

@@ -1,32 +1,32 @@
 import {
   applyExamActions,
+  type CandidateExamData,
   type ExamAction,
   type ExamAttempt,
   type ExamResultUpdate,
   type ExamScore,
   type HostedExamResult,
-  type HostedExamSeat,
   type HostedExamStatus,
   type LabRun,
 } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { recordRun, type SaveFile } from '#session';
+import { type SaveFile, saveToRecordedRun } from '#session';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { saveActiveLab } from '../exam/active-lab.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { createStore, type Store } from '../store/external-store.ts';
 import type { RunRecord } from '../store/runs.ts';
 import {
   type CandidatePaper,
+  cacheExamPaper,
   deleteHostedExamData,
   type HostedExamRecord,
   hasHostedExamRecord,
   labRunStorageKey,
   openHostedExamRecord,
-  readPaper,
-  writePaper,
+  readCachedExamPaper,
 } from './hosted-exam-record.ts';
 
 /** How often the exam timer is updated. */
@@ -35,7 +35,7 @@ const SYNC_INTERVAL_MS = 5000;
 /** Short enough that a stalled sync is retried within the grace period at the end of an exam. */
 const SYNC_TIMEOUT_MS = 8000;
 
-type SeatResponse = HostedExamSeat<CompiledLevel>;
+type SeatResponse = CandidateExamData<CompiledLevel>;
 
 interface StoredExam {
   readonly record: CrossTabStore<HostedExamRecord>;
@@ -53,7 +53,7 @@ export class HostedExamClient {
   readonly isOnline = createStore(true);
   /** The estimated current time on the server. */
   readonly clock: Store<number>;
-  private readonly services: Services;
+  private readonly services: AppServices;
   private readonly pin: string;
   private readonly onOver: () => void;
   private readonly timer: ReturnType<typeof setInterval>;
@@ -67,7 +67,7 @@ export class HostedExamClient {
   private pendingSync: Promise<void> | null = null;
   private pendingAction: Promise<void> | null = null;
 
-  constructor(services: Services, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
+  constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
     this.services = services;
     this.pin = pin;
     this.record = record;
@@ -122,7 +122,7 @@ export class HostedExamClient {
 
   /** Queues a saved lab run for upload. */
   readonly queueRun = (run: RunRecord): void => {
-    const [before, next] = [this.runs.get(run.levelId), recordRun(run.save as SaveFile)];
+    const [before, next] = [this.runs.get(run.levelId), saveToRecordedRun(run.save as SaveFile)];
     if (before?.hash === next.hash && before.now === next.now) return;
     this.setRun(run.levelId, next);
     this.unsentRuns.set(run.levelId, next);
@@ -138,7 +138,7 @@ export class HostedExamClient {
   /** Merges the server's state into the local record. */
   async applySeat({ facts, now, paper, acts }: SeatResponse): Promise<void> {
     if (paper !== null && this.paper.get() === null) {
-      await writePaper(this.services.keeper, this.pin, paper);
+      await cacheExamPaper(this.services.storage, this.pin, paper);
       this.paper.set(paper);
     }
     await this.record.change((current) => ({
@@ -254,14 +254,14 @@ export class HostedExamClient {
 
 /** Opens a seat's exam from the server, or from local data if the server cannot be reached. */
 export async function openHostedExam(
-  services: Services,
+  services: AppServices,
   pin: string,
   token: string,
   onOver: () => void,
 ): Promise<Result<HostedExamClient, ApiError>> {
-  const { keeper } = services;
-  if (!(await hasHostedExamRecord(keeper, pin, token))) await deleteHostedExamData(keeper, pin);
-  const shared = await openHostedExamRecord(keeper, pin);
+  const { storage } = services;
+  if (!(await hasHostedExamRecord(storage, pin, token))) await deleteHostedExamData(storage, pin);
+  const shared = await openHostedExamRecord(storage, pin);
   const response = await apiRequest<SeatResponse>('GET', 'exam', { token });
   if (!response.ok && (response.error.code !== 'noServer' || shared.get() === null))
     return err(response.error);
@@ -272,11 +272,11 @@ export async function openHostedExam(
     );
   }
   const record = shared as CrossTabStore<HostedExamRecord>;
-  const paper = await readPaper(keeper, pin);
+  const paper = await readCachedExamPaper(storage, pin);
   const runs = new Map<string, LabRun>();
   for (const { id } of paper?.levels ?? []) {
-    const stored = (await keeper.read(labRunStorageKey(pin, id))) as RunRecord | undefined;
-    if (stored !== undefined) runs.set(id, recordRun(stored.save as SaveFile));
+    const stored = (await storage.read(labRunStorageKey(pin, id))) as RunRecord | undefined;
+    if (stored !== undefined) runs.set(id, saveToRecordedRun(stored.save as SaveFile));
   }
   const client = new HostedExamClient(services, pin, { record, paper, runs }, onOver);
   if (response.ok) {
@@ -288,7 +288,7 @@ export async function openHostedExam(
 
 /** Downloads the labs that were played on a different computer. */
 async function downloadLabs(
-  { keeper }: Services,
+  { storage }: AppServices,
   pin: string,
   { paper, rooms }: SeatResponse,
   client: HostedExamClient,
@@ -297,11 +297,11 @@ async function downloadLabs(
     if (task.kind !== 'room') continue;
     const [level, run] = [paper?.levels.find(({ id }) => id === task.id), rooms[task.id]];
     const key = labRunStorageKey(pin, task.id);
-    const own = await keeper.read(key);
+    const own = await storage.read(key);
     if (own !== undefined || level === undefined || run === undefined) continue;
     client.setRun(task.id, run);
     const { restoreLabRun } = await import('./restore-lab-run.ts');
     const restored = await restoreLabRun(level, task.seed, run);
-    if (restored !== null) await keeper.write(key, restored);
+    if (restored !== null) await storage.write(key, restored);
   }
 }

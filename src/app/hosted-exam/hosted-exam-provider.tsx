@@ -11,16 +11,16 @@ import { labRunStorageKey } from './hosted-exam-record.ts';
 
 /** Provides a hosted exam's environment to the shared exam pages. */
 export function HostedExamProvider(props: {
-  readonly held: HostedExamClient;
+  readonly client: HostedExamClient;
   readonly pin: string;
   readonly exam: ExamEnvironment['exam'];
-  readonly items: readonly ExamQuestion[];
+  readonly questions: readonly ExamQuestion[];
   readonly objectives: readonly ExamObjective[];
   /** Looks up a level in another source, such as the evidence. It takes precedence over the exam paper. */
   readonly levelOf?: (id: string) => CompiledLevel | undefined;
   readonly children: ReactNode;
 }) {
-  const { held, pin, exam, items, objectives, levelOf, children } = props;
+  const { client: held, pin, exam, questions: items, objectives, levelOf, children } = props;
   const { i18n } = useTranslation();
   const paper = useStore(held.paper);
   const { language } = i18n;

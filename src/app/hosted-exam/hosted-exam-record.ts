@@ -36,11 +36,15 @@ export const openHostedExamRecord = (
   pin: string,
 ): Promise<CrossTabStore<HostedExamRecord | null>> => openCrossTabStore(store, recordKey(pin), parse);
 
-export async function readPaper(store: KeyValueStore, pin: string): Promise<CandidatePaper | null> {
+export async function readCachedExamPaper(store: KeyValueStore, pin: string): Promise<CandidatePaper | null> {
   return ((await store.read(paperKey(pin))) ?? null) as CandidatePaper | null;
 }
 
-export async function writePaper(store: KeyValueStore, pin: string, paper: CandidatePaper): Promise<void> {
+export async function cacheExamPaper(
+  store: KeyValueStore,
+  pin: string,
+  paper: CandidatePaper,
+): Promise<void> {
   await store.write(paperKey(pin), paper);
 }
 

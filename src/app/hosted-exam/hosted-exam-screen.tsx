@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { ExamTasks } from '../exam/exam-tasks.tsx';
+import { ExamAttemptView } from '../exam/exam-tasks.tsx';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { useStore } from '../store/external-store.ts';
@@ -8,7 +8,7 @@ import { type HostedExamClient, openHostedExam } from './hosted-exam-client.ts';
 import { HostedExamProvider } from './hosted-exam-provider.tsx';
 import { HostedResultPage } from './hosted-result-page.tsx';
 import { Lobby, SubmittingPage } from './lobby.tsx';
-import { preloadTasks } from './preload.ts';
+import { preloadTaskModules } from './preload.ts';
 import '../exam/exam.css';
 
 interface HostedExamScreenProps {
@@ -46,41 +46,41 @@ export function HostedExamScreen({
       close();
     };
   }, [services, pin, token]);
-  return held === null ? <Loading /> : <CurrentPage held={held} pin={pin} path={path} />;
+  return held === null ? <Loading /> : <CurrentPage client={held} pin={pin} path={path} />;
 }
 
 function CurrentPage(props: {
-  readonly held: HostedExamClient;
+  readonly client: HostedExamClient;
   readonly pin: string;
   readonly path: readonly string[];
 }) {
-  const { held, pin, path } = props;
+  const { client: held, pin, path } = props;
   const { now, facts } = useStore(held.record);
   const paper = useStore(held.paper);
   const clock = useStore(held.clock);
   const attempt = held.attempt();
   useEffect(() => {
-    if (paper !== null) preloadTasks(paper).catch(() => {});
+    if (paper !== null) preloadTaskModules(paper).catch(() => {});
   }, [paper]);
   if (now.isOver && now.begunAt !== null)
-    return <HostedResultPage held={held} pin={pin} part={path[0] ?? null} />;
-  if (attempt === null || paper === null || now.endsAt === null) return <Lobby held={held} />;
-  if (attempt.finishedAt !== null) return <SubmittingPage held={held} />;
+    return <HostedResultPage client={held} pin={pin} part={path[0] ?? null} />;
+  if (attempt === null || paper === null || now.endsAt === null) return <Lobby client={held} />;
+  if (attempt.finishedAt !== null) return <SubmittingPage client={held} />;
   return (
-    <HostedExamProvider held={held} pin={pin} exam={facts.exam} items={paper.items} objectives={[]}>
-      <ExamTasks
-        sitting={attempt}
-        leftMs={Math.max(0, now.endsAt - clock)}
-        isInRoom={path[0] === 'room'}
+    <HostedExamProvider client={held} pin={pin} exam={facts.exam} questions={paper.items} objectives={[]}>
+      <ExamAttemptView
+        attempt={attempt}
+        remainingMs={Math.max(0, now.endsAt - clock)}
+        isInLab={path[0] === 'room'}
         act={held.dispatch}
-        note={<OfflineNotice held={held} />}
+        note={<OfflineNotice client={held} />}
       />
     </HostedExamProvider>
   );
 }
 
 /** When offline, tells the candidate that they can keep working and that their answers will be sent later. */
-function OfflineNotice({ held }: { readonly held: HostedExamClient }) {
+function OfflineNotice({ client: held }: { readonly client: HostedExamClient }) {
   const { t } = useTranslation('exam');
   const isOnline = useStore(held.isOnline);
   return (

@@ -9,8 +9,8 @@ import { useHeadingFocus } from './heading-focus.ts';
 import { HostedExamCertificate } from './hosted-exam-certificate.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 import { HostedExamProvider } from './hosted-exam-provider.tsx';
-import { fetchPendingState, PendingResult, type PendingResultState } from './pending-result.tsx';
-import { TaskAppeal } from './task-appeal.tsx';
+import { fetchPendingState, PendingResultPage, type PendingResultState } from './pending-result.tsx';
+import { TaskAppealPanel } from './task-appeal.tsx';
 
 /** How often to check whether the result has changed. */
 const POLL_MS = 10_000;
@@ -18,17 +18,17 @@ const POLL_MS = 10_000;
 const GRADING_POLL_MS = 1000;
 
 interface HostedResultProps {
-  readonly held: HostedExamClient;
+  readonly client: HostedExamClient;
   readonly pin: string;
   /** The subpage: `certificate`, a lab's level ID, or null for the result itself. */
   readonly part: string | null;
 }
 
 /** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
-export function HostedResultPage({ held, pin, part }: HostedResultProps) {
+export function HostedResultPage({ client: held, pin, part }: HostedResultProps) {
   const { t } = useTranslation('exam');
   const { known, pending, look } = useResult(held);
-  if (known === null) return <PendingResult held={held} pending={pending} />;
+  if (known === null) return <PendingResultPage client={held} pending={pending} />;
   const { result, news } = known;
   const { evidence, items, objectives } = result;
   const { exam } = held.record.get().facts;
@@ -41,10 +41,10 @@ export function HostedResultPage({ held, pin, part }: HostedResultProps) {
   });
   return (
     <HostedExamProvider
-      held={held}
+      client={held}
       pin={pin}
       exam={exam}
-      items={items}
+      questions={items}
       objectives={objectives}
       levelOf={levelOf}
     >
@@ -57,15 +57,15 @@ export function HostedResultPage({ held, pin, part }: HostedResultProps) {
           part={part !== null && part in evidence.rooms ? part : null}
           missing={null}
           back={{ page: { screen: 'course', unknown: null }, text: t('held.course') }}
-          lead={<ResultNotices held={held} result={result} />}
+          lead={<ResultNotices client={held} result={result} />}
           below={(task) => (
-            <TaskAppeal
+            <TaskAppealPanel
               key={task}
-              held={held}
+              client={held}
               task={task}
-              news={news}
+              resultUpdate={news}
               isExcluded={evidence.version === 2 && evidence.held.withdrawn.includes(task)}
-              onSaid={look}
+              onSubmitted={look}
             />
           )}
         />
@@ -116,10 +116,10 @@ function useResult(held: HostedExamClient): {
 
 /** Notifies the candidate of late submissions, and of any regrading since they last saw the result. */
 function ResultNotices({
-  held,
+  client: held,
   result,
 }: {
-  readonly held: HostedExamClient;
+  readonly client: HostedExamClient;
   readonly result: HostedExamResult;
 }) {
   const { t } = useTranslation('exam');

@@ -4,7 +4,7 @@ import { selectTranslation } from '#i18n';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import { useDateTimeFormatter, useExamSummary } from '../exam/exam-summary.ts';
-import { GradingRules } from '../exam/grading-rules.tsx';
+import { GradingRuleListItems } from '../exam/grading-rules.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useStore } from '../store/external-store.ts';
@@ -12,7 +12,7 @@ import { useHeadingFocus } from './heading-focus.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Shows a hosted exam's rules, and enables the start button when the session opens. */
-export function Lobby({ held }: { readonly held: HostedExamClient }) {
+export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
   const { t, i18n } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
   const { facts, now } = useStore(held.record);
@@ -45,7 +45,7 @@ export function Lobby({ held }: { readonly held: HostedExamClient }) {
             <li>{t('held.name', { name: facts.name })}</li>
             <li>{t('held.goesOn')}</li>
             <li>{t('held.offline')}</li>
-            <GradingRules exam={exam} />
+            <GradingRuleListItems exam={exam} />
           </ul>
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
@@ -78,7 +78,7 @@ export function Lobby({ held }: { readonly held: HostedExamClient }) {
 }
 
 /** Shown after the candidate finishes, until the server confirms the submission. */
-export function SubmittingPage({ held }: { readonly held: HostedExamClient }) {
+export function SubmittingPage({ client: held }: { readonly client: HostedExamClient }) {
   const { t } = useTranslation('exam');
   const isOnline = useStore(held.isOnline);
   useHeadingFocus();

@@ -21,11 +21,11 @@ export async function fetchPendingState(
   return score.ok ? { kind: code, score: score.value } : fetchPendingState(held, score.error);
 }
 
-export function PendingResult({
-  held,
+export function PendingResultPage({
+  client: held,
   pending,
 }: {
-  readonly held: HostedExamClient;
+  readonly client: HostedExamClient;
   readonly pending: PendingResultState;
 }) {
   const { t } = useTranslation('exam');

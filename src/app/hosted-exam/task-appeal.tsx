@@ -6,16 +6,16 @@ import { formatApiError } from '../api/error-text.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Shows whether a graded task has been withdrawn or appealed, and lets the candidate submit an appeal. */
-export function TaskAppeal(props: {
-  readonly held: HostedExamClient;
+export function TaskAppealPanel(props: {
+  readonly client: HostedExamClient;
   readonly task: string;
-  readonly news: ExamResultUpdate;
+  readonly resultUpdate: ExamResultUpdate;
   /** The task does not count for this candidate. */
   readonly isExcluded: boolean;
-  readonly onSaid: () => void;
+  readonly onSubmitted: () => void;
 }) {
   const { t } = useTranslation('exam');
-  const { held, task, news, onSaid } = props;
+  const { client: held, task, resultUpdate: news, onSubmitted: onSaid } = props;
   const [isWriting, setWriting] = useState(false);
   const withdrawn = news.withdrawn.find((one) => one.task === task);
   const appeal = news.appeals.find((one) => one.task === task);
@@ -37,15 +37,15 @@ export function TaskAppeal(props: {
           {t('appeal.open')}
         </button>
       )}
-      {appeal === undefined && isWriting && <AppealForm held={held} task={task} onSaid={onSaid} />}
+      {appeal === undefined && isWriting && <AppealForm client={held} task={task} onSubmitted={onSaid} />}
     </div>
   );
 }
 
 function AppealForm(props: {
-  readonly held: HostedExamClient;
+  readonly client: HostedExamClient;
   readonly task: string;
-  readonly onSaid: () => void;
+  readonly onSubmitted: () => void;
 }) {
   const { t } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
@@ -54,8 +54,8 @@ function AppealForm(props: {
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const said = String(new FormData(event.currentTarget).get('said') ?? '');
-    const response = await props.held.appeal(props.task, said);
-    if (response.ok) props.onSaid();
+    const response = await props.client.appeal(props.task, said);
+    if (response.ok) props.onSubmitted();
     else setProblem(response.error);
   };
   return (

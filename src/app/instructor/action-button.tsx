@@ -5,7 +5,7 @@ import { formatApiError } from '../api/error-text.ts';
 import { useInstructorApi } from './instructor-api.ts';
 
 /** A button that posts to the server and reports a failure next to itself. The page's polling shows the effect. */
-export function ActionButton(props: {
+export function ApiPostButton(props: {
   readonly label: string;
   /** Completes the accessible name when a table has one such button per row. */
   readonly subject?: string;

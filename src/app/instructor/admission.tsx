@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { ActionButton } from './action-button.tsx';
+import { ApiPostButton } from './action-button.tsx';
 
 interface AdmissionProps {
   readonly classId: string;
@@ -13,7 +13,7 @@ export function AdmissionControls({ classId, isLocked, seats }: AdmissionProps) 
   return (
     <section aria-label={t('admission.title')} aria-live="polite">
       <div className="class-tools">
-        <ActionButton
+        <ApiPostButton
           label={t(isLocked ? 'admission.unlock' : 'admission.lock')}
           path={`classes/${classId}/admission`}
           body={{ isLocked: !isLocked }}
@@ -25,8 +25,8 @@ export function AdmissionControls({ classId, isLocked, seats }: AdmissionProps) 
         .map(({ id, name }) => (
           <div key={id} className="app-notice class-tools">
             <span>{t('admission.request', { name })}</span>
-            <ActionButton label={t('desk.letIn')} subject={name} path={`seats/${id}/give`} kind="primary" />
-            <ActionButton label={t('admission.deny')} subject={name} path={`seats/${id}/deny`} />
+            <ApiPostButton label={t('desk.letIn')} subject={name} path={`seats/${id}/give`} kind="primary" />
+            <ApiPostButton label={t('admission.deny')} subject={name} path={`seats/${id}/deny`} />
           </div>
         ))}
     </section>

@@ -4,17 +4,17 @@ import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { AdmissionControls } from './admission.tsx';
-import { ClassHeader } from './class-header.tsx';
+import { JoinDetailsHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { DeskTable } from './desk-table.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows the desk table and the controls for the selected desks or the whole class. */
 export function ClassDashboard({
-  now,
+  snapshot: now,
   problem,
 }: {
-  readonly now: ClassSnapshot;
+  readonly snapshot: ClassSnapshot;
   readonly problem: ApiError | null;
 }) {
   const { t } = useTranslation('class');
@@ -23,18 +23,18 @@ export function ClassDashboard({
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <ClassHeader title={now.class.settings.title} pin={now.class.pin} seats={now.desks.length} />
+        <JoinDetailsHeader title={now.class.settings.title} pin={now.class.pin} seats={now.desks.length} />
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
             {formatApiError(problem, t)}
           </p>
         )}
-        <ClassToolbar now={now} seats={seats} />
+        <ClassToolbar snapshot={now} seats={seats} />
         <AdmissionControls classId={now.class.id} isLocked={now.class.isLocked === true} seats={now.desks} />
         {now.desks.length === 0 ? (
           <p className="app-card class-empty">{t('desk.empty')}</p>
         ) : (
-          <DeskTable now={now} chosen={chosen} onChoose={setChosen} />
+          <DeskTable snapshot={now} chosen={chosen} onChoose={setChosen} />
         )}
         <p className="class-quiet">
           <a href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>{t('desk.back')}</a>

@@ -7,12 +7,12 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { RunComparison } from './run-comparison.tsx';
-import { readSeatRun, type SeatRun } from './seat-runs.ts';
+import { loadSeatRunSummary, type SeatRunSummary } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
-import { useInstructorCommands } from './use-instructor-commands.ts';
+import { useInstructorCommandList } from './use-instructor-commands.ts';
 
 /** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
-export function ClassDebrief({ now }: { readonly now: ClassSnapshot }) {
+export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const [isRanked, setRanked] = useState(false);
   const [isNamed, setNamed] = useState(true);
@@ -23,7 +23,7 @@ export function ClassDebrief({ now }: { readonly now: ClassSnapshot }) {
   const runs = useSeatRuns(desks.map(({ id }) => id));
   const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
   const shown = isRanked ? runs.toSorted((a, b) => a.lostUserMs - b.lostUserMs) : runs;
-  const nameOf = (run: SeatRun) =>
+  const nameOf = (run: SeatRunSummary) =>
     isNamed ? run.name : t('debrief.desk', { number: runs.indexOf(run) + 1 });
   return (
     <div className="app-screen">
@@ -54,9 +54,9 @@ export function ClassDebrief({ now }: { readonly now: ClassSnapshot }) {
               endMs={endMs}
               name={nameOf(run)}
               classId={now.class.id}
-              isBeside={compared.includes(run.id)}
+              isCompared={compared.includes(run.id)}
               // Selecting a third run deselects the first.
-              onBeside={(isOn) =>
+              onCompareChange={(isOn) =>
                 setCompared([...compared.filter((id) => id !== run.id), ...(isOn ? [run.id] : [])].slice(-2))
               }
             />
@@ -82,7 +82,7 @@ export function ClassDebrief({ now }: { readonly now: ClassSnapshot }) {
 /** Lists the instructor's faults up to the latest time that any desk has reached. */
 function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
   const { t } = useTranslation('class');
-  const { orders } = useInstructorCommands(classId);
+  const { orders } = useInstructorCommandList(classId);
   const withdrawn = getCanceledCommandNumbers(orders);
   const faults = orders.filter(
     ({ do: command, at }) => command?.type === 'injectFault' && (at ?? 0) <= endMs,
@@ -104,12 +104,12 @@ function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly
 }
 
 function RunRow(props: {
-  readonly run: SeatRun;
+  readonly run: SeatRunSummary;
   readonly endMs: number;
   readonly name: string;
   readonly classId: string;
-  readonly isBeside: boolean;
-  readonly onBeside: (isOn: boolean) => void;
+  readonly isCompared: boolean;
+  readonly onCompareChange: (isOn: boolean) => void;
 }) {
   const { t } = useTranslation('class');
   const { run, name, classId } = props;
@@ -124,8 +124,8 @@ function RunRow(props: {
         <input
           type="checkbox"
           aria-label={t('debrief.compareOne', { name })}
-          checked={props.isBeside}
-          onChange={(event) => props.onBeside(event.target.checked)}
+          checked={props.isCompared}
+          onChange={(event) => props.onCompareChange(event.target.checked)}
         />{' '}
         {t('debrief.compare')}
       </label>
@@ -159,7 +159,15 @@ function Switch(props: {
 }
 
 /** Draws a run's outages on the shared time axis. */
-function Bar({ run, endMs, name }: { readonly run: SeatRun; readonly endMs: number; readonly name: string }) {
+function Bar({
+  run,
+  endMs,
+  name,
+}: {
+  readonly run: SeatRunSummary;
+  readonly endMs: number;
+  readonly name: string;
+}) {
   const { t } = useTranslation('class');
   const part = (value: number) => `${(100 * value) / endMs}%`;
   const list = run.outages.map(({ fromMs, toMs, users }) =>
@@ -184,7 +192,7 @@ function Bar({ run, endMs, name }: { readonly run: SeatRun; readonly endMs: numb
 }
 
 /** Lists the causes of downtime across the class, largest first. */
-function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
+function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
   const { t } = useTranslation(['class', 'events']);
   const sums = new Map<string, number>();
   for (const { causes } of runs)
@@ -199,7 +207,7 @@ function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
       <ol>
         {found.map(([kind, userMs]) => (
           <li key={kind}>
-            {t(`events:value.loss.${kind as SeatRun['causes'][number]['kind']}`)}:{' '}
+            {t(`events:value.loss.${kind as SeatRunSummary['causes'][number]['kind']}`)}:{' '}
             {t('class:debrief.lost', { value: formatNumber(Math.floor(userMs / USER_MS_PER_MINUTE)) })}
           </li>
         ))}
@@ -209,16 +217,16 @@ function Causes({ runs }: { readonly runs: readonly SeatRun[] }) {
 }
 
 /** Replays the runs one at a time so that the page stays responsive. */
-function useSeatRuns(seats: readonly string[]): readonly SeatRun[] {
+function useSeatRuns(seats: readonly string[]): readonly SeatRunSummary[] {
   const api = useInstructorApi();
-  const [runs, setRuns] = useState<readonly SeatRun[]>([]);
+  const [runs, setRuns] = useState<readonly SeatRunSummary[]>([]);
   const key = seats.join();
   useEffect(() => {
     let isActive = true;
     const read = async () => {
-      const found: SeatRun[] = [];
+      const found: SeatRunSummary[] = [];
       for (const seat of key === '' ? [] : key.split(',')) {
-        const run = await readSeatRun(api, seat);
+        const run = await loadSeatRunSummary(api, seat);
         if (!isActive) return;
         if (run !== null) found.push(run);
         setRuns([...found]);

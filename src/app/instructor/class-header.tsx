@@ -3,7 +3,7 @@ import { hrefOf } from '../routes/route.ts';
 import { QrCode } from '../shell/qr-code.tsx';
 
 /** Shows how to join the class: the URL, the PIN and a QR code that contains both. */
-export function ClassHeader(props: {
+export function JoinDetailsHeader(props: {
   readonly title: string;
   readonly pin: string;
   /** The number of people who have joined. */

@@ -68,7 +68,7 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
           {classes?.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
           <ul className="class-list">
             {classes?.map((one) => (
-              <ClassItem key={one.id} one={one} onDelete={() => setDeleting(one)} />
+              <ClassItem key={one.id} record={one} onDelete={() => setDeleting(one)} />
             ))}
           </ul>
         </section>
@@ -87,7 +87,13 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
   );
 }
 
-function ClassItem({ one, onDelete }: { readonly one: ClassRecord; readonly onDelete: () => void }) {
+function ClassItem({
+  record: one,
+  onDelete,
+}: {
+  readonly record: ClassRecord;
+  readonly onDelete: () => void;
+}) {
   const { t, i18n } = useTranslation('class');
   const date = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' });
   const { title, levelId, levelTitles, exam } = one.settings;
@@ -141,7 +147,7 @@ function NewClassForm(props: NewClassProps) {
   const { t, i18n } = useTranslation('class');
   const api = useInstructorApi();
   const id = useId();
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
@@ -151,7 +157,7 @@ function NewClassForm(props: NewClassProps) {
     const response = await api<ClassRecord>('POST', 'classes', {
       title: String(form.get('title')),
       levelId,
-      ...(isOnServer ? {} : { level: await loadAnyLevel(keeper, levelId) }),
+      ...(isOnServer ? {} : { level: await loadAnyLevel(storage, levelId) }),
       seeds: String(form.get('seeds')),
       clock: String(form.get('clock')),
     });
@@ -169,7 +175,7 @@ function NewClassForm(props: NewClassProps) {
       <form onSubmit={(event) => void submit(event)}>
         <label htmlFor={`${id}-name`}>{t('trainer.name')}</label>
         <input id={`${id}-name`} name="title" required maxLength={40} defaultValue={today} />
-        <LevelChoice beside={props.levels} />
+        <LevelChoice serverLevels={props.levels} />
         <fieldset>
           <legend>{t('trainer.seeds')}</legend>
           {choice('seeds', 'same', t('trainer.seedsSame'), true)}
@@ -192,7 +198,7 @@ function NewClassForm(props: NewClassProps) {
  * Lists the built-in levels, the instructor's custom levels, and the levels in the server's data folder
  * (`beside`).
  */
-function LevelChoice({ beside }: { readonly beside: readonly string[] }) {
+function LevelChoice({ serverLevels: beside }: { readonly serverLevels: readonly string[] }) {
   const { t } = useTranslation('class');
   const id = useId();
   const ownLevels = useStore(useServices().ownLevels);

@@ -1,15 +1,21 @@
-import type { InstructorView } from '../routes/route.ts';
+import type { InstructorSubroute } from '../routes/route.ts';
 import { Loading } from '../shell/loading.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
 import { ClassDebrief } from './class-debrief.tsx';
 import { ClassUnavailablePage } from './class-unavailable-page.tsx';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
 import { ProjectorView } from './projector.tsx';
-import { useClass } from './use-class.ts';
+import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 
 /** Routes to a class's dashboard, a single desk, the debrief or the projector view. */
-export function ClassPages({ classId, view }: { readonly classId: string; readonly view: InstructorView }) {
+export function ClassViewRouter({
+  classId,
+  view,
+}: {
+  readonly classId: string;
+  readonly view: InstructorSubroute;
+}) {
   if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };
@@ -22,13 +28,13 @@ export function ClassPages({ classId, view }: { readonly classId: string; readon
 
 function WholeClass(props: {
   readonly classId: string;
-  readonly view: Exclude<Extract<InstructorView, string>, 'exam'>;
+  readonly view: Exclude<Extract<InstructorSubroute, string>, 'exam'>;
 }) {
   const { classId, view } = props;
-  const { now, problem } = useClass(classId, view !== 'debrief');
+  const { now, problem } = useClassSnapshot(classId, view !== 'debrief');
   if (now === null && problem === null) return <Loading />;
   if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
-  if (view === 'debrief') return <ClassDebrief now={now} />;
-  if (view === 'projector') return <ProjectorView now={now} />;
-  return <ClassDashboard now={now} problem={problem} />;
+  if (view === 'debrief') return <ClassDebrief snapshot={now} />;
+  if (view === 'projector') return <ProjectorView snapshot={now} />;
+  return <ClassDashboard snapshot={now} problem={problem} />;
 }

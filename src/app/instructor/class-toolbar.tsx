@@ -1,6 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassSpeed, type ClassTime, computeClassTime, type InstructorCommandBody } from '#classroom';
+import {
+  type ClassClockState,
+  type ClassSpeed,
+  computeClassClockState,
+  type InstructorCommandBody,
+} from '#classroom';
 import { formatClock, t as translate } from '#i18n';
 import { SegmentedControl } from '#ui';
 import type { ApiError } from '../api/api-request.ts';
@@ -10,19 +15,19 @@ import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 import { createInstructorCommand } from './instructor-commands.ts';
 import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
-import { downloadResults } from './results.ts';
+import { downloadClassResults } from './results.ts';
 import { SendMessageDialog } from './send-message-dialog.tsx';
 import type { ClassSnapshot } from './use-class.ts';
-import { useInstructorCommands } from './use-instructor-commands.ts';
+import { useInstructorCommandList } from './use-instructor-commands.ts';
 
 const speeds = ['paused', '1', '10', '60'] as const;
 
 /** The instructor's controls. They apply to the selected desks, or to all desks if none is selected. */
 export function ClassToolbar({
-  now,
+  snapshot: now,
   seats,
 }: {
-  readonly now: ClassSnapshot;
+  readonly snapshot: ClassSnapshot;
   readonly seats: readonly string[];
 }) {
   const { t } = useTranslation('class');
@@ -43,7 +48,7 @@ export function ClassToolbar({
     <section className="class-tools" aria-label={t('trainer.title')}>
       <SpeedControls
         snapshot={now}
-        time={computeClassTime(orders, now.clock)}
+        time={computeClassClockState(orders, now.clock)}
         onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
       />
       {dialogButton('inject', 'primary')}
@@ -58,21 +63,21 @@ export function ClassToolbar({
       )}
       {open === 'inject' && (
         <InjectFaultDialog
-          now={now}
+          snapshot={now}
           seats={seats}
-          whom={recipients}
-          onGive={(body) => void sendAndClose([{ to, ...body }])}
+          recipientLabel={recipients}
+          onInject={(body) => void sendAndClose([{ to, ...body }])}
           onClose={close}
         />
       )}
       {open === 'say' && (
         <SendMessageDialog
-          whom={recipients}
-          onSay={(say) => void sendAndClose([{ to, at: null, say }])}
+          recipientLabel={recipients}
+          onSend={(say) => void sendAndClose([{ to, at: null, say }])}
           onClose={close}
         />
       )}
-      {open === 'plan' && <LessonPlanDialog now={now} orders={orders} onGive={send} onClose={close} />}
+      {open === 'plan' && <LessonPlanDialog snapshot={now} commands={orders} onSend={send} onClose={close} />}
     </section>
   );
 }
@@ -80,7 +85,7 @@ export function ClassToolbar({
 /** Sends instructor commands in order, stopping at the first error, and then reloads the command list. */
 function useCommandSender(classId: string) {
   const api = useInstructorApi();
-  const { orders, look: reload } = useInstructorCommands(classId);
+  const { orders, look: reload } = useInstructorCommandList(classId);
   const [sendError, setSendError] = useState<ApiError | null>(null);
   const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     let error: ApiError | null = null;
@@ -103,7 +108,7 @@ function useCommandSender(classId: string) {
  */
 function SpeedControls(props: {
   readonly snapshot: ClassSnapshot;
-  readonly time: ClassTime;
+  readonly time: ClassClockState;
   readonly onSpeedChange: (pace: ClassSpeed) => void;
 }) {
   const { t } = useTranslation('class');
@@ -151,7 +156,7 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   // The live table may still be waiting for a verification. It is exported only if the server cannot be reached.
   const exportResults = async () => {
     const complete = await api<ClassSnapshot>('GET', `classes/${snapshot.class.id}/desks`);
-    downloadResults(complete.ok ? complete.value : snapshot, t);
+    downloadClassResults(complete.ok ? complete.value : snapshot, t);
   };
   return (
     <span className="class-tools-end">

@@ -2,12 +2,12 @@ import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { type DeskStatus, getDeskStatus } from '#classroom';
 import { formatClock, formatDuration, formatNumber } from '#i18n';
-import { type Tone, ToneIcon } from '#ui';
+import { type StatusTone, ToneIcon } from '#ui';
 import { hrefOf } from '../routes/route.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
-const toneOf: Readonly<Record<DeskStatus, Tone>> = {
+const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
   hand: 'warning',
   doubt: 'alarm',
   outage: 'alarm',
@@ -22,7 +22,7 @@ const toneOf: Readonly<Record<DeskStatus, Tone>> = {
 
 interface DeskTableRowProps {
   readonly desk: DeskOverview;
-  readonly now: ClassSnapshot;
+  readonly snapshot: ClassSnapshot;
   readonly titles: Readonly<Record<string, string>>;
   readonly isChosen: boolean;
   readonly onToggle: () => void;
@@ -32,7 +32,7 @@ interface DeskTableRowProps {
 
 export function DeskTableRow(props: DeskTableRowProps) {
   const { t } = useTranslation('class');
-  const { desk, now } = props;
+  const { desk, snapshot: now } = props;
   const { acted, attempts } = desk;
   const row = desk.doubt === null ? desk.row : null;
   return (
@@ -103,7 +103,7 @@ function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'de
   return t('desk.objectiveOf', { met, all, title: titles[objective] ?? objective });
 }
 
-function Actions({ desk, now, onRemove }: DeskTableRowProps) {
+function Actions({ desk, snapshot: now, onRemove }: DeskTableRowProps) {
   const { t } = useTranslation('class');
   const name = <span className="u-hidden"> {desk.name}</span>;
   return (

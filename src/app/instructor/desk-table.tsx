@@ -23,12 +23,12 @@ const columns = [
 
 /** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {
-  readonly now: ClassSnapshot;
+  readonly snapshot: ClassSnapshot;
   readonly chosen: ReadonlySet<string>;
   readonly onChoose: (chosen: ReadonlySet<string>) => void;
 }) {
   const { t } = useTranslation('class');
-  const { now, chosen } = props;
+  const { snapshot: now, chosen } = props;
   const [dialog, setDialog] = useState<{
     readonly kind: 'attempts' | 'remove';
     readonly seat: string;
@@ -68,7 +68,7 @@ export function DeskTable(props: {
             <DeskTableRow
               key={desk.id}
               desk={desk}
-              now={now}
+              snapshot={now}
               titles={titles}
               isChosen={chosen.has(desk.id)}
               onToggle={() => toggle(desk.id)}

@@ -12,14 +12,14 @@ const MS_PER_MINUTE = 60_000;
 
 /** Lets the instructor choose a fault, its target and its time, and shows how many desks it applies to. */
 export function InjectFaultDialog(props: {
-  readonly now: ClassSnapshot;
+  readonly snapshot: ClassSnapshot;
   readonly seats: readonly string[];
-  readonly whom: string;
-  readonly onGive: (body: Pick<InstructorCommandBody, 'at' | 'do'>) => void;
+  readonly recipientLabel: string;
+  readonly onInject: (body: Pick<InstructorCommandBody, 'at' | 'do'>) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const faults = usePossibleFaults(props.now.class.id, props.seats);
+  const faults = usePossibleFaults(props.snapshot.class.id, props.seats);
   const [kind, setKind] = useState<FaultKind | null>(null);
   const [targetIndex, setTargetIndex] = useState(0);
   const [isLater, setLater] = useState(false);
@@ -32,16 +32,16 @@ export function InjectFaultDialog(props: {
     if (chosen === undefined) return;
     const minute = Number(new FormData(event.currentTarget).get('minute') ?? 0);
     const { fault, target } = chosen;
-    props.onGive({
+    props.onInject({
       at: isLater ? Math.round(minute * MS_PER_MINUTE) : null,
       do: { type: 'injectFault', fault, target },
     });
   };
-  const all = props.seats.length === 0 ? props.now.desks.length : props.seats.length;
+  const all = props.seats.length === 0 ? props.snapshot.desks.length : props.seats.length;
   return (
     <ModalDialog title={t('inject.title')} onClose={props.onClose}>
       <form className="class-form" onSubmit={submit}>
-        <p className="class-quiet">{props.whom}</p>
+        <p className="class-quiet">{props.recipientLabel}</p>
         {faults === null && <p role="status">{t('inject.loading')}</p>}
         {faults?.length === 0 && <p>{t('inject.nothing')}</p>}
         {chosen !== undefined && (

@@ -2,12 +2,12 @@ import { type FormEvent, useCallback, useEffect, useId, useMemo, useRef, useStat
 import { useTranslation } from 'react-i18next';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
-import type { InstructorView } from '../routes/route.ts';
+import type { InstructorSubroute } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { ClassList } from './class-list.tsx';
-import { ClassPages } from './class-pages.tsx';
+import { ClassViewRouter } from './class-pages.tsx';
 import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
 import '../class/class.css';
 import './instructor.css';
@@ -20,18 +20,18 @@ export function InstructorScreen({
   view,
 }: {
   readonly classId: string | null;
-  readonly view: InstructorView;
+  readonly view: InstructorSubroute;
 }) {
-  const { keeper } = useServices();
-  const storedToken = usePromise(async () => String((await keeper.read(KEY)) ?? ''), KEY);
+  const { storage } = useServices();
+  const storedToken = usePromise(async () => String((await storage.read(KEY)) ?? ''), KEY);
   const [newToken, setNewToken] = useState<string | null>(null);
   const token = newToken ?? storedToken;
   const setToken = useCallback(
     (next: string) => {
-      void (next === '' ? keeper.remove(KEY) : keeper.write(KEY, next));
+      void (next === '' ? storage.remove(KEY) : storage.write(KEY, next));
       setNewToken(next);
     },
-    [keeper],
+    [storage],
   );
   const api = useMemo(() => createInstructorApi(token ?? '', () => setToken('')), [token, setToken]);
   if (token === null) return <Loading />;
@@ -41,7 +41,7 @@ export function InstructorScreen({
       {classId === null ? (
         <ClassList onToken={setToken} />
       ) : (
-        <ClassPages key={classId} classId={classId} view={view} />
+        <ClassViewRouter key={classId} classId={classId} view={view} />
       )}
     </InstructorApiProvider>
   );

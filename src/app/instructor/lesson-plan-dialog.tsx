@@ -17,8 +17,8 @@ import { downloadText } from '../shell/download.ts';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { formatLessonFile, toLessonSteps } from './lesson-file.ts';
-import { LessonProblems } from './lesson-problems.tsx';
-import type { Lesson } from './read-lesson.ts';
+import { LessonDiagnosticsNotice } from './lesson-problems.tsx';
+import type { LessonParseResult } from './read-lesson.ts';
 import { fetchClassLevel } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
@@ -28,13 +28,15 @@ type SendCommands = (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => Pr
 function usePlanActions(now: ClassSnapshot, onGive: SendCommands) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
-  const [outcome, setOutcome] = useState<{ problem?: string; done?: string; rejected?: Lesson }>({});
-  const give = async (bodies: Lesson['orders'], done: string) => {
+  const [outcome, setOutcome] = useState<{ problem?: string; done?: string; rejected?: LessonParseResult }>(
+    {},
+  );
+  const give = async (bodies: LessonParseResult['orders'], done: string) => {
     setOutcome({});
     const error = await onGive(bodies);
     setOutcome(error === null ? { done } : { problem: formatApiError(error, t) });
   };
-  const load = ({ orders }: Lesson) => give(orders, t('plan.loaded', { count: orders.length }));
+  const load = ({ orders }: LessonParseResult) => give(orders, t('plan.loaded', { count: orders.length }));
   const take = async (file: File) => {
     setOutcome({});
     const level = await fetchClassLevel(api, getLevelStorageKey(now.class.settings));
@@ -52,24 +54,24 @@ function usePlanActions(now: ClassSnapshot, onGive: SendCommands) {
  * lesson.
  */
 export function LessonPlanDialog(props: {
-  readonly now: ClassSnapshot;
-  readonly orders: readonly InstructorCommand[];
-  readonly onGive: SendCommands;
+  readonly snapshot: ClassSnapshot;
+  readonly commands: readonly InstructorCommand[];
+  readonly onSend: SendCommands;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { now, orders } = props;
+  const { snapshot: now, commands: orders } = props;
   const file = useRef<HTMLInputElement>(null);
   const chooser = useRef<HTMLButtonElement>(null);
-  const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onGive);
+  const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onSend);
   return (
     <ModalDialog title={t('plan.title')} onClose={props.onClose} size="wide">
       {orders.length === 0 ? (
         <p>{t('plan.none')}</p>
       ) : (
         <CommandTable
-          now={now}
-          orders={orders}
+          snapshot={now}
+          commands={orders}
           onWithdraw={(order) =>
             give(
               [{ to: order.to, at: null, withdraw: order.n }],
@@ -79,7 +81,7 @@ export function LessonPlanDialog(props: {
         />
       )}
       {rejected !== undefined && (
-        <LessonProblems
+        <LessonDiagnosticsNotice
           lesson={rejected}
           onLoad={() => {
             chooser.current?.focus();
@@ -109,7 +111,7 @@ export function LessonPlanDialog(props: {
         <button ref={chooser} type="button" className="app-button" onClick={() => file.current?.click()}>
           {t('plan.load')}
         </button>
-        {orders.length > 0 && <SaveButtons now={now} orders={orders} />}
+        {orders.length > 0 && <SaveButtons snapshot={now} commands={orders} />}
         <button type="button" className="app-button" data-kind="primary" onClick={props.onClose}>
           {anyText('app:shell.close')}
         </button>
@@ -120,11 +122,11 @@ export function LessonPlanDialog(props: {
 
 /** Buttons that save the lesson as a file or as a custom level. */
 function SaveButtons({
-  now,
-  orders,
+  snapshot: now,
+  commands: orders,
 }: {
-  readonly now: ClassSnapshot;
-  readonly orders: readonly InstructorCommand[];
+  readonly snapshot: ClassSnapshot;
+  readonly commands: readonly InstructorCommand[];
 }) {
   const { t } = useTranslation('class');
   const services = useServices();
@@ -155,12 +157,12 @@ function SaveButtons({
 }
 
 function CommandTable(props: {
-  readonly now: ClassSnapshot;
-  readonly orders: readonly InstructorCommand[];
+  readonly snapshot: ClassSnapshot;
+  readonly commands: readonly InstructorCommand[];
   readonly onWithdraw: (order: InstructorCommand) => Promise<void>;
 }) {
   const { t } = useTranslation('class');
-  const { now, orders } = props;
+  const { snapshot: now, commands: orders } = props;
   const [canceling, setCanceling] = useState<InstructorCommand | null>(null);
   const withdrawn = getCanceledCommandNumbers(orders);
   return (
@@ -179,8 +181,8 @@ function CommandTable(props: {
             order.withdraw === undefined ? (
               <CommandRow
                 key={order.n}
-                order={order}
-                now={now}
+                command={order}
+                snapshot={now}
                 isWithdrawn={withdrawn.has(order.n)}
                 onWithdraw={() => setCanceling(order)}
               />
@@ -207,13 +209,13 @@ function CommandTable(props: {
 }
 
 function CommandRow(props: {
-  readonly order: InstructorCommand;
-  readonly now: ClassSnapshot;
+  readonly command: InstructorCommand;
+  readonly snapshot: ClassSnapshot;
   readonly isWithdrawn: boolean;
   readonly onWithdraw: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { order, now, isWithdrawn } = props;
+  const { command: order, snapshot: now, isWithdrawn } = props;
   const { desks } = now;
   const recipients = desks.filter(({ id }) => order.to === 'all' || order.to.includes(id));
   const nameOf = (seat: string) => desks.find(({ id }) => id === seat)?.name ?? '–';

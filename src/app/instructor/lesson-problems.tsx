@@ -1,13 +1,19 @@
 import { useTranslation } from 'react-i18next';
 import { describeLevelError } from '#content';
 import { translate } from '#i18n';
-import type { Lesson } from './read-lesson.ts';
+import type { LessonParseResult } from './read-lesson.ts';
 import './lesson-problems.css';
 
 const MAX_SHOWN = 10;
 
 /** Explains why a lesson was not loaded. If it has only warnings, the instructor can load it anyway. */
-export function LessonProblems({ lesson, onLoad }: { readonly lesson: Lesson; readonly onLoad: () => void }) {
+export function LessonDiagnosticsNotice({
+  lesson,
+  onLoad,
+}: {
+  readonly lesson: LessonParseResult;
+  readonly onLoad: () => void;
+}) {
   const { t } = useTranslation('lesson');
   const hasErrors = lesson.errors.length > 0;
   const problems = [...lesson.errors, ...lesson.warnings];

@@ -3,7 +3,7 @@ import { findClosestMatch } from '#kernel';
 import type { CompiledLevel, LevelErrorCollector, LevelValuePath } from '#levels';
 import { createSession, instantiateLevel, runScript } from '#session';
 
-export interface LessonReport {
+export interface LessonDiagnostics {
   readonly errors: LevelErrorCollector;
   readonly warnings: LevelErrorCollector;
 }
@@ -17,13 +17,13 @@ const MAX_SEEDS = 100;
 const MAX_LISTED = 12;
 
 /** Checks fault targets against what a level contains at the start, and after its solution, in any variant. */
-export class TargetChecker {
+export class FaultTargetChecker {
   readonly #level: CompiledLevel;
-  readonly #report: LessonReport;
+  readonly #report: LessonDiagnostics;
   readonly #worlds: World[] = [];
   readonly #remaining: Iterator<World>;
 
-  constructor(level: CompiledLevel, report: LessonReport) {
+  constructor(level: CompiledLevel, report: LessonDiagnostics) {
     this.#level = level;
     this.#report = report;
     this.#remaining = worldsOf(level);

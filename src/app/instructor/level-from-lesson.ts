@@ -2,12 +2,12 @@ import { editYaml, parseYaml } from '#authoring';
 import type { FaultTarget } from '#domain';
 import {
   compileCustomLevel,
-  encodeFiles,
+  encodeFilesAsUtf8,
   summarizeCustomLevel,
 } from '../custom-levels/compile-custom-level.ts';
-import { createLevel } from '../custom-levels/create-level.ts';
+import { createCustomLevel } from '../custom-levels/create-level.ts';
 import { readCustomLevelFiles, saveCustomLevel } from '../custom-levels/level-store.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import type { LessonStep } from './lesson-file.ts';
 
 const FILE = 'level.yaml';
@@ -36,19 +36,19 @@ export function addLessonFaults(level: string, steps: readonly LessonStep[]): st
 
 /** Creates a custom level by copying the lesson's level and adding its faults. Returns the new ID. */
 export async function createLevelFromLesson(
-  services: Services,
+  services: AppServices,
   from: string,
   steps: readonly LessonStep[],
 ): Promise<string> {
-  const levelId = await createLevel(services, from);
-  const files = await readCustomLevelFiles(services.keeper, levelId);
+  const levelId = await createCustomLevel(services, from);
+  const files = await readCustomLevelFiles(services.storage, levelId);
   if (files === null) throw new Error(`Level ${levelId} could not be saved`);
   const next = { ...files, [FILE]: addLessonFaults(files[FILE] ?? '', steps) };
   await saveCustomLevel(
     services,
     levelId,
     next,
-    summarizeCustomLevel(await compileCustomLevel(encodeFiles(next), '')),
+    summarizeCustomLevel(await compileCustomLevel(encodeFilesAsUtf8(next), '')),
   );
   return levelId;
 }

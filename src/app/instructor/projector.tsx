@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import { ClassHeader } from './class-header.tsx';
+import { JoinDetailsHeader } from './class-header.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows anonymous class totals for display on a projector. */
-export function ProjectorView({ now }: { readonly now: ClassSnapshot }) {
+export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const rows = now.desks.flatMap(({ row }) => row ?? []);
   const sum = (value: (row: (typeof rows)[number]) => number) =>
@@ -17,7 +17,7 @@ export function ProjectorView({ now }: { readonly now: ClassSnapshot }) {
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
-        <ClassHeader title={now.class.settings.title} pin={now.class.pin} seats={now.desks.length} />
+        <JoinDetailsHeader title={now.class.settings.title} pin={now.class.pin} seats={now.desks.length} />
         <dl className="projector-figures">
           {figures.map(({ name, value, all }) => (
             <div key={name} className="app-card">

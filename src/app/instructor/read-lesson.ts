@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
-import { type InstructorCommandBody, MAX_TEXT_LENGTH, textLineSchema } from '#classroom';
+import { createTextLineSchema, type InstructorCommandBody, MAX_TEXT_LENGTH } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { decodeText, findSizeError, yamlLimits } from '#files';
 import {
@@ -13,11 +13,11 @@ import {
   parseWithSchema,
 } from '#levels';
 import { isRecord } from '../store/parse.ts';
-import { type LessonReport, TargetChecker } from './lesson-targets.ts';
+import { FaultTargetChecker, type LessonDiagnostics } from './lesson-targets.ts';
 
 type LessonCommand = Omit<InstructorCommandBody, 'id'>;
 
-export interface Lesson {
+export interface LessonParseResult {
   /** Empty if there are errors. */
   readonly orders: readonly LessonCommand[];
   readonly errors: readonly LevelError[];
@@ -35,16 +35,16 @@ const stepSchema = z.strictObject({
   fault: z.optional(z.unknown()),
   target: z.optional(z.unknown()),
 });
-const messageSchema = textLineSchema(MAX_TEXT_LENGTH);
+const messageSchema = createTextLineSchema(MAX_TEXT_LENGTH);
 const durationSchema = z.string().check(z.regex(durationPattern, 'duration'));
 
 /** Reads a lesson for a class that plays `level`: a YAML list of steps, each with a minute and a message, a fault, or both. */
-export async function readLesson(source: File, level: CompiledLevel): Promise<Lesson> {
+export async function readLesson(source: File, level: CompiledLevel): Promise<LessonParseResult> {
   const file = await parseFile(source);
   if (file.problems.length > 0) return { orders: [], errors: file.problems, warnings: [] };
   const locate = ([, ...path]: LevelValuePath) => file.locate(path);
   const report = { errors: new LevelErrorCollector(locate), warnings: new LevelErrorCollector(locate) };
-  const targets = new TargetChecker(level, report);
+  const targets = new FaultTargetChecker(level, report);
   const steps = parseWithSchema(listSchema, file.value, ['lesson'], report.errors) ?? [];
   const orders = steps.flatMap((step, index) => readStep(step, ['lesson', index], targets, report));
   const errors = report.errors.list;
@@ -67,8 +67,8 @@ async function parseFile(file: File): Promise<YamlFile> {
 function readStep(
   value: unknown,
   path: LevelValuePath,
-  targets: TargetChecker,
-  { errors, warnings }: LessonReport,
+  targets: FaultTargetChecker,
+  { errors, warnings }: LessonDiagnostics,
 ): readonly LessonCommand[] {
   const step = parseWithSchema(stepSchema, value, path, errors);
   if (step === null) return [];

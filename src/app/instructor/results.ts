@@ -60,6 +60,6 @@ export function formatCsv(lines: readonly (readonly (string | number)[])[]): str
   return `\ufeff${lines.map((line) => line.map(formatCsvCell).join(';')).join('\r\n')}\r\n`;
 }
 
-export function downloadResults(overview: ClassSnapshot, t: TFunction<'class'>): void {
+export function downloadClassResults(overview: ClassSnapshot, t: TFunction<'class'>): void {
   downloadText(`${overview.class.settings.title}.csv`, formatClassResultsCsv(overview, t));
 }

@@ -1,11 +1,11 @@
 import { useDeferredValue, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { lostUserMs, usersWithoutMail } from '#domain/selectors';
+import { countAllAffectedUsers, lostUserMs } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { createEventFormatter } from '../debrief/event-formatter.ts';
-import { EventLog } from '../debrief/event-log.tsx';
+import { DebriefEventList } from '../debrief/event-log.tsx';
 import { ClusterSnapshotView } from '../debrief/snapshot-views.tsx';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { formatSimulatedClock } from '../play/clock-text.ts';
@@ -13,15 +13,15 @@ import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useInstructorApi } from './instructor-api.ts';
-import { replaySeatAttempt, type SeatRun } from './seat-runs.ts';
+import { replaySeatAttempt, type SeatRunSummary } from './seat-runs.ts';
 import '../debrief/debrief.css';
 
 const STEP_MS = 1000;
 
 /** Compares the event logs and cluster states of two runs at the same simulated time. */
 export function RunComparison(props: {
-  readonly runs: readonly SeatRun[];
-  readonly nameOf: (run: SeatRun) => string;
+  readonly runs: readonly SeatRunSummary[];
+  readonly nameOf: (run: SeatRunSummary) => string;
 }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
@@ -62,7 +62,7 @@ export function RunComparison(props: {
               name={props.nameOf(run)}
               session={session}
               at={deferredTime}
-              onAt={setAt}
+              onSeek={setAt}
             />
           );
         })}
@@ -75,7 +75,7 @@ function ComparedRun(props: {
   readonly name: string;
   readonly session: Session;
   readonly at: number;
-  readonly onAt: (at: number) => void;
+  readonly onSeek: (at: number) => void;
 }) {
   const { t, i18n } = useTranslation('class');
   const { name, session, at } = props;
@@ -96,13 +96,13 @@ function ComparedRun(props: {
       <h3>{name}</h3>
       <p>
         {t('debrief.then', {
-          users: formatNumber(usersWithoutMail(world)),
+          users: formatNumber(countAllAffectedUsers(world)),
           lost: formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE)),
         })}
         {at > last.now && ` · ${t('debrief.cameTo', { time: formatSimulatedClock(last) })}`}
       </p>
       <div className="app-card class-card">
-        <EventLog world={last} at={at} onAt={props.onAt} words={words} />
+        <DebriefEventList world={last} at={at} onSeek={props.onSeek} formatEvent={words} />
       </div>
       <ClusterSnapshotView world={world} title={t('debrief.clusterOf', { name })} />
     </article>

@@ -21,7 +21,7 @@ export interface SeatLog {
 }
 
 /** The summary of a run that the class debrief shows. */
-export interface SeatRun {
+export interface SeatRunSummary {
   readonly id: string;
   readonly name: string;
   readonly endMs: number;
@@ -71,7 +71,7 @@ export async function replaySeatAttempt(
 }
 
 /** Replays a trainee's current attempt and summarizes it. Returns null if it cannot be loaded. */
-export async function readSeatRun(api: InstructorApi, seatId: string): Promise<SeatRun | null> {
+export async function loadSeatRunSummary(api: InstructorApi, seatId: string): Promise<SeatRunSummary | null> {
   const replayed = await replaySeatAttempt(api, seatId);
   if (!replayed.ok) return null;
   const { session, log } = replayed.value;

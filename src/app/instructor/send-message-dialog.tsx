@@ -6,20 +6,20 @@ import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
 /** Sends a message to the selected desks or the whole class. */
 export function SendMessageDialog(props: {
-  readonly whom: string;
-  readonly onSay: (text: string) => void;
+  readonly recipientLabel: string;
+  readonly onSend: (text: string) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
   const id = useId();
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    props.onSay(String(new FormData(event.currentTarget).get('text')));
+    props.onSend(String(new FormData(event.currentTarget).get('text')));
   };
   return (
     <ModalDialog title={t('say.title')} onClose={props.onClose}>
       <form className="class-form" onSubmit={submit}>
-        <p className="class-quiet">{props.whom}</p>
+        <p className="class-quiet">{props.recipientLabel}</p>
         <label htmlFor={id}>{t('say.text')}</label>
         {/* biome-ignore lint/a11y/noAutofocus: this is the dialog's only field */}
         <input id={id} name="text" required maxLength={MAX_TEXT_LENGTH} autoComplete="off" autoFocus />

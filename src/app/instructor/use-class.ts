@@ -18,7 +18,7 @@ const POLL_MS = 1000;
  *
  * @param isLive whether to keep polling after the first successful request
  */
-export function useClass(
+export function useClassSnapshot(
   classId: string,
   isLive: boolean,
 ): {

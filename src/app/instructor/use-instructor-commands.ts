@@ -3,7 +3,7 @@ import type { InstructorCommand } from '#classroom';
 import { useInstructorApi } from './instructor-api.ts';
 
 /** Fetches a class's instructor commands. `look` reloads them. */
-export function useInstructorCommands(classId: string): {
+export function useInstructorCommandList(classId: string): {
   readonly orders: readonly InstructorCommand[];
   readonly look: () => void;
 } {

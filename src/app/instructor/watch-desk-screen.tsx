@@ -4,7 +4,7 @@ import type { Result } from '#kernel';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import { DebriefView } from '../debrief/debrief-view.tsx';
-import { RoomScreen } from '../play/room-screen.tsx';
+import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
@@ -48,17 +48,17 @@ export function WatchDeskScreen({ classId, seatId }: SeatProps) {
   }, [services, api, classId, seatId]);
   if (found === null) return <Loading />;
   if (!found.ok) return <NoSeat problem={found.error} classId={classId} />;
-  return <LiveDesk followed={found.value} classId={classId} />;
+  return <LiveDesk desk={found.value} classId={classId} />;
 }
 
-function LiveDesk({ followed, classId }: { readonly followed: WatchedDesk; readonly classId: string }) {
+function LiveDesk({ desk: followed, classId }: { readonly desk: WatchedDesk; readonly classId: string }) {
   const problem = useStore(followed.problem);
   if (problem?.code === 'noSeat') return <NoSeat problem={problem} classId={classId} />;
   return (
-    <RoomScreen
+    <GameLayout
       game={followed.game}
       onRestart={() => {}}
-      aside={<WatchPanel followed={followed} classId={classId} problem={problem} />}
+      aside={<WatchPanel desk={followed} classId={classId} problem={problem} />}
     />
   );
 }
@@ -87,12 +87,12 @@ function DashboardLink({ classId, size }: { readonly classId: string; readonly s
 }
 
 function WatchPanel(props: {
-  readonly followed: WatchedDesk;
+  readonly desk: WatchedDesk;
   readonly classId: string;
   readonly problem: ApiError | null;
 }) {
   const { t } = useTranslation('class');
-  const { followed, classId, problem } = props;
+  const { desk: followed, classId, problem } = props;
   const { name } = followed.seat;
   const controlStatus = useStore(followed.keyboard.status);
   const hasControl = controlStatus === 'have';

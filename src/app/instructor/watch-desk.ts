@@ -3,9 +3,9 @@ import { type Command, rejectedVerdict } from '#domain';
 import { ms, ok, type Result } from '#kernel';
 import type { Pacer } from '#session';
 import type { ApiError } from '../api/api-request.ts';
-import { activateClassSession } from '../game/active-game.ts';
+import { activateSessionWithContext } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { createStore, type ReadableStore as Store } from '../store/external-store.ts';
 import { DeskRemoteControl } from './desk-remote-control.ts';
 import type { InstructorApi } from './instructor-api.ts';
@@ -40,7 +40,7 @@ const pausedPacer: Pacer = {
  * commands and take effect here when they appear in its log.
  */
 export async function watchDesk(
-  services: Services,
+  services: AppServices,
   api: InstructorApi,
   classId: string,
   seatId: string,
@@ -86,7 +86,7 @@ export async function watchDesk(
     timer = setTimeout(() => void poll(), POLL_MS);
   };
   timer = setTimeout(() => void poll(), POLL_MS);
-  const game = await activateClassSession(
+  const game = await activateSessionWithContext(
     services,
     session,
     { hints: {}, joined: [] },

@@ -1,12 +1,12 @@
 import { hashOf } from '#kernel';
-import { type CompactRun, type LmsPackage, parseSuspendData, type ScormConnection } from '#lms';
+import { type CompactRun, type LmsPackageConfig, parseSuspendData, type ScormConnection } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { createInMemoryStore, type KeyValueStore } from '../store/key-value-store.ts';
 import { getRunSeed, type RunRecord } from '../store/runs.ts';
 import { getPackageHomeHref } from './lms-package.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
-import { randomId, readSyncState, SYNC_KEY, unpackSuspendEntries } from './suspend-data.ts';
+import { randomId, readSyncState, SYNC_STATE_STORAGE_KEY, unpackSuspendEntries } from './suspend-data.ts';
 
 /** Starts the ID of an attempt that began in release 8a3d0fce, which used one store for all attempts and activities. */
 const LEGACY_PREFIX = '_';
@@ -20,14 +20,17 @@ interface Attempt {
 }
 
 /** The store that belongs to no particular attempt. */
-export const sharedStore = (browser: KeyValueStore, learner: string, lmsPackage: LmsPackage): KeyValueStore =>
-  createPrefixedStore(browser, `lms:${learner}:${getPackageHomeHref(lmsPackage)}:`);
+export const createCrossAttemptStore = (
+  browser: KeyValueStore,
+  learner: string,
+  lmsPackage: LmsPackageConfig,
+): KeyValueStore => createPrefixedStore(browser, `lms:${learner}:${getPackageHomeHref(lmsPackage)}:`);
 
 /** Opens the store of the attempt that the suspend data names. An ungraded session gets a temporary copy. */
-export async function openAttempt(
+export async function openLmsAttempt(
   browser: KeyValueStore,
   connection: ScormConnection,
-  lmsPackage: LmsPackage,
+  lmsPackage: LmsPackageConfig,
 ): Promise<Attempt> {
   const attempts = createPrefixedStore(
     browser,
@@ -48,9 +51,9 @@ export async function openAttempt(
   const saved = createPrefixedStore(attempts, `${id}:`);
   const store = connection.isGraded ? saved : createPrefixedStore(createInMemoryStore(), `${randomId()}:`);
   if (store !== saved) await copy(saved, store);
-  if (id.startsWith(LEGACY_PREFIX) && (await store.read(SYNC_KEY)) === undefined)
+  if (id.startsWith(LEGACY_PREFIX) && (await store.read(SYNC_STATE_STORAGE_KEY)) === undefined)
     await adoptLegacyStore(
-      sharedStore(browser, connection.learner, lmsPackage),
+      createCrossAttemptStore(browser, connection.learner, lmsPackage),
       store,
       connection,
       lmsPackage,
@@ -78,14 +81,14 @@ async function adoptLegacyStore(
   legacy: KeyValueStore,
   store: KeyValueStore,
   connection: ScormConnection,
-  lmsPackage: LmsPackage,
+  lmsPackage: LmsPackageConfig,
 ): Promise<void> {
   const isOwn = await belongsTo(legacy, connection.suspendData);
   const isSafe =
     isOwn || (await LmsSyncedRecords.read(legacy)).result(lmsPackage).grade <= connection.recorded.grade;
-  await copy(legacy, store, (key) => key !== SYNC_KEY && (isSafe || !GRADED_KEY.test(key)));
+  await copy(legacy, store, (key) => key !== SYNC_STATE_STORAGE_KEY && (isSafe || !GRADED_KEY.test(key)));
   // Written last, so that an interrupted copy is repeated.
-  if (isOwn) await store.write(SYNC_KEY, await readSyncState(legacy));
+  if (isOwn) await store.write(SYNC_STATE_STORAGE_KEY, await readSyncState(legacy));
 }
 
 /** Whether the store has served only this attempt, or has a run or an exam attempt in common with it. */

@@ -1,5 +1,5 @@
 import {
-  type LmsPackage,
+  type LmsPackageConfig,
   parseSuspendData,
   ScormConnection,
   type ScormHost,
@@ -7,8 +7,8 @@ import {
 } from '#lms';
 import { createStore } from '../store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
-import { openAttempt, sharedStore } from './attempt-store.ts';
-import { type LmsStatus, lmsStatus, updateLmsStatus } from './lms-status.ts';
+import { createCrossAttemptStore, openLmsAttempt } from './attempt-store.ts';
+import { type LmsStatus, lmsStatusStore, updateLmsStatus } from './lms-status.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
 import { importSuspendData } from './suspend-data.ts';
@@ -21,7 +21,7 @@ const SEND_EVERY_MS = 30_000;
 const CHECK_TIMEOUT_MS = 10_000;
 
 /** Connects to the LMS and returns the game's store for the current attempt. Changes to it are reported to the LMS. */
-export async function connectToLms(lmsPackage: LmsPackage): Promise<KeyValueStore> {
+export async function connectToLms(lmsPackage: LmsPackageConfig): Promise<KeyValueStore> {
   const connection = ScormConnection.open(
     window,
     lmsPackage.version,
@@ -29,8 +29,8 @@ export async function connectToLms(lmsPackage: LmsPackage): Promise<KeyValueStor
   );
   const browser = await openKeyValueStore();
   updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false });
-  if (connection === null) return sharedStore(browser, '', lmsPackage);
-  const attempt = await openAttempt(browser, connection, lmsPackage);
+  if (connection === null) return createCrossAttemptStore(browser, '', lmsPackage);
+  const attempt = await openLmsAttempt(browser, connection, lmsPackage);
   const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData);
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
   updateLmsStatus({ isForeign: Object.keys(unreadable).length > 0 });
@@ -58,9 +58,9 @@ export async function connectToLms(lmsPackage: LmsPackage): Promise<KeyValueStor
 
   // Progress is safe if either the browser or the LMS has it.
   const isLasting = createStore(true);
-  const updatePersistence = () => isLasting.set(browser.isLasting.get() || !lmsStatus.get().isLong);
-  lmsStatus.subscribe(updatePersistence);
-  browser.isLasting.subscribe(updatePersistence);
+  const updatePersistence = () => isLasting.set(browser.isPersistent.get() || !lmsStatusStore.get().isLong);
+  lmsStatusStore.subscribe(updatePersistence);
+  browser.isPersistent.subscribe(updatePersistence);
 
   // Register a new attempt, or deliver what an earlier visit could not.
   const isLastWriter = parseSuspendData(connection.suspendData).writer === writer;

@@ -1,5 +1,5 @@
 import { i18n, loadTranslations } from '#i18n';
-import type { LmsPackage } from '#lms';
+import type { LmsPackageConfig } from '#lms';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { connectToLms } from './connect-to-lms.ts';
 import { getPackageHomeHref, isRouteInPackage } from './lms-package.ts';
@@ -15,7 +15,7 @@ declare global {
  * This is the first script in a SCORM package (`src/cli/scorm`). It must not await anything, because the
  * game's script runs immediately after it.
  */
-const lmsPackage = JSON.parse(document.documentElement.dataset['lms'] ?? '') as LmsPackage;
+const lmsPackage = JSON.parse(document.documentElement.dataset['lms'] ?? '') as LmsPackageConfig;
 
 /** Redirects to the package's start page if the current route is outside the package. */
 function stayInside(): void {

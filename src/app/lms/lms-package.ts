@@ -1,8 +1,8 @@
-import type { LmsPackage } from '#lms';
+import type { LmsPackageConfig } from '#lms';
 import { hrefOf } from '../routes/route.ts';
 
 /** Returns the URL fragment of a package's start page. */
-export function getPackageHomeHref({ levels: [first = '', ...others], exam }: LmsPackage): string {
+export function getPackageHomeHref({ levels: [first = '', ...others], exam }: LmsPackageConfig): string {
   if (exam !== null) return hrefOf({ screen: 'practice', path: [exam] });
   return hrefOf(
     others.length > 0 ? { screen: 'course', unknown: null } : { screen: 'briefing', levelId: first },
@@ -10,7 +10,7 @@ export function getPackageHomeHref({ levels: [first = '', ...others], exam }: Lm
 }
 
 /** Whether a URL fragment points to a page that the package includes. */
-export function isRouteInPackage({ levels, exam }: LmsPackage, hash: string): boolean {
+export function isRouteInPackage({ levels, exam }: LmsPackageConfig, hash: string): boolean {
   const [screen = '', id = ''] = hash.replace(/^#\//, '').split(/[/?]/);
   if (screen === 'settings') return true;
   if (exam !== null) return screen === 'practice' && id === exam;

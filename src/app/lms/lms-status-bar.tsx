@@ -1,13 +1,13 @@
 import { createRoot } from 'react-dom/client';
 import { useTranslation } from 'react-i18next';
 import { useStore } from '../store/external-store.ts';
-import { lmsStatus } from './lms-status.ts';
+import { lmsStatusStore } from './lms-status.ts';
 import './lms.css';
 
 /** Shows whether the LMS has received the result. */
 function LmsStatusBar() {
   const { t } = useTranslation('lms');
-  const { line, isLong, isForeign } = useStore(lmsStatus);
+  const { line, isLong, isForeign } = useStore(lmsStatusStore);
   return (
     <section aria-label={t('title')}>
       <p role="status" data-line={line}>

@@ -9,10 +9,10 @@ export interface LmsStatus {
   readonly isForeign: boolean;
 }
 
-export const lmsStatus = createStore<LmsStatus>({ line: 'arrived', isLong: false, isForeign: false });
+export const lmsStatusStore = createStore<LmsStatus>({ line: 'arrived', isLong: false, isForeign: false });
 
 export const updateLmsStatus = (change: Partial<LmsStatus>): void => {
-  const current = lmsStatus.get();
+  const current = lmsStatusStore.get();
   const next = { ...current, ...change };
-  if (JSON.stringify(current) !== JSON.stringify(next)) lmsStatus.set(next);
+  if (JSON.stringify(current) !== JSON.stringify(next)) lmsStatusStore.set(next);
 };

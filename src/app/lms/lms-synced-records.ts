@@ -1,12 +1,12 @@
 import {
   computePackageResult,
   type LmsLevelResult,
-  type LmsPackage,
+  type LmsPackageConfig,
   packValue,
   type ScormResult,
   toCompactRun,
 } from '#lms';
-import { recordRun, type SaveFile } from '#session';
+import { type SaveFile, saveToRecordedRun } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { getLevelProgress, parseProgress } from '../progress/progress.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
@@ -19,7 +19,7 @@ const RUN_KEY = /^(?:run|exam-room):/;
 interface SyncedRecord {
   readonly value: unknown;
   /** A fingerprint that changes when the trainee acts, but not when time merely advances. */
-  readonly deeds: string;
+  readonly fingerprint: string;
   /** The cached packed value, or null if the value cannot be packed. */
   packed?: string | null;
 }
@@ -49,8 +49,8 @@ export class LmsSyncedRecords {
     const before = this.records.get(key);
     if (value === undefined) return this.records.delete(key);
     const fingerprint = fingerprintOf(key, value);
-    this.records.set(key, { value, deeds: fingerprint });
-    return before?.deeds !== fingerprint;
+    this.records.set(key, { value, fingerprint });
+    return before?.fingerprint !== fingerprint;
   }
 
   /** The packed parts, most important first. `required` lists the runs needed to resume; null is one that cannot be packed. */
@@ -66,7 +66,7 @@ export class LmsSyncedRecords {
   }
 
   /** Returns the learner's grade and status for the package. */
-  result({ levels, exam }: LmsPackage): ScormResult {
+  result({ levels, exam }: LmsPackageConfig): ScormResult {
     if (exam !== null) return examResult(this.records.get(`exam:${exam}`)?.value);
     const progress = parseProgress(this.records.get('progress')?.value);
     return computePackageResult(
@@ -104,7 +104,7 @@ function packedOnce(key: string, record: SyncedRecord): string | null {
 function pack(key: string, value: unknown): string | null {
   if (!RUN_KEY.test(key)) return packValue([key, value]);
   const { save, outcome, hints, joined } = value as RunRecord & { readonly save: SaveFile };
-  const compact = toCompactRun(save, save.base?.history && recordRun(save));
+  const compact = toCompactRun(save, save.base?.history && saveToRecordedRun(save));
   return compact === null ? null : packValue([key, compact, { outcome, hints, joined }]);
 }
 

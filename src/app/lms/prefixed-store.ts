@@ -8,7 +8,7 @@ import type { KeyValueStore } from '../store/key-value-store.ts';
 export function createPrefixedStore(
   browser: KeyValueStore,
   prefix: string,
-  isLasting: ReadableStore<boolean> = browser.isLasting,
+  isLasting: ReadableStore<boolean> = browser.isPersistent,
   onSaved: (key: string, value: unknown) => void = () => {},
 ): KeyValueStore {
   const write = async (key: string, value: unknown) => {
@@ -16,7 +16,7 @@ export function createPrefixedStore(
     onSaved(key, value);
   };
   return {
-    isLasting,
+    isPersistent: isLasting,
     scope: (browser.scope ?? '') + prefix,
     read: (key) => browser.read(prefix + key),
     write,

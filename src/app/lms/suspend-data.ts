@@ -5,7 +5,7 @@ import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
 import { archiveRun } from '../store/runs.ts';
 
-export const SYNC_KEY = 'lms';
+export const SYNC_STATE_STORAGE_KEY = 'lms';
 
 /** What a browser remembers about an attempt's suspend data. */
 interface SyncState {
@@ -31,7 +31,7 @@ export function randomId(): string {
 }
 
 export async function readSyncState(store: KeyValueStore): Promise<SyncState> {
-  const stored = await store.read(SYNC_KEY);
+  const stored = await store.read(SYNC_STATE_STORAGE_KEY);
   return { writer: randomId(), taken: '', unreadable: {}, ...(isRecord(stored) && stored) };
 }
 
@@ -57,7 +57,7 @@ export async function importSuspendData(store: KeyValueStore, suspendData: strin
     else if (!(await importRun(store, entry, now - index))) unreadable[key] = part;
   }
   const after = { writer: before.writer, taken: isNew ? suspendData : before.taken, unreadable };
-  await store.write(SYNC_KEY, after);
+  await store.write(SYNC_STATE_STORAGE_KEY, after);
   return after;
 }
 

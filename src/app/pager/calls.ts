@@ -17,14 +17,14 @@ const followUpCalls = ['whatWasThat', 'twice', 'report'] as const;
 const FOLLOW_UP_DELAY = seconds(45);
 
 /** The text key of a phone call about an outage. */
-export type OutageCallKey =
+export type OutageCallTextKey =
   | (typeof userCalls | typeof managerCalls)[number][1]
   | (typeof followUpCalls)[number];
 
 interface Call {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: OutageCallKey;
+  readonly turn: OutageCallTextKey;
   readonly params: { readonly users: number };
 }
 

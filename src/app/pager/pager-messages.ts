@@ -1,9 +1,9 @@
-import { createPagerCard, describeJob, type PagerCard, type PagerTone } from '#content';
+import { createPagerCard, describeJob, type PagerCard, type PagerSeverity } from '#content';
 import type { DomainEvent, JobId, MonitoringMode, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';
-import { listOutageCalls, type OutageCallKey } from './calls.ts';
+import { listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
 import { createTicketCard, listReportedFaults, type TicketsByFault } from './tickets.ts';
 
@@ -12,7 +12,7 @@ export interface PagerMessage {
   /** Stable for as long as the message is shown. */
   readonly id: string;
   readonly at: SimTime;
-  readonly tone: PagerTone;
+  readonly tone: PagerSeverity;
   readonly title: string;
   readonly body: string;
   /** Whether users are reporting an outage. */
@@ -97,7 +97,7 @@ const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolea
 interface Alert {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallKey | 'ticket';
+  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket';
   /** Placeholder values for the message text. */
   readonly params?: Readonly<Record<string, string | number>>;
 }

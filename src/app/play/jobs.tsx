@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { describeJob } from '#content';
 import type { World } from '#domain';
-import { computerState, maintenanceEndTime, rows, runningMaintenance } from '#domain/selectors';
+import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { usePace } from './use-frame.ts';
@@ -10,7 +10,7 @@ import { usePace } from './use-frame.ts';
 function listRunningJobs(world: World) {
   const jobs = rows(world, 'job').filter((job) => job.state === 'running');
   const runs = rows(world, 'node').flatMap((node) => {
-    const run = runningMaintenance(node);
+    const run = findActiveMaintenanceRun(node);
     if (run === undefined) return [];
     return [
       {

@@ -9,7 +9,7 @@ import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
 import { usePanelFocus } from './use-panel-focus.ts';
 
-const ServerDesktop = lazyView(async () => (await loadConsoles()).ServerDesktop);
+const ServerDesktop = lazyView(async () => (await loadConsoles()).KvmSwitch);
 
 /** An overlay that shows one server screen at a time. Each desktop keeps its state while it is hidden. */
 export function KvmPanel(props: {

@@ -84,7 +84,7 @@ function Hints(props: {
               <Hint
                 key={String(hint)}
                 stage={index + 1}
-                all={hints.length}
+                stageCount={hints.length}
                 text={index < shownCount ? hint : null}
               />
             ))}
@@ -112,11 +112,11 @@ function Hints(props: {
 /** Shows one hint, or a placeholder if it has not been revealed. */
 function Hint(props: {
   readonly stage: number;
-  readonly all: number;
+  readonly stageCount: number;
   readonly text: string | readonly string[] | null;
 }) {
   const { t } = useTranslation('room');
-  const { stage, all, text } = props;
+  const { stage, stageCount: all, text } = props;
   return (
     <li className="hint" data-shown={text !== null}>
       <strong>

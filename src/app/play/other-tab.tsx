@@ -10,18 +10,18 @@ import { readRun } from '../store/runs.ts';
 /** Shown while the run is open in another tab. Resumes the run here when that tab releases it. */
 export function OpenInOtherTabNotice({
   levelId,
-  onFree,
+  onLockAcquired: onFree,
 }: {
   readonly levelId: string;
-  readonly onFree: () => void;
+  readonly onLockAcquired: () => void;
 }) {
   const { t } = useTranslation('app');
-  const { keeper } = useServices();
+  const { storage } = useServices();
   useEffect(() => {
     let isActive = true;
     const resumeWhenReleased = async () => {
       await waitForRunLock(levelId);
-      const run = await readRun(keeper, levelId);
+      const run = await readRun(storage, levelId);
       if (!isActive) return;
       // Opening a level whose run has ended would start a new run, so show the debrief instead.
       if (run === null || run.outcome === 'running') onFree();
@@ -31,7 +31,7 @@ export function OpenInOtherTabNotice({
     return () => {
       isActive = false;
     };
-  }, [keeper, levelId, onFree]);
+  }, [storage, levelId, onFree]);
   return (
     <NoticePage
       tone="warning"

@@ -1,11 +1,11 @@
 import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { PagerTone } from '#content';
+import type { PagerSeverity } from '#content';
 import type { World } from '#domain';
-import { usersWithoutMail } from '#domain/selectors';
+import { countAllAffectedUsers } from '#domain/selectors';
 import { formatClock, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
-import { Card, type Tone } from '#ui';
+import { Card, type StatusTone } from '#ui';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { isOnCallLevel } from '../pager/calls.ts';
 import {
@@ -18,7 +18,7 @@ import { announce } from '../shell/announcements.ts';
 
 /** Older messages go into a collapsed section. */
 const MAX_VISIBLE_MESSAGES = 5;
-const tones: Readonly<Record<PagerTone, Tone>> = {
+const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
   alarm: 'alarm',
   warning: 'warning',
   good: 'good',
@@ -36,7 +36,7 @@ export function PagerPanel(props: {
   const { t } = useTranslation('room');
   const messages = useMessages(world, level);
   useAnnounceMessages(messages);
-  const newest = sortMessagesForDisplay(messages, usersWithoutMail(world) > 0);
+  const newest = sortMessagesForDisplay(messages, countAllAffectedUsers(world) > 0);
   const older = newest.slice(MAX_VISIBLE_MESSAGES);
   const scroll = useRef<HTMLDivElement>(null);
   const latest = messages.at(-1)?.id;

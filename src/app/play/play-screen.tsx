@@ -7,7 +7,7 @@ import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useStore } from '../store/external-store.ts';
 import { OpenInOtherTabNotice } from './other-tab.tsx';
-import { RoomScreen } from './room-screen.tsx';
+import { GameLayout } from './room-screen.tsx';
 import { SeedConflictPrompt } from './seed-conflict.tsx';
 
 /** Opens the level and shows the game, or explains why it cannot be opened. */
@@ -31,24 +31,24 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
     await closeAndArchiveRun(services, levelId);
     reopen();
   };
-  if (game !== null) return <RoomScreen key={attempt} game={game} onRestart={() => void restart()} />;
+  if (game !== null) return <GameLayout key={attempt} game={game} onRestart={() => void restart()} />;
   if (entry === null || entry.kind === 'game') return <Loading />;
-  if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onFree={reopen} />;
+  if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
   if (entry.kind === 'saveProblem') {
     return (
       <SaveErrorPage
         levelId={levelId}
         error={entry.error}
         save={entry.save}
-        onStartAnew={() => void restart()}
+        onRestart={() => void restart()}
       />
     );
   }
   return (
     <SeedConflictPrompt
-      running={entry.running}
-      wanted={entry.wanted}
-      onGoOn={() => navigate({ screen: 'play', levelId, seed: entry.running }, 'replace')}
+      currentSeed={entry.running}
+      requestedSeed={entry.wanted}
+      onResume={() => navigate({ screen: 'play', levelId, seed: entry.running }, 'replace')}
       onStartNew={() => void restart()}
     />
   );

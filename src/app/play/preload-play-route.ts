@@ -1,14 +1,14 @@
 import { loadLevel } from 'virtual:levels';
 import { loadSceneModule } from '../rack-room/scene-module.ts';
 import { currentRoute } from '../routes/use-route.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { isCustomLevelId } from '../store/custom-level-index.ts';
 
 /** The maximum delay before the first render, so that a slow connection does not leave the page blank. */
 const TIMEOUT_MS = 600;
 
 /** Waits for preloading to finish, so that the rack room appears without a loading screen. */
-type FinishPreload = (services: Services, preloadScreen: () => Promise<void>) => Promise<void>;
+type FinishPreload = (services: AppServices, preloadScreen: () => Promise<void>) => Promise<void>;
 
 /**
  * If the URL points to the play screen, loads the game code, the level and Phaser in parallel to avoid a

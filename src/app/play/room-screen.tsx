@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { type NodeId, type PortId, simVersion } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
 import type { Session } from '#session';
-import { Captions } from '#ui';
+import { SoundCaptions } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
-import { currentNotice } from '../rack-room/notices.ts';
+import { currentNoticeStore } from '../rack-room/notices.ts';
 import { type RoomHandle, RoomPane } from '../rack-room/room-pane.tsx';
-import type { PlayView } from '../rack-room/view.ts';
+import type { PlayViewId } from '../rack-room/view.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
@@ -35,12 +35,12 @@ import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TabBar } from './tab-bar.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useWorld } from './use-frame.ts';
-import { useRunNotices } from './use-run-notices.ts';
-import { useSound } from './use-sound.ts';
+import { useSlowdownNotice } from './use-run-notices.ts';
+import { useSoundWithCaptions } from './use-sound.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './play.css';
 
-interface RoomScreenProps {
+interface GameLayoutProps {
   readonly game: Game;
   readonly onRestart: () => void;
   /** Extra sidebar content, shown above the objectives. */
@@ -52,7 +52,7 @@ interface RoomScreenProps {
 }
 
 /** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
-export function RoomScreen(props: RoomScreenProps) {
+export function GameLayout(props: GameLayoutProps) {
   return (
     <HandbookProvider game={props.game}>
       <Room {...props} />
@@ -60,10 +60,10 @@ export function RoomScreen(props: RoomScreenProps) {
   );
 }
 
-function Room({ game, onRestart, aside, goal, showsBriefing = false }: RoomScreenProps) {
+function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayoutProps) {
   const { t } = useTranslation('room');
   const { session } = game;
-  const [view, setView] = useState<PlayView>('room');
+  const [view, setView] = useState<PlayViewId>('room');
   // Store the ID because Windows Setup can rename the server while its screen is open.
   const [node, setNode] = useState<NodeId | null>(null);
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
@@ -71,15 +71,15 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: RoomScree
   const [hasRoom, setHasRoom] = useState(true);
   // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
-  const captions = useSound(session);
-  useRunNotices(game);
+  const captions = useSoundWithCaptions(session);
+  useSlowdownNotice(game);
   usePauseOnUnmount(game);
   const title = useCompiledLevelTitle(session.level);
   const openScreen = (name: string) => {
     setNode(findNodeByName(session.frame().world, name)?.id ?? null);
     setView('kvm');
   };
-  const show = (next: PlayView) => {
+  const show = (next: PlayViewId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
     setView(next);
   };
@@ -130,7 +130,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: RoomScree
           onClose={() => setView('room')}
         />
         <div className="play-captions">
-          <Captions captions={captions} />
+          <SoundCaptions captions={captions} />
         </div>
       </main>
       {isRoomUp && (
@@ -195,7 +195,7 @@ function Parts({ session, onClose }: { readonly session: Session; readonly onClo
 /** Renders the wiring list, server screen and milestone card over the rack room. */
 function Overlays(props: {
   readonly game: Game;
-  readonly view: PlayView;
+  readonly view: PlayViewId;
   readonly node: NodeId | null;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
@@ -266,7 +266,7 @@ function Sidebar(props: {
 
 /** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
 function ActionFeedback({ session }: { readonly session: Session }) {
-  const shown = useStore(currentNotice);
+  const shown = useStore(currentNoticeStore);
   const world = useWorld(session);
   if (shown === null || shown.holds?.(world) === false) return null;
   return (

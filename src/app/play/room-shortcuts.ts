@@ -1,25 +1,25 @@
 import type { RefObject } from 'react';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { PlayView } from '../rack-room/view.ts';
+import type { PlayViewId } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import type { Settings } from '../store/settings.ts';
 import type { ShortcutAction } from '../store/shortcuts.ts';
 import { useShortcuts } from './use-shortcuts.ts';
 
 /** The state and callbacks that the keyboard shortcuts operate on. */
-export interface ShortcutTargets {
+export interface RoomShortcutOptions {
   readonly game: Game;
   readonly room: RefObject<RoomHandle | null>;
-  readonly view: PlayView;
-  readonly show: (view: PlayView) => void;
+  readonly view: PlayViewId;
+  readonly show: (view: PlayViewId) => void;
   readonly onHelp: () => void;
   /** Disables the shortcuts while a dialog is open. */
   readonly isOff: boolean;
 }
 
 type ShortcutHandler = (
-  targets: ShortcutTargets,
+  targets: RoomShortcutOptions,
   settings: Settings,
   change: (change: Partial<Settings>) => void,
 ) => void;
@@ -39,7 +39,7 @@ const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
 };
 
 /** Binds the play screen's single-key shortcuts. */
-export function useRoomShortcuts(targets: ShortcutTargets): void {
+export function useRoomShortcuts(targets: RoomShortcutOptions): void {
   const [settings, change] = useSettings();
   useShortcuts(settings, (action) => {
     if (!targets.isOff) handlers[action](targets, settings, change);

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { cableStatusAtPort, computerState, rows } from '#domain/selectors';
-import { formatPortName, getLinkStateKeys } from '../rack-room/port-text.ts';
+import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
 
 /** Shows a button for each server that opens its screen. */
 export function ServerScreenButtons(props: {
@@ -63,7 +63,7 @@ export function WiringSummary({ world, onOpen }: { readonly world: World; readon
               <li key={cable.id}>
                 {formatPortName(world, cable.from)} → {formatPortName(world, cable.to)} ·{' '}
                 <strong className="wiring-dark" data-link={state}>
-                  {t(`wiring.${getLinkStateKeys(cable.cableKind === 'power')[state]}`)}
+                  {t(`wiring.${getLinkStateTextKeys(cable.cableKind === 'power')[state]}`)}
                 </strong>
               </li>
             ))}

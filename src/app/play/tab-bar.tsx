@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { PlayView } from '../rack-room/view.ts';
+import type { PlayViewId } from '../rack-room/view.ts';
 
 const views = [
   { id: 'room', key: 'viewRoom', sign: '▤' },
@@ -13,8 +13,8 @@ export function TabBar({
   view,
   onView,
 }: {
-  readonly view: PlayView;
-  readonly onView: (view: PlayView) => void;
+  readonly view: PlayViewId;
+  readonly onView: (view: PlayViewId) => void;
 }) {
   const { t } = useTranslation('room');
   return (

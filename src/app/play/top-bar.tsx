@@ -2,14 +2,14 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { slaBandOf } from '#domain';
 import {
-  currentAvailability,
+  availabilityOverHorizon,
+  countAllAffectedUsers,
   hasMailServiceStarted,
   listReportedRisks,
   lostUserMs,
-  usersWithoutMail,
 } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
-import { SegmentedControl, type Tone, ToneIcon } from '#ui';
+import { SegmentedControl, type StatusTone, ToneIcon } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
@@ -38,7 +38,7 @@ export function TopBar({
   const { session } = game;
   const world = useWorld(session);
   const title = useCompiledLevelTitle(session.level);
-  const affected = usersWithoutMail(world);
+  const affected = countAllAffectedUsers(world);
   const lost = lostUserMs(world) / USER_MS_PER_MINUTE;
   const { monitoring = 'full' } = session.level;
   const risks = listReportedRisks(world, monitoring);
@@ -92,7 +92,7 @@ export function TopBar({
 function Availability({ session }: { readonly session: Game['session'] }) {
   const { t } = useTranslation('room');
   const world = useWorld(session);
-  const availability = currentAvailability(world, session.level.horizonMs);
+  const availability = availabilityOverHorizon(world, session.level.horizonMs);
   const band = slaBandOf(availability);
   const names = { label: t('play.availability'), short: t('play.short.availability') };
   if (!hasMailServiceStarted(world))
@@ -176,7 +176,7 @@ function Metric(props: {
   /** A shorter label for narrow screens. */
   readonly short?: string;
   readonly children: ReactNode;
-  readonly tone?: Tone;
+  readonly tone?: StatusTone;
   readonly className?: string;
 }) {
   const tone = props.tone ?? 'neutral';

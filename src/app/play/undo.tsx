@@ -17,7 +17,7 @@ export function UndoButton({ game }: { readonly game: Game }) {
   useWorld(game.session);
   const onUndo = useCallback(() => undo(game), [game]);
   useUndoKey(onUndo);
-  const action = game.deeds.lastAction();
+  const action = game.undoHistory.lastAction();
   if (action === null) return null;
   const label = t('undo.button', { deed: describeCommand(action.command, translate) });
   return (
@@ -28,12 +28,12 @@ export function UndoButton({ game }: { readonly game: Game }) {
   );
 }
 
-function undo({ deeds, session, pacer }: Game): void {
-  const action = deeds.lastAction();
+function undo({ undoHistory, session, pacer }: Game): void {
+  const action = undoHistory.lastAction();
   if (action === null) return;
   // Drop to normal speed so that the trainee has time to try again.
   if (pacer.pace() !== 'paused') pacer.setPace(1);
-  deeds.undo();
+  undoHistory.undo();
   const { world } = session.frame();
   notify(
     'done',

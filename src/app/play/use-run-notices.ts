@@ -8,7 +8,7 @@ import { clearNotices, notify } from '../rack-room/notices.ts';
  * Shows a notice when a failure slows the game to normal speed. The notice names the symptom, never the
  * cause. Clears all notices on unmount.
  */
-export function useRunNotices(game: Game): void {
+export function useSlowdownNotice(game: Game): void {
   useEffect(() => {
     const stop = game.pacer.onSlowedDown((failure) => {
       const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');

@@ -1,23 +1,23 @@
 import { useEffect, useState } from 'react';
-import { createAudio } from '#audio';
+import { createGameAudio } from '#audio';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import type { Caption } from '#ui';
+import type { SoundCaption } from '#ui';
 import { useSettings } from '../services/services.ts';
 
 const CAPTION_MS = 3500;
 
 /** Plays sounds for the session's events and returns their captions. */
-export function useSound(session: Session): readonly Caption[] {
+export function useSoundWithCaptions(session: Session): readonly SoundCaption[] {
   const [settings] = useSettings();
-  const [captions, setCaptions] = useState<readonly Caption[]>([]);
+  const [captions, setCaptions] = useState<readonly SoundCaption[]>([]);
   const [audio] = useState(() => {
     let count = 0;
-    return createAudio({
+    return createGameAudio({
       settings: { volume: settings.volume / 100, muted: settings.muted },
       onCaption: (key) => {
         count += 1;
-        const caption: Caption = { id: String(count), text: t(`audio:${key}`) };
+        const caption: SoundCaption = { id: String(count), text: t(`audio:${key}`) };
         setCaptions((current) => [...current.slice(-2), caption]);
         setTimeout(() => setCaptions((current) => current.filter((one) => one !== caption)), CAPTION_MS);
       },

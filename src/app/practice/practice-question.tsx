@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
 import { QuestionView } from '../questions/question.tsx';
 
-interface PracticeQuestionProps {
+interface PracticeQuestionViewProps {
   readonly item: ExamQuestion;
   readonly seed: number;
   /** The submitted answer, or an empty list if there is none yet. */
@@ -14,7 +14,7 @@ interface PracticeQuestionProps {
 }
 
 /** Shows a practice question and, after it is answered, the explanation for each option. */
-export function PracticeQuestion(props: PracticeQuestionProps) {
+export function PracticeQuestionView(props: PracticeQuestionViewProps) {
   const { t } = useTranslation('practice');
   const { item, seed, answered, onAnswer, onNext, onEnd } = props;
   const [chosen, setChosen] = useState<Answer>([]);

@@ -20,7 +20,7 @@ import { Loading } from '../shell/loading.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
-import { PracticeQuestion } from './practice-question.tsx';
+import { PracticeQuestionView } from './practice-question.tsx';
 import {
   isQuestionPath,
   parseQuestionPath,
@@ -41,8 +41,8 @@ export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
 
 /** Presents questions by spaced repetition. Missed questions return sooner than correctly answered ones. */
 function Questions({ route }: { readonly route: QuestionRouteState | null }) {
-  const { keeper } = useServices();
-  const schedule = usePromise(() => openCrossTabStore(keeper, 'practice', parseReviewSchedule), 'practice');
+  const { storage } = useServices();
+  const schedule = usePromise(() => openCrossTabStore(storage, 'practice', parseReviewSchedule), 'practice');
   return schedule === null ? <Loading /> : <Practice store={schedule} route={route} />;
 }
 
@@ -72,7 +72,7 @@ function Practice({
   if (route !== null && item !== undefined) {
     if (route.seed === null) return <Loading />;
     return (
-      <PracticeQuestion
+      <PracticeQuestionView
         key={`${item.id} ${route.seed}`}
         item={item}
         seed={route.seed}

@@ -6,11 +6,11 @@ import { levelReviewKey } from './skills.ts';
 
 /** Schedules a level for review. A gold or silver medal results in a longer interval. */
 export async function scheduleLevelReview(
-  { keeper }: { readonly keeper: KeyValueStore },
+  { storage }: { readonly storage: KeyValueStore },
   levelId: string,
   { medal }: ScoreReport,
 ): Promise<void> {
-  const schedule = await openCrossTabStore(keeper, 'practice', parseReviewSchedule);
+  const schedule = await openCrossTabStore(storage, 'practice', parseReviewSchedule);
   const isGood = medal === 'gold' || medal === 'silver';
   await schedule.change((before) => recordReview(before, levelReviewKey(levelId), isGood, new Date()));
 }

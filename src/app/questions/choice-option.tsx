@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { Answer, ExamQuestion, QuestionText } from '#exam';
 
-export interface OptionProps {
+export interface AnswerOptionProps {
   readonly item: ExamQuestion;
   readonly option: ExamQuestion['options'][number];
   readonly text: QuestionText | undefined;
@@ -16,7 +16,7 @@ export interface OptionProps {
  * A selectable answer option. It shows its position in a sequence question, and its explanation during
  * review.
  */
-export function ChoiceOption(props: OptionProps & { readonly name: string }) {
+export function ChoiceOption(props: AnswerOptionProps & { readonly name: string }) {
   const { t } = useTranslation('practice');
   const { item, option, text, answer, onAnswer, isExplained, name } = props;
   const { id } = option;

@@ -1,12 +1,12 @@
 import { useTranslation } from 'react-i18next';
 import { shuffled } from '#kernel';
-import type { OptionProps } from './choice-option.tsx';
+import type { AnswerOptionProps } from './choice-option.tsx';
 
 /**
  * An option in a matching question, with a list of possible partners. During review, it shows the correct
  * one.
  */
-export function MatchingOption(props: OptionProps & { readonly seed: number }) {
+export function MatchingOption(props: AnswerOptionProps & { readonly seed: number }) {
   const { t } = useTranslation('practice');
   const { item, option, text, answer, onAnswer, isExplained, seed } = props;
   const { id } = option;

@@ -10,7 +10,7 @@ import { MatchingOption } from './matching-option.tsx';
 import { TryItLink } from './try-it.tsx';
 import './question.css';
 
-const HotArea = lazyView(async () => (await import('./hot-area/hot-area.tsx')).HotArea);
+const HotArea = lazyView(async () => (await import('./hot-area/hot-area.tsx')).HotAreaQuestionView);
 
 interface QuestionViewProps {
   readonly item: ExamQuestion;

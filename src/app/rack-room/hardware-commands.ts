@@ -1,6 +1,12 @@
 import { describeReason } from '#content';
 import type { Command, DeviceId, PortId, Verdict, World } from '#domain';
-import { cableAt, deviceStatus, portLinkState, recommendCableKind, scsiSetting } from '#domain/selectors';
+import {
+  deviceStatus,
+  findCableAtPort,
+  getScsiPortStatus,
+  portLinkState,
+  recommendCableKind,
+} from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
@@ -59,7 +65,7 @@ function describeLinkState(world: World, from: PortId, to: PortId): string {
   });
   if (inactiveDevices.length > 0)
     return t(`room:wiring.done.${isPower ? 'feedDown' : 'linkDown'}`, { why: inactiveDevices.join(', ') });
-  const [problem] = [from, to].flatMap((id) => scsiSetting(world, id)?.problem ?? []);
+  const [problem] = [from, to].flatMap((id) => getScsiPortStatus(world, id)?.problem ?? []);
   if (problem !== undefined) return t(`room:parts.bus.${problem}`);
   return t(`room:wiring.done.${isPower ? 'feedMissing' : 'linkMissing'}`);
 }
@@ -83,7 +89,7 @@ export function holdPower(session: Session, device: DeviceId): void {
 }
 
 /** Replaces a server's system disk and shows a confirmation, because the LED does not change. */
-export function replaceDisk(session: Session, node: string, device: string): void {
+export function submitSystemDiskReplacement(session: Session, node: string, device: string): void {
   submitWithFeedback(session, { type: 'replaceSystemDisk', node }, () =>
     t('room:wiring.done.diskReplaced', { device }),
   );
@@ -91,7 +97,7 @@ export function replaceDisk(session: Session, node: string, device: string): voi
 
 /** Returns the port at the other end of the cable, or null if no cable is connected. */
 export function findConnectedPort(world: World, port: PortId): PortId | null {
-  const cable = cableAt(world, port);
+  const cable = findCableAtPort(world, port);
   if (cable === undefined) return null;
   return cable.from === port ? cable.to : cable.from;
 }

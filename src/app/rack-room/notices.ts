@@ -12,7 +12,7 @@ export interface Notice {
 }
 
 /** The notice being displayed, or null. */
-export const currentNotice = createStore<Notice | null>(null);
+export const currentNoticeStore = createStore<Notice | null>(null);
 
 const SHOW_MS = 7000;
 let nextId = 1;
@@ -21,15 +21,15 @@ let nextId = 1;
 export function notify(kind: Notice['kind'], text: string, holds?: Notice['holds']): void {
   const shown: Notice = { id: nextId, kind, text, holds };
   nextId += 1;
-  currentNotice.set(shown);
+  currentNoticeStore.set(shown);
   announce(text);
   setTimeout(() => {
-    if (currentNotice.get()?.id === shown.id) currentNotice.set(null);
+    if (currentNoticeStore.get()?.id === shown.id) currentNoticeStore.set(null);
   }, SHOW_MS);
 }
 
 /** Clears the notice and screen reader announcements left over from a run. */
 export function clearNotices(): void {
-  currentNotice.set(null);
+  currentNoticeStore.set(null);
   clearAnnouncements();
 }

@@ -9,7 +9,7 @@ export function formatPortName(world: World, id: PortId): string {
 }
 
 /** Returns a LAN port's Windows connection name, such as `Public`, or null for other ports. */
-export function connectionName(world: World, id: PortId): string | null {
+export function getWindowsConnectionName(world: World, id: PortId): string | null {
   return rows(world, 'nic').find(({ port }) => port === id)?.name ?? null;
 }
 
@@ -17,7 +17,7 @@ export function connectionName(world: World, id: PortId): string | null {
  * Maps link states to translation keys for a data cable or power cord. A powered-off device is reported as
  * off, not as a failed link.
  */
-export function getLinkStateKeys(isPower: boolean) {
+export function getLinkStateTextKeys(isPower: boolean) {
   return {
     up: isPower ? 'feedUp' : 'linkUp',
     down: isPower ? 'feedDown' : 'linkDown',

@@ -64,10 +64,10 @@ export function RoomPane(
   }, [scene, flip]);
 
   // A lost WebGL context may be restored, so keep the canvas mounted in that case.
-  if (trouble !== null && trouble !== 'lostContext') return <RoomUnavailable trouble={trouble} />;
+  if (trouble !== null && trouble !== 'lostContext') return <RoomUnavailable error={trouble} />;
   return (
     <div className="room">
-      {trouble !== null && <RoomUnavailable trouble={trouble} />}
+      {trouble !== null && <RoomUnavailable error={trouble} />}
       <div className="room-canvas" ref={box} aria-hidden="true" />
       {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
       <RoomToolbar
@@ -75,17 +75,17 @@ export function RoomPane(
         hasShelf={props.isReadOnly !== true}
         hasScsi={usesScsi(session)}
         cable={cable}
-        hasNames={hasNames}
+        showsLabels={hasNames}
         onFlip={flip}
         onCable={setCable}
-        onNames={() => setHasNames(!hasNames)}
+        onToggleLabels={() => setHasNames(!hasNames)}
         onZoom={(factor) => scene?.zoomBy(factor)}
         devices={rows(session.frame().world, 'device')}
         onFit={() => {
           scene?.focusDevice(null);
           scene?.fit();
         }}
-        onLookAt={(device) => scene?.focusDevice(device)}
+        onZoomToDevice={(device) => scene?.focusDevice(device)}
         onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
       />
     </div>
@@ -96,7 +96,7 @@ export function RoomPane(
  * Explains why the rack room is unavailable. Offers a reload because some browsers never retry a failed
  * import.
  */
-function RoomUnavailable({ trouble }: { readonly trouble: RoomSceneError }) {
+function RoomUnavailable({ error: trouble }: { readonly error: RoomSceneError }) {
   const { t } = useTranslation(['app', 'room']);
   return (
     <div className="app-notice room-unavailable" data-trouble={trouble}>

@@ -11,15 +11,15 @@ export function RoomToolbar(props: {
   /** Whether the level has SCSI ports, either installed or on the parts shelf. */
   readonly hasScsi: boolean;
   readonly cable: SelectedCableKind;
-  readonly hasNames: boolean;
+  readonly showsLabels: boolean;
   /** The devices that the user can zoom to. */
   readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
   readonly onFlip: () => void;
   readonly onCable: (cable: SelectedCableKind) => void;
-  readonly onNames: () => void;
+  readonly onToggleLabels: () => void;
   readonly onZoom: (factor: number) => void;
   readonly onFit: () => void;
-  readonly onLookAt: (device: DeviceId) => void;
+  readonly onZoomToDevice: (device: DeviceId) => void;
   /** Opens the parts shelf. Undefined if the level has none. */
   readonly onParts?: (() => void) | undefined;
 }) {
@@ -63,8 +63,13 @@ export function RoomToolbar(props: {
         <button type="button" className="room-tool" onClick={props.onFit}>
           {t('rackTools.fit')}
         </button>
-        <ZoomToDeviceSelect devices={props.devices} onLookAt={props.onLookAt} />
-        <button type="button" className="room-tool" aria-pressed={props.hasNames} onClick={props.onNames}>
+        <ZoomToDeviceSelect devices={props.devices} onZoomToDevice={props.onZoomToDevice} />
+        <button
+          type="button"
+          className="room-tool"
+          aria-pressed={props.showsLabels}
+          onClick={props.onToggleLabels}
+        >
           {t('rackTools.portNames')}
         </button>
       </div>
@@ -75,7 +80,7 @@ export function RoomToolbar(props: {
 /** Zooms to a device. No selection is retained, because the user can pan away afterward. */
 function ZoomToDeviceSelect(props: {
   readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
-  readonly onLookAt: (device: DeviceId) => void;
+  readonly onZoomToDevice: (device: DeviceId) => void;
 }) {
   const { t } = useTranslation('room');
   return (
@@ -83,7 +88,7 @@ function ZoomToDeviceSelect(props: {
       className="room-tool"
       value=""
       aria-label={t('rackTools.lookAt')}
-      onChange={(event) => props.onLookAt(event.target.value as DeviceId)}
+      onChange={(event) => props.onZoomToDevice(event.target.value as DeviceId)}
     >
       <option value="" disabled>
         {t('rackTools.lookAt')}

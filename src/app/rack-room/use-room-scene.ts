@@ -2,11 +2,17 @@ import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 're
 import { describeReason } from '#content';
 import { findComputerByDevice, listPlugTargets, type PlugTarget } from '#domain/selectors';
 import { onLanguageChange, translate } from '#i18n';
-import { buildRackViewModel, type ConnectionTarget, type RackIntent } from '#rack/model';
+import { buildRackViewModel, type CableTargetVerdict, type RackIntent } from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
-import { holdPower, plugInCable, pressPower, replaceDisk, unplugCable } from './hardware-commands.ts';
+import {
+  holdPower,
+  plugInCable,
+  pressPower,
+  submitSystemDiskReplacement,
+  unplugCable,
+} from './hardware-commands.ts';
 import { notify } from './notices.ts';
 import { loadSceneModule, type SceneModule } from './scene-module.ts';
 
@@ -115,7 +121,7 @@ function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOption
     viewModel: buildRackViewModel(session.frame().world),
     text: rackText,
     reducedMotion: () => isMotionReduced(),
-    onRefused: (_port, note) => {
+    onRejected: (_port, note) => {
       if (note !== '') notify('refused', note);
     },
     getLegalTargets: (port, cable, lifted) =>
@@ -124,7 +130,7 @@ function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOption
 }
 
 /** Converts a candidate port to a drop target for cable dragging, with any rejection reason or warning. */
-function toLegalTarget({ port, cableKind, verdict }: PlugTarget): ConnectionTarget {
+function toLegalTarget({ port, cableKind, verdict }: PlugTarget): CableTargetVerdict {
   const reason = verdict.ok ? verdict.warnings[0] : verdict;
   const note = reason === undefined ? '' : describeReason(reason, translate);
   return { port, ok: verdict.ok, cableKind, note };
@@ -148,7 +154,8 @@ function handleIntent(session: Session, intent: RackIntent, openScreen: (node: s
       const { world } = session.frame();
       const device = world.entities.device[intent.device];
       const computer = findComputerByDevice(world, intent.device);
-      if (device !== undefined && computer !== undefined) replaceDisk(session, computer.name, device.name);
+      if (device !== undefined && computer !== undefined)
+        submitSystemDiskReplacement(session, computer.name, device.name);
       return;
     }
     case 'openConsole': {

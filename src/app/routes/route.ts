@@ -23,10 +23,10 @@ export type Route =
   /** Verifies a certificate that this server issued. Prompts for the code if it is null. */
   | { readonly screen: 'certificate'; readonly code: string | null }
   /** The instructor dashboard, with an optional selected class. */
-  | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: InstructorView };
+  | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: InstructorSubroute };
 
 /** A page of the instructor dashboard. The object form selects a seat, and `isPast` opens its debrief. */
-export type InstructorView =
+export type InstructorSubroute =
   | 'desks'
   | 'debrief'
   | 'projector'

@@ -18,7 +18,7 @@ export function ImportButton({ className }: { readonly className: string }) {
       setMessage({ kind: 'error', text: text.error });
       return;
     }
-    const { importFile } = await import('../game/import-file.ts');
+    const { importSaveOrProgress: importFile } = await import('../game/import-file.ts');
     const result = await importFile(text.value, services);
     if (result.kind === 'run') {
       const { levelId } = result;

@@ -13,7 +13,7 @@ export function SaveErrorPage(props: {
   readonly levelId: string;
   readonly error: SaveError;
   readonly save: unknown;
-  readonly onStartAnew: () => void;
+  readonly onRestart: () => void;
 }) {
   const { t } = useTranslation('app');
   const services = useServices();
@@ -34,7 +34,7 @@ export function SaveErrorPage(props: {
           <button
             type="button"
             className="app-button"
-            onClick={() => void closeAndArchiveRun(services, props.levelId).then(props.onStartAnew)}
+            onClick={() => void closeAndArchiveRun(services, props.levelId).then(props.onRestart)}
           >
             {t('problem.startAnew')}
           </button>

@@ -8,7 +8,7 @@ import { exportAllData } from './user-data.ts';
 export function StorageWarning() {
   const { t } = useTranslation('app');
   const services = useServices();
-  const isPersistent = useStore(services.keeper.isLasting);
+  const isPersistent = useStore(services.storage.isPersistent);
   return (
     <ClosableNotice
       isShown={!isPersistent}

@@ -1,22 +1,22 @@
 import { readAllCustomLevels } from '../custom-levels/level-store.ts';
 import { emptyProgress } from '../progress/progress.ts';
 import { createProgressFile } from '../progress/progress-file.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 import { downloadJson } from '../shell/download.ts';
-import { readRuns } from '../store/runs.ts';
+import { readLatestRuns } from '../store/runs.ts';
 import { defaultSettings } from '../store/settings.ts';
 
 /** Downloads one file with the settings, progress, custom levels and each level's latest run. */
-export async function exportAllData(services: Services): Promise<void> {
-  const runs = await readRuns(services.keeper);
+export async function exportAllData(services: AppServices): Promise<void> {
+  const runs = await readLatestRuns(services.storage);
   const levels = await readAllCustomLevels(services);
   const file = createProgressFile(services.settings.get(), services.progress.get(), runs, levels);
   downloadJson('cluster-room-progress.json', file);
 }
 
 /** Deletes all settings, progress, custom levels and runs, including archived runs. */
-export async function deleteAllData(services: Services): Promise<void> {
-  for (const key of await services.keeper.keys()) await services.keeper.remove(key);
+export async function deleteAllData(services: AppServices): Promise<void> {
+  for (const key of await services.storage.keys()) await services.storage.remove(key);
   await services.settings.change(() => defaultSettings);
   await services.progress.change(() => emptyProgress);
   await services.ownLevels.change(() => ({}));

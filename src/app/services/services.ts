@@ -8,23 +8,23 @@ import { useStore } from '../store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
 
-/** Application-wide stores, created once before the first render. `keeper` is the underlying storage. */
-export interface Services {
-  readonly keeper: KeyValueStore;
+/** Application-wide stores, created once before the first render. `storage` is the underlying storage. */
+export interface AppServices {
+  readonly storage: KeyValueStore;
   readonly settings: CrossTabStore<Settings>;
   readonly progress: CrossTabStore<Progress>;
   readonly ownLevels: CrossTabStore<CustomLevelIndex>;
 }
 
 /** Opens browser storage and loads the settings, progress and custom level index from it. */
-export async function openServices(): Promise<Services> {
-  const keeper = await (window.clusterRoomKeeper ?? openKeyValueStore());
+export async function openServices(): Promise<AppServices> {
+  const storage = await (window.clusterRoomKeeper ?? openKeyValueStore());
   const [settings, progress, ownLevels] = await Promise.all([
-    openCrossTabStore(keeper, 'settings', parseSettings),
-    openCrossTabStore(keeper, 'progress', parseProgress),
-    openCrossTabStore(keeper, 'own-levels', parseCustomLevelIndex),
+    openCrossTabStore(storage, 'settings', parseSettings),
+    openCrossTabStore(storage, 'progress', parseProgress),
+    openCrossTabStore(storage, 'own-levels', parseCustomLevelIndex),
   ]);
-  return { keeper, settings, progress, ownLevels };
+  return { storage, settings, progress, ownLevels };
 }
 
 /** Returns the selected language, or the best match for the browser's languages if none is selected. */
@@ -48,12 +48,12 @@ export function bindSettingsToPage(settings: CrossTabStore<Settings>): void {
   settings.subscribe(apply);
 }
 
-const ServicesContext = createContext<Services | null>(null);
+const ServicesContext = createContext<AppServices | null>(null);
 
 export const ServicesProvider = ServicesContext.Provider;
 
 /** Returns the services. Throws outside a `ServicesProvider`. */
-export function useServices(): Services {
+export function useServices(): AppServices {
   const services = useContext(ServicesContext);
   if (services === null) throw new Error('useServices must be called inside a ServicesProvider');
   return services;

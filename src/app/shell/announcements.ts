@@ -7,7 +7,7 @@ export interface Announcement {
 }
 
 /** The queue of pending announcements, oldest first. */
-export const announcements = createStore<readonly Announcement[]>([]);
+export const announcementQueueStore = createStore<readonly Announcement[]>([]);
 
 /** Any further messages in a batch are reported only as a count. */
 const MAX_PER_BATCH = 3;
@@ -15,13 +15,13 @@ let nextId = 1;
 
 /** Queues a screen reader message. `Announcer` summarizes bursts, so callers do not need to throttle. */
 export function announce(text: string): void {
-  announcements.set([...announcements.get(), { id: nextId, text }]);
+  announcementQueueStore.set([...announcementQueueStore.get(), { id: nextId, text }]);
   nextId += 1;
 }
 
 /** Discards pending announcements and empties the live region. */
 export function clearAnnouncements(): void {
-  announcements.set([{ id: nextId, text: '' }]);
+  announcementQueueStore.set([{ id: nextId, text: '' }]);
   nextId += 1;
 }
 

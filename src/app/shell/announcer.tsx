@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { announcements, summarizeAnnouncements } from './announcements.ts';
+import { announcementQueueStore, summarizeAnnouncements } from './announcements.ts';
 
 /** How long to collect messages before announcing them together. */
 const BATCH_DELAY_MS = 700;
@@ -13,16 +13,17 @@ export function Announcer() {
     let timer: ReturnType<typeof setTimeout> | undefined;
     const flush = () => {
       timer = undefined;
-      const { texts, more } = summarizeAnnouncements(announcements.get());
-      announcements.set([]);
+      const { texts, more } = summarizeAnnouncements(announcementQueueStore.get());
+      announcementQueueStore.set([]);
       const all = more > 0 ? [...texts, t('shell.moreMessages', { count: more })] : texts;
       setSpoken(all.join(' '));
     };
     const scheduleFlush = () => {
-      if (timer === undefined && announcements.get().length > 0) timer = setTimeout(flush, BATCH_DELAY_MS);
+      if (timer === undefined && announcementQueueStore.get().length > 0)
+        timer = setTimeout(flush, BATCH_DELAY_MS);
     };
     scheduleFlush();
-    const stop = announcements.subscribe(scheduleFlush);
+    const stop = announcementQueueStore.subscribe(scheduleFlush);
     return () => {
       stop();
       clearTimeout(timer);

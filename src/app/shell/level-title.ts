@@ -10,20 +10,20 @@ import {
 import { useStore } from '../store/external-store.ts';
 
 /** A level's name and one-line summary. */
-export interface LevelTitle {
+export interface LevelTitleAndSummary {
   readonly title: string;
   readonly summary: string;
 }
 
 /** Returns a level's localized title and summary. The title falls back to English, then to the level ID. */
-export function lookUpLevelTitle(
+export function getLevelTitleAndSummary(
   levelId: string,
   language: string,
   customLevels: CustomLevelIndex,
-): LevelTitle {
+): LevelTitleAndSummary {
   const entry =
     customLevels[stripAuthoringSuffix(levelId)] ?? levelIndex.find((level) => level.id === levelId);
-  const text = entry && selectTranslation<Partial<LevelTitle>>(entry.text, language);
+  const text = entry && selectTranslation<Partial<LevelTitleAndSummary>>(entry.text, language);
   return {
     title: text?.title || stripCustomPrefix(stripAuthoringSuffix(levelId)),
     summary: text?.summary ?? '',
@@ -31,10 +31,10 @@ export function lookUpLevelTitle(
 }
 
 /** Returns a function that looks up a level's title and summary in the current language. */
-export function useLevelTitleLookup(): (levelId: string) => LevelTitle {
+export function useLevelTitleLookup(): (levelId: string) => LevelTitleAndSummary {
   const { i18n } = useTranslation('app');
   const customLevels = useStore(useServices().ownLevels);
-  return (levelId) => lookUpLevelTitle(levelId, i18n.language, customLevels);
+  return (levelId) => getLevelTitleAndSummary(levelId, i18n.language, customLevels);
 }
 
 /** Returns the level's localized title, or an empty string if `levelId` is null. */

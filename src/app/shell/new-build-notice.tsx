@@ -1,15 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
-import { hasNewBuild, reloadPage } from '../updates/new-build.ts';
+import { newBuildAvailableStore, reloadPage } from '../updates/new-build.ts';
 import { ClosableNotice } from './closable-notice.tsx';
 
 /** Offers to reload the page when a new build is available. */
 export function NewBuildNotice() {
   const { t } = useTranslation('app');
-  const { keeper } = useServices();
-  const isAvailable = useStore(hasNewBuild);
-  const isPersistent = useStore(keeper.isLasting);
+  const { storage } = useServices();
+  const isAvailable = useStore(newBuildAvailableStore);
+  const isPersistent = useStore(storage.isPersistent);
   return (
     <ClosableNotice
       isShown={isAvailable}

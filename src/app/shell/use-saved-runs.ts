@@ -1,20 +1,20 @@
 import { useEffect, useState } from 'react';
 import { useServices } from '../services/services.ts';
-import { type RunRecord, readRuns } from '../store/runs.ts';
+import { type RunRecord, readLatestRuns } from '../store/runs.ts';
 
 /** Returns the saved runs, newest first, or null while they are loading. */
 export function useSavedRuns(): readonly RunRecord[] | null {
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const [runs, setRuns] = useState<readonly RunRecord[] | null>(null);
   useEffect(() => {
     let isActive = true;
-    readRuns(keeper).then(
+    readLatestRuns(storage).then(
       (found) => isActive && setRuns(found),
       () => isActive && setRuns([]),
     );
     return () => {
       isActive = false;
     };
-  }, [keeper]);
+  }, [storage]);
   return runs;
 }

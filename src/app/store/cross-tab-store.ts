@@ -36,7 +36,7 @@ export async function openCrossTabStore<T>(
       const stored = parse(await storage.update(key, (current) => updater(parse(current))));
       pendingUpdates -= 1;
       // If storage failed, keep the local value and do not broadcast it.
-      if (!storage.isLasting.get()) return;
+      if (!storage.isPersistent.get()) return;
       if (pendingUpdates === 0) local.set(stored);
       tabs?.postMessage(stored);
     },

@@ -11,7 +11,7 @@ type Updater = (current: unknown) => unknown;
  */
 export interface KeyValueStore {
   /** False while browser storage is failing. Unsaved data is then lost when the tab closes. */
-  readonly isLasting: ReadableStore<boolean>;
+  readonly isPersistent: ReadableStore<boolean>;
   /** Set if the store is one of several on this origin. Tabs share changes only within a scope. */
   readonly scope?: string;
   read(key: string): Promise<unknown>;
@@ -72,7 +72,7 @@ interface PendingWrite {
 }
 
 class IndexedDbStore implements KeyValueStore {
-  readonly isLasting: Store<boolean>;
+  readonly isPersistent: Store<boolean>;
   private readonly pendingWrites = new Map<string, PendingWrite>();
   /** Keys that could not be read. They may hold valuable data, so `write` does not overwrite them. */
   private readonly unreadableKeys = new Set<string>();
@@ -81,7 +81,7 @@ class IndexedDbStore implements KeyValueStore {
 
   constructor(database: IDBPDatabase<Schema> | null) {
     this.database = database;
-    this.isLasting = createStore(database !== null);
+    this.isPersistent = createStore(database !== null);
   }
 
   async read(key: string): Promise<unknown> {
@@ -93,7 +93,7 @@ class IndexedDbStore implements KeyValueStore {
       return value;
     } catch {
       this.unreadableKeys.add(key);
-      this.isLasting.set(false);
+      this.isPersistent.set(false);
       return undefined;
     }
   }
@@ -116,7 +116,7 @@ class IndexedDbStore implements KeyValueStore {
 
   async keys(): Promise<readonly string[]> {
     const stored = await this.withDatabase((database) => database.getAllKeys('kept')).catch(() => {
-      this.isLasting.set(false);
+      this.isPersistent.set(false);
       return [];
     });
     const all = new Set(stored);
@@ -151,7 +151,7 @@ class IndexedDbStore implements KeyValueStore {
     const before = this.pendingWrites.get(key) ?? { value: stored, steps: [] };
     const value = structuredClone(updater(before.value));
     this.pendingWrites.set(key, { value, steps: [...before.steps, updater] });
-    this.isLasting.set(false);
+    this.isPersistent.set(false);
     return value;
   }
 
@@ -165,7 +165,7 @@ class IndexedDbStore implements KeyValueStore {
       );
       if (await wasStored) this.pendingWrites.delete(key);
     }
-    this.isLasting.set(this.pendingWrites.size === 0 && this.unreadableKeys.size === 0);
+    this.isPersistent.set(this.pendingWrites.size === 0 && this.unreadableKeys.size === 0);
   }
 
   private async withDatabase<T>(work: (usable: IDBPDatabase<Schema>) => Promise<T>): Promise<T> {

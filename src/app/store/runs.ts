@@ -29,7 +29,7 @@ export async function writeRun(store: KeyValueStore, run: RunRecord): Promise<vo
 }
 
 /** Returns each level's latest run, newest first. */
-export async function readRuns(store: KeyValueStore): Promise<readonly RunRecord[]> {
+export async function readLatestRuns(store: KeyValueStore): Promise<readonly RunRecord[]> {
   const found: RunRecord[] = [];
   for (const key of await store.keys()) {
     if (!key.startsWith(RUN_PREFIX)) continue;
@@ -114,7 +114,7 @@ function parseRun(value: unknown, levelId: string): RunRecord | null {
 }
 
 /** Deletes a level's current and archived runs. */
-export async function deleteRuns(store: KeyValueStore, levelId: string): Promise<void> {
+export async function deleteRunsForLevel(store: KeyValueStore, levelId: string): Promise<void> {
   await store.remove(RUN_PREFIX + levelId);
   for (const key of await store.keys())
     if (key.startsWith(`${ARCHIVE_PREFIX}${levelId}:`)) await store.remove(key);

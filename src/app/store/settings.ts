@@ -1,6 +1,6 @@
 import { type LanguageId, languages } from '#i18n';
 import { isRecord } from './parse.ts';
-import { defaultShortcuts, parseShortcuts, type Shortcuts } from './shortcuts.ts';
+import { defaultShortcuts, parseShortcuts, type ShortcutBindings } from './shortcuts.ts';
 
 /** The color theme. `system` uses the browser's preference. */
 export type ThemeChoice = 'system' | 'dark' | 'light' | 'contrast';
@@ -30,7 +30,7 @@ export interface Settings {
   readonly managerMuted: boolean;
   /** Single-key shortcuts can be disabled because speech input or a hand tremor can trigger them. */
   readonly shortcutsOn: boolean;
-  readonly shortcuts: Shortcuts;
+  readonly shortcuts: ShortcutBindings;
 }
 
 /** The available text sizes, as percentages. */

@@ -17,9 +17,9 @@ export const shortcutActions = [
 
 export type ShortcutAction = (typeof shortcutActions)[number];
 /** Maps each action to a lowercase `KeyboardEvent.key` value. */
-export type Shortcuts = Readonly<Record<ShortcutAction, string>>;
+export type ShortcutBindings = Readonly<Record<ShortcutAction, string>>;
 
-export const defaultShortcuts: Shortcuts = {
+export const defaultShortcuts: ShortcutBindings = {
   pause: ' ',
   pace1: '1',
   pace10: '2',
@@ -34,25 +34,29 @@ export const defaultShortcuts: Shortcuts = {
 };
 
 /** Parses stored key bindings, using the default for any missing or invalid key. */
-export function parseShortcuts(value: unknown): Shortcuts {
+export function parseShortcuts(value: unknown): ShortcutBindings {
   if (!isRecord(value)) return defaultShortcuts;
   const keys: Record<string, string> = { ...defaultShortcuts };
   for (const action of shortcutActions) {
     const key = value[action];
-    if (typeof key === 'string' && isShortcutKey(key)) keys[action] = key;
+    if (typeof key === 'string' && isBindableKey(key)) keys[action] = key;
   }
-  return keys as Shortcuts;
+  return keys as ShortcutBindings;
 }
 
 /** Whether the key produces a single character. Tab, Enter, Escape and the arrow keys are reserved. */
-export function isShortcutKey(key: string): boolean {
+export function isBindableKey(key: string): boolean {
   return [...key].length === 1;
 }
 
 /** Binds an action to a key. If another action uses that key, the two actions swap keys. */
-export function remapShortcut(shortcuts: Shortcuts, action: ShortcutAction, pressed: string): Shortcuts {
+export function remapShortcut(
+  shortcuts: ShortcutBindings,
+  action: ShortcutAction,
+  pressed: string,
+): ShortcutBindings {
   const key = pressed.toLowerCase();
-  if (!isShortcutKey(key)) return shortcuts;
+  if (!isBindableKey(key)) return shortcuts;
   const holder = shortcutActions.find((other) => shortcuts[other] === key);
   const next: Record<ShortcutAction, string> = { ...shortcuts, [action]: key };
   if (holder !== undefined && holder !== action) next[holder] = shortcuts[action];
@@ -60,7 +64,7 @@ export function remapShortcut(shortcuts: Shortcuts, action: ShortcutAction, pres
 }
 
 /** Returns the action bound to a key, if any. */
-export function findShortcutAction(shortcuts: Shortcuts, pressed: string): ShortcutAction | undefined {
+export function findShortcutAction(shortcuts: ShortcutBindings, pressed: string): ShortcutAction | undefined {
   const key = pressed.toLowerCase();
   return shortcutActions.find((action) => shortcuts[action] === key);
 }

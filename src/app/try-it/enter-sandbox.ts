@@ -5,13 +5,13 @@ import { currentLanguage, loadTranslations, translate } from '#i18n';
 import { hashOf } from '#kernel';
 import { buildScenarioLab, type LabDefinition, type ScenarioLab } from '#scenarios';
 import { createPacer, type SaveFile } from '#session';
-import { activateClassSession } from '../game/active-game.ts';
+import { activateSessionWithContext } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { handbookDemos, openHandbookDemo } from '../handbook/demos/handbook-demos.ts';
 import { getDemoRouteName, type HandbookPage, handbookPages } from '../handbook/pages.ts';
 import { createSandboxSession, type SandboxProgress } from '../questions/sandbox-session.ts';
 import type { Route } from '../routes/route.ts';
-import type { Services } from '../services/services.ts';
+import type { AppServices } from '../services/services.ts';
 
 /** An unscored game for experimenting, and the simulation setup from which it was created. */
 export interface Sandbox {
@@ -37,7 +37,7 @@ let activeToken: object | null = null;
  * the name is unknown.
  */
 export async function enterSandbox(
-  services: Services,
+  services: AppServices,
   home: Extract<Route, { screen: 'try' }>,
 ): Promise<Sandbox | null> {
   const found = (await buildForPage(home.room)) ?? buildForQuestion(home.room);
@@ -49,7 +49,7 @@ export async function enterSandbox(
   const session = createSandboxSession(`try.${home.room}`, lab, titles, readProgress(key));
   const token = {};
   activeToken = token;
-  const game = await activateClassSession(
+  const game = await activateSessionWithContext(
     services,
     session,
     { hints: {}, joined: [] },

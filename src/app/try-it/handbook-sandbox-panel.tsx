@@ -10,10 +10,10 @@ import { SuggestedAction } from './suggested-action.tsx';
 
 /** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
 export function HandbookSandboxPanel({
-  trial,
+  sandbox: trial,
   page,
 }: {
-  readonly trial: Sandbox;
+  readonly sandbox: Sandbox;
   readonly page: HandbookPage;
 }) {
   const { t } = useTranslation('handbook');
@@ -36,8 +36,8 @@ export function HandbookSandboxPanel({
           {lines.map((line, index) => (
             <SuggestedAction
               key={line}
-              words={`${index + 1}. ${line.replaceAll('`', '')}`}
-              onDo={() => act(handbookDemos[page.room].acts[index] ?? [])}
+              label={`${index + 1}. ${line.replaceAll('`', '')}`}
+              onRun={() => act(handbookDemos[page.room].acts[index] ?? [])}
             />
           ))}
         </ol>

@@ -22,12 +22,12 @@ import './try.css';
  * runs it.
  */
 export function QuestionSandboxPanel({
-  trial,
-  room,
+  sandbox: trial,
+  labDefinition: room,
   name,
 }: {
-  readonly trial: Sandbox;
-  readonly room: LabDefinition;
+  readonly sandbox: Sandbox;
+  readonly labDefinition: LabDefinition;
   readonly name: string;
 }) {
   const { t, i18n } = useTranslation('practice');
@@ -52,7 +52,7 @@ export function QuestionSandboxPanel({
             <h3>{t('try.steps')}</h3>
             <ol>
               {steps.map(({ step, words, key }) => (
-                <SuggestedAction key={key} words={words} onDo={() => play(trial, [step])} />
+                <SuggestedAction key={key} label={words} onRun={() => play(trial, [step])} />
               ))}
             </ol>
           </>
@@ -62,7 +62,7 @@ export function QuestionSandboxPanel({
             <h3>{t('try.deeds')}</h3>
             <ul>
               {optionSteps.map(([id, list]) => (
-                <SuggestedAction key={id} words={text?.options[id] ?? id} onDo={() => play(trial, list)} />
+                <SuggestedAction key={id} label={text?.options[id] ?? id} onRun={() => play(trial, list)} />
               ))}
             </ul>
           </>

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
-import { RoomScreen } from '../play/room-screen.tsx';
+import { GameLayout } from '../play/room-screen.tsx';
 import { useServices } from '../services/services.ts';
 import { Loading } from '../shell/loading.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
@@ -45,7 +45,7 @@ export function SandboxScreen({ room, back }: SandboxScreenProps) {
     setAttempt((count) => count + 1);
   };
   return (
-    <RoomScreen
+    <GameLayout
       key={attempt}
       game={trial.game}
       onRestart={restart}
@@ -60,9 +60,9 @@ export function SandboxScreen({ room, back }: SandboxScreenProps) {
       }
       aside={
         'page' in about ? (
-          <HandbookSandboxPanel trial={trial} page={about.page} />
+          <HandbookSandboxPanel sandbox={trial} page={about.page} />
         ) : (
-          <QuestionSandboxPanel trial={trial} room={about.question} name={room} />
+          <QuestionSandboxPanel sandbox={trial} labDefinition={about.question} name={room} />
         )
       }
     />

@@ -2,7 +2,7 @@ import { describeReason } from '#content';
 import { type Command, canIssueCommand } from '#domain';
 import { translate } from '#i18n';
 import type { ScenarioLab } from '#scenarios';
-import { createSessionTarget } from '#session';
+import { sessionToScriptTarget } from '#session';
 import { notify } from '../rack-room/notices.ts';
 import type { Sandbox } from './enter-sandbox.ts';
 
@@ -11,7 +11,7 @@ import type { Sandbox } from './enter-sandbox.ts';
  * rejections are shown as notifications.
  */
 export function createSandboxStepContext({ game, lab }: Sandbox): ScenarioLab {
-  const stage = createSessionTarget(game.session, ({ type }) =>
+  const stage = sessionToScriptTarget(game.session, ({ type }) =>
     canIssueCommand('trainee:1', type) ? 'trainee:1' : 'script',
   );
   const notifyingStage = {

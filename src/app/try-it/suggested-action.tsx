@@ -1,7 +1,13 @@
 import { useTranslation } from 'react-i18next';
 
 /** A suggested action and a button that performs it. */
-export function SuggestedAction({ words, onDo }: { readonly words: string; readonly onDo: () => void }) {
+export function SuggestedAction({
+  label: words,
+  onRun: onDo,
+}: {
+  readonly label: string;
+  readonly onRun: () => void;
+}) {
   const { t } = useTranslation('practice');
   return (
     <li>

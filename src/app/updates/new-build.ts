@@ -1,7 +1,7 @@
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 
 /** Whether the server has a different build. If so, the running build's files may no longer exist. */
-export const hasNewBuild = createStore(false);
+export const newBuildAvailableStore = createStore(false);
 
 /** Callbacks that save pending data before the page reloads. */
 export const beforeReloadHooks = new Set<() => Promise<void>>();
@@ -26,7 +26,7 @@ async function checkForNewBuild(): Promise<void> {
     });
     const page = await response.text();
     // Make sure that the response is the game and not, for example, a captive portal.
-    if (response.ok && page.includes('id="app"')) hasNewBuild.set(!page.includes(name));
+    if (response.ok && page.includes('id="app"')) newBuildAvailableStore.set(!page.includes(name));
   } catch {
     // Ignore network errors; the check cannot run offline.
   }
@@ -48,7 +48,7 @@ export function watchForNewBuild(isPersistent: ReadableStore<boolean>): void {
  */
 export async function reloadIfOutdated(): Promise<boolean> {
   await checkForNewBuild();
-  if (!hasNewBuild.get() || !canPersist() || performance.now() < JUST_LOADED_MS) return false;
+  if (!newBuildAvailableStore.get() || !canPersist() || performance.now() < JUST_LOADED_MS) return false;
   await reloadPage();
   return true;
 }

@@ -3,7 +3,7 @@ import { Help } from 'commander';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
 import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS, type Fact } from './fact-catalog.ts';
 import { findTestsByFact, SCENARIO_FOLDER, type TestsByFact } from './find-tests.ts';
-import { formatSource } from './public-sources.ts';
+import { formatSourceCitation } from './public-sources.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
 const exemptions: Readonly<Record<string, string>> = reasons;
@@ -50,7 +50,8 @@ function printFacts(ids: readonly string[], output: Output): number {
 
 function factLines(id: string, { title, statement, confidence, sources, note }: Fact): readonly string[] {
   const labels = confidence.map((key) => CONFIDENCE_LABELS[key]).join('; ');
-  const citations = sources.length > 0 ? sources.map(formatSource) : ['No public source is recorded.'];
+  const citations =
+    sources.length > 0 ? sources.map(formatSourceCitation) : ['No public source is recorded.'];
   return [
     titleLine(id, title),
     ...field('Statement', wrap(statement)),

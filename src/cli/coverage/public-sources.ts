@@ -19,7 +19,7 @@ export const publicSources: Readonly<Record<string, PublicSource>> = {
   ...technet,
 };
 
-export function formatSource(key: string): string {
+export function formatSourceCitation(key: string): string {
   const { publisher, title, location = 'location not recorded' } = publicSources[key] ?? {};
   return [publisher, title ?? 'title not recorded', location].filter(Boolean).join('; ');
 }

@@ -10,7 +10,7 @@ import { listBuiltInLevelIds } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
 import { listExamFiles, readExam, readExamLab } from './read-exams.ts';
 import { toPracticeQuestion } from './read-question-bank.ts';
-import { OBJECTIVES_FILE, readObjectives, readQuestions } from './read-questions.ts';
+import { OBJECTIVES_FILE, readExamObjectives, readQuestions } from './read-questions.ts';
 
 type ReadResult<T> = Result<T, readonly LevelError[]>;
 
@@ -19,9 +19,9 @@ export const listCustomQuestionFiles = (folder: string): readonly string[] =>
   listYamlFiles(joinIgnoringCase(folder, 'items'));
 
 /** Reads the custom exam objectives in a data folder. */
-export function readCustomObjectives(folder: string): ReturnType<typeof readObjectives> {
+export function readCustomObjectives(folder: string): ReturnType<typeof readExamObjectives> {
   const exams = joinIgnoringCase(folder, 'exams');
-  return existsSync(joinIgnoringCase(exams, OBJECTIVES_FILE)) ? readObjectives(exams) : ok([]);
+  return existsSync(joinIgnoringCase(exams, OBJECTIVES_FILE)) ? readExamObjectives(exams) : ok([]);
 }
 
 interface CustomContent {

@@ -11,15 +11,15 @@ import {
   readCustomObjectives,
 } from './custom-content.ts';
 import { formatObjectiveTable } from './objective-table.ts';
-import { listBuiltInLabs, readExams } from './read-exams.ts';
+import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
 import { readQuestionBank, toPracticeQuestion } from './read-question-bank.ts';
 import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
-  readObjectives,
+  readExamObjectives,
   readQuestions,
 } from './read-questions.ts';
-import { type AnswerKeyError, validateQuestion } from './validate-question.ts';
+import { type AnswerKeyError, findAnswerKeyErrors } from './validate-question.ts';
 
 export interface ItemsCommandOptions {
   readonly only?: string;
@@ -57,7 +57,7 @@ export function runItemsCommand(
   if (fileErrors.length > 0) return reportLevelErrors(output, fileErrors);
   const keyErrors: AnswerKeyError[] = [];
   for (const { item, locate } of questions) {
-    const validation = validateQuestion(item, locate);
+    const validation = findAnswerKeyErrors(item, locate);
     if (validation.ok) keyErrors.push(...validation.value);
     else fileErrors.push(...validation.error);
   }
@@ -67,7 +67,7 @@ export function runItemsCommand(
       remedy: 'Set --only to the ID of an existing question.',
     });
   if (isAll && fileErrors.length === 0) {
-    const exams = readExams({
+    const exams = readBuiltInExams({
       objectives: objectives.value,
       items: questions.map(toPracticeQuestion),
       rooms: listBuiltInLabs(),
@@ -102,8 +102,8 @@ function customErrors(folder: string): readonly LevelError[] {
 }
 
 /** Reads the built-in exam objectives and any custom ones in the data folder. */
-function readAllObjectives(folder: string | undefined): ReturnType<typeof readObjectives> {
-  const builtIn = readObjectives();
+function readAllObjectives(folder: string | undefined): ReturnType<typeof readExamObjectives> {
+  const builtIn = readExamObjectives();
   const custom = folder === undefined ? ok([]) : readCustomObjectives(folder);
   return builtIn.ok && custom.ok ? ok([...builtIn.value, ...custom.value]) : builtIn.ok ? custom : builtIn;
 }

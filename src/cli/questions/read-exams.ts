@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path';
-import { type Exam, type ExamLab, examSchema, listCaseStudies, type QuestionBank } from '#exam';
+import { type Exam, type ExamLab, examSchema, listCaseStudyIds, type QuestionBank } from '#exam';
 import { normalizeFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import { type LevelError, LevelErrorCollector, type LevelFileInput, parseWithSchema } from '#levels';
@@ -36,7 +36,7 @@ export const listExamFiles = (folder: string): readonly string[] =>
   listYamlFiles(folder).filter((path) => normalizeFileName(basename(path)) !== OBJECTIVES_FILE);
 
 /** The built-in exams, or their errors. */
-export function readExams(stock: Omit<QuestionBank, 'exams'>): ReadResult<readonly Exam[]> {
+export function readBuiltInExams(stock: Omit<QuestionBank, 'exams'>): ReadResult<readonly Exam[]> {
   const exams: Exam[] = [];
   const errors: LevelError[] = [];
   for (const path of listExamFiles(examsRoot)) {
@@ -78,7 +78,7 @@ export function readExam(
     const eligibleLabs = rooms.filter((room) => room.objectives.includes(objective));
     const available = {
       items: items.filter((item) => item.objective === objective && item.study === undefined).length,
-      cases: listCaseStudies(items, objective).length,
+      cases: listCaseStudyIds(items, objective).length,
       rooms: eligibleLabs.length,
     };
     for (const kind of ['items', 'cases', 'rooms'] as const)

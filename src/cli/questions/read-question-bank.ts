@@ -2,7 +2,7 @@ import type { ExamQuestion, QuestionBank, QuestionDefinition } from '#exam';
 import type { Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { formatLevelError } from '../output.ts';
-import { listBuiltInLabs, readExams } from './read-exams.ts';
+import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
 import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
@@ -50,7 +50,7 @@ export function readQuestionBank(): QuestionBank {
     unwrapOrThrow(readQuestions(path, objectives)).map(toPracticeQuestion),
   );
   const questionBank = { objectives, outside, items, rooms: listBuiltInLabs() };
-  return { ...questionBank, exams: unwrapOrThrow(readExams(questionBank)) };
+  return { ...questionBank, exams: unwrapOrThrow(readBuiltInExams(questionBank)) };
 }
 
 /** Returns the result's value, or throws an error that lists all of its errors. */

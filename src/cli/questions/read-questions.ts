@@ -37,7 +37,7 @@ type ReadResult<T> = Result<T, readonly LevelError[]>;
 export const listBuiltInQuestionFiles = (): readonly string[] => listYamlFiles(join(root, 'items'));
 
 /** Reads the exam objectives. */
-export function readObjectives(folder = examsRoot): ReadResult<readonly ExamObjective[]> {
+export function readExamObjectives(folder = examsRoot): ReadResult<readonly ExamObjective[]> {
   const read = readSyllabus(folder);
   return read.ok ? ok(read.value.objectives) : read;
 }

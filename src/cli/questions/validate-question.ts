@@ -58,7 +58,7 @@ function choiceTrials({ options, goal = [] }: QuestionDefinition): readonly Tria
 }
 
 /** Simulates every possible answer and returns the answer key errors. Fails if the question is malformed. */
-export function validateQuestion(
+export function findAnswerKeyErrors(
   item: QuestionDefinition,
   locate: SourceLocator,
 ): Result<readonly AnswerKeyError[], readonly LevelError[]> {

@@ -6,7 +6,7 @@ import { formatClock } from '#i18n';
 import { MessageBox } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { BackupProgress } from './backup-progress.tsx';
+import { BackupProgressDialog } from './backup-progress.tsx';
 
 export interface BackupJobDialogProps {
   readonly job: Job;
@@ -23,7 +23,7 @@ export function BackupJobDialog(props: BackupJobDialogProps): ReactNode {
   if (job.state === 'done' && job.jobKind === 'backUpNode' && job.payload.kind === 'asr')
     return <AsrFloppyPrompt {...props} />;
   return (
-    <BackupProgress
+    <BackupProgressDialog
       job={job}
       node={computer.name}
       now={props.world.now}

@@ -18,7 +18,7 @@ export function getMediaName({ mediaType, path }: BackupDestination): string {
 /**
  * Builds the backup command. An empty path is sent as a space so that the engine rejects it as invalid media.
  */
-export function backUpCommand(
+export function buildBackupCommand(
   node: string,
   kind: BackupKind,
   destination: BackupDestination,

@@ -5,7 +5,7 @@ import { formatDuration } from '#i18n';
 import { Button, Dialog } from '#ui';
 import { SetupProgressPage } from '../shared/setup-progress-page.tsx';
 
-export interface BackupProgressProps {
+export interface BackupProgressDialogProps {
   readonly job: Job;
   readonly node: string;
   readonly now: number;
@@ -15,7 +15,13 @@ export interface BackupProgressProps {
 }
 
 /** Shows the progress of a backup or restore. The job continues if the dialog is closed. */
-export function BackupProgress({ job, node, now, onCancel, onClose }: BackupProgressProps): ReactNode {
+export function BackupProgressDialog({
+  job,
+  node,
+  now,
+  onCancel,
+  onClose,
+}: BackupProgressDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin']);
   const isBackup = job.jobKind === 'backUpNode';
   const isRunning = job.state === 'running';

@@ -4,7 +4,7 @@ import type { Command } from '#domain';
 import { Button, CheckBox, GroupBox } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { type BackupDestination, backUpCommand, defaultDestination } from './backup-model.ts';
+import { type BackupDestination, buildBackupCommand, defaultDestination } from './backup-model.ts';
 import { DestinationFields } from './destination-fields.tsx';
 
 export interface BackupTabProps {
@@ -18,7 +18,7 @@ export function BackupTab({ node, commands, onStart }: BackupTabProps): ReactNod
   const { t } = useTranslation('consoles-backup');
   const [isSelected, setSelected] = useState(false);
   const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
-  const command = backUpCommand(node, 'systemState', destination);
+  const command = buildBackupCommand(node, 'systemState', destination);
   const verdict = commands.query(command);
   const reason = isSelected ? getRejectionMessage(verdict) : t('backupTab.nothing');
   return (

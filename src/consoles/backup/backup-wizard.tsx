@@ -4,7 +4,7 @@ import type { BackupKind, Command } from '#domain';
 import { Button, RadioGroup, Wizard, WizardError, type WizardPage } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { type BackupDestination, backUpCommand, defaultDestination } from './backup-model.ts';
+import { type BackupDestination, buildBackupCommand, defaultDestination } from './backup-model.ts';
 import { DestinationFields } from './destination-fields.tsx';
 
 export interface BackupWizardProps {
@@ -26,7 +26,7 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   const [kind, setKind] = useState<BackupKind>('asr');
   const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
-  const command = backUpCommand(node, kind, destination);
+  const command = buildBackupCommand(node, kind, destination);
   const verdict = commands.query(command);
   const blocked = getRejectionMessage(verdict);
   const pages: readonly WizardPage[] = [

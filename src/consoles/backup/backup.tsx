@@ -11,7 +11,7 @@ import {
   StatusBar,
   TabPages,
   useCloseWindow,
-  useWindowTitle,
+  useSetWindowTitle,
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -28,9 +28,9 @@ import './backup.css';
 const backupJobKinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
 
 /** The Backup utility. It starts in wizard mode and can switch to the tabbed Advanced Mode. */
-export function Backup({ session, node, world }: ConsoleProps): ReactNode {
+export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
-  useWindowTitle(t('title'));
+  useSetWindowTitle(t('title'));
   const close = useCloseWindow();
   const commands = useCommands(session);
   const computer = findNodeByName(world, node);

@@ -2,15 +2,19 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { ConsoleFrame, MenuBar, MessageBox, StatusBar, ToolBar, useRefresh, useWindowTitle } from '#ui';
+import { ConsoleFrame, MenuBar, MessageBox, StatusBar, ToolBar, useRefresh, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { useHelpTopic } from '../shared/help.ts';
+import { useRegisterHelpTopic } from '../shared/help.ts';
 import { warningTexts } from '../shared/reason-text.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { ClusterDialogs } from './cluster-dialogs.tsx';
 import type { DialogRequest } from './dialog-request.ts';
 import type { ClusterObject } from './model/cluster-object.ts';
-import { type Connection, type ConnectionProblem, findConnectionProblem } from './model/connection.ts';
+import {
+  type ClusterConnectionTarget,
+  type ConnectionProblem,
+  findConnectionProblem,
+} from './model/connection.ts';
 import {
   buildContextMenu,
   buildFileMenu,
@@ -19,12 +23,12 @@ import {
   type MenuAction,
   type MenuItemModel,
 } from './model/menu.ts';
-import { renamableName } from './model/rename.ts';
+import { getNameIfRenamable } from './model/rename.ts';
 import { countPendingGroups } from './model/states.ts';
 import { buildClusterTree, findChildRow, findRow } from './model/tree.ts';
 import { buildClusterMenuBar, buildClusterToolbar, type ViewOptions } from './views/cluster-menus.ts';
 import {
-  type ClusterPane,
+  type ClusterPaneId,
   ClusterPanes,
   type ClusterSelection,
   countListedObjects,
@@ -33,7 +37,7 @@ import {
   selectedObject,
 } from './views/cluster-panes.tsx';
 import { toMenuEntries } from './views/menu-entries.tsx';
-import { useGroupDrag } from './views/use-group-drag.tsx';
+import { useRowDragAndDrop } from './views/use-group-drag.tsx';
 import './cluster-administrator.css';
 
 /** Cluster Administrator on one server's desktop (U-1 to U-34). */
@@ -47,7 +51,7 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   useClusterTitle(world, isConnected);
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
-  const itemsIn = (pane: ClusterPane) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);
+  const itemsIn = (pane: ClusterPaneId) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);
   const items = itemsIn(selection.pane);
   const frame = {
     t,
@@ -111,7 +115,7 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
 function getPaneMenu(
   world: World,
   selection: ClusterSelection,
-  pane: ClusterPane,
+  pane: ClusterPaneId,
   commands: CommandRunner,
 ): readonly MenuItemModel[] {
   const object = selectedObject(world, selection, pane);
@@ -146,14 +150,14 @@ function Status({
 function useClusterTitle(world: World, isConnected: boolean): void {
   const { t } = useTranslation('consoles-cluadmin');
   const clusterName = isConnected ? (world.cluster?.name ?? '') : '';
-  useWindowTitle(
+  useSetWindowTitle(
     isConnected ? t('titleConnected', { cluster: clusterName }) : t('desktop.console.cluster-administrator'),
   );
 }
 
 /** Tracks this window's connection to the cluster and whether it still works. */
 function useConnection(node: string, world: World) {
-  const [connection, setConnection] = useState<Connection | null>(null);
+  const [connection, setConnection] = useState<ClusterConnectionTarget | null>(null);
   const from = findNodeByName(world, node);
   const problem =
     connection === null || from === undefined ? null : findConnectionProblem(world, from, connection);
@@ -166,7 +170,7 @@ interface CommandPanesProps {
   readonly isConnected: boolean;
   readonly commands: CommandRunner;
   /** Returns the menu items for the selection in a pane. Keyboard shortcuts run these items. */
-  readonly itemsIn: (pane: ClusterPane) => readonly MenuItemModel[];
+  readonly itemsIn: (pane: ClusterPaneId) => readonly MenuItemModel[];
   readonly run: (action: MenuAction) => void;
   readonly setDialog: (dialog: DialogRequest | null) => void;
   readonly selection: ClusterSelection;
@@ -178,7 +182,7 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
   const { world, isConnected, commands, itemsIn, run, setDialog, selection, setSelection } = props;
   const { t } = useTranslation('consoles-cluadmin');
   useSelectionHelp(props);
-  const { onPointerDown, drag } = useGroupDrag({
+  const { onPointerDown, drag } = useRowDragAndDrop({
     canDrag: (key) => isConnected && draggableKinds.includes(objectAt(world, key)?.kind),
     canDrop: (fromKey, toKey) => droppedAction(world, fromKey, toKey) !== null,
     onDrop: (fromKey, toKey) => {
@@ -241,7 +245,7 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
 
 function useSelectionHelp({ world, isConnected, selection }: CommandPanesProps): void {
   const object = isConnected ? selectedObject(world, selection, selection.pane) : null;
-  useHelpTopic('cluster-administrator', { kind: 'clusterObject', id: object?.kind ?? 'cluster' });
+  useRegisterHelpTopic('cluster-administrator', { kind: 'clusterObject', id: object?.kind ?? 'cluster' });
 }
 
 function LostConnection({
@@ -280,7 +284,7 @@ function nameAt(world: World, key: string | null): string | null {
   const object = key === null ? null : objectAt(world, key);
   if (object === null) return null;
   const node = object.kind === 'node' ? object.id : 'node' in object ? object.node : null;
-  return node === null ? renamableName(world, object) : (world.entities.node[node]?.name ?? null);
+  return node === null ? getNameIfRenamable(world, object) : (world.entities.node[node]?.name ?? null);
 }
 
 const draggableKinds: readonly (ClusterObject['kind'] | undefined)[] = ['group', 'resource'];

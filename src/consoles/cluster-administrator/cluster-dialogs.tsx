@@ -5,7 +5,7 @@ import { MessageBox } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ClusterDialogProps } from './cluster-dialog-props.ts';
 import type { DialogRequest } from './dialog-request.ts';
-import { type Connection, connectToCluster } from './model/connection.ts';
+import { type ClusterConnectionTarget, connectToCluster } from './model/connection.ts';
 import { PropertiesDialog } from './properties/properties-dialog.tsx';
 import { OpenConnectionDialog } from './views/open-connection-dialog.tsx';
 import { RenameDialog } from './views/rename-dialog.tsx';
@@ -18,7 +18,7 @@ import { NewResourceWizard } from './wizards/new-resource-wizard.tsx';
 export interface ClusterDialogsProps extends Omit<ClusterDialogProps, 'onClose'> {
   readonly dialog: DialogRequest | null;
   readonly setDialog: (dialog: DialogRequest | null) => void;
-  readonly onConnected: (connection: Connection) => void;
+  readonly onConnected: (connection: ClusterConnectionTarget) => void;
 }
 
 /** Renders the open dialog, if any. */

@@ -6,15 +6,15 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
 import { findNextMatch, type SearchQuery } from '../shared/find-next-match.ts';
 import { GoToDialog } from './go-to-dialog.tsx';
-import { describeComponentAndSeverity, explainLogLine, isFilterActive, noFilter } from './log-lines.ts';
-import { logMenus, logShortcuts } from './log-menus.ts';
+import { describeComponentAndSeverity, emptyLogFilter, explainLogLine, isFilterActive } from './log-lines.ts';
+import { buildLogMenus, buildLogShortcuts } from './log-menus.ts';
 import { type ClusterLogState, useClusterLog } from './use-cluster-log.ts';
 import '../shared/windows-consoles.css';
 
 const tones = { INFO: undefined, WARN: 'warning', ERR: 'error' } as const;
 
 /** A live, read-only view of a server's cluster log, which has more detail than Event Viewer. */
-export function ClusterLog({ node, world }: ConsoleProps): ReactNode {
+export function ClusterLogViewer({ node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { startsAtMs } = world;
   const log = useClusterLog(world, node);
@@ -37,14 +37,14 @@ export function ClusterLog({ node, world }: ConsoleProps): ReactNode {
       );
     },
   };
-  useWindowShortcuts(isFinding || isGoToOpen ? [] : logShortcuts(actions));
+  useWindowShortcuts(isFinding || isGoToOpen ? [] : buildLogShortcuts(actions));
   const clearCopyStatus = useCallback(() => setCopied(''), []);
   const count = isFilterActive(log.filter)
     ? t('window.filtered', { shown: log.shown.length, all: log.size })
     : t('window.lines', { lines: log.size });
   return (
     <ConsoleFrame
-      menuBar={<MenuBar menus={logMenus(t, actions)} />}
+      menuBar={<MenuBar menus={buildLogMenus(t, actions)} />}
       statusBar={
         <StatusBar
           parts={[
@@ -144,7 +144,7 @@ function HiddenLineBanners({ log }: { log: ClusterLogState }): ReactNode {
       {isFilterActive(filter) ? (
         <div className="k-strip">
           <span>{t('window.filtered', { shown: shown.length, all: size })}</span>
-          <Button onPress={() => log.setFilter(noFilter)}>{t('window.clear')}</Button>
+          <Button onPress={() => log.setFilter(emptyLogFilter)}>{t('window.clear')}</Button>
         </div>
       ) : null}
       {overwritten > 0 ? (

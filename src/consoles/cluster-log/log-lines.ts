@@ -25,7 +25,7 @@ export interface LogFilter {
 }
 
 /** Shows every line. */
-export const noFilter: LogFilter = { component: null, problemsOnly: false };
+export const emptyLogFilter: LogFilter = { component: null, problemsOnly: false };
 
 /** Returns an explanation of the line, including its supporting fact. */
 export function explainLogLine({ type }: ClusterLogLine): string {

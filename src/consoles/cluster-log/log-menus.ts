@@ -7,7 +7,7 @@ import type { ClusterLogState } from './use-cluster-log.ts';
 export type LogTranslator = TFunction<'cluster-log'>;
 
 /** The state and actions available to menu items and keyboard shortcuts. */
-export interface LogActions {
+export interface LogMenuContext {
   readonly log: ClusterLogState;
   readonly close: () => void;
   readonly openFind: () => void;
@@ -19,7 +19,7 @@ export interface LogActions {
 }
 
 /** Builds the File, Edit and View menus. */
-export function logMenus(t: LogTranslator, actions: LogActions): readonly MenuItem[] {
+export function buildLogMenus(t: LogTranslator, actions: LogMenuContext): readonly MenuItem[] {
   const menu = (id: 'file' | 'edit' | 'view', children: readonly MenuEntry[]): MenuItem => {
     const label = t(`window.${id}`);
     return { id, label, accessKey: label.charAt(0), children };
@@ -32,7 +32,13 @@ export function logMenus(t: LogTranslator, actions: LogActions): readonly MenuIt
 }
 
 /** Returns the keyboard shortcuts that apply to the whole window. */
-export function logShortcuts({ log, openFind, openGoTo, findAgain, copy }: LogActions): WindowShortcuts {
+export function buildLogShortcuts({
+  log,
+  openFind,
+  openGoTo,
+  findAgain,
+  copy,
+}: LogMenuContext): WindowShortcuts {
   return [
     { key: 'Control+f', onPress: openFind },
     { key: 'F3', onPress: () => findAgain('next') },
@@ -44,7 +50,7 @@ export function logShortcuts({ log, openFind, openGoTo, findAgain, copy }: LogAc
 
 function editItems(
   t: LogTranslator,
-  { log, openFind, openGoTo, findAgain, copy }: LogActions,
+  { log, openFind, openGoTo, findAgain, copy }: LogMenuContext,
 ): readonly MenuEntry[] {
   const disabledIfEmpty = log.shown.length === 0 ? { isDisabled: true, reason: t('window.noLines') } : {};
   const disabledIfUnselected = log.selected === null ? { isDisabled: true, reason: t('window.noLine') } : {};

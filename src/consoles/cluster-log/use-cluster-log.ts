@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { World } from '#domain';
-import { type ClusterLogLine, clusterLog, withLocalTimestamps } from '#domain/selectors';
-import { filterLogLines, type LogFilter, noFilter } from './log-lines.ts';
+import { buildClusterLog, type ClusterLogLine, withLocalTimestamps } from '#domain/selectors';
+import { emptyLogFilter, filterLogLines, type LogFilter } from './log-lines.ts';
 
 /** Lines are rendered in batches of this size to keep long logs responsive. */
 const LINES_PER_PAGE = 200;
@@ -26,14 +26,14 @@ export interface ClusterLogState {
 
 /** Reads a server's cluster log and manages filtering, selection and paging. */
 export function useClusterLog(world: World, node: string): ClusterLogState {
-  const [filter, setFilter] = useState(noFilter);
+  const [filter, setFilter] = useState(emptyLogFilter);
   const [wraps, setWraps] = useState(true);
   const [selectedId, select] = useState<string | null>(null);
   const [requestedLines, setLines] = useState(LINES_PER_PAGE);
   // The log is derived from events, so other state changes do not require recomputing it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   const log = useMemo(() => {
-    const { lines, overwritten } = clusterLog(world, node);
+    const { lines, overwritten } = buildClusterLog(world, node);
     return { lines: withLocalTimestamps(world, node, lines), overwritten };
   }, [world.events, world.entities.nic, node]);
   const shown = useMemo(() => filterLogLines(log.lines, filter), [log, filter]);

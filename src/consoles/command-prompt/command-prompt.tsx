@@ -12,14 +12,14 @@ import {
 import { useTranslation } from 'react-i18next';
 import { localizeAdminGroupNames } from '#content';
 import { translate } from '#i18n';
-import { formatPromptString, type PromptLine, type PromptTranslator, renderOutput } from '#prompt';
+import { formatPromptString, type PromptOutputItem, type PromptTranslator, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { translateReason } from '../shared/reason-text.ts';
 import {
   createLineState,
   cycleCompletion,
-  emptyLine,
+  emptyLineEditorState,
   type LineEditorState,
   navigateHistory,
 } from './line-editor.ts';
@@ -32,7 +32,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   const { t } = useTranslation('consoles-prompt');
   const control = useTerminal(session, node);
   const { terminal, waiting, isOver } = control.turn;
-  const [line, setLine] = useState<LineEditorState>(emptyLine);
+  const [line, setLine] = useState<LineEditorState>(emptyLineEditorState);
   const close = useCloseWindow();
   const screen = useRef<HTMLDivElement>(null);
   const input = useRef<HTMLInputElement>(null);
@@ -120,7 +120,7 @@ function EntryView({ entry }: { entry: ScrollbackEntry }): ReactNode {
 }
 
 /** Renders output lines to text blocks. They are never reordered, so the index is a stable key. */
-function toTextBlocks(output: readonly PromptLine[], texts: PromptTranslator) {
+function toTextBlocks(output: readonly PromptOutputItem[], texts: PromptTranslator) {
   return output.map((line, id) => ({
     id,
     text: renderOutput([line], texts).join('\n'),
@@ -154,20 +154,20 @@ function useLineKeys({ control, line, setLine, world }: LineKeys) {
     [
       'Enter',
       () => {
-        setLine(emptyLine);
+        setLine(emptyLineEditorState);
         enter([line.text]);
       },
     ],
     ['ArrowUp', () => setLine(navigateHistory(line, history, 'up'))],
     ['ArrowDown', () => setLine(navigateHistory(line, history, 'down'))],
     ['Tab', () => setLine(cycleCompletion(line, world()))],
-    ['Escape', () => setLine(emptyLine)],
+    ['Escape', () => setLine(emptyLineEditorState)],
   ]);
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {
     const { key } = event;
     if (event.ctrlKey && key.toLowerCase() === 'c') {
       if (hasSelection(event.currentTarget)) return;
-      setLine(emptyLine);
+      setLine(emptyLineEditorState);
       interrupt(line.text);
     } else {
       const passesThrough = (key === 'Tab' || key === 'Escape') && line.text === '';

@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { type Completion, completeLine } from '#prompt';
+import { type Completion, getTabCompletions } from '#prompt';
 
 /** The input line, with its history navigation and tab completion state. */
 export interface LineEditorState {
@@ -12,11 +12,16 @@ export interface LineEditorState {
   readonly completion: (Completion & { readonly at: number }) | null;
 }
 
-export const emptyLine: LineEditorState = { text: '', recalled: null, draft: '', completion: null };
+export const emptyLineEditorState: LineEditorState = {
+  text: '',
+  recalled: null,
+  draft: '',
+  completion: null,
+};
 
 /** Returns the state after the user types, which resets history navigation and completion. */
 export function createLineState(text: string): LineEditorState {
-  return { ...emptyLine, text };
+  return { ...emptyLineEditorState, text };
 }
 
 /** Moves up or down through the history. Moving past the newest entry restores the unfinished input. */
@@ -30,14 +35,14 @@ export function navigateHistory(
   const draft = line.recalled === null ? line.text : line.draft;
   if (history.length === 0 || to === from) return line;
   const text = history[to];
-  if (text === undefined) return { ...emptyLine, text: draft };
+  if (text === undefined) return { ...emptyLineEditorState, text: draft };
   return { text, recalled: to, draft, completion: null };
 }
 
 /** Applies the next tab completion. Returns the line unchanged if nothing matches. */
 export function cycleCompletion(line: LineEditorState, world: World): LineEditorState {
   const active = line.completion;
-  const completion = active ?? { ...completeLine(world, line.text), at: -1 };
+  const completion = active ?? { ...getTabCompletions(world, line.text), at: -1 };
   const { before, choices } = completion;
   if (choices.length === 0) return line;
   const at = (completion.at + 1) % choices.length;

@@ -8,7 +8,7 @@ import { translateReason } from '../shared/reason-text.ts';
  * Provides the text that commands read: piped output in the current language, and cluster log lines in the
  * log window's format.
  */
-export function promptReader(startsAtMs: number): PromptFormatter {
+export function createPromptFormatter(startsAtMs: number): PromptFormatter {
   return {
     text: (key, params) =>
       translate(`consoles-prompt:line.${key}`, localizeAdminGroupNames(params, translate)),

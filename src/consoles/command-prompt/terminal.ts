@@ -4,20 +4,20 @@ import {
   formatPromptString,
   initialShellState,
   interpretCommandLine,
-  type PromptLine,
+  type PromptOutputItem,
   type ShellState,
 } from '#prompt';
 import type { Session } from '#session';
-import { promptReader } from './prompt-reader.ts';
+import { createPromptFormatter } from './prompt-reader.ts';
 
 /** A scrollback entry: the banner, a typed command or its output. */
 export type ScrollbackEntry =
   | { readonly id: number; readonly kind: 'greeting' }
   | { readonly id: number; readonly kind: 'typed'; readonly prompt: string; readonly line: string }
-  | { readonly id: number; readonly kind: 'output'; readonly output: readonly PromptLine[] };
+  | { readonly id: number; readonly kind: 'output'; readonly output: readonly PromptOutputItem[] };
 
 /** The state of a Command Prompt window. */
-export interface Terminal {
+export interface TerminalState {
   readonly place: ShellState;
   readonly entries: readonly ScrollbackEntry[];
   readonly nextId: number;
@@ -38,7 +38,7 @@ export interface PendingCommand {
 
 /** The terminal's state after running a command. */
 export interface TerminalResult {
-  readonly terminal: Terminal;
+  readonly terminal: TerminalState;
   readonly waiting: PendingCommand | null;
   /** Whether the user entered `exit`. */
   readonly isOver: boolean;
@@ -49,7 +49,7 @@ export type PromptSession = Pick<Session, 'frame' | 'submit'>;
 const MAX_SCROLLBACK_ENTRIES = 400;
 const MAX_HISTORY_LINES = 50;
 
-export function createTerminal(node: string): Terminal {
+export function createTerminal(node: string): TerminalState {
   return {
     place: initialShellState(node),
     entries: [{ id: 0, kind: 'greeting' }],
@@ -61,38 +61,38 @@ export function createTerminal(node: string): Terminal {
 
 type NewEntry =
   | { readonly kind: 'typed'; readonly prompt: string; readonly line: string }
-  | { readonly kind: 'output'; readonly output: readonly PromptLine[] };
+  | { readonly kind: 'output'; readonly output: readonly PromptOutputItem[] };
 
-function add(terminal: Terminal, entry: NewEntry): Terminal {
+function add(terminal: TerminalState, entry: NewEntry): TerminalState {
   const entries = [...terminal.entries, { ...entry, id: terminal.nextId }].slice(-MAX_SCROLLBACK_ENTRIES);
   return { ...terminal, entries, nextId: terminal.nextId + 1 };
 }
 
-function print(terminal: Terminal, output: readonly PromptLine[]): Terminal {
+function print(terminal: TerminalState, output: readonly PromptOutputItem[]): TerminalState {
   return output.length === 0 ? terminal : add(terminal, { kind: 'output', output });
 }
 
 /** Adds a line to the history, skipping blank lines and consecutive duplicates. */
-function addToHistory(terminal: Terminal, line: string): Terminal {
+function addToHistory(terminal: TerminalState, line: string): TerminalState {
   if (line.trim() === '' || terminal.history.at(-1) === line) return terminal;
   return { ...terminal, history: [...terminal.history, line].slice(-MAX_HISTORY_LINES) };
 }
 
 /** Echoes a line followed by `^C` without running it. */
-export function cancelInputLine(terminal: Terminal, line: string): Terminal {
+export function cancelInputLine(terminal: TerminalState, line: string): TerminalState {
   return add(terminal, { kind: 'typed', prompt: formatPromptString(terminal.place), line: `${line}^C` });
 }
 
 /** Runs lines in order, stopping at the first command that has to wait. */
 export function runTerminalLines(
   session: PromptSession,
-  terminal: Terminal,
+  terminal: TerminalState,
   lines: readonly string[],
 ): TerminalResult {
   let next = terminal;
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
-    const run = interpretCommandLine(before, next.place, line, promptReader(before.startsAtMs));
+    const run = interpretCommandLine(before, next.place, line, createPromptFormatter(before.startsAtMs));
     next = addToHistory(add(next, { kind: 'typed', prompt: formatPromptString(next.place), line }), line);
     if (run.effect === 'exit') return { terminal: next, waiting: null, isOver: true };
     if (run.effect === 'openBackup') next = { ...next, backupsOpened: next.backupsOpened + 1 };
@@ -120,11 +120,11 @@ export function runTerminalLines(
 }
 
 function finish(
-  terminal: Terminal,
+  terminal: TerminalState,
   run: CommandLinePlan,
   verdicts: readonly Verdict[],
   world: World,
-): Terminal {
+): TerminalState {
   const { output, exitCode } = run.outcome(verdicts, world);
   return { ...print(terminal, output), place: { ...run.place, errorLevel: exitCode } };
 }
@@ -136,13 +136,17 @@ export function isWaitOver({ run, untilMs }: PendingCommand, world: World): bool
 }
 
 /** Prints the result of a finished wait and runs any queued lines. */
-export function endWait(session: PromptSession, terminal: Terminal, waiting: PendingCommand): TerminalResult {
+export function completePendingCommand(
+  session: PromptSession,
+  terminal: TerminalState,
+  waiting: PendingCommand,
+): TerminalResult {
   const ended = finish(terminal, waiting.run, waiting.verdicts, session.frame().world);
   return runTerminalLines(session, ended, waiting.rest);
 }
 
 /** Handles Ctrl+C during a wait. The prompt returns, but the cluster operation continues. */
-export function interruptWait(terminal: Terminal, { run }: PendingCommand): TerminalResult {
+export function interruptWait(terminal: TerminalState, { run }: PendingCommand): TerminalResult {
   const interrupted = print(terminal, [{ kind: 'raw', text: '^C' }]);
   return { terminal: { ...interrupted, place: run.place }, waiting: null, isOver: false };
 }

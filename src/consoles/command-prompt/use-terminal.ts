@@ -2,8 +2,8 @@ import { useCallback, useEffect, useState } from 'react';
 import type { Session } from '#session';
 import {
   cancelInputLine,
+  completePendingCommand,
   createTerminal,
-  endWait,
   interruptWait,
   isWaitOver,
   runTerminalLines,
@@ -30,7 +30,8 @@ export function useTerminal(session: Session, node: string): TerminalControl {
   useEffect(() => {
     if (waiting === null) return;
     const checkPending = () => {
-      if (isWaitOver(waiting, session.frame().world)) setTurn(endWait(session, terminal, waiting));
+      if (isWaitOver(waiting, session.frame().world))
+        setTurn(completePendingCommand(session, terminal, waiting));
     };
     checkPending();
     return session.subscribe(checkPending);

@@ -9,7 +9,7 @@ import { buildMembershipCommands, submitChanges } from '../shared/member-changes
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { localAdminMembershipCommand } from './local-groups.ts';
+import { createLocalAdminCommandFactory } from './local-groups.ts';
 
 export interface AdministratorsSheetProps {
   readonly world: World;
@@ -28,7 +28,7 @@ export function AdministratorsSheet({
   const { t } = useTranslation('consoles-windows');
   const before = localAdministrators(world, computer);
   const [members, setMembers] = useState(before);
-  const commandOf = localAdminMembershipCommand(computer.name);
+  const commandOf = createLocalAdminCommandFactory(computer.name);
   const changes = buildMembershipCommands(before, members, commandOf);
   const apply = () => submitChanges(commands, changes);
   return (

@@ -27,7 +27,7 @@ export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
 export const localUsers = ['Administrator', 'Guest'] as const;
 
 /** Returns a factory for commands that add or remove a member of the local Administrators group (L-47). */
-export const localAdminMembershipCommand =
+export const createLocalAdminCommandFactory =
   (node: string) =>
   (account: string, isMember: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
     type: isMember ? 'addToGroup' : 'removeFromGroup',

@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import type { ConsoleId } from '#levels';
-import { consoles, type StartMenuFolder, startMenuFolders } from '../consoles.ts';
+import { consoleRegistry, type StartMenuFolder, startMenuFolders } from '../consoles.ts';
 
 /** A Start menu folder and the consoles in it that the level allows. */
 export interface StartMenuGroup {
@@ -11,7 +11,7 @@ export interface StartMenuGroup {
 /** Groups consoles by Start menu folder, omitting empty folders. */
 export function groupByStartMenuFolder(ids: readonly ConsoleId[]): readonly StartMenuGroup[] {
   return startMenuFolders
-    .map((folder) => ({ folder, ids: ids.filter((id) => consoles[id].folder === folder) }))
+    .map((folder) => ({ folder, ids: ids.filter((id) => consoleRegistry[id].folder === folder) }))
     .filter((entry) => entry.ids.length > 0);
 }
 
@@ -24,5 +24,5 @@ export function installedConsoles(
   world: World,
   node: string,
 ): readonly ConsoleId[] {
-  return allowed.filter((id) => consoles[id].isInstalled?.(world, node) !== false);
+  return allowed.filter((id) => consoleRegistry[id].isInstalled?.(world, node) !== false);
 }

@@ -1,6 +1,6 @@
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
-import { INITIAL_WINDOW_STATE, type WindowManagerState, windowReducer } from '#ui';
+import { INITIAL_WINDOW_MANAGER_STATE, type WindowManagerState, windowReducer } from '#ui';
 import { getScreenState, isLoggedOn } from './screen-state.ts';
 
 /** The open windows on each server's desktop during a run. */
@@ -12,7 +12,7 @@ const stores = new WeakMap<Session, DesktopStore>();
 
 /** Returns the windows last open on a server's desktop. A shutdown or logoff clears them. */
 export function getSavedWindows(session: Session, node: string): WindowManagerState {
-  return getOrCreateStore(session).windows.get(node) ?? INITIAL_WINDOW_STATE;
+  return getOrCreateStore(session).windows.get(node) ?? INITIAL_WINDOW_MANAGER_STATE;
 }
 
 /** Saves a server's open windows so that they survive switching to another server. */
@@ -23,7 +23,7 @@ export function saveWindows(session: Session, node: string, windows: WindowManag
 /** Opens a console maximized on a server's desktop. Call this before the desktop is displayed. */
 export function openOnDesktop(session: Session, node: string, id: ConsoleId): void {
   const options = { width: 0, height: 0, isMaximised: true };
-  saveWindows(session, node, windowReducer(INITIAL_WINDOW_STATE, { type: 'open', id, options }));
+  saveWindows(session, node, windowReducer(INITIAL_WINDOW_MANAGER_STATE, { type: 'open', id, options }));
 }
 
 function getOrCreateStore(session: Session): DesktopStore {

@@ -2,7 +2,7 @@ import { type ReactNode, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
-import { consoles } from '../consoles.ts';
+import { consoleRegistry } from '../consoles.ts';
 import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
 import { TextModeSetup } from '../text-mode-setup/text-mode-setup.tsx';
@@ -35,7 +35,7 @@ export function KvmScreen({
 function SetupScreen({ session, node }: { session: Session; node: string }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const world = useWorld(session);
-  const { load: Setup } = consoles['windows-setup'];
+  const { load: Setup } = consoleRegistry['windows-setup'];
   const title = t('desktop.console.windows-setup');
   return (
     <section className="kvm-setup classic" aria-label={title}>

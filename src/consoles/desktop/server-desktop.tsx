@@ -1,12 +1,12 @@
 import { Activity, type ReactNode, useRef, useState } from 'react';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
-import { HelpContext, type HelpTopic } from '../shared/help.ts';
+import { type HelpTopic, OpenHelpContext } from '../shared/help.ts';
 import { KvmScreen } from './kvm-screen.tsx';
 import { useFunctionKeyCapture } from './use-function-key-capture.ts';
 import './desktop.css';
 
-export interface ServerDesktopProps {
+export interface KvmSwitchProps {
   readonly session: Session;
   /** The name of the server to show. Null hides the screen but preserves all open windows. */
   readonly node: string | null;
@@ -25,7 +25,7 @@ interface Visited {
  * The KVM switch, which shows one server's screen. Keep it mounted and change `node` to switch servers.
  * Previously shown desktops keep their state, including unfinished wizards.
  */
-export function ServerDesktop({ session, node, tools, onHelp }: ServerDesktopProps): ReactNode {
+export function KvmSwitch({ session, node, tools, onHelp }: KvmSwitchProps): ReactNode {
   const [visited, setVisited] = useState<Visited>({ session, nodes: node === null ? [] : [node] });
   const screen = useRef<HTMLDivElement>(null);
   useFunctionKeyCapture(screen, node !== null);
@@ -38,9 +38,9 @@ export function ServerDesktop({ session, node, tools, onHelp }: ServerDesktopPro
     <div ref={screen} className="kvm" hidden={node === null}>
       {known.map((name) => (
         <Activity key={name} mode={name === node ? 'visible' : 'hidden'}>
-          <HelpContext value={onHelp}>
+          <OpenHelpContext value={onHelp}>
             <KvmScreen session={session} node={name} tools={tools} />
-          </HelpContext>
+          </OpenHelpContext>
         </Activity>
       ))}
     </div>

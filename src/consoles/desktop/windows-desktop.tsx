@@ -16,8 +16,8 @@ import {
   useWindowManager,
   type WindowDefinition,
 } from '#ui';
-import { consoles, type StartMenuFolder } from '../consoles.ts';
-import { HelpContext, type HelpTopic, HelpTopicsContext } from '../shared/help.ts';
+import { consoleRegistry, type StartMenuFolder } from '../consoles.ts';
+import { type HelpTopic, HelpTopicsContext, OpenHelpContext } from '../shared/help.ts';
 import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
 import { groupByStartMenuFolder, installedConsoles } from './desktop-menu.ts';
@@ -47,24 +47,24 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
 
   const openConsole = useCallback(
     (id: ConsoleId) => {
-      const { width, height } = consoles[id];
+      const { width, height } = consoleRegistry[id];
       actions.open(id, { width, height, minWidth: 320, minHeight: 220 });
     },
     [actions],
   );
   const startMenu = useStartMenu(ids, user, openConsole, setExitAction);
   const icons: readonly DesktopIcon[] = ids
-    .filter((id) => consoles[id].onDesktop)
+    .filter((id) => consoleRegistry[id].onDesktop)
     .map((id) => ({
       id,
       label: titleOf(id),
-      icon: <Icon name={consoles[id].icon} size={32} />,
+      icon: <Icon name={consoleRegistry[id].icon} size={32} />,
       onOpen: () => openConsole(id),
     }));
   const windows: readonly WindowDefinition[] = ids.map((id) => ({
     id,
     title: titleOf(id),
-    icon: <Icon name={consoles[id].icon} />,
+    icon: <Icon name={consoleRegistry[id].icon} />,
     help: helpOf(id),
     content: (
       <ConsoleWindow key={id} title={titleOf(id)}>
@@ -102,7 +102,7 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
 function useHelp() {
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
-  const open = use(HelpContext);
+  const open = use(OpenHelpContext);
   const [topics] = useState(() => new Map<ConsoleId, HelpTopic>());
   const helpOf = (id: ConsoleId): WindowDefinition['help'] =>
     open && {
@@ -134,7 +134,7 @@ function RunningConsole({
   openConsole: (id: ConsoleId) => void;
 }): ReactNode {
   const world = useWorld(session);
-  const { load: Console } = consoles[id];
+  const { load: Console } = consoleRegistry[id];
   return <Console session={session} node={node} world={world} openConsole={openConsole} />;
 }
 
@@ -207,7 +207,7 @@ function useStartMenu(
       children: ids.map((id) => ({
         id,
         label: id === 'exchange-setup' || id === 'windows-setup' ? t('desktop.setup') : titleOf(id),
-        icon: <Icon name={consoles[id].icon} />,
+        icon: <Icon name={consoleRegistry[id].icon} />,
         onAction: () => openConsole(id),
       })),
     }));

@@ -5,7 +5,7 @@ import { Button, Dialog, MessageBox } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
-import type { DiskBar } from './disk-rows.ts';
+import type { DiskBarContent } from './disk-rows.ts';
 import { DriveLetterOrPathFields, type MountAction } from './drive-letter-or-path-fields.tsx';
 import { listAvailableDriveLetters } from './drive-letters.ts';
 
@@ -13,7 +13,7 @@ export interface ChangeDriveLetterDialogProps {
   readonly node: string;
   readonly disk: number;
   /** The volume's current state. */
-  readonly bar: Extract<DiskBar, { kind: 'partition' }>;
+  readonly bar: Extract<DiskBarContent, { kind: 'partition' }>;
   readonly commands: CommandRunner;
   readonly onClose: () => void;
 }

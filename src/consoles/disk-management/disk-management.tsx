@@ -9,7 +9,7 @@ import { ChangeDriveLetterDialog } from './change-drive-letter-dialog.tsx';
 import { DiskConfirmationBox, type DiskConfirmationKind } from './disk-confirmation-box.tsx';
 import { type DiskFormatters, formatWholePercent, useDiskFormatters } from './disk-formatters.ts';
 import { DiskGraphicalView } from './disk-graphical-view.tsx';
-import { type DiskDialogRequest, diskMenu } from './disk-menu.ts';
+import { buildDiskMenu, type DiskDialogRequest } from './disk-menu.ts';
 import { type DiskRow, listDiskRows, listUninitializedDisks } from './disk-rows.ts';
 import { FormatDialog } from './format-dialog.tsx';
 import { InitializeDiskWizard } from './initialize-disk-wizard.tsx';
@@ -38,7 +38,7 @@ export function DiskManagement({ session, node, world }: ConsoleProps): ReactNod
   };
   const menuFor = (number: number | null): readonly MenuEntry[] => {
     const row = rows.find((each) => each.number === number);
-    return row === undefined ? [] : diskMenu({ row, node, commands, t, open: setDialog });
+    return row === undefined ? [] : buildDiskMenu({ row, node, commands, t, open: setDialog });
   };
   const chosen = menuFor(selected);
   const volumes = rows

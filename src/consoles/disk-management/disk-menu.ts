@@ -22,7 +22,7 @@ export interface DiskMenuContext {
 }
 
 /** Builds a disk's context menu. Commands that the engine would reject are disabled. */
-export function diskMenu(context: DiskMenuContext): readonly MenuItem[] {
+export function buildDiskMenu(context: DiskMenuContext): readonly MenuItem[] {
   const { row, node, commands, t } = context;
   const disk = row.number;
   const initialize = commands.query({ type: 'initialiseDisk', node, disk });

@@ -3,17 +3,17 @@ import {
   canModifyDisk,
   freeDiskSpaceMb,
   listJobsByKind,
+  listNodesWithDiskMounted,
   mountPath,
-  nodesMountingDisk,
   visibleDisks,
-  volumeName,
+  volumeDisplayName,
 } from '#domain/selectors';
 
 /** The status shown below a disk's name. A disk that another node has reserved is unreadable (L-41). */
 export type DiskStatus = 'online' | 'notInitialised' | 'unreadable';
 
 /** The contents of a disk, drawn as a bar in the graphical view. */
-export type DiskBar =
+export type DiskBarContent =
   | {
       readonly kind: 'partition';
       readonly letter: string;
@@ -51,11 +51,11 @@ export interface DiskRow {
   readonly sizeMb: number;
   /** Free space on the volume, or 0 if there is no volume. */
   readonly freeMb: number;
-  readonly bar: DiskBar;
+  readonly bar: DiskBarContent;
 }
 
 /** Every server's boot disk. It is on a separate bus and is not managed by the cluster (L-60). */
-export const localDisk: DiskRow = {
+export const bootDiskRow: DiskRow = {
   number: 0,
   disk: null,
   status: 'online',
@@ -77,7 +77,7 @@ export const localDisk: DiskRow = {
 /** Lists the disks visible to a server: the local disk first, then the shared disks by number. */
 export function listDiskRows(world: World, node: ComputerNode): readonly DiskRow[] {
   const shared = visibleDisks(world, node.id).toSorted((a, b) => a.number - b.number);
-  return [localDisk, ...shared.map((disk) => rowOf(world, node, disk))];
+  return [bootDiskRow, ...shared.map((disk) => rowOf(world, node, disk))];
 }
 
 /**
@@ -101,8 +101,8 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
   const formatting = formattingBar(world, node, disk);
   if (formatting !== null) return { ...row, status: 'online', bar: formatting };
   if (!disk.initialised) return { ...row, status: 'notInitialised', bar: { kind: 'unallocated' } };
-  const isMounted = nodesMountingDisk(world, disk.id).includes(node.id);
-  const bar: DiskBar =
+  const isMounted = listNodesWithDiskMounted(world, disk.id).includes(node.id);
+  const bar: DiskBarContent =
     disk.volume === null
       ? { kind: 'unallocated' }
       : {
@@ -111,14 +111,14 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
           label: disk.volume.label,
           fileSystem: disk.volume.fileSystem,
           isMounted,
-          place: volumeName(world, disk),
+          place: volumeDisplayName(world, disk),
           path: mountPath(world, disk),
         };
   return { ...row, status: 'online', bar };
 }
 
 /** Returns the bar for a format in progress, or null if there is none. `progress` ranges from 0 to 1. */
-function formattingBar(world: World, node: ComputerNode, disk: Disk): DiskBar | null {
+function formattingBar(world: World, node: ComputerNode, disk: Disk): DiskBarContent | null {
   const job = listJobsByKind(world, 'formatVolume').find(
     ({ node: at, state, payload }) => at === node.id && state === 'running' && payload.disk === disk.number,
   );

@@ -1,14 +1,14 @@
 const GIGABYTE_MB = 1024;
 
 /** A size scaled for display, such as `502 MB` or `33.92 GB`. `unit` is a translation key. */
-export interface DiskSize {
+export interface DiskDisplaySize {
   readonly value: number;
   readonly unit: 'mb' | 'gb';
   readonly digits: 0 | 2;
 }
 
 /** Scales a size to MB or GB for display. */
-export function toDisplaySize(sizeMb: number): DiskSize {
+export function toDisplaySize(sizeMb: number): DiskDisplaySize {
   if (sizeMb < GIGABYTE_MB) return { value: sizeMb, unit: 'mb', digits: 0 };
   return { value: sizeMb / GIGABYTE_MB, unit: 'gb', digits: 2 };
 }

@@ -1,11 +1,11 @@
 import type { CommandOf, ReasonCode } from '#domain';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
-import type { DiskBar } from './disk-rows.ts';
+import type { DiskBarContent } from './disk-rows.ts';
 
 /** The New Partition Wizard's pages, in order. */
-export const partitionPages = ['welcome', 'type', 'size', 'letter', 'format', 'completing'] as const;
+export const partitionPageIds = ['welcome', 'type', 'size', 'letter', 'format', 'completing'] as const;
 
-export type PartitionPage = (typeof partitionPages)[number];
+export type PartitionPageId = (typeof partitionPageIds)[number];
 
 /** The input fields of the New Partition Wizard. */
 export interface PartitionFields {
@@ -38,8 +38,8 @@ const formatCodes: readonly ReasonCode[] = [
 ];
 
 /** Defines the New Partition Wizard, which submits `formatVolume`. */
-export const partitionWizardSpec: WizardSpec<PartitionFields, PartitionPage> = {
-  getPages: () => partitionPages,
+export const partitionWizardSpec: WizardSpec<PartitionFields, PartitionPageId> = {
+  getPages: () => partitionPageIds,
   buildCommand: buildFormatVolumeCommand,
   findErrorPage: (reason) => {
     if (letterCodes.includes(reason)) return 'letter';
@@ -57,7 +57,7 @@ export function initialPartitionWizardState(
   disk: number,
   letter: string,
   label: string,
-): WizardState<PartitionFields, PartitionPage> {
+): WizardState<PartitionFields, PartitionPageId> {
   return { page: 'welcome', fields: { node, disk, letter, fileSystem: 'NTFS', label } };
 }
 
@@ -73,7 +73,7 @@ export function buildFormatVolumeCommand(fields: PartitionFields): CommandOf<'fo
 export function volumeToPartitionFields(
   node: string,
   disk: number,
-  { letter, label, fileSystem }: Extract<DiskBar, { kind: 'partition' }>,
+  { letter, label, fileSystem }: Extract<DiskBarContent, { kind: 'partition' }>,
 ): PartitionFields {
   return { node, disk, letter, label, fileSystem: fileSystem === 'RAW' ? 'NTFS' : fileSystem };
 }

@@ -14,8 +14,8 @@ import {
   buildFormatVolumeCommand,
   initialPartitionWizardState,
   type PartitionFields,
-  type PartitionPage,
-  partitionPages,
+  type PartitionPageId,
+  partitionPageIds,
   partitionWizardSpec,
 } from './partition-wizard-model.ts';
 
@@ -53,10 +53,10 @@ export function PartitionWizard({
   const letters = listAvailableDriveLetters((letter) =>
     commands.query(buildFormatVolumeCommand({ ...fields, letter, mountPath: undefined })),
   );
-  const content: Readonly<Record<PartitionPage, ReactNode>> = {
+  const content: Readonly<Record<PartitionPageId, ReactNode>> = {
     welcome: <p>{t(`${keyPrefix}.welcomeText`)}</p>,
     type: isDynamic ? <VolumeTypePage /> : <TypePage />,
-    size: <SizePage sizeMb={sizeMb} words={keyPrefix} />,
+    size: <SizePage sizeMb={sizeMb} keyPrefix={keyPrefix} />,
     letter: (
       <DriveLetterOrPathFields
         kinds={['letter', 'folder']}
@@ -72,18 +72,18 @@ export function PartitionWizard({
     format: <FormatPage fields={fields} change={change} />,
     completing: (
       <>
-        <Summary fields={fields} sizeMb={sizeMb} words={keyPrefix} />
+        <Summary fields={fields} sizeMb={sizeMb} keyPrefix={keyPrefix} />
         <WarningList texts={warningTexts(commands.query(buildFormatVolumeCommand(fields)))} />
       </>
     ),
   };
-  const pages = partitionPages.map((id) => buildPage(id, keyPrefix, content[id], wizard.gate(id), t));
+  const pages = partitionPageIds.map((id) => buildPage(id, keyPrefix, content[id], wizard.gate(id), t));
   return (
     <Wizard
       title={t(`${keyPrefix}.title`)}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as PartitionPage)}
+      onPageChange={(page) => wizard.goTo(page as PartitionPageId)}
       onFinish={() => {
         if (commands.submit(buildFormatVolumeCommand(fields)).ok) onClose();
       }}
@@ -99,7 +99,7 @@ type KeyPrefix = 'disk.partitionWizard' | 'disk.volumeWizard';
 
 /** Builds a wizard page that displays its own validation error. */
 function buildPage(
-  id: PartitionPage,
+  id: PartitionPageId,
   keyPrefix: KeyPrefix,
   content: ReactNode,
   gate: { readonly canNext: boolean; readonly nextDisabledReason: string | undefined },
@@ -120,7 +120,7 @@ function buildPage(
   };
 }
 
-function subtitleOf(id: PartitionPage, keyPrefix: KeyPrefix, t: Translate): { readonly subtitle?: string } {
+function subtitleOf(id: PartitionPageId, keyPrefix: KeyPrefix, t: Translate): { readonly subtitle?: string } {
   if (id === 'welcome' || id === 'completing') return {};
   return { subtitle: t(`${keyPrefix}.${id}Sub`) };
 }
@@ -175,7 +175,7 @@ function VolumeTypePage(): ReactNode {
   );
 }
 
-function SizePage({ sizeMb, words: keyPrefix }: { sizeMb: number; words: KeyPrefix }): ReactNode {
+function SizePage({ sizeMb, keyPrefix }: { sizeMb: number; keyPrefix: KeyPrefix }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const size = formatNumber(sizeMb);
   return (
@@ -206,10 +206,10 @@ function SizePage({ sizeMb, words: keyPrefix }: { sizeMb: number; words: KeyPref
 interface SummaryProps {
   readonly fields: PartitionFields;
   readonly sizeMb: number;
-  readonly words: KeyPrefix;
+  readonly keyPrefix: KeyPrefix;
 }
 
-function Summary({ fields, sizeMb, words: keyPrefix }: SummaryProps): ReactNode {
+function Summary({ fields, sizeMb, keyPrefix }: SummaryProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const texts = useDiskFormatters();
   return (

@@ -7,7 +7,7 @@ import { formatDate } from '../shared/calendar.ts';
 /** The translation function for the Windows consoles' namespace. */
 export type WindowsTranslator = TFunction<'consoles-windows'>;
 
-export function eventColumns(
+export function buildEventColumns(
   t: WindowsTranslator,
   startsAtMs: number,
   node: string,

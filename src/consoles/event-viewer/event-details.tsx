@@ -6,10 +6,10 @@ import { currentLanguage, formatClock } from '#i18n';
 import { Button, Dialog, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import type { Direction } from '../shared/find-next-match.ts';
-import { HelpContext, type HelpTopic, useHelpTopic } from '../shared/help.ts';
+import { type HelpTopic, OpenHelpContext, useRegisterHelpTopic } from '../shared/help.ts';
 import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
 import { formatEventCategory, formatEventUser } from './event-columns.ts';
-import { EventReference } from './event-reference.tsx';
+import { EventReferenceDialog } from './event-reference.tsx';
 import { findAdjacentEvent } from './event-rows.ts';
 import { adviceText, descriptionText, meaningText } from './event-text.ts';
 
@@ -84,7 +84,7 @@ export function EventDetails(props: EventDetailsProps): ReactNode {
         )}
       </div>
       {isReference && reference !== null ? (
-        <EventReference id={reference} onClose={() => setReference(false)} />
+        <EventReferenceDialog id={reference} onClose={() => setReference(false)} />
       ) : null}
     </Dialog>
   );
@@ -92,9 +92,9 @@ export function EventDetails(props: EventDetailsProps): ReactNode {
 
 function EventHelp({ event }: { readonly event: WindowsEvent }): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const open = use(HelpContext);
+  const open = use(OpenHelpContext);
   const topic: HelpTopic = { kind: 'event', id: `${event.source} ${event.eventId}` };
-  useHelpTopic('event-viewer', topic);
+  useRegisterHelpTopic('event-viewer', topic);
   return open && <Button onPress={() => open(topic)}>{t('viewer.details.help')}</Button>;
 }
 
@@ -110,7 +110,7 @@ function EventProperties({ event, node, domain, startsAtMs }: EventDetailsProps)
     [t('viewer.column.user'), formatEventUser(t, event, domain)],
     [t('viewer.column.computer'), node],
   ];
-  return <PropertyList className="k-facts" facts={facts} />;
+  return <PropertyList className="k-facts" entries={facts} />;
 }
 
 const arrowSymbols = { previous: '▲', next: '▼' } as const;

@@ -19,7 +19,7 @@ export interface EventFilter {
 }
 
 /** Shows every event. */
-export const noFilter: EventFilter = {
+export const emptyEventFilter: EventFilter = {
   levels: eventLevels,
   source: null,
   eventId: null,

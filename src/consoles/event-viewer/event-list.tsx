@@ -31,12 +31,12 @@ export const EventList = memo(function EventList(props: EventListProps): ReactNo
 
 /** A banner above the list that indicates an active filter and lets the user clear it. */
 export function ActiveFilterBanner({
-  shown,
-  all,
+  matchCount: shown,
+  totalCount: all,
   onClear,
 }: {
-  shown: number;
-  all: number;
+  matchCount: number;
+  totalCount: number;
   onClear: () => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-windows');
@@ -50,13 +50,13 @@ export function ActiveFilterBanner({
 
 /** A banner below the list that lets the user load more events. */
 export function LoadMoreBanner({
-  drawn,
-  shown,
-  onMore,
+  renderedCount: drawn,
+  matchCount: shown,
+  onLoadMore: onMore,
 }: {
-  drawn: number;
-  shown: number;
-  onMore: () => void;
+  renderedCount: number;
+  matchCount: number;
+  onLoadMore: () => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (

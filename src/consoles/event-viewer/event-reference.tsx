@@ -4,13 +4,13 @@ import { type EventReferenceId, listReferencedEvents } from '#content';
 import { Button, Dialog } from '#ui';
 import { adviceText, meaningText, titleText } from './event-text.ts';
 
-export interface EventReferenceProps {
+export interface EventReferenceDialogProps {
   readonly id: EventReferenceId;
   readonly onClose: () => void;
 }
 
 /** Shows an event reference entry, with the general meaning and advice for each event that it covers. */
-export function EventReference({ id, onClose }: EventReferenceProps): ReactNode {
+export function EventReferenceDialog({ id, onClose }: EventReferenceDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   return (
     <Dialog

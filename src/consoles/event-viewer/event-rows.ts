@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { type WindowsEvent, windowsEvents, withLocalTimestamps } from '#domain/selectors';
+import { listWindowsEvents, type WindowsEvent, withLocalTimestamps } from '#domain/selectors';
 import type { Direction } from '../shared/find-next-match.ts';
 
 /** The event logs, in tree order. */
@@ -12,7 +12,7 @@ export const EVENTS_PER_PAGE = 200;
 
 /** Returns the events in one of a server's logs, newest first. */
 export function readEventLog(world: World, node: string, log: LogName): readonly WindowsEvent[] {
-  return filterEventsByLog(withLocalTimestamps(world, node, windowsEvents(world, node)), log);
+  return filterEventsByLog(withLocalTimestamps(world, node, listWindowsEvents(world, node)), log);
 }
 
 /** Filters a server's events to one log and orders them newest first. */

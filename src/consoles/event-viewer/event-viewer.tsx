@@ -14,7 +14,7 @@ import {
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
 import { findNextMatch, type SearchQuery } from '../shared/find-next-match.ts';
-import { eventColumns } from './event-columns.ts';
+import { buildEventColumns } from './event-columns.ts';
 import { EventDetails } from './event-details.tsx';
 import { isFilterActive } from './event-filter.ts';
 import { logNames } from './event-rows.ts';
@@ -22,7 +22,12 @@ import { getSearchableText, titleText } from './event-text.ts';
 import { FilterDialog } from './filter-dialog.tsx';
 import { LogPane } from './log-pane.tsx';
 import { type EventLogState, type LogTreeSelection, useEventLog } from './use-event-log.ts';
-import { type ViewerDialogId, viewerMenus, viewerShortcuts, viewerToolbarItems } from './viewer-menus.ts';
+import {
+  buildViewerMenus,
+  buildViewerShortcuts,
+  buildViewerToolbar,
+  type ViewerDialogId,
+} from './viewer-menus.ts';
 import '../shared/windows-consoles.css';
 
 /**
@@ -32,7 +37,10 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { startsAtMs } = world;
   const domain = world.directory.netbiosName;
-  const columns = useMemo(() => eventColumns(t, startsAtMs, node, domain), [t, startsAtMs, node, domain]);
+  const columns = useMemo(
+    () => buildEventColumns(t, startsAtMs, node, domain),
+    [t, startsAtMs, node, domain],
+  );
   const log = useEventLog(world, node, columns);
   const [dialog, setDialog] = useState<ViewerDialogId | null>(null);
   const [search, setSearch] = useState<SearchQuery>({ wanted: '', direction: 'next' });
@@ -51,13 +59,13 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
     findAgain: (direction: SearchQuery['direction']) =>
       search.wanted === '' ? setDialog('find') : void findNext(log, { ...search, direction }),
   };
-  useWindowShortcuts(dialog === null ? viewerShortcuts(actions) : []);
+  useWindowShortcuts(dialog === null ? buildViewerShortcuts(actions) : []);
   const selected = log.shown.find((event) => event.id === log.selected) ?? null;
   const close = () => setDialog(null);
   return (
     <ConsoleFrame
-      menuBar={<MenuBar menus={viewerMenus(t, actions)} />}
-      toolBar={<ToolBar label={t('viewer.title')} items={viewerToolbarItems(t, actions)} />}
+      menuBar={<MenuBar menus={buildViewerMenus(t, actions)} />}
+      toolBar={<ToolBar label={t('viewer.title')} items={buildViewerToolbar(t, actions)} />}
       statusBar={<StatusBar parts={[<Count key="count" log={log} />]} />}
     >
       <SplitPane

@@ -6,6 +6,7 @@ import { Button, CheckBox, Dialog, GroupBox, Select, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import {
   type EventFilter,
+  emptyEventFilter,
   eventLevels,
   type FilterForm,
   type FilterProblem,
@@ -13,7 +14,6 @@ import {
   formToFilter,
   listEventDays,
   listEventSources,
-  noFilter,
   type TimeRangeBound,
   validateFilterForm,
 } from './event-filter.ts';
@@ -54,7 +54,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
       onSubmit={ok}
       buttons={
         <>
-          <Button onPress={() => setForm(filterToForm(noFilter, events, startsAtMs))}>
+          <Button onPress={() => setForm(filterToForm(emptyEventFilter, events, startsAtMs))}>
             {t('viewer.filter.restore')}
           </Button>
           <Button type="submit" isDefault isDisabled={problems.length > 0}>

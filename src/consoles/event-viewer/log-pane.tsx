@@ -3,17 +3,17 @@ import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
 import { type ListColumn, ListView } from '#ui';
 import type { WindowsTranslator } from './event-columns.ts';
-import { isFilterActive, noFilter } from './event-filter.ts';
+import { emptyEventFilter, isFilterActive } from './event-filter.ts';
 import { ActiveFilterBanner, EventList, LoadMoreBanner } from './event-list.tsx';
 import { type LogName, logNames } from './event-rows.ts';
 import type { EventLogState } from './use-event-log.ts';
-import { propertiesItem, type ViewerActions } from './viewer-menus.ts';
+import { buildPropertiesMenuItem, type ViewerMenuContext } from './viewer-menus.ts';
 
 export interface LogPaneProps {
   readonly node: string;
   readonly log: EventLogState;
   readonly columns: readonly ListColumn<WindowsEvent>[];
-  readonly actions: ViewerActions;
+  readonly actions: ViewerMenuContext;
   readonly onOpen: (id: string) => void;
 }
 
@@ -22,7 +22,7 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
   const { t } = useTranslation('consoles-windows');
   const { open } = actions;
   const contextMenu = useCallback(
-    (id: string | null) => (id === null ? [] : [propertiesItem(t, true, () => open('details'))]),
+    (id: string | null) => (id === null ? [] : [buildPropertiesMenuItem(t, true, () => open('details'))]),
     [t, open],
   );
   const { place } = log;
@@ -32,9 +32,9 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
     <div className="k-log">
       {isFiltered ? (
         <ActiveFilterBanner
-          shown={log.shown.length}
-          all={log.all.length}
-          onClear={() => log.setFilter(noFilter)}
+          matchCount={log.shown.length}
+          totalCount={log.all.length}
+          onClear={() => log.setFilter(emptyEventFilter)}
         />
       ) : null}
       <EventList
@@ -50,7 +50,11 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
         emptyText={emptyText(t, log)}
       />
       {log.drawn.length < log.shown.length ? (
-        <LoadMoreBanner drawn={log.drawn.length} shown={log.shown.length} onMore={log.drawMore} />
+        <LoadMoreBanner
+          renderedCount={log.drawn.length}
+          matchCount={log.shown.length}
+          onLoadMore={log.drawMore}
+        />
       ) : null}
     </div>
   );

@@ -1,9 +1,9 @@
 import { useCallback, useMemo, useState } from 'react';
 import type { World } from '#domain';
-import { type WindowsEvent, windowsEvents, withLocalTimestamps } from '#domain/selectors';
+import { listWindowsEvents, type WindowsEvent, withLocalTimestamps } from '#domain/selectors';
 import { currentLanguage } from '#i18n';
 import { type ListColumn, type ListSort, sortRows } from '#ui';
-import { type EventFilter, isFilterActive, matchesFilter, noFilter } from './event-filter.ts';
+import { type EventFilter, emptyEventFilter, isFilterActive, matchesFilter } from './event-filter.ts';
 import { EVENTS_PER_PAGE, filterEventsByLog, type LogName } from './event-rows.ts';
 
 export type LogTreeSelection = 'root' | LogName;
@@ -34,9 +34,9 @@ export const NEWEST_FIRST: ListSort = { column: 'date', direction: 'descending' 
 export const OLDEST_FIRST: ListSort = { column: 'date', direction: 'ascending' };
 
 const noFilters: Readonly<Record<LogName, EventFilter>> = {
-  Application: noFilter,
-  Security: noFilter,
-  System: noFilter,
+  Application: emptyEventFilter,
+  Security: emptyEventFilter,
+  System: emptyEventFilter,
 };
 const nothingSelected: Readonly<Record<LogName, string | null>> = {
   Application: null,
@@ -58,11 +58,11 @@ export function useEventLog(
   // The log depends only on events and adapters, so other changes do not require recomputing it.
   // biome-ignore lint/correctness/useExhaustiveDependencies: see above
   const events = useMemo(
-    () => withLocalTimestamps(world, node, windowsEvents(world, node)),
+    () => withLocalTimestamps(world, node, listWindowsEvents(world, node)),
     [world.events, world.entities.nic, node],
   );
   const all = useMemo(() => (place === 'root' ? [] : filterEventsByLog(events, place)), [events, place]);
-  const filter = place === 'root' ? noFilter : filters[place];
+  const filter = place === 'root' ? emptyEventFilter : filters[place];
   const { tag } = currentLanguage();
   const shown = useMemo(() => {
     const passed = isFilterActive(filter) ? all.filter((event) => matchesFilter(filter, event)) : all;

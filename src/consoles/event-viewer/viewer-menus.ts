@@ -2,14 +2,14 @@ import type { MenuEntry, MenuItem, ToolBarItem, WindowShortcuts } from '#ui';
 import { assignMenuAccessKeys } from '../shared/access-keys.ts';
 import type { Direction } from '../shared/find-next-match.ts';
 import type { WindowsTranslator } from './event-columns.ts';
-import { isFilterActive, noFilter } from './event-filter.ts';
+import { emptyEventFilter, isFilterActive } from './event-filter.ts';
 import { findAdjacentEvent } from './event-rows.ts';
 import { type EventLogState, NEWEST_FIRST, OLDEST_FIRST } from './use-event-log.ts';
 
 export type ViewerDialogId = 'filter' | 'find' | 'details';
 
 /** The state and actions available to menu items, toolbar buttons and keyboard shortcuts. */
-export interface ViewerActions {
+export interface ViewerMenuContext {
   readonly log: EventLogState;
   readonly close: () => void;
   readonly refresh: () => void;
@@ -19,7 +19,11 @@ export interface ViewerActions {
 }
 
 /** Builds the Properties menu item, which opens the selected event. */
-export function propertiesItem(t: WindowsTranslator, canOpen: boolean, onAction: () => void): MenuEntry {
+export function buildPropertiesMenuItem(
+  t: WindowsTranslator,
+  canOpen: boolean,
+  onAction: () => void,
+): MenuEntry {
   return {
     id: 'properties',
     label: t('viewer.menu.properties'),
@@ -31,7 +35,7 @@ export function propertiesItem(t: WindowsTranslator, canOpen: boolean, onAction:
 }
 
 /** Builds the Action and View menus. */
-export function viewerMenus(t: WindowsTranslator, actions: ViewerActions): readonly MenuItem[] {
+export function buildViewerMenus(t: WindowsTranslator, actions: ViewerMenuContext): readonly MenuItem[] {
   const { log, open, close, refresh } = actions;
   const [action, view] = assignMenuAccessKeys([t('common.action'), t('common.view')]);
   return [
@@ -40,7 +44,7 @@ export function viewerMenus(t: WindowsTranslator, actions: ViewerActions): reado
       label: t('common.action'),
       accessKey: action ?? '',
       children: [
-        propertiesItem(t, canOpen(log), () => open('details')),
+        buildPropertiesMenuItem(t, canOpen(log), () => open('details')),
         { id: 'line', kind: 'separator' },
         { id: 'refresh', label: t('common.refresh'), shortcut: 'F5', onAction: refresh },
         { id: 'line2', kind: 'separator' },
@@ -57,7 +61,7 @@ export function viewerMenus(t: WindowsTranslator, actions: ViewerActions): reado
 }
 
 /** Builds toolbar buttons for the most common commands. */
-export function viewerToolbarItems(t: WindowsTranslator, actions: ViewerActions): readonly ToolBarItem[] {
+export function buildViewerToolbar(t: WindowsTranslator, actions: ViewerMenuContext): readonly ToolBarItem[] {
   const { log, open } = actions;
   const reason = getNoLogReason(t, log);
   const isDisabled = reason !== undefined;
@@ -101,7 +105,7 @@ export function viewerToolbarItems(t: WindowsTranslator, actions: ViewerActions)
 }
 
 /** Returns the keyboard shortcuts that apply to the whole window. */
-export function viewerShortcuts(actions: ViewerActions): WindowShortcuts {
+export function buildViewerShortcuts(actions: ViewerMenuContext): WindowShortcuts {
   const { log, open, findAgain } = actions;
   if (log.place === 'root') return [];
   return [
@@ -112,7 +116,7 @@ export function viewerShortcuts(actions: ViewerActions): WindowShortcuts {
   ];
 }
 
-function viewItems(t: WindowsTranslator, actions: ViewerActions): readonly MenuEntry[] {
+function viewItems(t: WindowsTranslator, actions: ViewerMenuContext): readonly MenuEntry[] {
   const { log, open, findAgain } = actions;
   const reason = getNoLogReason(t, log);
   const disabled = reason === undefined ? {} : { isDisabled: true, reason };
@@ -131,7 +135,12 @@ function viewItems(t: WindowsTranslator, actions: ViewerActions): readonly MenuE
       ...disabled,
       onAction: () => open('filter'),
     },
-    { id: 'clear', label: t('viewer.filter.clear'), ...clear, onAction: () => log.setFilter(noFilter) },
+    {
+      id: 'clear',
+      label: t('viewer.filter.clear'),
+      ...clear,
+      onAction: () => log.setFilter(emptyEventFilter),
+    },
     { id: 'line', kind: 'separator' },
     order('newest', NEWEST_FIRST),
     order('oldest', OLDEST_FIRST),

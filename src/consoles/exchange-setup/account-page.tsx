@@ -8,7 +8,7 @@ import { ComboBox } from '#ui';
 import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
 import type { WizardState } from '../shared/wizard-machine.ts';
 import type { SetupForm } from './setup-form.ts';
-import { defaultSetupWizardState, needsAccountPage, type SetupPage } from './setup-wizard-model.ts';
+import { defaultSetupWizardState, type ExchangeSetupPageId, needsAccountPage } from './setup-wizard-model.ts';
 
 export interface AccountPageProps {
   readonly world: World;
@@ -17,7 +17,10 @@ export interface AccountPageProps {
 }
 
 /** Returns Setup's initial state, with the logged-on user proposed as the Exchange administrator. */
-export function createSetupWizardState(world: World, node: string): WizardState<SetupForm, SetupPage> {
+export function createSetupWizardState(
+  world: World,
+  node: string,
+): WizardState<SetupForm, ExchangeSetupPageId> {
   const computer = findNodeByName(world, node);
   const user = computer === undefined ? null : loggedOnUser(computer);
   const administrator = user === null ? '' : qualifiedUserName(world, user);
@@ -40,7 +43,7 @@ export function getForestPrepAdministrator(world: World, form: SetupForm): strin
 }
 
 /** The page for choosing the account that ForestPrep makes the first Exchange Full Administrator (E-35). */
-export function AccountPage({ world, form, onChange }: AccountPageProps): ReactNode {
+export function ForestPrepAccountPage({ world, form, onChange }: AccountPageProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   return (
     <div className="k-stack">

@@ -1,9 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
-import { type Task, TaskList } from '#ui';
+import { TaskList, type TaskListItem } from '#ui';
 import { translateReason } from '../shared/reason-text.ts';
-import { listPrerequisitesForAction, type PrerequisiteResult, prerequisiteResults } from './prerequisites.ts';
+import {
+  listPrerequisitesForAction,
+  type PrerequisiteResult,
+  verdictToPrerequisiteResults,
+} from './prerequisites.ts';
 import type { SetupAction } from './setup-form.ts';
 
 const taskStatus = { ok: 'ok', warning: 'warning', error: 'error', notChecked: 'waiting' } as const;
@@ -17,8 +21,8 @@ export function PrerequisiteCheckPage({
   action: SetupAction;
 }): ReactNode {
   const { t } = useTranslation('consoles-exchange');
-  const tasks = prerequisiteResults(verdict, listPrerequisitesForAction(action)).map(
-    (result): Task => ({
+  const tasks = verdictToPrerequisiteResults(verdict, listPrerequisitesForAction(action)).map(
+    (result): TaskListItem => ({
       id: result.id,
       label: labelOf(result),
       status: taskStatus[result.status],

@@ -4,15 +4,15 @@ import type { ComputerNode, ExchangeComponent, Reason } from '#domain';
 import { Select, TextField, WizardError } from '#ui';
 import { translateReason } from '../shared/reason-text.ts';
 import {
-  actionLabel,
+  getActionLabelKey,
   getInstallLabelKey,
   isInstallAction,
+  listSetupActions,
   type SetupAction,
   type SetupForm,
-  setAction,
-  setComponent,
-  setupActions,
   setupComponents,
+  withComponentSelection,
+  withSetupAction,
 } from './setup-form.ts';
 
 export interface ComponentPageProps {
@@ -51,10 +51,10 @@ export function ComponentPage({ form, onChange, rejection, computer }: Component
                 label={t('setup.actionFor', { component: t('setup.root') })}
                 labelPlacement="hidden"
                 value={form.action}
-                onChange={(action) => onChange(setAction(form, action as SetupAction))}
-                options={setupActions(computer).map((id) => ({
+                onChange={(action) => onChange(withSetupAction(form, action as SetupAction))}
+                options={listSetupActions(computer).map((id) => ({
                   id,
-                  label: t(`setup.action.${actionLabel(id, computer)}`),
+                  label: t(`setup.action.${getActionLabelKey(id, computer)}`),
                 }))}
               />
             </td>
@@ -68,7 +68,9 @@ export function ComponentPage({ form, onChange, rejection, computer }: Component
                   labelPlacement="hidden"
                   isDisabled={form.action !== 'custom'}
                   value={componentAction(form, component)}
-                  onChange={(action) => onChange(setComponent(form, component, action === 'install'))}
+                  onChange={(action) =>
+                    onChange(withComponentSelection(form, component, action === 'install'))
+                  }
                   options={[
                     { id: 'install', label: t(`setup.action.${getInstallLabelKey(computer)}`) },
                     { id: 'none', label: t('setup.action.none') },

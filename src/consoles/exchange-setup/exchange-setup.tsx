@@ -7,19 +7,28 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWizardMachine, type WizardMachine } from '../shared/use-wizard-machine.ts';
-import { AccountPage, createSetupWizardState, getForestPrepAdministrator } from './account-page.tsx';
+import {
+  createSetupWizardState,
+  ForestPrepAccountPage,
+  getForestPrepAdministrator,
+} from './account-page.tsx';
 import { PrerequisiteCheckPage } from './check-page.tsx';
 import { ComponentPage } from './component-page.tsx';
 import { ProgressPage } from './progress-page.tsx';
 import {
+  buildExchangeSetupCommand,
   getInstallLabelKey,
   getNextStepMessageKey,
   isInstallAction,
   type SetupForm,
-  setupCommand,
   setupJobKinds,
 } from './setup-form.ts';
-import { createSetupWizardSpec, getVisiblePage, type SetupPage, setupPages } from './setup-wizard-model.ts';
+import {
+  createSetupWizardSpec,
+  type ExchangeSetupPageId,
+  exchangeSetupPageIds,
+  getVisiblePage,
+} from './setup-wizard-model.ts';
 import '../shared/windows-consoles.css';
 
 /** The Exchange Setup wizard (E-33 to E-39). Closing the window does not stop an installation. */
@@ -47,17 +56,17 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
     node,
     wizard,
     job,
-    verdict: commands.query(setupCommand(fields, node)),
+    verdict: commands.query(buildExchangeSetupCommand(fields, node)),
   });
-  const onNext: Partial<Record<SetupPage, () => boolean>> = {
+  const onNext: Partial<Record<ExchangeSetupPageId, () => boolean>> = {
     checks: () => {
       if (world.cluster === null || !isInstallAction(fields)) return true;
       setClusterNotice('asking');
       return false;
     },
-    summary: () => commands.submit(setupCommand(fields, node)).ok,
+    summary: () => commands.submit(buildExchangeSetupCommand(fields, node)).ok,
   };
-  const pages = setupPages.map((id): WizardPage => {
+  const pages = exchangeSetupPageIds.map((id): WizardPage => {
     const next = onNext[id];
     return {
       ...getPageOptions(id, job?.state === 'failed', t),
@@ -74,7 +83,7 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
         presentation="window"
         pages={pages}
         pageId={getVisiblePage(wizard.page, isRunning)}
-        onPageChange={(page) => goTo(page as SetupPage)}
+        onPageChange={(page) => goTo(page as ExchangeSetupPageId)}
         onFinish={close}
         onCancel={close}
       />
@@ -95,7 +104,7 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
 }
 
 type Translate = ReturnType<typeof useTranslation<'consoles-exchange'>>['t'];
-type SetupMachine = WizardMachine<SetupForm, SetupPage>;
+type SetupMachine = WizardMachine<SetupForm, ExchangeSetupPageId>;
 
 function renderPageContents(props: {
   readonly world: World;
@@ -103,7 +112,7 @@ function renderPageContents(props: {
   readonly wizard: SetupMachine;
   readonly job: Job | null;
   readonly verdict: Verdict;
-}): Readonly<Record<SetupPage, ReactNode>> {
+}): Readonly<Record<ExchangeSetupPageId, ReactNode>> {
   const { world, node, wizard, job, verdict } = props;
   const { fields, change } = wizard;
   const computer = findNodeByName(world, node);
@@ -118,7 +127,7 @@ function renderPageContents(props: {
         computer={computer}
       />
     ),
-    account: <AccountPage world={world} form={fields} onChange={change} />,
+    account: <ForestPrepAccountPage world={world} form={fields} onChange={change} />,
     checks: <PrerequisiteCheckPage verdict={verdict} action={fields.action} />,
     summary: <SummaryPage form={fields} world={world} computer={computer} />,
     progress: job === null ? null : <ProgressPage node={node} job={job} now={world.now} />,
@@ -127,7 +136,7 @@ function renderPageContents(props: {
 }
 
 /** Returns a page's title and kind, and whether Back and Cancel are enabled. */
-function getPageOptions(id: SetupPage, isFailed: boolean, t: Translate) {
+function getPageOptions(id: ExchangeSetupPageId, isFailed: boolean, t: Translate) {
   const isOver = id === 'progress' || id === 'completion';
   return {
     id,
@@ -140,7 +149,12 @@ function getPageOptions(id: SetupPage, isFailed: boolean, t: Translate) {
 }
 
 /** Returns whether Next is enabled on a page and, if not, why. */
-function getNextButtonState(id: SetupPage, fields: SetupForm, gate: SetupMachine['gate'], t: Translate) {
+function getNextButtonState(
+  id: ExchangeSetupPageId,
+  fields: SetupForm,
+  gate: SetupMachine['gate'],
+  t: Translate,
+) {
   const localReasons = {
     licence: fields.agreed ? undefined : t('setup.mustAgree'),
     progress: t('setup.working'),

@@ -58,7 +58,7 @@ export function listPrerequisitesForAction(action: SetupAction): readonly Prereq
 }
 
 /** Derives the check results from the engine's verdict on the command that Setup will submit. */
-export function prerequisiteResults(
+export function verdictToPrerequisiteResults(
   verdict: Verdict,
   shown: readonly PrerequisiteId[] = prerequisites.map(({ id }) => id),
 ): readonly PrerequisiteResult[] {

@@ -13,13 +13,13 @@ export const defaultInstallPath = 'C:\\Program Files\\Exchsrvr';
 export type SetupAction = 'typical' | 'custom' | 'remove' | 'forestPrep' | 'domainPrep';
 
 /** Lists the available actions in display order. Remove is offered only if Exchange is installed (E-71). */
-export function setupActions(computer: ComputerNode | undefined): readonly SetupAction[] {
+export function listSetupActions(computer: ComputerNode | undefined): readonly SetupAction[] {
   const isInstalled = computer !== undefined && computer.exchange !== null;
   return ['typical', 'custom', ...(isInstalled ? (['remove'] as const) : []), 'forestPrep', 'domainPrep'];
 }
 
 /** Returns an action's label key. On an Exchange 2000 server, Typical is labeled Upgrade (E-77). */
-export function actionLabel(
+export function getActionLabelKey(
   action: SetupAction,
   computer: ComputerNode | undefined,
 ): SetupAction | 'upgrade' {
@@ -72,12 +72,16 @@ export const emptySetupForm: SetupForm = {
 };
 
 /** Sets the top-level action. Typical reselects both components. */
-export function setAction(form: SetupForm, action: SetupAction): SetupForm {
+export function withSetupAction(form: SetupForm, action: SetupAction): SetupForm {
   return { ...form, action, chosen: action === 'typical' ? setupComponents : form.chosen };
 }
 
 /** Sets one component to Install or to None. */
-export function setComponent(form: SetupForm, component: ExchangeComponent, install: boolean): SetupForm {
+export function withComponentSelection(
+  form: SetupForm,
+  component: ExchangeComponent,
+  install: boolean,
+): SetupForm {
   const chosen = setupComponents.filter((each) =>
     each === component ? install : form.chosen.includes(each),
   );
@@ -96,7 +100,7 @@ export const setupJobKinds: readonly Job['jobKind'][] = [
 ];
 
 /** Builds the command for the selected top-level action. */
-export function setupCommand(form: SetupForm, node: string): SetupCommand {
+export function buildExchangeSetupCommand(form: SetupForm, node: string): SetupCommand {
   const administrator = toCanonicalAccountName(form.administrator.trim(), translate);
   if (form.action === 'forestPrep')
     return { type: 'prepareForest', node, ...(administrator === '' ? {} : { administrator }) };

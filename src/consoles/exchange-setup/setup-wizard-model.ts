@@ -1,9 +1,9 @@
 import type { ReasonCode } from '#domain';
-import { requireNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
-import { emptySetupForm, type SetupForm, setupCommand } from './setup-form.ts';
+import { validateRequiredNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
+import { buildExchangeSetupCommand, emptySetupForm, type SetupForm } from './setup-form.ts';
 
 /** Exchange Setup's pages, in order. */
-export const setupPages = [
+export const exchangeSetupPageIds = [
   'welcome',
   'licence',
   'components',
@@ -14,7 +14,7 @@ export const setupPages = [
   'completion',
 ] as const;
 
-export type SetupPage = (typeof setupPages)[number];
+export type ExchangeSetupPageId = (typeof exchangeSetupPageIds)[number];
 
 const componentCodes: readonly ReasonCode[] = [
   'exchange.pathNotLocal',
@@ -26,26 +26,28 @@ const componentCodes: readonly ReasonCode[] = [
 export const needsAccountPage = ({ action }: SetupForm): boolean => action === 'forestPrep';
 
 /** Defines the Exchange Setup wizard for a server. */
-export function createSetupWizardSpec(node: string): WizardSpec<SetupForm, SetupPage> {
+export function createSetupWizardSpec(node: string): WizardSpec<SetupForm, ExchangeSetupPageId> {
   return {
     getPages: (form) =>
-      needsAccountPage(form) ? setupPages : setupPages.filter((page) => page !== 'account'),
-    buildCommand: (form) => setupCommand(form, node),
+      needsAccountPage(form)
+        ? exchangeSetupPageIds
+        : exchangeSetupPageIds.filter((page) => page !== 'account'),
+    buildCommand: (form) => buildExchangeSetupCommand(form, node),
     findErrorPage: (reason) => {
       if (reason === 'account.unknown') return 'account';
       return componentCodes.includes(reason) ? 'components' : 'checks';
     },
-    findMissingInput: (page, form) => (page === 'account' ? requireNames(form.administrator) : null),
+    findMissingInput: (page, form) => (page === 'account' ? validateRequiredNames(form.administrator) : null),
   };
 }
 
-export const defaultSetupWizardState: WizardState<SetupForm, SetupPage> = {
+export const defaultSetupWizardState: WizardState<SetupForm, ExchangeSetupPageId> = {
   page: 'welcome',
   fields: emptySetupForm,
 };
 
 /** Returns the page to display. A running job forces the progress page, followed by the completion page. */
-export function getVisiblePage(page: SetupPage, isRunning: boolean): SetupPage {
+export function getVisiblePage(page: ExchangeSetupPageId, isRunning: boolean): ExchangeSetupPageId {
   if (isRunning) return 'progress';
   return page === 'progress' ? 'completion' : page;
 }

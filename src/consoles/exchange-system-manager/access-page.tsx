@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, ExchangeVirtualServer, World } from '#domain';
-import { nodesWithoutCertificate, possibleOwnersOf, rows } from '#domain/selectors';
+import { listGroupPossibleOwners, nodesWithoutCertificate, rows } from '#domain/selectors';
 import { Button, CheckBox, GroupBox, MessageBox } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -73,7 +73,7 @@ export function AccessPage(props: AccessPageProps): ReactNode {
 /** Lists the server's possible owners and whether each is missing a Web site certificate. */
 function listCertificateStatuses(world: World, evs: ExchangeVirtualServer) {
   const group = world.entities.group[evs.group];
-  const owners = group === undefined ? [] : possibleOwnersOf(world, group);
+  const owners = group === undefined ? [] : listGroupPossibleOwners(world, group);
   const missing = nodesWithoutCertificate(world, evs);
   return rows(world, 'node')
     .filter(({ id }) => owners.includes(id))

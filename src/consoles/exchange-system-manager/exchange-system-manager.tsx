@@ -8,10 +8,10 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { MailboxesPage } from './mailboxes-page.tsx';
 import { ManagerDialog } from './manager-dialog.tsx';
-import { createManagerLabels } from './manager-labels.ts';
-import { detailColumn, type ManagerRow, managerRows } from './manager-list.ts';
-import { type ManagerDialogRequest, managerMenu } from './manager-menu.ts';
-import { getInitiallyExpandedIds, managerTree } from './manager-tree.ts';
+import { createManagerFormatters } from './manager-labels.ts';
+import { buildManagerRows, getDetailColumnKind, type ManagerRow } from './manager-list.ts';
+import { buildManagerMenu, type ManagerDialogRequest } from './manager-menu.ts';
+import { buildOrganizationTree, getInitiallyExpandedIds } from './manager-tree.ts';
 import { OrganizationSheet } from './organization-sheet.tsx';
 import { createTreeLocation, parseTreeNodeId, type TreeLocation, toTreeNodeId } from './tree-location.ts';
 import '../shared/windows-consoles.css';
@@ -42,10 +42,11 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
     useNavigation();
   const [dialog, setDialog] = useState<ManagerDialogRequest | null>(null);
   const close = () => setDialog(null);
-  const texts = createManagerLabels(t);
-  const tree = managerTree(world, showsAdminGroups, texts);
-  const rows = managerRows(world, place, tree, texts, t('binding.all'));
-  const menuOf = (at: TreeLocation) => managerMenu({ place: at, world, node, commands, t, open: setDialog });
+  const texts = createManagerFormatters(t);
+  const tree = buildOrganizationTree(world, showsAdminGroups, texts);
+  const rows = buildManagerRows(world, place, tree, texts, t('binding.all'));
+  const menuOf = (at: TreeLocation) =>
+    buildManagerMenu({ place: at, world, node, commands, t, open: setDialog });
   const menuTarget = selected === null ? place : parseTreeNodeId(selected);
   const count = place.kind === 'mailboxes' ? '' : t('objects', { count: rows.length });
   return (
@@ -138,8 +139,8 @@ function DetailsPane(props: DetailsPaneProps): ReactNode {
   if (place.kind === 'mailboxes') return <MailboxesPage world={world} place={place} open={open} />;
   return (
     <ListView
-      key={detailColumn(place)}
-      label={t('list', { place: createManagerLabels(t).place(place) })}
+      key={getDetailColumnKind(place)}
+      label={t('list', { place: createManagerFormatters(t).place(place) })}
       rows={rows}
       columns={columnsOf(place, t)}
       icon={(row) => ({ name: row.icon, state: row.mark })}
@@ -154,7 +155,7 @@ function DetailsPane(props: DetailsPaneProps): ReactNode {
 type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
 
 function columnsOf(place: TreeLocation, t: Translate) {
-  const detail = detailColumn(place);
+  const detail = getDetailColumnKind(place);
   const isCount = detail === 'mailboxes';
   // Leave room for the list of stopped services.
   const [nameWidth, stateWidth] = detail === 'stopped' ? [90, 90] : [190, 120];

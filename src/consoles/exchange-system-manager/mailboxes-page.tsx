@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExchangeVirtualServer, JobOf, World } from '#domain';
-import { findEvsByName, findStoreByName, hasRole, listJobsByKind, storesOf } from '#domain/selectors';
+import { findEvsByName, findStoreByName, hasServerRole, listJobsByKind, storesOf } from '#domain/selectors';
 import { formatDuration, formatNumber } from '#i18n';
 import { Button, GroupBox, ProgressBar } from '#ui';
 import type { ManagerDialogRequest } from './manager-menu.ts';
@@ -20,7 +20,8 @@ export function MailboxesPage({ world, place, open }: MailboxesPageProps): React
   const store = evs === undefined ? undefined : findStoreByName(evs, place.storageGroup, place.store)?.store;
   const move = findLatestMailboxMove(world, place);
   const mailboxCount = store?.mailboxes ?? 0;
-  const hasPostmaster = evs !== undefined && isFirstStore(evs, place) && hasRole(world, evs, 'postmaster');
+  const hasPostmaster =
+    evs !== undefined && isFirstStore(evs, place) && hasServerRole(world, evs, 'postmaster');
   return (
     <div className="k-stack k-hint">
       <p>{t('mailboxes.count', { count: mailboxCount, shown: formatNumber(mailboxCount) })}</p>

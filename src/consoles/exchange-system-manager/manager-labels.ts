@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import type { DismountReason, MailProtocol, MonitoredService, ServerStatus } from '#domain';
+import type { DismountReason, EvsMonitoringStatus, MailProtocol, MonitoredService } from '#domain';
 import type { TreeLocation } from './tree-location.ts';
 
 /** Label formatters shared by the tree, the list and the dialogs. */
-export interface ManagerLabels {
+export interface ManagerFormatters {
   readonly place: (place: TreeLocation) => string;
-  readonly serverState: (state: ServerStatus['state']) => string;
+  readonly serverState: (state: EvsMonitoringStatus['state']) => string;
   readonly storeState: (problem: DismountReason | null) => string;
   readonly service: (service: MonitoredService) => string;
   readonly protocol: (protocol: MailProtocol) => string;
@@ -14,7 +14,7 @@ export interface ManagerLabels {
 
 type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
 
-export function createManagerLabels(t: Translate): ManagerLabels {
+export function createManagerFormatters(t: Translate): ManagerFormatters {
   const named: Partial<Record<TreeLocation['kind'], (place: TreeLocation) => string>> = {
     adminGroup: ({ adminGroup }) => adminGroup,
     server: ({ server }) => server,
@@ -50,7 +50,7 @@ type FixedLabelKind = Exclude<
 >;
 
 /** Returns the label formatters for the current language. */
-export function useManagerLabels(): ManagerLabels {
+export function useManagerFormatters(): ManagerFormatters {
   const { t } = useTranslation('consoles-esm');
-  return createManagerLabels(t);
+  return createManagerFormatters(t);
 }

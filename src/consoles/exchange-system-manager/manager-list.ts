@@ -1,19 +1,19 @@
 import type { ExchangeVirtualServer, World } from '#domain';
 import {
-  exchangeServers,
   findEvsByName,
+  findEvsHoldingRole,
   findStorageGroupByName,
   findStoreByName,
   getDismountReason,
   getEvsIpAddress,
+  getEvsMonitoringStatus,
+  listExchangeVirtualServers,
   protocolResource,
   protocolSettings,
   resourceState,
-  roleHolder,
-  serverStatus,
 } from '#domain/selectors';
 import { findTreeNode, type TreeNode } from '#ui';
-import type { ManagerLabels } from './manager-labels.ts';
+import type { ManagerFormatters } from './manager-labels.ts';
 import { getLocationIcon, getServerStatusBadge } from './manager-tree.ts';
 import { createTreeLocation, parseTreeNodeId, type TreeLocation, toTreeNodeId } from './tree-location.ts';
 
@@ -28,9 +28,9 @@ export interface ManagerRow {
 }
 
 /** The content of the list's third column. */
-export type DetailColumn = 'none' | 'mailboxes' | 'address' | 'path' | 'server' | 'stopped';
+export type DetailColumnKind = 'none' | 'mailboxes' | 'address' | 'path' | 'server' | 'stopped';
 
-export function detailColumn({ kind }: TreeLocation): DetailColumn {
+export function getDetailColumnKind({ kind }: TreeLocation): DetailColumnKind {
   if (kind === 'servers' || kind === 'storageGroup') return 'mailboxes';
   if (kind === 'protocolFolder') return 'address';
   if (kind === 'server') return 'path';
@@ -39,15 +39,15 @@ export function detailColumn({ kind }: TreeLocation): DetailColumn {
 }
 
 /** Builds the list rows for the children of a tree location. */
-export function managerRows(
+export function buildManagerRows(
   world: World,
   place: TreeLocation,
   tree: readonly TreeNode[],
-  texts: ManagerLabels,
+  texts: ManagerFormatters,
   allUnassigned: string,
 ): readonly ManagerRow[] {
   if (place.kind === 'status')
-    return exchangeServers(world).map((evs) => serverRow(world, evs, place, texts));
+    return listExchangeVirtualServers(world).map((evs) => serverRow(world, evs, place, texts));
   const children = findTreeNode(tree, toTreeNodeId(place))?.children ?? [];
   return children.map((node): ManagerRow => {
     const child = parseTreeNodeId(node.id);
@@ -63,7 +63,7 @@ export function managerRows(
   });
 }
 
-function baseRow(place: TreeLocation, texts: ManagerLabels): ManagerRow {
+function baseRow(place: TreeLocation, texts: ManagerFormatters): ManagerRow {
   return {
     id: toTreeNodeId(place),
     name: texts.place(place),
@@ -75,8 +75,8 @@ function baseRow(place: TreeLocation, texts: ManagerLabels): ManagerRow {
 }
 
 /** Builds a row that identifies a routing group member as master or member (E-68). */
-function memberRow(world: World, place: TreeLocation, texts: ManagerLabels): ManagerRow {
-  const isMaster = roleHolder(world, 'routingGroupMaster', place.routingGroup)?.name === place.server;
+function memberRow(world: World, place: TreeLocation, texts: ManagerFormatters): ManagerRow {
+  const isMaster = findEvsHoldingRole(world, 'routingGroupMaster', place.routingGroup)?.name === place.server;
   return { ...baseRow(place, texts), state: texts.member(isMaster ? 'master' : 'member') };
 }
 
@@ -84,17 +84,17 @@ function memberRow(world: World, place: TreeLocation, texts: ManagerLabels): Man
  * Returns the name of the server that hosts the Recipient Update Service or acts as a connector's bridgehead.
  */
 function getRoleHolderName(world: World, { kind, routingGroup }: TreeLocation): string {
-  if (kind === 'recipientUpdate') return roleHolder(world, 'recipientUpdate')?.name ?? '';
-  return kind === 'connector' ? (roleHolder(world, 'bridgehead', routingGroup)?.name ?? '') : '';
+  if (kind === 'recipientUpdate') return findEvsHoldingRole(world, 'recipientUpdate')?.name ?? '';
+  return kind === 'connector' ? (findEvsHoldingRole(world, 'bridgehead', routingGroup)?.name ?? '') : '';
 }
 
 function serverRow(
   world: World,
   evs: ExchangeVirtualServer,
   at: TreeLocation,
-  texts: ManagerLabels,
+  texts: ManagerFormatters,
 ): ManagerRow {
-  const { state, stopped } = serverStatus(world, evs);
+  const { state, stopped } = getEvsMonitoringStatus(world, evs);
   return {
     ...baseRow(createTreeLocation('server', { server: evs.name }), texts),
     state: texts.serverState(state),
@@ -107,7 +107,7 @@ function getRowDetails(
   world: World,
   evs: ExchangeVirtualServer,
   place: TreeLocation,
-  texts: ManagerLabels,
+  texts: ManagerFormatters,
   allUnassigned: string,
 ): Pick<ManagerRow, 'state' | 'detail'> {
   const none = { state: '', detail: '' };

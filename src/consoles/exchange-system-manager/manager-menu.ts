@@ -1,6 +1,6 @@
 import type { useTranslation } from 'react-i18next';
-import type { Command, CommandOf, StoreFields, Verdict, World } from '#domain';
-import { findEvsByName, findStorageGroupByName, hasRole, publicStoreOf } from '#domain/selectors';
+import type { Command, CommandOf, StoreRefFields, Verdict, World } from '#domain';
+import { findEvsByName, findStorageGroupByName, hasServerRole, publicStoreOf } from '#domain/selectors';
 import type { MenuEntry, MenuItem } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -44,7 +44,7 @@ export interface ManagerMenuContext {
 }
 
 /** Builds the menu for a tree location. Commands that the engine would reject are disabled. */
-export function managerMenu(context: ManagerMenuContext): readonly MenuEntry[] {
+export function buildManagerMenu(context: ManagerMenuContext): readonly MenuEntry[] {
   return menus[context.place.kind]?.(context) ?? [];
 }
 
@@ -64,7 +64,7 @@ const menus: Partial<Record<TreeLocation['kind'], (context: ManagerMenuContext) 
 export function getStoreCommandFields(
   { server, storageGroup, store }: TreeLocation,
   node: string,
-): StoreFields {
+): StoreRefFields {
   return { node, server, storageGroup, store };
 }
 
@@ -183,7 +183,7 @@ function replicasItems({ place, world, t, open }: ManagerMenuContext): readonly 
   const evs = findEvsByName(world, place.server);
   const isPublic = evs !== undefined && publicStoreOf(evs)?.store.name === place.store;
   if (!isPublic) return [];
-  const reason = hasRole(world, evs, 'publicFolders') ? '' : t('replicas.none');
+  const reason = hasServerRole(world, evs, 'publicFolders') ? '' : t('replicas.none');
   return [item('replicas', t('menu.replicas'), reason, () => open({ kind: 'replicas', place }))];
 }
 

@@ -1,15 +1,15 @@
 import type { ExchangeVirtualServer, World } from '#domain';
 import {
-  exchangeServers,
   getDismountReason,
-  hasConnector,
+  getEvsMonitoringStatus,
+  hasRoutingGroupConnector,
+  listExchangeVirtualServers,
   mailProtocols,
   protocolResource,
   routingGroupMembers,
-  serverStatus,
 } from '#domain/selectors';
-import type { IconState, TreeNode } from '#ui';
-import type { ManagerLabels } from './manager-labels.ts';
+import type { IconOverlayName, TreeNode } from '#ui';
+import type { ManagerFormatters } from './manager-labels.ts';
 import {
   createTreeLocation,
   type TreeLocation,
@@ -50,8 +50,8 @@ export function getLocationIcon(kind: TreeLocationKind): NonNullable<TreeNode['i
 }
 
 /** Returns the status badge for a server's icon, or undefined if the server is available. */
-export function getServerStatusBadge(world: World, evs: ExchangeVirtualServer): IconState | undefined {
-  const { state } = serverStatus(world, evs);
+export function getServerStatusBadge(world: World, evs: ExchangeVirtualServer): IconOverlayName | undefined {
+  const { state } = getEvsMonitoringStatus(world, evs);
   if (state === 'available') return undefined;
   return state === 'critical' ? 'warning' : 'error';
 }
@@ -60,17 +60,17 @@ export function getServerStatusBadge(world: World, evs: ExchangeVirtualServer): 
  * Builds the organization tree, which lists virtual servers rather than nodes (E-5). Administrative groups
  * appear only if enabled in the organization's properties.
  */
-export function managerTree(
+export function buildOrganizationTree(
   world: World,
   showsAdminGroups: boolean,
-  texts: ManagerLabels,
+  texts: ManagerFormatters,
 ): readonly TreeNode[] {
   const node = (kind: TreeLocationKind, names: Names, children: readonly TreeNode[] = []): TreeNode => {
     const place = createTreeLocation(kind, names);
     const base = { id: toTreeNodeId(place), label: texts.place(place), icon: getLocationIcon(kind) };
     return children.length === 0 ? base : { ...base, children };
   };
-  const servers = exchangeServers(world);
+  const servers = listExchangeVirtualServers(world);
   const serversNode = (adminGroup: string, groupServers: readonly ExchangeVirtualServer[]): TreeNode =>
     node(
       'servers',
@@ -106,7 +106,9 @@ function routingGroupNodes(world: World, node: MakeNode): readonly TreeNode[] {
     const members = routingGroupMembers(world, routingGroup).map(({ name }) =>
       node('member', { routingGroup, server: name }),
     );
-    const connector = hasConnector(world, routingGroup) ? [node('connector', { routingGroup })] : [];
+    const connector = hasRoutingGroupConnector(world, routingGroup)
+      ? [node('connector', { routingGroup })]
+      : [];
     return node('routingGroup', { routingGroup }, [
       node('connectors', { routingGroup }, connector),
       node('members', { routingGroup }, members),
@@ -118,7 +120,7 @@ function serverNode(
   world: World,
   evs: ExchangeVirtualServer,
   node: MakeNode,
-  texts: ManagerLabels,
+  texts: ManagerFormatters,
 ): TreeNode {
   const server = evs.name;
   const protocols = mailProtocols.toSorted().map((protocol) => {
@@ -145,7 +147,7 @@ function serverNode(
   const base = node('server', { server }, [node('protocols', { server }, protocols), ...groups]);
   return mark === undefined
     ? base
-    : { ...base, state: mark, stateText: texts.serverState(serverStatus(world, evs).state) };
+    : { ...base, state: mark, stateText: texts.serverState(getEvsMonitoringStatus(world, evs).state) };
 }
 
 const initiallyCollapsedKinds: readonly TreeLocationKind[] = [

@@ -1,12 +1,12 @@
 import type { CommandOf, ReasonCode, World } from '#domain';
-import { exchangeServers, findStorageGroupByName, storesOf } from '#domain/selectors';
+import { findStorageGroupByName, listExchangeVirtualServers, storesOf } from '#domain/selectors';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
 import type { TreeLocation } from './tree-location.ts';
 
 /** The Exchange Task Wizard's pages, in order. */
-export const mailboxMovePages = ['welcome', 'task', 'target', 'corrupt', 'schedule', 'completing'] as const;
+export const mailboxMovePageIds = ['welcome', 'task', 'target', 'corrupt', 'schedule', 'completing'] as const;
 
-export type MailboxMovePage = (typeof mailboxMovePages)[number];
+export type MailboxMovePageId = (typeof mailboxMovePageIds)[number];
 
 /** The input fields for a mailbox move. */
 export interface MailboxMoveForm {
@@ -34,7 +34,7 @@ export interface MoveTarget {
 
 /** Lists a server's mailbox stores, excluding the source store. */
 export function listMoveTargets(world: World, server: string, from: TreeLocation): readonly MoveTarget[] {
-  const evs = exchangeServers(world).find(({ name }) => name === server);
+  const evs = listExchangeVirtualServers(world).find(({ name }) => name === server);
   if (evs === undefined) return [];
   return storesOf(evs)
     .filter(({ store }) => store.storeKind === 'mailbox')
@@ -54,12 +54,12 @@ export function initialMoveWizardState(
   world: World,
   node: string,
   place: TreeLocation,
-): WizardState<MailboxMoveForm, MailboxMovePage> {
-  const servers = exchangeServers(world).map(({ name }) => name);
+): WizardState<MailboxMoveForm, MailboxMovePageId> {
+  const servers = listExchangeVirtualServers(world).map(({ name }) => name);
   const others = [...servers.filter((name) => name !== place.server), place.server];
   const toServer = others.find((name) => listMoveTargets(world, name, place).length > 0) ?? place.server;
   const [target] = listMoveTargets(world, toServer, place);
-  const evs = exchangeServers(world).find(({ name }) => name === place.server);
+  const evs = listExchangeVirtualServers(world).find(({ name }) => name === place.server);
   const group = evs === undefined ? undefined : findStorageGroupByName(evs, place.storageGroup);
   const fields: MailboxMoveForm = {
     node,
@@ -104,8 +104,8 @@ const taskCodes: readonly ReasonCode[] = [
 ];
 
 /** Defines the Exchange Task Wizard, which submits `moveMailboxes`. */
-export const mailboxMoveWizardSpec: WizardSpec<MailboxMoveForm, MailboxMovePage> = {
-  getPages: () => mailboxMovePages,
+export const mailboxMoveWizardSpec: WizardSpec<MailboxMoveForm, MailboxMovePageId> = {
+  getPages: () => mailboxMovePageIds,
   buildCommand: buildMoveMailboxesCommand,
   findErrorPage: (reason) => {
     if (taskCodes.includes(reason)) return 'task';

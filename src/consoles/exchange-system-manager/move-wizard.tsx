@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { exchangeServers } from '#domain/selectors';
+import { listExchangeVirtualServers } from '#domain/selectors';
 import { formatDuration, formatNumber } from '#i18n';
 import {
   CheckBox,
@@ -20,8 +20,8 @@ import {
   initialMoveWizardState,
   listMoveTargets,
   type MailboxMoveForm,
-  type MailboxMovePage,
-  mailboxMovePages,
+  type MailboxMovePageId,
+  mailboxMovePageIds,
   mailboxMoveWizardSpec,
 } from './move-form.ts';
 import type { TreeLocation } from './tree-location.ts';
@@ -59,7 +59,7 @@ export function MoveMailboxWizard({
   );
   const { fields: form, change } = wizard;
   const verdict = commands.query(buildMoveMailboxesCommand(form));
-  const content: Readonly<Record<MailboxMovePage, ReactNode>> = {
+  const content: Readonly<Record<MailboxMovePageId, ReactNode>> = {
     welcome: <p>{t('move.welcomeText')}</p>,
     task: <TaskPage form={form} change={change} mailboxes={mailboxes} />,
     target: <TargetPage form={form} change={change} world={world} />,
@@ -67,7 +67,7 @@ export function MoveMailboxWizard({
     schedule: <SchedulePage form={form} change={change} />,
     completing: <SummaryPage form={form} seconds={verdict.ok ? (verdict.simSeconds ?? 0) : 0} />,
   };
-  const pages = mailboxMovePages.map((id): WizardPage => {
+  const pages = mailboxMovePageIds.map((id): WizardPage => {
     const gate = wizard.gate(id);
     return {
       id,
@@ -88,7 +88,7 @@ export function MoveMailboxWizard({
       title={t('move.title')}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as MailboxMovePage)}
+      onPageChange={(page) => wizard.goTo(page as MailboxMovePageId)}
       onFinish={() => {
         if (commands.submit(buildMoveMailboxesCommand(form)).ok) onClose();
       }}
@@ -136,7 +136,7 @@ function TargetPage({ form, change, world }: PageProps & { world: World }): Reac
         label={t('move.server')}
         value={form.toServer}
         onChange={(server) => choose(server)}
-        options={exchangeServers(world).map(({ name }) => ({ id: name, label: name }))}
+        options={listExchangeVirtualServers(world).map(({ name }) => ({ id: name, label: name }))}
       />
       <Select
         label={t('move.store')}

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { CheckBox, PropertySheet } from '#ui';
-import { useManagerLabels } from './manager-labels.ts';
+import { useManagerFormatters } from './manager-labels.ts';
 import { createTreeLocation } from './tree-location.ts';
 
 export interface OrganizationSheetProps {
@@ -21,7 +21,7 @@ export function OrganizationSheet(props: OrganizationSheetProps): ReactNode {
   };
   return (
     <PropertySheet
-      title={t('properties', { name: useManagerLabels().place(createTreeLocation('root')) })}
+      title={t('properties', { name: useManagerFormatters().place(createTreeLocation('root')) })}
       width={28}
       onOk={ok}
       onCancel={onClose}

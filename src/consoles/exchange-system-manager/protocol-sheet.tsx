@@ -6,8 +6,8 @@ import { CheckBox, GroupBox, PropertySheet, Select, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { AccessPage } from './access-page.tsx';
-import { useManagerLabels } from './manager-labels.ts';
-import { WarningNotes } from './warning-notes.tsx';
+import { useManagerFormatters } from './manager-labels.ts';
+import { VerdictNotes } from './warning-notes.tsx';
 
 export interface ProtocolSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -25,7 +25,7 @@ const DEFAULT_LOG_DIRECTORY = 'C:\\WINDOWS\\System32\\LogFiles';
 export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
   const { evs, protocol, world, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const texts = useManagerLabels();
+  const texts = useManagerFormatters();
   const form = useProtocolForm(props);
   const { command, isAddressChanged, isSslChanged, isLogChanged } = form;
   const isChanged = isAddressChanged || isLogChanged || isSslChanged;
@@ -43,7 +43,7 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
         requiresSsl={form.requiresSsl}
         onChange={form.setRequiresSsl}
       >
-        <WarningNotes verdict={verdict} isShown={isSslChanged} />
+        <VerdictNotes verdict={verdict} isShown={isSslChanged} />
       </AccessPage>
     ),
   };
@@ -71,7 +71,7 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
               log={form.log}
               setLog={form.setLog}
             >
-              <WarningNotes verdict={verdict} isShown={isAddressChanged || isLogChanged} />
+              <VerdictNotes verdict={verdict} isShown={isAddressChanged || isLogChanged} />
             </GeneralPage>
           ),
         },

@@ -2,9 +2,9 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, World } from '#domain';
 import {
-  exchangeServers,
-  findDefaultPublicServer,
-  hasRole,
+  findDefaultPublicStoreServer,
+  hasServerRole,
+  listExchangeVirtualServers,
   listJobsByKind,
   publicStoreOf,
 } from '#domain/selectors';
@@ -29,7 +29,8 @@ export function useDefaultPublicStore({
   node,
   commands,
 }: StoreSheetProps): PublicStoreSelection {
-  const savedServer = store === null ? evs.name : (findDefaultPublicServer(world, evs, store)?.name ?? '');
+  const savedServer =
+    store === null ? evs.name : (findDefaultPublicStoreServer(world, evs, store)?.name ?? '');
   const [server, choose] = useState(savedServer);
   const apply = () => {
     if (store === null || store.storeKind === 'public' || server === savedServer) return true;
@@ -58,7 +59,7 @@ export function PublicFolderField({
   const { t } = useTranslation('consoles-esm');
   if (store === null) return null;
   if (store.storeKind === 'public') {
-    const hasReplicas = hasRole(world, evs, 'publicFolders');
+    const hasReplicas = hasServerRole(world, evs, 'publicFolders');
     return (
       <TextField
         label={t('replicas.label')}
@@ -73,7 +74,7 @@ export function PublicFolderField({
       label={t('store.defaultPublic')}
       value={chosen.server}
       onChange={chosen.choose}
-      options={exchangeServers(world).flatMap((server) => {
+      options={listExchangeVirtualServers(world).flatMap((server) => {
         const placed = publicStoreOf(server);
         return placed === undefined ? [] : [{ id: server.name, label: placed.store.name }];
       })}

@@ -1,13 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, World } from '#domain';
-import { exchangeServers, publicStoreOf, roleHolder, routingGroupMembers } from '#domain/selectors';
+import {
+  findEvsHoldingRole,
+  listExchangeVirtualServers,
+  publicStoreOf,
+  routingGroupMembers,
+} from '#domain/selectors';
 import { PropertySheet, Select, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ManagerDialogRequest } from './manager-menu.ts';
 import type { TreeLocation } from './tree-location.ts';
-import { WarningNotes } from './warning-notes.tsx';
+import { VerdictNotes } from './warning-notes.tsx';
 
 /** The roles that one server performs for the others and that can be reassigned (E-68). */
 export const transferableRoles = [
@@ -42,7 +47,7 @@ export function TransferRoleSheet({
 }: TransferRoleSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const role = kind === 'replicas' ? 'publicFolders' : kind;
-  const currentHolder = roleHolder(world, role, place.routingGroup)?.name ?? '';
+  const currentHolder = findEvsHoldingRole(world, role, place.routingGroup)?.name ?? '';
   const offered = listCandidateServers(world, kind, place);
   const [server, setServer] = useState(() => offered.find((name) => name !== currentHolder) ?? currentHolder);
   const command: Command =
@@ -73,7 +78,7 @@ export function TransferRoleSheet({
                 options={offered.map((name) => ({ id: name, label: name }))}
               />
               <p className="k-note">{t(`roles.note.${kind}`)}</p>
-              <WarningNotes verdict={verdict} isShown={isChanged} />
+              <VerdictNotes verdict={verdict} isShown={isChanged} />
             </div>
           ),
         },
@@ -88,7 +93,8 @@ function listCandidateServers(
   kind: TransferableRole,
   { routingGroup }: TreeLocation,
 ): readonly string[] {
-  const servers = kind === 'bridgehead' ? routingGroupMembers(world, routingGroup) : exchangeServers(world);
+  const servers =
+    kind === 'bridgehead' ? routingGroupMembers(world, routingGroup) : listExchangeVirtualServers(world);
   return servers
     .filter((evs) => kind !== 'replicas' || publicStoreOf(evs) !== undefined)
     .map(({ name }) => name);

@@ -4,14 +4,14 @@ import type { CommandOf, ExchangeVirtualServer, World } from '#domain';
 import {
   defaultMonitoredServices,
   getEvsIpAddress,
+  getEvsMonitoringStatus,
   isMonitoredServiceRunning,
-  serverStatus,
 } from '#domain/selectors';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { useManagerLabels } from './manager-labels.ts';
-import { WarningNotes } from './warning-notes.tsx';
+import { useManagerFormatters } from './manager-labels.ts';
+import { VerdictNotes } from './warning-notes.tsx';
 
 export interface ServerSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -47,7 +47,7 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
           content: (
             <div className="k-stack">
               <MonitoredServiceList evs={evs} world={world} watchMta={watchMta} setWatchMta={setWatchMta} />
-              <WarningNotes verdict={verdict} isShown={isChanged} />
+              <VerdictNotes verdict={verdict} isShown={isChanged} />
             </div>
           ),
         },
@@ -58,10 +58,10 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
 
 function GeneralPage({ evs, world }: Pick<ServerSheetProps, 'evs' | 'world'>): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const texts = useManagerLabels();
+  const texts = useManagerFormatters();
   const lines = [
     [t('server.name'), evs.name],
-    [t('column.state'), texts.serverState(serverStatus(world, evs).state)],
+    [t('column.state'), texts.serverState(getEvsMonitoringStatus(world, evs).state)],
     [t('column.address'), getEvsIpAddress(world, evs)],
     [t('server.adminGroup'), evs.administrativeGroup],
     [t('server.routingGroup'), evs.routingGroup],
@@ -87,7 +87,7 @@ interface MonitoredServiceListProps extends Pick<ServerSheetProps, 'evs' | 'worl
  */
 function MonitoredServiceList({ evs, world, watchMta, setWatchMta }: MonitoredServiceListProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const texts = useManagerLabels();
+  const texts = useManagerFormatters();
   const [chosen, setChosen] = useState<readonly string[]>([]);
   const listed = defaultMonitoredServices.filter((service) => service !== 'mta' || watchMta);
   const isMta = chosen.includes('mta') && watchMta;

@@ -7,7 +7,7 @@ import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import { buildCreateStorageGroupCommand } from './store-forms.ts';
-import { WarningNotes } from './warning-notes.tsx';
+import { VerdictNotes } from './warning-notes.tsx';
 
 export interface StorageGroupSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -72,7 +72,7 @@ export function StorageGroupSheet({
                 rename={rename}
                 change={change}
               >
-                <WarningNotes verdict={verdict} isShown={isChanged} />
+                <VerdictNotes verdict={verdict} isShown={isChanged} />
               </GroupPage>
             ),
           },

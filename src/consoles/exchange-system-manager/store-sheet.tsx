@@ -5,7 +5,7 @@ import { databaseMb, getDismountReason, logsShareDatabaseDisk } from '#domain/se
 import { formatNumber } from '#i18n';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
-import { useManagerLabels } from './manager-labels.ts';
+import { useManagerFormatters } from './manager-labels.ts';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import {
   PublicFolderField,
@@ -20,7 +20,7 @@ import {
   streamingPath,
 } from './store-forms.ts';
 import type { StoreSheetProps } from './store-sheet-props.ts';
-import { WarningNotes } from './warning-notes.tsx';
+import { VerdictNotes } from './warning-notes.tsx';
 
 /** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
@@ -79,7 +79,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
                 {store !== null && logsShareDatabaseDisk(group) ? (
                   <p className="k-note">{t('group.beside')}</p>
                 ) : null}
-                <WarningNotes verdict={verdict} isShown={isChanged} />
+                <VerdictNotes verdict={verdict} isShown={isChanged} />
               </DatabasePage>
             ),
           },
@@ -155,7 +155,7 @@ function getInitialFields({ evs, group, store, storeKind, node }: StoreSheetProp
 
 function StoreDetails({ world, evs, group, store }: StoreSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const texts = useManagerLabels();
+  const texts = useManagerFormatters();
   if (store === null) return <p className="k-note">{t('store.newNote')}</p>;
   const isMailbox = store.storeKind === 'mailbox';
   const problem = getDismountReason(world, evs, { group, store });

@@ -10,13 +10,13 @@ const icons = { jobs: 'settings', plan: 'clock', history: 'document' } as const;
 export const fixedBranchIds = { root: '/', maintenance: '/maintenance', recovery: '/recovery' } as const;
 
 /** The selected server and view. Both are undefined for the fixed branches. */
-export interface TreeLocation {
+export interface GoExchangeTreeLocation {
   readonly server: ManagedServer | undefined;
   readonly view: (typeof views)[number] | undefined;
 }
 
 /** Resolves a tree node ID. A server whose agent is unavailable has no views. */
-export function resolveTreeLocation(servers: readonly ManagedServer[], id: string): TreeLocation {
+export function resolveTreeLocation(servers: readonly ManagedServer[], id: string): GoExchangeTreeLocation {
   const [node, view] = id.split('/');
   const server = servers.find((one) => one.id === node);
   return {
@@ -26,7 +26,7 @@ export function resolveTreeLocation(servers: readonly ManagedServer[], id: strin
 }
 
 /** Builds the console tree, with jobs, schedule and history views under each server (GX-3, GX-4). */
-export function consoleTree(
+export function buildGoExchangeTree(
   world: World,
   servers: readonly ManagedServer[],
   t: GoExchangeTranslator,

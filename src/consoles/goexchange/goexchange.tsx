@@ -16,7 +16,12 @@ import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
-import { consoleTree, fixedBranchIds, resolveTreeLocation, type TreeLocation } from './console-tree.ts';
+import {
+  buildGoExchangeTree,
+  fixedBranchIds,
+  type GoExchangeTreeLocation,
+  resolveTreeLocation,
+} from './console-tree.ts';
 import { formatServerState } from './formatters.ts';
 import { type DetailsRow, getListColumns, listDetailsRows } from './lists.ts';
 import { buildActionMenu, type ServerDialogRequest } from './menus.ts';
@@ -36,7 +41,7 @@ function useWorldByMinute({ session }: ConsoleProps): World {
  * The GOexchange console, which manages the agents on the nodes. It is free and available on every server
  * (GX-1, GX-3).
  */
-export function GoExchange(props: ConsoleProps): ReactNode {
+export function GoExchangeConsole(props: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const commands = useCommands(props.session);
   const world = useWorldByMinute(props);
@@ -65,7 +70,7 @@ export function GoExchange(props: ConsoleProps): ReactNode {
     open(null);
   };
   const computer = findNodeByName(world, dialog?.node ?? '');
-  const tree = consoleTree(world, servers, t);
+  const tree = buildGoExchangeTree(world, servers, t);
   const status = server === undefined ? '' : `${server.id}: ${formatServerState(world, server, t)}`;
   return (
     <ConsoleFrame
@@ -132,7 +137,7 @@ function Tree(props: {
 interface DetailsProps {
   readonly id: string;
   readonly world: World;
-  readonly place: TreeLocation;
+  readonly place: GoExchangeTreeLocation;
   readonly lines: readonly DetailsRow[];
   readonly chosen: string | null;
   readonly menuOf: (row: string | null) => readonly MenuEntry[];

@@ -1,8 +1,12 @@
 import type { ComputerNode, MaintenanceJob, World } from '#domain';
-import { estimateMaintenanceImpact, predictMaintenanceResult, runningMaintenance } from '#domain/selectors';
+import {
+  estimateMaintenanceImpact,
+  findActiveMaintenanceRun,
+  predictMaintenanceResult,
+} from '#domain/selectors';
 import { formatDuration } from '#i18n';
-import type { IconName, IconState, ListColumn } from '#ui';
-import type { TreeLocation } from './console-tree.ts';
+import type { IconName, IconOverlayName, ListColumn } from '#ui';
+import type { GoExchangeTreeLocation } from './console-tree.ts';
 import {
   formatDateAndTime,
   formatMaintenanceResult,
@@ -18,7 +22,7 @@ type Cell = string | { readonly text: string; readonly order: number };
 /** A row in the details pane. */
 export interface DetailsRow {
   readonly id: string;
-  readonly icon: { readonly name: IconName; readonly state: IconState | undefined };
+  readonly icon: { readonly name: IconName; readonly state: IconOverlayName | undefined };
   readonly cells: readonly Cell[];
 }
 
@@ -48,7 +52,7 @@ function jobRow(
     id: job.name,
     icon: {
       name: 'settings',
-      state: runningMaintenance(computer)?.job === job.name ? serverStateBadges.running : idleBadge,
+      state: findActiveMaintenanceRun(computer)?.job === job.name ? serverStateBadges.running : idleBadge,
     },
     cells: [
       job.name,
@@ -91,7 +95,7 @@ function scheduleRow(
 export function listDetailsRows(
   world: World,
   servers: readonly ManagedServer[],
-  { server, view }: TreeLocation,
+  { server, view }: GoExchangeTreeLocation,
   t: GoExchangeTranslator,
 ): readonly DetailsRow[] {
   if (server === undefined)

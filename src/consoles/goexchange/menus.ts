@@ -2,7 +2,7 @@ import type { Command, ComputerNode, World } from '#domain';
 import type { MenuEntry, MenuItem } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import type { TreeLocation } from './console-tree.ts';
+import type { GoExchangeTreeLocation } from './console-tree.ts';
 import type { GoExchangeTranslator } from './formatters.ts';
 import { isAgentAvailable, type ManagedServer } from './servers.ts';
 
@@ -23,7 +23,7 @@ export interface ServerDialogProps {
 }
 
 /** Builders for the commands that need confirmation. */
-export const confirmableCommands = {
+export const confirmableCommandBuilders = {
   run: (node: string, job: string): Command => ({ type: 'runMaintenanceJob', node, job }),
   unplan: (node: string, job: string): Command => ({ type: 'unplanMaintenanceJob', node, job }),
   delete: (node: string, job: string): Command => ({ type: 'deleteMaintenanceJob', node, job }),
@@ -31,7 +31,7 @@ export const confirmableCommands = {
   revoke: (node: string): Command => ({ type: 'revokeGoExchangeLicence', node }),
 };
 
-type ConfirmationKind = keyof typeof confirmableCommands;
+type ConfirmationKind = keyof typeof confirmableCommandBuilders;
 
 interface MenuContext {
   readonly commands: CommandRunner;
@@ -47,7 +47,7 @@ export function getAgentUnavailableReason(server: ManagedServer, t: GoExchangeTr
 
 /** Builds the menu for a tree location and its selected row. */
 export function buildActionMenu(
-  { server, view }: TreeLocation,
+  { server, view }: GoExchangeTreeLocation,
   chosen: string | null,
   { commands, t, open }: MenuContext,
 ): readonly MenuEntry[] {
@@ -62,7 +62,7 @@ export function buildActionMenu(
     onAction: () => open({ kind, node, row }),
   });
   const confirmItem = (kind: ConfirmationKind, reason: string) =>
-    item(kind, reason || getRejectionMessage(commands.query(confirmableCommands[kind](node, row))));
+    item(kind, reason || getRejectionMessage(commands.query(confirmableCommandBuilders[kind](node, row))));
   const unavailableReason = getAgentUnavailableReason(server, t);
   const noSelectionReason = chosen === null ? t('menu.chooseFirst') : '';
   const separator = { id: 'line', kind: 'separator' } as const;

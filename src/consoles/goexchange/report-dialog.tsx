@@ -31,7 +31,7 @@ export function ReportDialog({ world, computer, row, onClose }: ServerDialogProp
       <section className="k-stack" tabIndex={0} aria-label={t('menu.report')}>
         <PropertyList
           className="gx-facts"
-          facts={[
+          entries={[
             [t('column.result'), formatMaintenanceResult(result)],
             ...(isCompleted ? [] : [[t('report.phase'), t(`phase.${run.phase}`)] as const]),
             [t('column.script'), t(`script.${script}`)],

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MessageBox, Wizard } from '#ui';
-import { useLicensePage } from '../shared/license-page.tsx';
+import { useGoExchangeLicensePage } from '../shared/license-page.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
 import { NewJobDialog, ScheduleJobDialog } from './job-dialogs.tsx';
-import { confirmableCommands, type ServerDialogProps, type ServerDialogRequest } from './menus.ts';
+import { confirmableCommandBuilders, type ServerDialogProps, type ServerDialogRequest } from './menus.ts';
 import { ReportDialog } from './report-dialog.tsx';
 
 /** Renders the dialog for the selected menu command. */
@@ -26,7 +26,7 @@ export function ServerDialog({
     commands,
     onClose,
   } = props;
-  const command = confirmableCommands[kind](node, job);
+  const command = confirmableCommandBuilders[kind](node, job);
   return (
     <MessageBox
       kind="warning"
@@ -45,7 +45,7 @@ export function ServerDialog({
 
 function LicenseWizard({ world, computer, commands, onClose }: ServerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  const { page, command } = useLicensePage('licenseGoExchange', world, computer, commands);
+  const { page, command } = useGoExchangeLicensePage('licenseGoExchange', world, computer, commands);
   const content = <p>{t('licence.summary', { node: computer.name, evs: command.evs ?? '' })}</p>;
   return (
     <Wizard

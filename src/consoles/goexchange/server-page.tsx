@@ -2,11 +2,11 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MaintenanceRun, World } from '#domain';
 import {
+  findActiveMaintenanceRun,
   findNodeLicense,
   hostsDesignatedEvs,
   listIgnoredEvsNames,
   maintenanceEndTime,
-  runningMaintenance,
 } from '#domain/selectors';
 import { GroupBox, Icon, ProgressBar } from '#ui';
 import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
@@ -51,11 +51,11 @@ export function ServerPage({
 }): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   if (!isAgentAvailable(server)) return <p className="k-hint">{getAgentUnavailableReason(server, t)}</p>;
-  const run = runningMaintenance(server.computer);
+  const run = findActiveMaintenanceRun(server.computer);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: keyboard users must be able to scroll
     <section className="gx-page" tabIndex={0} aria-label={t('server.page', { node: server.id })}>
-      <PropertyList className="gx-facts" facts={listServerProperties(world, server, t)} />
+      <PropertyList className="gx-facts" entries={listServerProperties(world, server, t)} />
       {run === undefined ? null : <Progress world={world} run={run} />}
     </section>
   );

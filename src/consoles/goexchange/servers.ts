@@ -1,5 +1,6 @@
 import type { ComputerNode, World } from '#domain';
 import {
+  findActiveMaintenanceRun,
   findLicenseProblem,
   findNodeByName,
   findNodeLicense,
@@ -7,9 +8,8 @@ import {
   nicsOf,
   nicsReachEachOther,
   rows,
-  runningMaintenance,
 } from '#domain/selectors';
-import type { IconState } from '#ui';
+import type { IconOverlayName } from '#ui';
 
 /** The icon badge for each server state (GX-10 to GX-14). */
 export const serverStateBadges = {
@@ -19,7 +19,7 @@ export const serverStateBadges = {
   noAgent: 'unknown',
   unreachable: 'skull',
   demo: 'key',
-} as const satisfies Record<string, IconState | undefined>;
+} as const satisfies Record<string, IconOverlayName | undefined>;
 
 /** A server in the console. It is always a physical node and never a virtual server. */
 export interface ManagedServer {
@@ -41,7 +41,7 @@ function isReachable(world: World, from: ComputerNode | undefined, to: ComputerN
 function stateOf(world: World, consoleNode: string, computer: ComputerNode): ManagedServer['state'] {
   if (computer.goexchange === undefined) return 'noAgent';
   if (!isReachable(world, findNodeByName(world, consoleNode), computer)) return 'unreachable';
-  if (runningMaintenance(computer) !== undefined) return 'running';
+  if (findActiveMaintenanceRun(computer) !== undefined) return 'running';
   if (findLicenseProblem(world, computer) !== null) return 'demo';
   return computer.goexchange.jobs.some(({ plan }) => plan !== undefined) ? 'planned' : 'ready';
 }

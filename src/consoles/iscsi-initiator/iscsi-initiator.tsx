@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findNodeByName, initiatorIqn } from '#domain/selectors';
-import { Button, TabPages, TextField, useCloseWindow, useWindowTitle } from '#ui';
+import { Button, TabPages, TextField, useCloseWindow, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import type { PageProps } from './page-props.ts';
@@ -12,9 +12,9 @@ import '../shared/windows-consoles.css';
 import './iscsi-initiator.css';
 
 /** The iSCSI Initiator control panel, which discovers and logs on to storage arrays over the LAN (T-18). */
-export function IscsiInitiator({ session, node, world }: ConsoleProps): ReactNode {
+export function IscsiInitiatorConsole({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
-  useWindowTitle(t('iscsi.title'));
+  useSetWindowTitle(t('iscsi.title'));
   const close = useCloseWindow();
   const commands = useCommands(session, node);
   const computer = findNodeByName(world, node);

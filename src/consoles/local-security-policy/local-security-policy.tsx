@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { type ListColumn, type TreeNode, useWindowTitle } from '#ui';
+import { type ListColumn, type TreeNode, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
@@ -26,7 +26,7 @@ const folders: Readonly<Record<'root' | 'local', TreeLocation>> = { root: 'local
 export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'events']);
   const commands = useCommands(session, node);
-  useWindowTitle(t('policy.title'));
+  useSetWindowTitle(t('policy.title'));
   const [place, setPlace] = useState<TreeLocation>('rights');
   const [shown, setShown] = useState<UserRight | null>(null);
   const computer = findNodeByName(world, node);

@@ -7,7 +7,7 @@ import { buildMembershipCommands, submitChanges } from '../shared/member-changes
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { userRightCommand } from './user-rights.ts';
+import { createUserRightCommandFactory } from './user-rights.ts';
 
 export interface UserRightSheetProps {
   readonly world: World;
@@ -28,7 +28,7 @@ export function UserRightSheet({
   const { t } = useTranslation(['consoles-windows', 'events']);
   const before = listUserRightHolders(world, computer, right);
   const [holders, setHolders] = useState(before);
-  const commandOf = userRightCommand(computer.name, right);
+  const commandOf = createUserRightCommandFactory(computer.name, right);
   const changes = buildMembershipCommands(before, holders, commandOf);
   const apply = () => submitChanges(commands, changes);
   return (

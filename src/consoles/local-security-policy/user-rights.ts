@@ -20,7 +20,7 @@ export function listUserRightRows(world: World, computer: ComputerNode): readonl
 }
 
 /** Returns a factory for commands that grant or revoke a user right. */
-export const userRightCommand =
+export const createUserRightCommandFactory =
   (node: string, right: UserRight) =>
   (account: string, granted: boolean): CommandOf<'setUserRight'> => ({
     type: 'setUserRight',

@@ -2,11 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { CheckBox, ListBox, PropertySheet, RadioGroup } from '#ui';
-import { IpSettings } from './ip-settings.tsx';
+import { IpSettingsTab } from './ip-settings.tsx';
 import { buildConfigureConnectionCommand, type TcpipForm } from './tcpip-form.ts';
-import { WinsServers } from './wins-servers.tsx';
+import { WinsServerEditor } from './wins-servers.tsx';
 
-export interface AdvancedTcpipProps {
+export interface AdvancedTcpipDialogProps {
   readonly form: TcpipForm;
   /** Returns the engine's verdict on the proposed settings. */
   readonly validate: (form: TcpipForm) => Verdict;
@@ -17,13 +17,13 @@ export interface AdvancedTcpipProps {
 }
 
 /** The Advanced TCP/IP Settings dialog: IP addresses, DNS registration (W-32), WINS and NetBIOS (W-33). */
-export function AdvancedTcpip({
+export function AdvancedTcpipDialog({
   form,
   validate,
   validateWins,
   onOk,
   onCancel,
-}: AdvancedTcpipProps): ReactNode {
+}: AdvancedTcpipDialogProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [draft, setDraft] = useState(form);
   return (
@@ -35,7 +35,7 @@ export function AdvancedTcpip({
         {
           id: 'ip',
           label: t('network.ipSettings.tab'),
-          content: <IpSettings form={draft} validate={validate} onChange={setDraft} />,
+          content: <IpSettingsTab form={draft} validate={validate} onChange={setDraft} />,
         },
         {
           id: 'dns',
@@ -47,7 +47,7 @@ export function AdvancedTcpip({
           label: t('network.advanced.wins'),
           content: (
             <div className="k-stack">
-              <WinsServers
+              <WinsServerEditor
                 servers={draft.wins}
                 validate={validateWins}
                 onChange={(wins) => setDraft({ ...draft, wins })}

@@ -31,7 +31,7 @@ export function runDefaultMenuItem(menu: readonly MenuEntry[]): void {
 }
 
 /** Builds a connection's context menu. */
-export function connectionMenu({
+export function buildConnectionMenu({
   row,
   node,
   commands,

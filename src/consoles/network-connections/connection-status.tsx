@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { connectionLoads, findNodeByName } from '#domain/selectors';
+import { findNodeByName, listNicLoads } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { Button, Dialog, TabPages } from '#ui';
 import { type LabelValuePairs, PropertyGroup } from '../shared/property-list.tsx';
@@ -23,7 +23,7 @@ export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode 
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const { nic } = row;
   const computer = findNodeByName(world, node);
-  const loads = computer === undefined ? [] : connectionLoads(world, computer);
+  const loads = computer === undefined ? [] : listNicLoads(world, computer);
   const speed = loads.find(({ id }) => id === nic.id)?.speedMbps ?? null;
   const general: LabelValuePairs = [
     [t('network.state.status'), t(`network.status.${row.status}`)],
@@ -54,7 +54,7 @@ export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode 
             label: t('network.properties.tab'),
             content: (
               <div className="k-stack">
-                <PropertyGroup className="k-pairs" label={t('network.state.connection')} facts={general} />
+                <PropertyGroup className="k-pairs" label={t('network.state.connection')} entries={general} />
                 <div className="k-row">
                   <Button onPress={props.onProperties}>{t('network.menu.properties')}</Button>
                   <Button onPress={props.onDisable}>{t('network.menu.disable')}</Button>
@@ -70,7 +70,7 @@ export function ConnectionStatusDialog(props: ConnectionStatusProps): ReactNode 
                 <PropertyGroup
                   className="k-pairs"
                   label={t('network.state.internetProtocol')}
-                  facts={support}
+                  entries={support}
                 />
                 <div className="k-row">
                   <Button onPress={props.onRepair}>{t('network.menu.repair')}</Button>

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { GroupBox, IpAddressField } from '#ui';
-import { AddressList } from '../shared/address-list.tsx';
-import { addressList, type TcpipForm, withAddresses } from './tcpip-form.ts';
+import { IpAddressListEditor } from '../shared/address-list.tsx';
+import { listStaticAddresses, type TcpipForm, withAddresses } from './tcpip-form.ts';
 
-export interface IpSettingsProps {
+export interface IpSettingsTabProps {
   readonly form: TcpipForm;
   /** Returns the engine's verdict on the proposed settings. */
   readonly validate: (form: TcpipForm) => Verdict;
@@ -13,14 +13,14 @@ export interface IpSettingsProps {
 }
 
 /** The IP Settings tab, which edits all of a connection's addresses and its default gateway. */
-export function IpSettings({ form, validate, onChange }: IpSettingsProps): ReactNode {
+export function IpSettingsTab({ form, validate, onChange }: IpSettingsTabProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <div className="k-stack">
       <GroupBox label={t('network.ipSettings.addresses')}>
-        <AddressList
+        <IpAddressListEditor
           label={t('network.ipSettings.list')}
-          addresses={addressList(form)}
+          addresses={listStaticAddresses(form)}
           validate={(addresses) => validate(withAddresses(form, addresses))}
           onChange={(addresses) => onChange(withAddresses(form, addresses))}
           blocked={form.isAutomatic ? t('network.ipSettings.automatic') : undefined}

@@ -9,7 +9,7 @@ import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { listConnectionsInBindingOrder } from './binding-order.ts';
 import { BindingOrderDialog } from './binding-order-dialog.tsx';
 import { type ConnectionRow, connectionRows, countLinkedConnections } from './connection-list.ts';
-import { type ConnectionDialogKind, connectionMenu, runDefaultMenuItem } from './connection-menu.ts';
+import { buildConnectionMenu, type ConnectionDialogKind, runDefaultMenuItem } from './connection-menu.ts';
 import { ConnectionProperties } from './connection-properties.tsx';
 import { ConnectionStatusDialog } from './connection-status.tsx';
 import { RenameConnectionDialog } from './rename-connection.tsx';
@@ -36,7 +36,7 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
   const rows: readonly Row[] =
     computer === undefined ? [] : connectionRows(world, computer).map((row) => ({ ...row, id: row.nic.id }));
   const actionsFor = (id: string | null): readonly MenuEntry[] =>
-    connectionMenu({
+    buildConnectionMenu({
       row: rows.find((row) => row.id === id) ?? null,
       node,
       commands,

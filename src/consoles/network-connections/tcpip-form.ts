@@ -76,7 +76,7 @@ export function buildConfigureConnectionCommand(
 }
 
 /** Lists the static addresses for the IP Settings tab, primary address first. */
-export function addressList(form: TcpipForm): readonly BoundAddress[] {
+export function listStaticAddresses(form: TcpipForm): readonly BoundAddress[] {
   if (form.isAutomatic || form.address === '') return [];
   return [{ address: form.address, mask: form.mask }, ...form.moreAddresses];
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { Button, IpAddressField, MessageBox, PropertySheet, RadioGroup } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
-import { AdvancedTcpip } from './advanced-tcpip.tsx';
+import { AdvancedTcpipDialog } from './advanced-tcpip.tsx';
 import { prefillMask, type TcpipForm, updateTcpipForm } from './tcpip-form.ts';
 
 export interface TcpipPropertiesProps {
@@ -59,7 +59,7 @@ export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropert
         onCancel={onCancel}
       />
       {isAdvanced ? (
-        <AdvancedTcpip
+        <AdvancedTcpipDialog
           form={draft}
           validate={validate}
           // Validate against the original form, because the draft may contain incomplete addresses.

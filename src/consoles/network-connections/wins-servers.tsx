@@ -12,7 +12,7 @@ import {
   type WinsList,
 } from './wins-list.ts';
 
-export interface WinsServersProps {
+export interface WinsServerEditorProps {
   readonly servers: readonly string[];
   /** Returns the engine's verdict on a proposed server address. */
   readonly validate: (server: string) => Verdict;
@@ -20,7 +20,7 @@ export interface WinsServersProps {
 }
 
 /** Edits a connection's ordered list of WINS servers. */
-export function WinsServers({ servers, validate, onChange }: WinsServersProps): ReactNode {
+export function WinsServerEditor({ servers, validate, onChange }: WinsServerEditorProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [selected, setSelected] = useState<number | null>(servers.length === 0 ? null : 0);
   const [mode, setMode] = useState<'add' | 'edit' | null>(null);

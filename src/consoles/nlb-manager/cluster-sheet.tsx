@@ -5,16 +5,16 @@ import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { AddressesPage } from './parameters-page.tsx';
-import { PortRules } from './port-rules.tsx';
+import { PortRuleEditor } from './port-rules.tsx';
 
-export interface ClusterSheetProps {
+export interface NlbClusterSheetProps {
   readonly nlb: NlbCluster;
   readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** The NLB Cluster Properties sheet. Only the additional IP addresses and the port rules are editable. */
-export function ClusterSheet({ nlb, commands, onClose }: ClusterSheetProps): ReactNode {
+export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const before = nlb.moreAddresses ?? [];
   const [rules, setRules] = useState<readonly NlbPortRule[]>(nlb.rules);
@@ -62,7 +62,7 @@ export function ClusterSheet({ nlb, commands, onClose }: ClusterSheetProps): Rea
           label: t('page.rules'),
           content: (
             <div className="k-stack">
-              <PortRules rules={rules} onChange={setRules} />
+              <PortRuleEditor rules={rules} onChange={setRules} />
               <p className="k-verdict" role="status">
                 {errorText}
               </p>

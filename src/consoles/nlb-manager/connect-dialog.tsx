@@ -5,7 +5,7 @@ import { findNlbHostByName } from '#domain/selectors';
 import { Button, Dialog, TextField } from '#ui';
 import { resolveHostName } from './nlb-form.ts';
 
-export interface ConnectDialogProps {
+export interface NlbConnectDialogProps {
   readonly world: World;
   /** Called if the computer is an NLB host, so that its cluster can be added to the tree. */
   readonly onConnected: () => void;
@@ -13,7 +13,7 @@ export interface ConnectDialogProps {
 }
 
 /** The Connect to Existing dialog, which finds an NLB cluster through one of its hosts. */
-export function ConnectDialog({ world, onConnected, onClose }: ConnectDialogProps): ReactNode {
+export function NlbConnectDialog({ world, onConnected, onClose }: NlbConnectDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-nlb', 'ui']);
   const [host, setHost] = useState('');
   const [problem, setProblem] = useState<'unknown' | 'noHost' | null>(null);

@@ -5,7 +5,7 @@ import { nlbPortActions } from '#domain/selectors';
 import { Button, Dialog, type ListColumn, ListView } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { buildControlPortsCommand, commonRules, type PortRuleStatusRow } from './host-port-rules.ts';
+import { buildControlPortsCommand, listCommonPortRules, type PortRuleStatusRow } from './host-port-rules.ts';
 
 export interface ControlPortsDialogProps {
   readonly nlb: NlbCluster;
@@ -30,7 +30,7 @@ export function ControlPortsDialog({
 }: ControlPortsDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-nlb', 'ui']);
   const [selected, setSelected] = useState<string | null>(null);
-  const rows = commonRules(nlb, hosts);
+  const rows = listCommonPortRules(nlb, hosts);
   const chosen = rows.find(({ id }) => id === selected) ?? null;
   const isUdp = chosen?.rule.protocol === 'udp';
   return (

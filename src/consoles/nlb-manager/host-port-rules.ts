@@ -17,7 +17,7 @@ export interface HostRule {
 }
 
 /** Lists a host's port rules with its own settings. The handling priority defaults to the host priority. */
-export function hostRules(nlb: NlbCluster, host: NlbHost): readonly HostRule[] {
+export function listHostPortRules(nlb: NlbCluster, host: NlbHost): readonly HostRule[] {
   return (host.rules ?? nlb.rules).map((rule) => {
     const {
       load = null,
@@ -36,8 +36,11 @@ export interface PortRuleStatusRow {
 }
 
 /** Lists the port rules that all the given hosts have in common (B-26). */
-export function commonRules(nlb: NlbCluster, hosts: readonly NlbHost[]): readonly PortRuleStatusRow[] {
-  const [first = [], ...others] = hosts.map((host) => hostRules(nlb, host));
+export function listCommonPortRules(
+  nlb: NlbCluster,
+  hosts: readonly NlbHost[],
+): readonly PortRuleStatusRow[] {
+  const [first = [], ...others] = hosts.map((host) => listHostPortRules(nlb, host));
   return first.flatMap(({ id, rule, ports }): readonly PortRuleStatusRow[] => {
     const same = others.map((rules) => rules.find((other) => other.id === id));
     if (same.includes(undefined)) return [];

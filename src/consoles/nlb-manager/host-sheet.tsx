@@ -9,7 +9,7 @@ import {
   getRuleReadOnlyReason,
   type HostRule,
   type HostRuleSettings,
-  hostRules,
+  listHostPortRules,
 } from './host-port-rules.ts';
 import { HostRuleDialog } from './host-rule-dialog.tsx';
 import { ruleColumns } from './port-rules.tsx';
@@ -31,7 +31,7 @@ export function HostSheet({ world, nlb, host, node, commands, onClose }: HostShe
   const { t } = useTranslation('consoles-nlb');
   const [shares, setShares] = useState<SettingsByRule>({});
   const [editing, setEditing] = useState<HostRule | null>(null);
-  const rules = hostRules(nlb, host);
+  const rules = listHostPortRules(nlb, host);
   const shown = rules.map((row) => ({ ...row, share: shares[row.id] ?? row.share }));
   const changes = rules.flatMap((row) => buildHostRuleCommand(node, row, shares[row.id] ?? row.share) ?? []);
   const rejection = changes.map(commands.query).find(({ ok }) => !ok);

@@ -1,8 +1,8 @@
 import type { BoundAddress, CommandOf, NlbHost, NlbMode, NlbPortRule, Reason, World } from '#domain';
 import { defaultPortRule, findNodeByName, nicsOf, rows } from '#domain/selectors';
 import {
-  requireNames,
-  requireParameter,
+  validateRequiredNames,
+  validateRequiredParameter,
   type WizardSpec,
   type WizardState,
 } from '../shared/wizard-machine.ts';
@@ -28,10 +28,10 @@ export interface NlbFields {
 }
 
 /** The New Cluster wizard's pages, in order. */
-export const clusterPages = ['parameters', 'addresses', 'rules', 'connect', 'host'] as const;
+export const nlbClusterPageIds = ['parameters', 'addresses', 'rules', 'connect', 'host'] as const;
 /** The Add Host wizard's pages, in order. */
-export const hostPages = ['connect', 'host'] as const;
-export type NlbPage = (typeof clusterPages)[number];
+export const addHostPageIds = ['connect', 'host'] as const;
+export type NlbWizardPageId = (typeof nlbClusterPageIds)[number];
 
 /** Returns the lowest unused host priority number. */
 export function findUnusedPriority(world: World): number {
@@ -41,7 +41,10 @@ export function findUnusedPriority(world: World): number {
   return priority;
 }
 
-export function initialNlbWizardState(world: World, page: NlbPage): WizardState<NlbFields, NlbPage> {
+export function initialNlbWizardState(
+  world: World,
+  page: NlbWizardPageId,
+): WizardState<NlbFields, NlbWizardPageId> {
   const fields: NlbFields = {
     address: '',
     mask: '',
@@ -118,7 +121,7 @@ const parameterErrorCodes: readonly string[] = [
 const ruleErrorCodes: readonly string[] = ['nlb.portRange', 'nlb.rulesOverlap', 'nlb.affinityForUdp'];
 const hostErrorCodes: readonly string[] = ['nlb.priorityRange', 'nlb.priorityTaken'];
 
-function findErrorPage(reason: string): NlbPage {
+function findErrorPage(reason: string): NlbWizardPageId {
   if (parameterErrorCodes.includes(reason)) return 'parameters';
   if (ruleErrorCodes.includes(reason)) return 'rules';
   return hostErrorCodes.includes(reason) ? 'host' : 'connect';
@@ -126,27 +129,27 @@ function findErrorPage(reason: string): NlbPage {
 
 const notConnected: Reason = { reason: 'nlb.notConnected', params: {} };
 
-function findMissingInput(page: NlbPage, fields: NlbFields): Reason | null {
+function findMissingInput(page: NlbWizardPageId, fields: NlbFields): Reason | null {
   if (page === 'parameters')
     return (
-      requireParameter('address', fields.address) ??
-      requireParameter('mask', fields.mask) ??
-      requireNames(fields.name)
+      validateRequiredParameter('address', fields.address) ??
+      validateRequiredParameter('mask', fields.mask) ??
+      validateRequiredNames(fields.name)
     );
   return page === 'connect' && (fields.node === '' || fields.adapter === '') ? notConnected : null;
 }
 
 /** Defines the New Cluster wizard, which submits `createNlbCluster`. */
-export const nlbClusterWizardSpec: WizardSpec<NlbFields, NlbPage> = {
-  getPages: () => clusterPages,
+export const nlbClusterWizardSpec: WizardSpec<NlbFields, NlbWizardPageId> = {
+  getPages: () => nlbClusterPageIds,
   buildCommand: buildCreateNlbClusterCommand,
   findErrorPage,
   findMissingInput,
 };
 
 /** Defines the Add Host wizard, which submits `addNlbHost`. */
-export const addHostWizardSpec: WizardSpec<NlbFields, NlbPage> = {
-  getPages: () => hostPages,
+export const addHostWizardSpec: WizardSpec<NlbFields, NlbWizardPageId> = {
+  getPages: () => addHostPageIds,
   buildCommand: buildAddNlbHostCommand,
   findErrorPage,
   findMissingInput,

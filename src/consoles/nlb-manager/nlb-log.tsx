@@ -31,7 +31,7 @@ export function buildNlbLogRows({ events }: World, answers: readonly NlbQueryRes
 }
 
 /** The log pane at the bottom of NLB Manager. */
-export function NlbLog(props: {
+export function NlbLogPane(props: {
   readonly world: World;
   readonly answers: readonly NlbQueryResult[];
 }): ReactNode {

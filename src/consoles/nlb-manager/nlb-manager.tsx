@@ -17,11 +17,11 @@ import {
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
-import { ClusterSheet } from './cluster-sheet.tsx';
-import { ConnectDialog } from './connect-dialog.tsx';
+import { NlbClusterSheet } from './cluster-sheet.tsx';
+import { NlbConnectDialog } from './connect-dialog.tsx';
 import { ControlPortsDialog } from './control-ports.tsx';
 import { HostSheet } from './host-sheet.tsx';
-import { NlbLog, type NlbQueryResult } from './nlb-log.tsx';
+import { NlbLogPane, type NlbQueryResult } from './nlb-log.tsx';
 import { buildClusterMenu, buildHostMenu, hostNames, type NlbDialogRequest } from './nlb-menu.ts';
 import { NlbWizard } from './nlb-wizard.tsx';
 import '../shared/windows-consoles.css';
@@ -76,7 +76,7 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
         initialShare={0.68}
         firstLabel={t('title')}
         secondLabel={t('log.title')}
-        second={<NlbLog world={world} answers={answers} />}
+        second={<NlbLogPane world={world} answers={answers} />}
         first={
           <Hosts
             nlb={nlb}
@@ -198,7 +198,7 @@ function NlbDialogs(props: {
   if (dialog === null) return null;
   if (dialog.kind === 'connect')
     return (
-      <ConnectDialog
+      <NlbConnectDialog
         world={world}
         onConnected={() => {
           onShow();
@@ -251,7 +251,7 @@ function NlbDialogs(props: {
       />
     );
   return world.nlb === undefined ? null : (
-    <ClusterSheet nlb={world.nlb} commands={commands} onClose={onClose} />
+    <NlbClusterSheet nlb={world.nlb} commands={commands} onClose={onClose} />
   );
 }
 

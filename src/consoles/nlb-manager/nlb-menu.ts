@@ -1,5 +1,5 @@
-import type { Command, NlbAction, World } from '#domain';
-import { nlbActions } from '#domain/selectors';
+import type { Command, NlbHostAction, World } from '#domain';
+import { nlbHostActions } from '#domain/selectors';
 import type { MenuEntry } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -24,7 +24,7 @@ export interface NlbMenuContext {
 
 type MenuKey =
   | `menu.${'new' | 'connect' | 'addHost' | 'deleteCluster' | 'removeFromView' | 'properties' | 'control' | 'controlHosts' | 'controlPorts' | 'deleteHost' | 'hostProperties'}`
-  | `control.${NlbAction | 'query'}`
+  | `control.${NlbHostAction | 'query'}`
   | 'reason.noCluster'
   | 'reason.notInView'
   | 'reason.oneCluster'
@@ -84,7 +84,7 @@ function controlEntries(
   nodes: readonly string[],
 ): readonly MenuEntry[] {
   const query = { id: 'query', label: t('control.query'), onAction: () => queryHosts(nodes) };
-  const orders = nlbActions.map((action): MenuEntry => {
+  const orders = nlbHostActions.map((action): MenuEntry => {
     const orders = nodes.map((node): Command => ({ type: 'controlNlbHost', node, action }));
     const verdicts = orders.map((command) => commands.query(command));
     return {

@@ -10,11 +10,11 @@ import {
   buildAddNlbHostCommand,
   buildCreateNlbClusterCommand,
   initialNlbWizardState,
-  type NlbPage,
+  type NlbWizardPageId,
   nlbClusterWizardSpec,
 } from './nlb-form.ts';
-import { AddressesPage, ParametersPage } from './parameters-page.tsx';
-import { PortRules } from './port-rules.tsx';
+import { AddressesPage, NlbParametersPage } from './parameters-page.tsx';
+import { PortRuleEditor } from './port-rules.tsx';
 
 export interface NlbWizardProps {
   /** Whether to create a cluster with its first host or add a host to the existing cluster. */
@@ -28,16 +28,16 @@ export interface NlbWizardProps {
 export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const spec = kind === 'cluster' ? nlbClusterWizardSpec : addHostWizardSpec;
-  const first: NlbPage = kind === 'cluster' ? 'parameters' : 'connect';
+  const first: NlbWizardPageId = kind === 'cluster' ? 'parameters' : 'connect';
   const wizard = useWizardMachine(
     spec,
     () => initialNlbWizardState(world, first),
-    () => 'host' as NlbPage,
+    () => 'host' as NlbWizardPageId,
     commands.query,
   );
   const { fields, change, gate } = wizard;
-  const contents: Readonly<Record<NlbPage, ReactNode>> = {
-    parameters: <ParametersPage fields={fields} change={change} />,
+  const contents: Readonly<Record<NlbWizardPageId, ReactNode>> = {
+    parameters: <NlbParametersPage fields={fields} change={change} />,
     addresses: (
       <AddressesPage
         first={{ address: fields.address, mask: fields.mask }}
@@ -48,7 +48,7 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
         onChange={(moreAddresses) => change({ moreAddresses })}
       />
     ),
-    rules: <PortRules rules={fields.rules} onChange={(rules) => change({ rules })} />,
+    rules: <PortRuleEditor rules={fields.rules} onChange={(rules) => change({ rules })} />,
     connect: <ConnectPage world={world} fields={fields} change={change} />,
     host: <HostPage world={world} fields={fields} change={change} />,
   };
@@ -76,7 +76,7 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
       title={t(kind === 'cluster' ? 'wizard.newCluster' : 'wizard.addHost')}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as NlbPage)}
+      onPageChange={(page) => wizard.goTo(page as NlbWizardPageId)}
       onFinish={finish}
       onCancel={onClose}
     />

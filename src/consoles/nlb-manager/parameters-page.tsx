@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BoundAddress, NlbMode, Verdict } from '#domain';
 import { GroupBox, IpAddressField, RadioGroup, TextField } from '#ui';
-import { AddressList } from '../shared/address-list.tsx';
+import { IpAddressListEditor } from '../shared/address-list.tsx';
 import type { NlbFields } from './nlb-form.ts';
 
 /** Props shared by the NLB wizard pages. */
@@ -14,7 +14,7 @@ export interface NlbPageProps {
 const modes = ['unicast', 'multicast', 'igmp'] as const satisfies readonly NlbMode[];
 
 /** The Cluster Parameters page: cluster IP address, full Internet name and operation mode (B-18). */
-export function ParametersPage({ fields, change }: NlbPageProps): ReactNode {
+export function NlbParametersPage({ fields, change }: NlbPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (
     <div className="k-stack">
@@ -66,7 +66,7 @@ export interface AddressesPageProps {
 export function AddressesPage({ first, moreAddresses, validate, onChange }: AddressesPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (
-    <AddressList
+    <IpAddressListEditor
       label={t('addresses.intro')}
       addresses={[first, ...moreAddresses]}
       validate={(addresses) => validate(addresses.slice(1))}

@@ -2,7 +2,7 @@ import type { ComputerNode, WindowsComponent } from '#domain';
 import { isIisInstalled, supportsClustering } from '#domain/selectors';
 
 /** Determines when a service runs and how it can be started or stopped. */
-export type ServiceRule =
+export type ServiceRunPolicy =
   /** Runs whenever Windows is running. Stopping it is not simulated. */
   | { readonly kind: 'windows' }
   /** A critical service that Windows does not allow users to stop. */
@@ -38,7 +38,7 @@ export interface ServiceEntry {
   /** The service name, as used by `net start`. */
   readonly name: string;
   readonly needs: ServicePrerequisite;
-  readonly rule: ServiceRule;
+  readonly rule: ServiceRunPolicy;
   readonly logOn: ServiceLogonAccount;
   /** The executable, relative to `%SystemRoot%` or, for Exchange services, to Exchange's bin folder. */
   readonly program: string;

@@ -1,5 +1,10 @@
 import type { Command, Verdict } from '#domain';
-import { type ServiceReadOnlyReason, type ServiceRow, startCommand, stopCommand } from './service-rows.ts';
+import {
+  buildStartServiceCommand,
+  buildStopServiceCommand,
+  type ServiceReadOnlyReason,
+  type ServiceRow,
+} from './service-rows.ts';
 
 export type ServiceAction = 'start' | 'stop';
 
@@ -20,7 +25,10 @@ export function checkServiceAction(
   parameters: string,
   query: (command: Command) => Verdict,
 ): ServiceActionAvailability {
-  const command = action === 'start' ? startCommand(row.id, node, parameters) : stopCommand(row.id, node);
+  const command =
+    action === 'start'
+      ? buildStartServiceCommand(row.id, node, parameters)
+      : buildStopServiceCommand(row.id, node);
   if (command !== null) {
     const verdict = query(command);
     return verdict.ok ? { isOpen: true, command } : { isOpen: false, verdict };

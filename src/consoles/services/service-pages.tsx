@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { ListBox, RadioGroup, Select, TextField } from '#ui';
 import type { ServiceId } from './service-catalog.ts';
 import type { ServiceRow } from './service-rows.ts';
-import { logOnText } from './service-texts.ts';
+import { formatLogOnAccount } from './service-texts.ts';
 
 const MINUTE_MS = 60_000;
 
@@ -23,7 +23,11 @@ export function LogOnPage({ row }: { row: ServiceRow }): ReactNode {
         onChange={() => {}}
         isDisabled
       />
-      <TextField label={t('properties.account')} value={isSystem ? '' : logOnText(t, row)} isReadOnly />
+      <TextField
+        label={t('properties.account')}
+        value={isSystem ? '' : formatLogOnAccount(t, row)}
+        isReadOnly
+      />
       <p className="k-note">
         {typeof row.logOn === 'string' ? t('properties.logOnFixed') : t('properties.logOnHelp')}
       </p>
@@ -75,7 +79,7 @@ export function RecoveryPage({ row, restartMs }: { row: ServiceRow; restartMs: n
 }
 
 /** The Dependencies tab, which lists the service's dependencies and dependents. */
-export function DependenciesPage({ row }: { row: ServiceRow }): ReactNode {
+export function ServiceDependenciesPage({ row }: { row: ServiceRow }): ReactNode {
   const { t } = useTranslation('consoles-services');
   const list = (label: string, ids: readonly ServiceId[]) => (
     <ListBox

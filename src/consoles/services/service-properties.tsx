@@ -4,7 +4,7 @@ import { Button, Icon, PropertySheet, Select, TextField } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { StartType } from './service-catalog.ts';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
-import { DependenciesPage, LogOnPage, RecoveryPage } from './service-pages.tsx';
+import { LogOnPage, RecoveryPage, ServiceDependenciesPage } from './service-pages.tsx';
 import type { ServiceRow } from './service-rows.ts';
 import { formatUnavailableReason } from './service-texts.ts';
 
@@ -52,7 +52,11 @@ export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
           label: t('properties.recovery'),
           content: <RecoveryPage row={row} restartMs={props.restartMs} />,
         },
-        { id: 'dependencies', label: t('properties.dependencies'), content: <DependenciesPage row={row} /> },
+        {
+          id: 'dependencies',
+          label: t('properties.dependencies'),
+          content: <ServiceDependenciesPage row={row} />,
+        },
       ]}
     />
   );

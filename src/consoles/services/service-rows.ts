@@ -13,7 +13,7 @@ import {
   type ServiceEntry,
   type ServiceId,
   type ServiceLogonAccount,
-  type ServiceRule,
+  type ServiceRunPolicy,
   type StartType,
   serviceCatalog,
 } from './service-catalog.ts';
@@ -40,8 +40,8 @@ export interface ServiceRow {
   readonly untouchable: ServiceReadOnlyReason | null;
 }
 
-type RuleKind = ServiceRule['kind'];
-type RuleOf<K extends RuleKind> = Extract<ServiceRule, { kind: K }>;
+type RuleKind = ServiceRunPolicy['kind'];
+type RuleOf<K extends RuleKind> = Extract<ServiceRunPolicy, { kind: K }>;
 
 interface Behavior<K extends RuleKind> {
   readonly status: (rule: RuleOf<K>, world: World, node: ComputerNode) => ServiceStatus;
@@ -123,14 +123,14 @@ export function serviceRows(world: World, node: ComputerNode): readonly ServiceR
 /**
  * Builds the start command with its start parameters (Q-40 to Q-43). Returns null for unsimulated services.
  */
-export function startCommand(id: ServiceId, node: string, parameters: string): Command | null {
+export function buildStartServiceCommand(id: ServiceId, node: string, parameters: string): Command | null {
   if (getServiceEntry(id).rule.kind !== 'cluster') return null;
   const switches = parameters.trim();
   return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
 }
 
 /** Builds the stop command. Returns null for unsimulated services. */
-export function stopCommand(id: ServiceId, node: string): Command | null {
+export function buildStopServiceCommand(id: ServiceId, node: string): Command | null {
   return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }
 

@@ -12,7 +12,7 @@ export function formatUnavailableReason(t: ServicesTranslator, control: ServiceA
 }
 
 /** Formats the Log On As column. */
-export function logOnText(t: ServicesTranslator, row: ServiceRow): string {
+export function formatLogOnAccount(t: ServicesTranslator, row: ServiceRow): string {
   return typeof row.logOn === 'string' ? t(`logOn.${row.logOn}`) : row.logOn.account;
 }
 

@@ -16,11 +16,16 @@ import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { ServiceProperties } from './service-properties.tsx';
 import { type ServiceRow, serviceRows } from './service-rows.ts';
-import { formatUnavailableReason, logOnText, type ServicesTranslator, statusText } from './service-texts.ts';
+import {
+  formatLogOnAccount,
+  formatUnavailableReason,
+  type ServicesTranslator,
+  statusText,
+} from './service-texts.ts';
 import '../shared/windows-consoles.css';
 
 /** The Services console, which shows each service's status, startup type and logon account (E-6). */
-export function Services({ session, node, world }: ConsoleProps): ReactNode {
+export function ServicesConsole({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const commands = useCommands(session);
   const [selected, setSelected] = useState<string | null>(null);
@@ -156,6 +161,6 @@ function columnsOf(t: ServicesTranslator): readonly ListColumn<ServiceRow>[] {
       text: (row) => t(`startType.${row.startType}`),
       width: 100,
     },
-    { id: 'logOn', label: t('column.logOn'), text: (row) => logOnText(t, row) },
+    { id: 'logOn', label: t('column.logOn'), text: (row) => formatLogOnAccount(t, row) },
   ];
 }

@@ -5,7 +5,7 @@ import { Button, Dialog, IpAddressField, ListBox } from '#ui';
 import { defaultSubnetMask } from './default-subnet-mask.ts';
 import { getRejectionMessage } from './reason-text.ts';
 
-export interface AddressListProps {
+export interface IpAddressListEditorProps {
   readonly label: string;
   readonly addresses: readonly BoundAddress[];
   /** Returns the engine's verdict on a proposed address list. */
@@ -18,7 +18,7 @@ export interface AddressListProps {
 }
 
 /** A list of IP addresses and subnet masks with Add, Edit and Remove buttons. */
-export function AddressList(props: AddressListProps): ReactNode {
+export function IpAddressListEditor(props: IpAddressListEditorProps): ReactNode {
   const { label, addresses, validate, onChange, blocked } = props;
   const { t } = useTranslation('consoles-windows');
   const [selected, setSelected] = useState(0);

@@ -1,4 +1,4 @@
-import { describeClusterLogLine } from '#content';
+import { formatClusterLogMessage } from '#content';
 import type { ClusterLogLine } from '#domain/selectors';
 import { translate } from '#i18n';
 import { formatLogTimestamp } from './calendar.ts';
@@ -8,5 +8,5 @@ export function formatClusterLogLine(line: ClusterLogLine, startsAtMs: number): 
   const numbers = [line.process, line.thread].map((number) => number.toString(16).padStart(8, '0'));
   const source = line.resource === undefined ? `[${line.component}]` : `${line.resource}:`;
   const stamp = formatLogTimestamp(startsAtMs, line.at);
-  return `${numbers.join('.')}::${stamp} ${line.level.padEnd(4)} ${source} ${describeClusterLogLine(line, translate)}`;
+  return `${numbers.join('.')}::${stamp} ${line.level.padEnd(4)} ${source} ${formatClusterLogMessage(line, translate)}`;
 }

@@ -9,13 +9,13 @@ export type HelpTopic =
   | { readonly kind: 'event'; readonly id: string };
 
 /** Provides the callback that opens help. It is undefined when help is unavailable, as in an exam. */
-export const HelpContext = createContext<((topic: HelpTopic) => void) | undefined>(undefined);
+export const OpenHelpContext = createContext<((topic: HelpTopic) => void) | undefined>(undefined);
 
 /** The current help topic of each console on a desktop, if it is more specific than the console's own. */
 export const HelpTopicsContext = createContext<Map<ConsoleId, HelpTopic> | null>(null);
 
 /** Sets the topic that F1 opens in a console while the calling component is mounted. */
-export function useHelpTopic(id: ConsoleId, topic: HelpTopic): void {
+export function useRegisterHelpTopic(id: ConsoleId, topic: HelpTopic): void {
   const topics = use(HelpTopicsContext);
   useEffect(() => {
     topics?.set(id, topic);

@@ -11,7 +11,7 @@ import { WarningList } from './warning-list.tsx';
  * Returns the virtual server selection page and its command, shared by GOexchange Setup and the license
  * wizard (GX-43).
  */
-export function useLicensePage(
+export function useGoExchangeLicensePage(
   type: 'installGoExchange' | 'licenseGoExchange',
   world: World,
   computer: ComputerNode,

@@ -1,7 +1,7 @@
 import { localizeBuiltInName, toCanonicalAccountName } from '#content';
 import type { World } from '#domain';
 import {
-  domainGroups,
+  domainAdministratorGroups,
   listDomainAccounts,
   localAdministratorsGroup,
   normalizePrincipalName,
@@ -11,7 +11,7 @@ import { translate } from '#i18n';
 
 /** Lists the domain principals that can be granted rights or roles: accounts first, then groups. */
 export function domainPrincipals(world: World): readonly string[] {
-  return [...listDomainAccounts(world).map(({ name }) => name), ...domainGroups];
+  return [...listDomainAccounts(world).map(({ name }) => name), ...domainAdministratorGroups];
 }
 
 /**

@@ -6,11 +6,11 @@ export type LabelValuePairs = readonly (readonly [name: string, value: string])[
 /** A read-only list of labels and values. `className` controls the layout. */
 export function PropertyList(props: {
   readonly className: string;
-  readonly facts: LabelValuePairs;
+  readonly entries: LabelValuePairs;
 }): ReactNode {
   return (
     <dl className={props.className}>
-      {props.facts.map(([name, value]) => (
+      {props.entries.map(([name, value]) => (
         <div key={name}>
           <dt>{name}</dt>
           <dd>{value}</dd>

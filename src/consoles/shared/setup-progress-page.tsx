@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Job, JobStep } from '#domain';
-import { ProgressBar, type Task, TaskList } from '#ui';
+import { ProgressBar, TaskList, type TaskListItem } from '#ui';
 import { getSetupProgress } from './setup-progress.ts';
 
 const taskStatus = { done: 'ok', running: 'running', waiting: 'waiting' } as const;
@@ -20,7 +20,11 @@ export interface SetupProgressPageProps {
 export function SetupProgressPage(props: SetupProgressPageProps): ReactNode {
   const { steps, fraction, remainingMs } = getSetupProgress(props.job, props.now);
   const tasks = steps.map(
-    ({ code, status }): Task => ({ id: code, label: props.stepText(code), status: taskStatus[status] }),
+    ({ code, status }): TaskListItem => ({
+      id: code,
+      label: props.stepText(code),
+      status: taskStatus[status],
+    }),
   );
   return (
     <div className="k-stack">

@@ -56,11 +56,11 @@ export function validateWizardPage<Fields, Page extends string>(
 }
 
 /** Returns an error if any of the names is blank. */
-export function requireNames(...names: readonly string[]): Reason | null {
+export function validateRequiredNames(...names: readonly string[]): Reason | null {
   return names.some((name) => name.trim() === '') ? { reason: 'name.empty', params: {} } : null;
 }
 
 /** Returns an error that identifies the parameter if its value is blank. */
-export function requireParameter(parameter: ParameterName, value: string): Reason | null {
+export function validateRequiredParameter(parameter: ParameterName, value: string): Reason | null {
   return value.trim() === '' ? { reason: 'parameter.missing', params: { parameter } } : null;
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { Button, Icon, MessageBox, TabPages, useCloseWindow, useWindowTitle } from '#ui';
+import { Button, Icon, MessageBox, TabPages, useCloseWindow, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { translateReason } from '../shared/reason-text.ts';
 import { useCommands } from '../shared/use-commands.tsx';
@@ -17,7 +17,7 @@ const version = '5.2.3790';
 /** The System control panel, which shows the Windows edition and domain membership (L-45, L-46). */
 export function SystemProperties({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
-  useWindowTitle(t('system.title'));
+  useSetWindowTitle(t('system.title'));
   const close = useCloseWindow();
   const commands = useCommands(session);
   const [dialog, setDialog] = useState<'changes' | 'restart' | null>(null);

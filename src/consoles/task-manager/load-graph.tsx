@@ -6,7 +6,7 @@ const COLUMNS = 10;
 const ROWS = 5;
 const SEGMENTS = 16;
 
-export interface LoadGraphProps {
+export interface UsageGraphProps {
   /** A description of the graph for screen readers. */
   readonly text: string;
   readonly points: readonly GraphPoint[];
@@ -14,7 +14,7 @@ export interface LoadGraphProps {
 }
 
 /** A usage history graph. Each grid column covers one tenth of the time span. */
-export function LoadGraph({ text, points, frame }: LoadGraphProps): ReactNode {
+export function UsageGraph({ text, points, frame }: UsageGraphProps): ReactNode {
   return (
     <svg
       className="tm-graph"
@@ -29,7 +29,7 @@ export function LoadGraph({ text, points, frame }: LoadGraphProps): ReactNode {
   );
 }
 
-export interface LoadMeterProps {
+export interface UsageMeterProps {
   readonly label: string;
   /** The usage, from 0 to 1. */
   readonly share: number;
@@ -37,7 +37,7 @@ export interface LoadMeterProps {
 }
 
 /** A segmented usage meter with its value underneath. */
-export function LoadMeter({ label, share, valueText }: LoadMeterProps): ReactNode {
+export function UsageMeter({ label, share, valueText }: UsageMeterProps): ReactNode {
   const lit = Math.min(SEGMENTS, Math.ceil(share * SEGMENTS));
   return (
     <div

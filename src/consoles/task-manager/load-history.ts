@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { computerLoad, computerState, connectionLoads, findNodeByName } from '#domain/selectors';
+import { computerLoad, computerState, findNodeByName, listNicLoads } from '#domain/selectors';
 import type { Session } from '#session';
 import { hasVisibleChanges } from '../shared/use-world.ts';
 
@@ -64,7 +64,7 @@ export function takeLoadSample(world: World, node: string): LoadSample | null {
   if (computer === undefined || computerState(world, computer.id) !== 'running') return null;
   const { cpuPercent, memory } = computerLoad(world, computer);
   const network = Object.fromEntries(
-    connectionLoads(world, computer).map(({ id, utilisationPercent }) => [id, utilisationPercent]),
+    listNicLoads(world, computer).map(({ id, utilisationPercent }) => [id, utilisationPercent]),
   );
   return { at: world.now, cpuPercent, commitKb: memory.commitTotal, network };
 }

@@ -1,16 +1,16 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ConnectionLoad } from '#domain/selectors';
+import type { NicLoad } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { GroupBox, type ListColumn, ListView } from '#ui';
 import { describeGraph, formatUsagePercent, type TaskManagerTranslator } from './formatters.ts';
 import { getPercentAxisMax, maxVisibleValue } from './graph-shape.ts';
-import { LoadGraph } from './load-graph.tsx';
+import { UsageGraph } from './load-graph.tsx';
 import { HISTORY_SPAN_MS, type LoadSample, toGraphPoints } from './load-history.ts';
 
 export interface NetworkingPageProps {
   readonly node: string;
-  readonly connections: readonly ConnectionLoad[];
+  readonly connections: readonly NicLoad[];
   readonly history: readonly LoadSample[];
   /** The simulated time at the right edge of the graphs. */
   readonly now: number;
@@ -26,7 +26,7 @@ export function NetworkingPage({ node, connections, history, now }: NetworkingPa
           <ConnectionGraph connection={connection} history={history} now={now} />
         </GroupBox>
       ))}
-      <ListView<ConnectionLoad>
+      <ListView<NicLoad>
         label={t('networking.list', { node })}
         columns={columnsOf(t)}
         rows={connections}
@@ -44,7 +44,7 @@ function ConnectionGraph({
   connection,
   history,
   now,
-}: Pick<NetworkingPageProps, 'history' | 'now'> & { connection: ConnectionLoad }): ReactNode {
+}: Pick<NetworkingPageProps, 'history' | 'now'> & { connection: NicLoad }): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const frame = { now, spanMs: HISTORY_SPAN_MS };
   const points = toGraphPoints(history, ({ network }) => network[connection.id] ?? 0);
@@ -55,7 +55,7 @@ function ConnectionGraph({
         <span>{formatUsagePercent(top)}</span>
         <span>{formatUsagePercent(0)}</span>
       </span>
-      <LoadGraph
+      <UsageGraph
         text={describeGraph(t, connection.name, points, frame, (value) => formatUsagePercent(value, 2))}
         points={points}
         frame={{ ...frame, top }}
@@ -64,7 +64,7 @@ function ConnectionGraph({
   );
 }
 
-function columnsOf(t: TaskManagerTranslator): readonly ListColumn<ConnectionLoad>[] {
+function columnsOf(t: TaskManagerTranslator): readonly ListColumn<NicLoad>[] {
   return [
     { id: 'name', label: t('column.adapter'), text: ({ name }) => name, width: 184 },
     {

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerLoad, ConnectedUsers, MemoryLoad } from '#domain/selectors';
+import type { ComputerLoad, EvsUserCounts, MemoryLoad } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { GroupBox } from '#ui';
 import { PropertyGroup } from '../shared/property-list.tsx';
@@ -11,12 +11,12 @@ import {
   formatUsagePercent,
   type TaskManagerTranslator,
 } from './formatters.ts';
-import { LoadGraph, LoadMeter } from './load-graph.tsx';
+import { UsageGraph, UsageMeter } from './load-graph.tsx';
 import { HISTORY_SPAN_MS, type LoadSample, toGraphPoints } from './load-history.ts';
 
 export interface PerformancePageProps {
   readonly load: ComputerLoad;
-  readonly users: readonly ConnectedUsers[];
+  readonly users: readonly EvsUserCounts[];
   readonly history: readonly LoadSample[];
   /** The simulated time at the right edge of the graphs. */
   readonly now: number;
@@ -34,28 +34,28 @@ export function PerformancePage({ load, users, history, now }: PerformancePagePr
     <div className="tm-page">
       <div className="tm-gauges">
         <GroupBox label={t('performance.cpu')}>
-          <LoadMeter
+          <UsageMeter
             label={t('performance.cpu')}
             share={load.cpuPercent / 100}
             valueText={formatUsagePercent(load.cpuPercent)}
           />
         </GroupBox>
         <GroupBox label={t('performance.cpuHistory')}>
-          <LoadGraph
+          <UsageGraph
             text={describeGraph(t, t('performance.cpuHistory'), cpu, frame, formatUsagePercent)}
             points={cpu}
             frame={{ ...frame, top: 100 }}
           />
         </GroupBox>
         <GroupBox label={t('performance.memory')}>
-          <LoadMeter
+          <UsageMeter
             label={t('performance.memory')}
             share={memory.commitTotal / memory.commitLimit}
             valueText={inMegabytes(memory.commitTotal)}
           />
         </GroupBox>
         <GroupBox label={t('performance.memoryHistory')}>
-          <LoadGraph
+          <UsageGraph
             text={describeGraph(t, t('performance.memoryHistory'), commit, frame, inMegabytes)}
             points={commit}
             frame={{ ...frame, top: memory.commitLimit }}
@@ -70,7 +70,7 @@ export function PerformancePage({ load, users, history, now }: PerformancePagePr
   );
 }
 
-function Users({ users }: { users: readonly ConnectedUsers[] }): ReactNode {
+function Users({ users }: { users: readonly EvsUserCounts[] }): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   if (users.length === 0) return <p className="k-status">{t('performance.noUsers')}</p>;
   return (
@@ -93,7 +93,7 @@ function Totals({ memory, t }: { memory: MemoryLoad; t: TaskManagerTranslator })
       <PropertyGroup
         className="tm-facts"
         label={t('totals.physical')}
-        facts={[
+        entries={[
           [t('totals.total'), formatKilobytes(t, memory.physicalTotal)],
           [t('totals.available'), formatKilobytes(t, memory.physicalAvailable)],
         ]}
@@ -101,7 +101,7 @@ function Totals({ memory, t }: { memory: MemoryLoad; t: TaskManagerTranslator })
       <PropertyGroup
         className="tm-facts"
         label={t('totals.commit')}
-        facts={[
+        entries={[
           [t('totals.total'), formatKilobytes(t, memory.commitTotal)],
           [t('totals.limit'), formatKilobytes(t, memory.commitLimit)],
         ]}

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { computerLoad, connectedUsersOnNode, connectionLoads, findNodeByName } from '#domain/selectors';
+import { computerLoad, findNodeByName, listEvsUserCountsOnNode, listNicLoads } from '#domain/selectors';
 import {
   ConsoleFrame,
   isMotionReduced,
@@ -56,18 +56,13 @@ function TaskManagerContent({
     performance: (
       <PerformancePage
         load={load}
-        users={connectedUsersOnNode(world, computer.id)}
+        users={listEvsUserCountsOnNode(world, computer.id)}
         history={history}
         now={now}
       />
     ),
     networking: (
-      <NetworkingPage
-        node={node}
-        connections={connectionLoads(world, computer)}
-        history={history}
-        now={now}
-      />
+      <NetworkingPage node={node} connections={listNicLoads(world, computer)} history={history} now={now} />
     ),
   };
   return (

@@ -2,14 +2,14 @@ import type { BackupSet, ComputerNode } from '#domain';
 import { backupsOf } from '#domain/selectors';
 
 /** The interactive pages of text-mode Setup. */
-export type SetupPage = 'boot' | 'welcome' | 'floppy' | 'media' | 'install';
+export type TextModePageId = 'boot' | 'welcome' | 'floppy' | 'media' | 'install';
 
 /** The keyboard keys that text-mode Setup responds to. */
-export type SetupKey = 'enter' | 'f2' | 'f3';
+export type SetupKeyboardKey = 'enter' | 'f2' | 'f3';
 
 /** The current page and the backup set numbers of the inserted floppy disk and media. */
 export interface SetupState {
-  readonly page: SetupPage;
+  readonly page: TextModePageId;
   readonly floppy: number | null;
   readonly media: number | null;
 }
@@ -21,7 +21,7 @@ export const initialSetupState: SetupState = { page: 'boot', floppy: null, media
 export type KeyPressResult = SetupState | 'begin';
 
 /** The keys that each page accepts, in the order shown at the bottom of the screen. */
-export const keysByPage: Readonly<Record<SetupPage, readonly SetupKey[]>> = {
+export const keysByPage: Readonly<Record<TextModePageId, readonly SetupKeyboardKey[]>> = {
   boot: ['enter'],
   welcome: ['enter', 'f2', 'f3'],
   floppy: ['enter', 'f3'],
@@ -29,7 +29,9 @@ export const keysByPage: Readonly<Record<SetupPage, readonly SetupKey[]>> = {
   install: ['enter', 'f3'],
 };
 
-const transitions: Readonly<Record<SetupPage, Readonly<Partial<Record<SetupKey, SetupPage | 'begin'>>>>> = {
+const transitions: Readonly<
+  Record<TextModePageId, Readonly<Partial<Record<SetupKeyboardKey, TextModePageId | 'begin'>>>>
+> = {
   boot: { enter: 'welcome' },
   welcome: { enter: 'install', f2: 'floppy', f3: 'boot' },
   floppy: { enter: 'media', f3: 'welcome' },
@@ -43,7 +45,7 @@ export function isSelectionMissing({ page, floppy, media }: SetupState): boolean
 }
 
 /** Handles a key press. Returns null if the page ignores the key or a selection is missing. */
-export function pressKey(state: SetupState, key: SetupKey): KeyPressResult | null {
+export function pressKey(state: SetupState, key: SetupKeyboardKey): KeyPressResult | null {
   const page = transitions[state.page][key];
   if (page === undefined) return null;
   if (key === 'enter' && isSelectionMissing(state)) return null;

@@ -14,9 +14,9 @@ import {
   listAsrBackupSets,
   listAsrSetsWithFloppy,
   pressKey,
-  type SetupKey,
-  type SetupPage,
+  type SetupKeyboardKey,
   type SetupState,
+  type TextModePageId,
 } from './setup-pages.ts';
 import { TextModeProgress } from './text-mode-progress.tsx';
 import { useSetupKeys } from './use-setup-keys.ts';
@@ -45,11 +45,11 @@ function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNod
   const { page } = state;
   const titleId = useId();
   // The page on which the user pressed Enter without inserting any media.
-  const [emptyAt, setEmptyAt] = useState<SetupPage | null>(null);
+  const [emptyAt, setEmptyAt] = useState<TextModePageId | null>(null);
   const command = commandOf(computer.name, state);
   const verdict = command === null ? null : session.query(command);
   const rejection = verdict === null ? '' : (getRejectionMessage(verdict) ?? '');
-  const press = (key: SetupKey) => {
+  const press = (key: SetupKeyboardKey) => {
     const answer = pressKey(state, key);
     setEmptyAt(key === 'enter' && isSelectionMissing(state) ? page : null);
     if (answer === null || (key !== 'f3' && rejection !== '')) return;
@@ -103,7 +103,7 @@ interface BackupSetPickerProps {
   readonly world: World;
   readonly computer: ComputerNode;
   readonly state: SetupState;
-  readonly page: Extract<SetupPage, 'floppy' | 'media'>;
+  readonly page: Extract<TextModePageId, 'floppy' | 'media'>;
   readonly onChange: (state: SetupState) => void;
 }
 

@@ -1,7 +1,7 @@
 import { type RefObject, useEffect, useRef } from 'react';
-import type { SetupKey, SetupPage } from './setup-pages.ts';
+import type { SetupKeyboardKey, TextModePageId } from './setup-pages.ts';
 
-const keyNames: Readonly<Record<string, SetupKey>> = { Enter: 'enter', F2: 'f2', F3: 'f3' };
+const keyNames: Readonly<Record<string, SetupKeyboardKey>> = { Enter: 'enter', F2: 'f2', F3: 'f3' };
 
 /**
  * Focuses each text-mode Setup page as it appears and handles its keys. It does not take the focus from a
@@ -9,8 +9,8 @@ const keyNames: Readonly<Record<string, SetupKey>> = { Enter: 'enter', F2: 'f2',
  */
 export function useSetupKeys(
   screen: RefObject<HTMLElement | null>,
-  page: SetupPage,
-  press: (key: SetupKey) => void,
+  page: TextModePageId,
+  press: (key: SetupKeyboardKey) => void,
 ): void {
   const latest = useRef(press);
   useEffect(() => {

@@ -2,15 +2,15 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
 import type { Account, CommandOf } from '#domain';
-import { domainGroups, domainGroupsOf } from '#domain/selectors';
+import { domainAdministratorGroups, domainGroupsOf } from '#domain/selectors';
 import { translate } from '#i18n';
 import { GroupBox, MessageBox, PropertySheet, TextField } from '#ui';
 import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { membershipCommand, normalizeGroupName } from './memberships.ts';
-import { PasswordOptions } from './password-options.tsx';
+import { createMembershipCommandFactory, normalizeGroupName } from './memberships.ts';
+import { PasswordOptionFields } from './password-options.tsx';
 import { validatePasswordPage } from './user-form.ts';
 
 export interface AccountPropertiesProps {
@@ -32,7 +32,7 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
   const command = { type: 'setUserProperties' as const, name: account.name, ...fields };
   const before = domainGroupsOf(account);
   const [groups, setGroups] = useState<readonly string[]>(before);
-  const groupChanges = buildMembershipCommands(before, groups, membershipCommand(account.name));
+  const groupChanges = buildMembershipCommands(before, groups, createMembershipCommandFactory(account.name));
   const isAccountChanged =
     fields.displayName !== displayName ||
     fields.mustChangePassword !== mustChangePassword ||
@@ -104,7 +104,7 @@ function AccountPage({ name, fields, change }: AccountPageProps): ReactNode {
     <div className="k-stack">
       <TextField label={t('users.properties.logonName')} value={name} isReadOnly />
       <GroupBox label={t('users.properties.options')}>
-        <PasswordOptions options={fields} change={change} />
+        <PasswordOptionFields options={fields} change={change} />
       </GroupBox>
     </div>
   );
@@ -126,10 +126,10 @@ function MemberOfPage({ account, groups, onChange, commands }: MemberOfPageProps
       before={domainGroupsOf(account)}
       members={groups}
       onChange={onChange}
-      choices={domainGroups}
+      choices={domainAdministratorGroups}
       normalizeName={normalizeGroupName}
       formatName={(name) => localizeBuiltInName(name, translate)}
-      commandOf={membershipCommand(account.name)}
+      commandOf={createMembershipCommandFactory(account.name)}
       commands={commands}
     />
   );

@@ -8,7 +8,12 @@ import { formatPrincipal } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { DelegateControlDialog } from './delegate-control.tsx';
-import { buildDelegationCommands, type DelegationPage, withoutRole, withRole } from './delegation.ts';
+import {
+  buildDelegationCommands,
+  type DelegationPageId,
+  withDelegation,
+  withoutDelegation,
+} from './delegation.ts';
 
 export interface DelegationWizardProps {
   readonly world: World;
@@ -21,7 +26,7 @@ export interface DelegationWizardProps {
  */
 export function DelegationWizard({ world, commands, onClose }: DelegationWizardProps): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'events']);
-  const [page, setPage] = useState<DelegationPage>('welcome');
+  const [page, setPage] = useState<DelegationPageId>('welcome');
   const before = exchangeDelegations(world);
   const [list, setList] = useState(before);
   const changes = buildDelegationCommands(before, list);
@@ -76,7 +81,7 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
       title={t('delegation.title')}
       pages={pages}
       pageId={page}
-      onPageChange={(id) => setPage(id as DelegationPage)}
+      onPageChange={(id) => setPage(id as DelegationPageId)}
       onFinish={() => {
         if (submitChanges(commands, changes)) onClose();
       }}
@@ -121,7 +126,7 @@ function UsersPage({ world, commands, list, setList, formatEntry }: UsersPagePro
         <Button
           isDisabled={chosen === null}
           reason={reason}
-          onPress={() => chosen !== null && setList(withoutRole(list, chosen.account))}
+          onPress={() => chosen !== null && setList(withoutDelegation(list, chosen.account))}
         >
           {t('delegation.remove')}
         </Button>
@@ -133,7 +138,7 @@ function UsersPage({ world, commands, list, setList, formatEntry }: UsersPagePro
           entry={dialog === 'edit' ? chosen : null}
           onClose={() => setDialog(null)}
           onChoose={({ account, role }) => {
-            setList(withRole(list, account, role));
+            setList(withDelegation(list, account, role));
             setSelected(account);
             setDialog(null);
           }}

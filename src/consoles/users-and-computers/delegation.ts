@@ -2,12 +2,12 @@ import type { Command, CommandOf, ExchangeDelegation, ExchangeRole } from '#doma
 import { sameName } from '#domain/selectors';
 
 /** The Delegation Wizard's pages, in order. */
-export const delegationPages = ['welcome', 'users', 'summary'] as const;
+export const delegationPageIds = ['welcome', 'users', 'summary'] as const;
 
-export type DelegationPage = (typeof delegationPages)[number];
+export type DelegationPageId = (typeof delegationPageIds)[number];
 
 /** Returns the list with an account's role added or replaced. */
-export function withRole(
+export function withDelegation(
   list: readonly ExchangeDelegation[],
   account: string,
   role: ExchangeRole,
@@ -19,7 +19,7 @@ export function withRole(
 }
 
 /** Returns the list without the account's delegation. */
-export function withoutRole(
+export function withoutDelegation(
   list: readonly ExchangeDelegation[],
   account: string,
 ): readonly ExchangeDelegation[] {

@@ -2,9 +2,9 @@ import type { World } from '#domain';
 import { listDomainAccounts, rows } from '#domain/selectors';
 
 /** The default containers in a domain. */
-export const containers = ['builtin', 'computers', 'domainControllers', 'users'] as const;
+export const directoryContainerIds = ['builtin', 'computers', 'domainControllers', 'users'] as const;
 
-export type Container = (typeof containers)[number];
+export type DirectoryContainerId = (typeof directoryContainerIds)[number];
 
 /** A value in the Type column. */
 export type ObjectType = 'user' | 'computer' | 'builtinGroup' | 'globalGroup' | 'universalGroup';
@@ -44,11 +44,14 @@ const exchangeGroups = [
 ] as const;
 
 /** Lists the objects in a container, sorted by name. */
-export function listDirectoryObjects(world: World, container: Container): readonly DirectoryObject[] {
+export function listDirectoryObjects(
+  world: World,
+  container: DirectoryContainerId,
+): readonly DirectoryObject[] {
   return listers[container](world).toSorted((a, b) => compareNames(a.name, b.name));
 }
 
-const listers: Readonly<Record<Container, (world: World) => readonly DirectoryObject[]>> = {
+const listers: Readonly<Record<DirectoryContainerId, (world: World) => readonly DirectoryObject[]>> = {
   builtin: () => builtinGroups.map((name) => object(name, 'builtinGroup')),
   computers: (world) =>
     rows(world, 'node')

@@ -5,13 +5,13 @@ import { CheckBox } from '#ui';
 
 type Options = Pick<Account, 'mustChangePassword' | 'passwordNeverExpires'>;
 
-export interface PasswordOptionsProps {
+export interface PasswordOptionFieldsProps {
   readonly options: Options;
   readonly change: (patch: Partial<Options>) => void;
 }
 
 /** The password check boxes shared by the New User wizard and the account property sheet (L-47). */
-export function PasswordOptions({ options, change }: PasswordOptionsProps): ReactNode {
+export function PasswordOptionFields({ options, change }: PasswordOptionFieldsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <>

@@ -72,7 +72,7 @@ export function validatePasswordPage(
   return form.mustChangePassword && form.passwordNeverExpires ? 'mustChangeAndNeverExpires' : null;
 }
 
-export function createUserCommand(form: UserForm): CommandOf<'createUser'> {
+export function buildCreateUserCommand(form: UserForm): CommandOf<'createUser'> {
   return {
     type: 'createUser',
     name: form.logonName.trim(),

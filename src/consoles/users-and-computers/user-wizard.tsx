@@ -4,17 +4,17 @@ import { MessageBox, PasswordField, TextField, Wizard, type WizardPage } from '#
 import { translateReason } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
-import { PasswordOptions } from './password-options.tsx';
+import { PasswordOptionFields } from './password-options.tsx';
 import {
+  buildCreateUserCommand,
   changeUserForm,
-  createUserCommand,
   getPreWindows2000Name,
   type UserForm,
   type UserFormProblem,
   validatePasswordPage,
   validateUserNames,
 } from './user-form.ts';
-import { initialUserWizardState, newUserWizardSpec, type UserPage } from './user-wizard-model.ts';
+import { initialUserWizardState, type NewUserPageId, newUserWizardSpec } from './user-wizard-model.ts';
 
 export interface UserWizardProps {
   readonly domain: string;
@@ -35,7 +35,7 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
   const [problem, setProblem] = useState<Problem | null>(null);
   const { fields } = wizard;
   const change = (patch: Partial<UserForm>) => wizard.change(changeUserForm(fields, patch));
-  const validateOnNext = (id: UserPage, formError: UserFormProblem | null) => () => {
+  const validateOnNext = (id: NewUserPageId, formError: UserFormProblem | null) => () => {
     const rejection = wizard.validatePage(id);
     if (formError !== null) setProblem({ formError });
     else if (rejection !== null) setProblem({ rejection });
@@ -72,9 +72,9 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
         title={t('users.wizard.title')}
         pages={pages}
         pageId={wizard.page}
-        onPageChange={(page) => wizard.goTo(page as UserPage)}
+        onPageChange={(page) => wizard.goTo(page as NewUserPageId)}
         onFinish={() => {
-          if (commands.submit(createUserCommand(fields)).ok) onClose();
+          if (commands.submit(buildCreateUserCommand(fields)).ok) onClose();
         }}
         onCancel={onClose}
       />
@@ -168,7 +168,7 @@ function PasswordPage({ fields, change }: PageProps): ReactNode {
         value={fields.confirmation}
         onChange={(confirmation) => change({ confirmation })}
       />
-      <PasswordOptions options={fields} change={change} />
+      <PasswordOptionFields options={fields} change={change} />
     </div>
   );
 }

@@ -18,12 +18,17 @@ import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { DelegationWizard } from './delegation-wizard.tsx';
-import { type Container, containers, type DirectoryObject, listDirectoryObjects } from './directory-tree.ts';
+import {
+  type DirectoryContainerId,
+  type DirectoryObject,
+  directoryContainerIds,
+  listDirectoryObjects,
+} from './directory-tree.ts';
 import { useAccountActions } from './use-account-actions.tsx';
 import { UserWizard } from './user-wizard.tsx';
 import '../shared/windows-consoles.css';
 
-type TreeLocation = 'root' | 'domain' | Container;
+type TreeLocation = 'root' | 'domain' | DirectoryContainerId;
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 interface ListRow {
   readonly id: string;
@@ -147,7 +152,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
 }
 
 function treeNodes(world: World, t: Translate): readonly TreeNode[] {
-  const folders = containers.map(
+  const folders = directoryContainerIds.map(
     (id): TreeNode => ({ id, label: t(`users.container.${id}`), icon: 'folder' }),
   );
   const domain: TreeNode = { id: 'domain', label: world.directory.domain, icon: 'domain', children: folders };
@@ -171,7 +176,7 @@ function listRows(world: World, place: TreeLocation, t: Translate): readonly Lis
     ];
   }
   if (place === 'domain') {
-    return containers.map((id) => ({
+    return directoryContainerIds.map((id) => ({
       id,
       name: t(`users.container.${id}`),
       type: t(`users.containerType.${id}`),

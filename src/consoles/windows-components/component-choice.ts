@@ -1,5 +1,9 @@
 import type { CommandOf, ComputerNode, WindowsComponent } from '#domain';
-import { componentsToInstall, windowsComponents, withComponentDependencies } from '#domain/selectors';
+import {
+  componentsToInstall,
+  exchangePrerequisiteComponents,
+  withComponentDependencies,
+} from '#domain/selectors';
 
 /** The components that the wizard offers, grouped by Windows feature. */
 export const componentGroups = [
@@ -22,7 +26,7 @@ export function toggleComponent(
 
 /** Whether all the offered components are installed. */
 export function hasAllComponents(node: ComputerNode): boolean {
-  return componentsToInstall(node, windowsComponents).length === 0;
+  return componentsToInstall(node, exchangePrerequisiteComponents).length === 0;
 }
 
 export function buildInstallComponentsCommand(

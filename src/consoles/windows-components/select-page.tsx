@@ -4,14 +4,14 @@ import type { ComputerNode, WindowsComponent } from '#domain';
 import { CheckBox } from '#ui';
 import { componentGroups, hasAllComponents, toggleComponent } from './component-choice.ts';
 
-export interface SelectPageProps {
+export interface ComponentSelectionPageProps {
   readonly node: ComputerNode;
   readonly chosen: readonly WindowsComponent[];
   readonly onChange: (chosen: readonly WindowsComponent[]) => void;
 }
 
 /** Lists the components by group, with descriptions. Installed components are selected and disabled. */
-export function SelectPage({ node, chosen, onChange }: SelectPageProps): ReactNode {
+export function ComponentSelectionPage({ node, chosen, onChange }: ComponentSelectionPageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <div className="k-stack">

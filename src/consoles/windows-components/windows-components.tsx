@@ -9,7 +9,7 @@ import { getRejectionMessage } from '../shared/reason-text.ts';
 import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { buildInstallComponentsCommand } from './component-choice.ts';
-import { SelectPage } from './select-page.tsx';
+import { ComponentSelectionPage } from './select-page.tsx';
 import '../shared/windows-consoles.css';
 
 type Page = 'select' | 'progress' | 'completing';
@@ -18,7 +18,7 @@ type Page = 'select' | 'progress' | 'completing';
  * The Windows Components Wizard, which installs Exchange's prerequisites (E-33). Installation continues if
  * the window is closed.
  */
-export function WindowsComponents({ session, node, world }: ConsoleProps): ReactNode {
+export function WindowsComponentsWizard({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
   const close = useCloseWindow();
@@ -43,7 +43,7 @@ export function WindowsComponents({ session, node, world }: ConsoleProps): React
       subtitle: t('components.selectSub'),
       content: (
         <div className="k-stack">
-          <SelectPage node={computer} chosen={chosen} onChange={setChosen} />
+          <ComponentSelectionPage node={computer} chosen={chosen} onChange={setChosen} />
           <WizardError reason={blocked === '' ? undefined : blocked} />
         </div>
       ),

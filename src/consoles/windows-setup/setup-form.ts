@@ -1,6 +1,6 @@
 import type { CommandOf, ReasonCode, WindowsEdition, World } from '#domain';
 import { windowsEditions } from '#domain/selectors';
-import { requireNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
+import { validateRequiredNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
 
 /** The input fields of Windows Setup. */
 export interface SetupFields {
@@ -12,9 +12,9 @@ export interface SetupFields {
 }
 
 /** The interactive pages of Windows Setup, in order. */
-export const setupPages = ['cd', 'identity', 'network', 'summary'] as const;
+export const windowsSetupPageIds = ['cd', 'identity', 'network', 'summary'] as const;
 
-export type SetupPage = (typeof setupPages)[number];
+export type WindowsSetupPageId = (typeof windowsSetupPageIds)[number];
 
 /**
  * Lists the available editions, cheapest first, so that the order does not reveal the right one (L-1 to L-4).
@@ -24,7 +24,10 @@ export function listAvailableEditions({ windowsCds = [] }: World): readonly Wind
 }
 
 /** Returns the initial wizard state: the first edition, the server's label and the default workgroup. */
-export function initialWindowsSetupState(world: World, node: string): WizardState<SetupFields, SetupPage> {
+export function initialWindowsSetupState(
+  world: World,
+  node: string,
+): WizardState<SetupFields, WindowsSetupPageId> {
   const edition = listAvailableEditions(world)[0] ?? 'standard';
   return {
     page: 'cd',
@@ -47,17 +50,17 @@ const nameCodes: readonly ReasonCode[] = [
 ];
 
 /** Defines the Windows Setup wizard, which submits `installWindows`. */
-export function createWindowsSetupSpec(node: string): WizardSpec<SetupFields, SetupPage> {
+export function createWindowsSetupSpec(node: string): WizardSpec<SetupFields, WindowsSetupPageId> {
   return {
-    getPages: () => setupPages,
+    getPages: () => windowsSetupPageIds,
     buildCommand: (fields) => buildInstallWindowsCommand(node, fields),
     findErrorPage: (reason, _fields, params) => {
       if (!nameCodes.includes(reason)) return 'cd';
       return params.field === 'workgroup' ? 'network' : 'identity';
     },
     findMissingInput: (page, { name, workgroup }) => {
-      if (page === 'identity') return requireNames(name);
-      return page === 'network' ? requireNames(workgroup) : null;
+      if (page === 'identity') return validateRequiredNames(name);
+      return page === 'network' ? validateRequiredNames(workgroup) : null;
     },
   };
 }

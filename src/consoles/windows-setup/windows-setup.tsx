@@ -15,8 +15,8 @@ import {
   listAvailableEditions,
   passwordsMatch,
   type SetupFields,
-  type SetupPage,
-  setupPages,
+  type WindowsSetupPageId,
+  windowsSetupPageIds,
 } from './setup-form.ts';
 import { WindowsSetupProgress } from './setup-progress.tsx';
 import '../shared/windows-consoles.css';
@@ -44,7 +44,7 @@ export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode 
   const isBare = computer.edition === 'none';
   const { fields, change } = wizard;
   const command = buildInstallWindowsCommand(node, fields);
-  const content: Readonly<Record<SetupPage, ReactNode>> = {
+  const content: Readonly<Record<WindowsSetupPageId, ReactNode>> = {
     cd: (
       <CdPage
         fields={fields}
@@ -57,11 +57,11 @@ export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode 
     network: <NetworkPage fields={fields} change={change} />,
     summary: <SummaryPage fields={fields} warnings={warningTexts(commands.query(command))} />,
   };
-  const gate = (id: SetupPage) =>
+  const gate = (id: WindowsSetupPageId) =>
     id === 'identity' && !passwordsMatch(fields)
       ? { canNext: false, nextDisabledReason: t('windowsSetup.passwordsDiffer') }
       : wizard.gate(id);
-  const pages = setupPages.map(
+  const pages = windowsSetupPageIds.map(
     (id): WizardPage => ({
       id,
       title: t(`windowsSetup.${id}`),
@@ -79,7 +79,7 @@ export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode 
         presentation="window"
         pages={pages}
         pageId={wizard.page}
-        onPageChange={(page) => wizard.goTo(page as SetupPage)}
+        onPageChange={(page) => wizard.goTo(page as WindowsSetupPageId)}
         finishLabel={t('windowsSetup.install')}
         onFinish={() => commands.submit(command)}
         onCancel={isBare ? () => {} : close}

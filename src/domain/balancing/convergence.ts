@@ -2,7 +2,7 @@ import type { QueuedEvent } from '#kernel';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
-import { listActiveNlbHosts } from './hosts.ts';
+import { listActiveNlbHostIds } from './hosts.ts';
 import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts';
 
 /** A host is considered failed after it misses five heartbeats, sent one second apart (B-3, B-4). */
@@ -24,7 +24,7 @@ export function startConvergence(tx: Tx): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   tx.cancel('nlb', 'nlb');
-  patchNlb(tx, { aim: listActiveNlbHosts(tx.world, nlb), phase: 'converging' });
+  patchNlb(tx, { aim: listActiveNlbHostIds(tx.world, nlb), phase: 'converging' });
   tx.emit('nlb.converging', nlb.name, { nlb: nlb.name });
   tx.schedule('nlb', { type: 'CONVERGED' }, CONVERGENCE_MS, 'nlb');
 }
@@ -53,12 +53,12 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
  * Detects NLB membership changes. Administrative changes start convergence immediately. An unreachable host
  * is detected only after five missed heartbeats.
  */
-export function settleNlb(tx: Tx): void {
+export function detectNlbMembershipChanges(tx: Tx): void {
   if (tx.world.nlb === undefined) return;
   settleHosts(tx, tx.world.nlb);
   const { nlb } = tx.world;
   if (nlb === undefined || nlb.phase === 'missing') return;
-  const live = listActiveNlbHosts(tx.world, nlb);
+  const live = listActiveNlbHostIds(tx.world, nlb);
   if (sameHosts(live, nlb.aim)) return;
   const hasUnreachableHost = nlb.hosts.some(
     ({ node, state }) => state === 'started' && nlb.aim.includes(node) && !live.includes(node),
@@ -73,7 +73,7 @@ export function settleNlb(tx: Tx): void {
 }
 
 /** Sets a host's state. A draining host stops automatically when the drain period ends (B-24). */
-export function setHostState(tx: Tx, node: NodeId, state: NlbHostState): void {
+export function setNlbHostState(tx: Tx, node: NodeId, state: NlbHostState): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   tx.cancel('nlb', `drain:${node}`);
@@ -98,8 +98,8 @@ export function updateHostPortSettings(tx: Tx, { node }: NlbHost, entries: reado
 export function handleNlbEvent(tx: Tx, event: QueuedEvent): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
-  const live = listActiveNlbHosts(tx.world, nlb);
-  if (event.type === 'DRAINED') setHostState(tx, event.node as NodeId, 'stopped');
+  const live = listActiveNlbHostIds(tx.world, nlb);
+  if (event.type === 'DRAINED') setNlbHostState(tx, event.node as NodeId, 'stopped');
   else if (event.type === 'MISSED' && sameHosts(live, nlb.map) && !isMismatched(nlb, live))
     patchNlb(tx, { aim: nlb.map, phase: 'converged' });
   else if (event.type === 'MISSED') startConvergence(tx);

@@ -2,8 +2,8 @@ import type { NodeId } from '../core/ids.ts';
 import { findNodeByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
-import { nicSegment } from '../windows/nic-teams.ts';
-import type { NlbAction, NlbCluster, NlbHost, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
+import { getNicSegmentId } from '../windows/nic-teams.ts';
+import type { NlbCluster, NlbHost, NlbHostAction, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
 
 /** The port rule that a new NLB cluster starts with (B-15). */
 export const defaultPortRule: NlbPortRule = {
@@ -15,13 +15,13 @@ export const defaultPortRule: NlbPortRule = {
 };
 
 /** Host control actions, in menu order. */
-export const nlbActions = [
+export const nlbHostActions = [
   'start',
   'stop',
   'drainstop',
   'suspend',
   'resume',
-] as const satisfies readonly NlbAction[];
+] as const satisfies readonly NlbHostAction[];
 
 /** Actions that control a port rule on one host (B-26). */
 export const nlbPortActions = ['enable', 'disable', 'drain'] as const satisfies readonly NlbPortAction[];
@@ -39,11 +39,11 @@ export type NlbHostStatus =
 /** Whether Windows is running on the host and its NLB adapter has a link. */
 function isHostReachable(world: World, { node, nic }: NlbHost): boolean {
   const row = world.entities.nic[nic];
-  return isWindowsRunning(world, node) && row !== undefined && nicSegment(world, row) !== null;
+  return isWindowsRunning(world, node) && row !== undefined && getNicSegmentId(world, row) !== null;
 }
 
 /** Returns the hosts that are started and reachable, in the order in which they were added. */
-export function listActiveNlbHosts(world: World, nlb: NlbCluster): readonly NodeId[] {
+export function listActiveNlbHostIds(world: World, nlb: NlbCluster): readonly NodeId[] {
   return nlb.hosts
     .filter((host) => host.state === 'started' && isHostReachable(world, host))
     .map(({ node }) => node);

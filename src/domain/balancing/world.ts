@@ -24,7 +24,7 @@ export interface NlbPortRule {
 export type NlbHostState = 'started' | 'draining' | 'stopped' | 'suspended';
 
 /** A host control action (B-23 to B-25). */
-export type NlbAction = 'start' | 'stop' | 'drainstop' | 'suspend' | 'resume';
+export type NlbHostAction = 'start' | 'stop' | 'drainstop' | 'suspend' | 'resume';
 
 /** An action that controls a port rule on one host (B-26). */
 export type NlbPortAction = 'enable' | 'disable' | 'drain';

@@ -4,7 +4,7 @@ import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { requiredServiceRights } from '../windows/security.ts';
 import { detectNetworks } from './analysis/analysis.ts';
-import { members } from './members.ts';
+import { listClusterNodes } from './members.ts';
 import { interfaceMachineSpec } from './membership/interface-actions.ts';
 import { interfaceChartId } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
@@ -42,7 +42,7 @@ export function addDetectedNetworks(tx: Tx, nodeNames: readonly string[]): reado
 
 /** Starts a state machine for each network interface that does not have one yet. */
 export function startInterfaceMonitoring(tx: Tx): void {
-  for (const node of members(tx.world)) {
+  for (const node of listClusterNodes(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
       const chart = interfaceChartId(node.id, network.id);
       if (tx.world.charts[chart] === undefined) spawnStatechart(tx, chart, interfaceMachineSpec);
@@ -69,7 +69,7 @@ function grantServiceAccountRights(tx: Tx, id: NodeId, account: string): void {
 }
 
 /** Marks the node as a member and assigns its node number. Numbers are never reused (N-31). */
-export function enrollNode(tx: Tx, node: NodeId): void {
+export function markNodeAsMember(tx: Tx, node: NodeId): void {
   const { cluster } = tx.world;
   if (cluster === null) return;
   tx.patch('node', node, {
@@ -84,7 +84,7 @@ export function enrollNode(tx: Tx, node: NodeId): void {
 }
 
 /** Returns the wizard's name for a disk, such as `Disk Q:`. Uses the disk number if there is no letter. */
-export function diskResourceName(tx: Tx, disk: DiskId): string {
+export function defaultDiskResourceName(tx: Tx, disk: DiskId): string {
   const { volume, number } = tx.get('disk', disk);
   return volume === null || volume.letter === '' ? `Disk ${number}` : `Disk ${volume.letter}:`;
 }

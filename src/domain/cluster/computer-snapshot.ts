@@ -3,13 +3,14 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import type { BackupContent, BackupKind, ComputerNode, SavedComputer } from '../windows/world.ts';
-import { quorumResource, serviceAccount } from './members.ts';
+import { findClusterServiceAccount, quorumResource } from './members.ts';
 import { isClusterServiceActive } from './states.ts';
 
 /** Captures the computer's local state for a backup. Shared disks are excluded. */
 export function snapshotComputer(world: World, node: ComputerNode): SavedComputer {
   const { backups: _backups, ...row } = node;
-  const account = node.clusterMember && !node.servicePasswordStale ? serviceAccount(world) : undefined;
+  const account =
+    node.clusterMember && !node.servicePasswordStale ? findClusterServiceAccount(world) : undefined;
   return {
     node: row,
     connections: nicsOf(world, node),
@@ -55,7 +56,7 @@ export function restoreComputerSnapshot(
   } = node;
   const sameNode =
     node.clusterMember && node.nodeNumber === current.nodeNumber && node.lacksConfiguration !== true;
-  const password = serviceAccount(tx.world)?.password;
+  const password = findClusterServiceAccount(tx.world)?.password;
   tx.put('node', current.id, {
     ...row,
     startMode: 'normal',

@@ -11,7 +11,7 @@ import {
   nicsReachEachOther,
 } from '../windows/network.ts';
 import type { Nic } from '../windows/world.ts';
-import { members } from './members.ts';
+import { listClusterNodes } from './members.ts';
 import type { InterfaceDiagnosis } from './membership/interface-machine.ts';
 import {
   type InterfaceState,
@@ -82,7 +82,7 @@ export function canExchangeHeartbeats(world: World, a: NodeId, b: NodeId): boole
 }
 
 /** Returns the agreed membership list. Failed nodes remain in it until a regroup removes them. */
-export function agreedMembers(world: World): readonly NodeId[] {
+export function listAgreedMemberIds(world: World): readonly NodeId[] {
   return (world.charts.membership?.context.members ?? []) as readonly NodeId[];
 }
 
@@ -98,13 +98,13 @@ export function isNodeOperational(world: World, node: NodeId): boolean {
 }
 
 /** Returns the agreed members that are currently operational. */
-export function listOperationalMembers(world: World): readonly NodeId[] {
-  return agreedMembers(world).filter((node) => isNodeOperational(world, node));
+export function listOperationalMemberIds(world: World): readonly NodeId[] {
+  return listAgreedMemberIds(world).filter((node) => isNodeOperational(world, node));
 }
 
 /** Returns the node and all operational members that it can reach, directly or indirectly. */
-export function partitionOf(world: World, node: NodeId): readonly NodeId[] {
-  const candidates = listOperationalMembers(world).filter((other) => other !== node);
+export function listNodeIdsInSamePartition(world: World, node: NodeId): readonly NodeId[] {
+  const candidates = listOperationalMemberIds(world).filter((other) => other !== node);
   const part: NodeId[] = [node];
   for (const from of part) {
     const reachable = candidates.filter(
@@ -118,15 +118,15 @@ export function partitionOf(world: World, node: NodeId): readonly NodeId[] {
 /** Groups the operational members into partitions that cannot communicate with each other. */
 export function listClusterPartitions(world: World): readonly (readonly NodeId[])[] {
   const parts: (readonly NodeId[])[] = [];
-  for (const node of listOperationalMembers(world))
-    if (!parts.some((part) => part.includes(node))) parts.push(partitionOf(world, node));
+  for (const node of listOperationalMemberIds(world))
+    if (!parts.some((part) => part.includes(node))) parts.push(listNodeIdsInSamePartition(world, node));
   return parts;
 }
 
 /** Whether the cluster is running but is partitioned or has a failed member. */
 export function hasUnreachableMembers(world: World): boolean {
-  const agreed = agreedMembers(world);
-  const serving = listOperationalMembers(world);
+  const agreed = listAgreedMemberIds(world);
+  const serving = listOperationalMemberIds(world);
   return serving.length > 0 && (serving.length < agreed.length || listClusterPartitions(world).length > 1);
 }
 
@@ -141,7 +141,7 @@ export function diagnoseInterface(
   node: NodeId,
   network: ClusterNetwork,
 ): { verdict: InterfaceDiagnosis; mediaLost: boolean } {
-  const agreed = agreedMembers(world);
+  const agreed = listAgreedMemberIds(world);
   if (!agreed.includes(node) || network.role === 'disabled')
     return { verdict: 'unavailable', mediaLost: false }; // W-4
   const nic = findNicOnNetwork(world, node, network);
@@ -200,12 +200,12 @@ export function interfaceState(world: World, node: NodeId, network: NetworkId): 
 export function isInterfaceIsolated(world: World, node: NodeId, network: ClusterNetwork): boolean {
   const state = interfaceState(world, node, network.id);
   if (state === 'Up' || state === 'Unavailable') return false;
-  return state === 'Failed' || !hasConnectivity(world, node, listOperationalMembers(world), network);
+  return state === 'Failed' || !hasConnectivity(world, node, listOperationalMemberIds(world), network);
 }
 
 /** Derives a network's state from its interface states (W-7 to W-10). */
 export function networkState(world: World, network: NetworkId): NetworkState {
-  const states = members(world)
+  const states = listClusterNodes(world)
     .map((node) => interfaceState(world, node.id, network))
     .filter((state) => state !== 'Unavailable');
   if (states.length === 0) return 'Unavailable';
@@ -216,6 +216,6 @@ export function networkState(world: World, network: NetworkId): NetworkState {
 /** Whether any member still has connectivity on the network, even if no interface is reported as up. */
 function anyMemberHasConnectivity(world: World, network: NetworkId): boolean {
   const row = world.entities.network[network];
-  const serving = listOperationalMembers(world);
+  const serving = listOperationalMemberIds(world);
   return row !== undefined && serving.some((node) => hasConnectivity(world, node, serving, row));
 }

@@ -5,7 +5,7 @@ import type { Account, ComputerNode } from '../windows/world.ts';
 import type { Resource } from './world.ts';
 
 /** Returns the Cluster service account, or undefined if there is no cluster. */
-export function serviceAccount(world: World): Account | undefined {
+export function findClusterServiceAccount(world: World): Account | undefined {
   return world.cluster === null ? undefined : findAccountByName(world, world.cluster.serviceAccount);
 }
 
@@ -21,6 +21,6 @@ const membersOf = memoizeByIdentity((table: Entities['node']) =>
 );
 
 /** Returns all configured cluster nodes, ordered by node ID (N-31, P-13). */
-export function members(world: World): readonly ComputerNode[] {
+export function listClusterNodes(world: World): readonly ComputerNode[] {
   return membersOf(world.entities.node);
 }

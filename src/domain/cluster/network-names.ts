@@ -6,7 +6,7 @@ import type { Resource } from './world.ts';
  * Returns a Network Name resource's active name. After a rename, the old name stays in use until the resource
  * restarts (R-28).
  */
-export function networkNameOf(resource: Resource): string | undefined {
+export function getActiveNetworkName(resource: Resource): string | undefined {
   return resource.nameOnNetwork ?? resource.parameters.networkName;
 }
 
@@ -24,5 +24,5 @@ export function clusterNameResource(world: World): Resource | undefined {
 export function clusterNetworkName(world: World): string | null {
   if (world.cluster === null) return null;
   const resource = clusterNameResource(world);
-  return (resource === undefined ? undefined : networkNameOf(resource)) ?? world.cluster.name;
+  return (resource === undefined ? undefined : getActiveNetworkName(resource)) ?? world.cluster.name;
 }

@@ -1,13 +1,18 @@
 import type { SimTime } from '#kernel';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { agreedMembers, diagnoseInterface, hasUnreachableMembers, quorumOwner } from './connectivity.ts';
-import { members } from './members.ts';
+import {
+  diagnoseInterface,
+  hasUnreachableMembers,
+  listAgreedMemberIds,
+  quorumOwner,
+} from './connectivity.ts';
+import { listClusterNodes } from './members.ts';
 import { canAccessQuorum } from './membership/quorum-actions.ts';
 import { quorumKind } from './membership/quorum-kind.ts';
 import { isFixQuorumMode } from './resources/core-resources.ts';
 import { canFailHealthCheck, predictHealthFailure } from './resources/health.ts';
-import { settleNetworks } from './settle-networks.ts';
+import { syncNetworksWithAdapters } from './settle-networks.ts';
 import {
   interfaceChartId,
   isClusterServiceActive,
@@ -24,7 +29,7 @@ function hasQueuedConnectivityEvent(tx: Tx, chart: string): boolean {
 
 /** Notifies each interface whose diagnosis has changed since its last event. */
 function settleInterfaces(tx: Tx): void {
-  for (const node of members(tx.world)) {
+  for (const node of listClusterNodes(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
       const chart = interfaceChartId(node.id, network.id);
       const { verdict, mediaLost } = diagnoseInterface(tx.world, node.id, network);
@@ -118,12 +123,12 @@ function affectsConnectivity(tx: Tx): boolean {
  */
 export function settleCluster(tx: Tx): void {
   if (tx.world.cluster === null) return;
-  if (tx.changed('nic') || tx.ran('clusterService', 'membership')) settleNetworks(tx);
+  if (tx.changed('nic') || tx.ran('clusterService', 'membership')) syncNetworksWithAdapters(tx);
   if (affectsConnectivity(tx)) {
     settleInterfaces(tx);
     settleMembership(tx);
   }
-  if (agreedMembers(tx.world).length > 0) {
+  if (listAgreedMemberIds(tx.world).length > 0) {
     settleQuorum(tx);
     settleHealth(tx);
   }

@@ -4,8 +4,8 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { networkAddress } from '../windows/network.ts';
 import { addDetectedNetworks, startInterfaceMonitoring } from './cluster-setup.ts';
-import { findNicOnNetwork, listOperationalMembers } from './connectivity.ts';
-import { members } from './members.ts';
+import { findNicOnNetwork, listOperationalMemberIds } from './connectivity.ts';
+import { listClusterNodes } from './members.ts';
 import { interfaceChartId } from './states.ts';
 import type { ClusterNetwork, ResourceParameters } from './world.ts';
 
@@ -31,7 +31,7 @@ export function rebindAddressToNetwork(tx: Tx, id: ResourceId): void {
 
 /** Removes the networks on which no node has an adapter (I-1). */
 function dropNetworks(tx: Tx): void {
-  const nodes = members(tx.world);
+  const nodes = listClusterNodes(tx.world);
   for (const network of rows(tx.world, 'network')) {
     if (nodes.some(({ id }) => findNicOnNetwork(tx.world, id, network) !== undefined)) continue;
     for (const { id } of nodes) tx.setChart(interfaceChartId(id, network.id), null);
@@ -41,8 +41,8 @@ function dropNetworks(tx: Tx): void {
 }
 
 /** Synchronizes the cluster networks with the nodes' adapters. Changes take effect immediately (I-1). */
-export function settleNetworks(tx: Tx): void {
-  const serving = listOperationalMembers(tx.world);
+export function syncNetworksWithAdapters(tx: Tx): void {
+  const serving = listOperationalMemberIds(tx.world);
   if (serving.length === 0) return;
   dropNetworks(tx);
   const found = addDetectedNetworks(

@@ -1,7 +1,7 @@
 import { chartStatePath } from '../core/charts.ts';
 import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
-import { resourcesOf } from './resources/resources.ts';
+import { listGroupResources } from './resources/resources.ts';
 import type { Group } from './world.ts';
 
 /** Node states as shown in Cluster Administrator (N-1 to N-5). */
@@ -54,14 +54,14 @@ const resourceStates: Readonly<Record<string, ResourceState>> = {
 };
 
 /** Converts a statechart path to the resource state shown in Cluster Administrator. */
-export function resourceStateFromPath(path: string): ResourceState {
+export function resourceStateFromStatePath(path: string): ResourceState {
   const dot = path.indexOf('.');
   return resourceStates[dot === -1 ? path : path.slice(0, dot)] ?? 'Offline';
 }
 
 /** Returns the resource state shown in Cluster Administrator. */
 export function resourceState(world: World, resource: ResourceId): ResourceState {
-  return resourceStateFromPath(chartStatePath(world, resourceChartId(resource)));
+  return resourceStateFromStatePath(chartStatePath(world, resourceChartId(resource)));
 }
 
 /**
@@ -69,7 +69,7 @@ export function resourceState(world: World, resource: ResourceId): ResourceState
  * Offline (G-1 to G-6, G-9).
  */
 export function groupState(world: World, group: Group): GroupState {
-  const states = resourcesOf(world, group).map((resource) => resourceState(world, resource.id));
+  const states = listGroupResources(world, group).map((resource) => resourceState(world, resource.id));
   if (states.includes('Failed')) return 'Failed';
   if (states.includes('Online Pending') || states.includes('Offline Pending')) return 'Pending';
   if (states.length > 0 && states.every((state) => state === 'Online')) return 'Online';

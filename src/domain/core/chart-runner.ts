@@ -1,4 +1,11 @@
-import { type ChartStep, invariant, type QueuedEvent, startChart, stepChart, toStatePath } from '#kernel';
+import {
+  type ChartStepResult,
+  invariant,
+  type QueuedEvent,
+  startChart,
+  stepChart,
+  toStatePath,
+} from '#kernel';
 import type { MachineSpec } from './machine-spec.ts';
 import type { Tx } from './tx.ts';
 
@@ -11,7 +18,7 @@ function delayOf(tx: Tx, spec: MachineSpec, chartId: string, name: string): numb
   return value;
 }
 
-function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStep, from: string): void {
+function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStepResult, from: string): void {
   tx.setChart(chartId, step.state);
   for (const effect of step.effects) {
     if (effect.kind === 'cancelTimer') tx.cancel(chartId, effect.timerId);

@@ -3,18 +3,18 @@ import type { PortId } from './ids.ts';
 import { type ReasonCode, type ReasonParams, rejectedVerdict, type Verdict } from './reasons.ts';
 
 /** The result of a check: a rejection, or null if the check passed. */
-export type Rejection = Extract<Verdict, { ok: false }> | null;
+export type CheckResult = Extract<Verdict, { ok: false }> | null;
 
 /** Returns a rejection if the condition is true, or null otherwise. */
-export function rejectIf(condition: boolean, reason: ReasonCode, params: ReasonParams = {}): Rejection {
-  return condition ? (rejectedVerdict(reason, params) as Rejection) : null;
+export function rejectIf(condition: boolean, reason: ReasonCode, params: ReasonParams = {}): CheckResult {
+  return condition ? (rejectedVerdict(reason, params) as CheckResult) : null;
 }
 
 /**
  * Returns the first rejection, or allows the command if all checks pass. List checks in the order in which
  * the real product reports errors.
  */
-export function runChecks(checks: readonly (() => Rejection)[]): Verdict {
+export function runChecks(checks: readonly (() => CheckResult)[]): Verdict {
   for (const check of checks) {
     const rejection = check();
     if (rejection !== null) return rejection;
@@ -23,7 +23,7 @@ export function runChecks(checks: readonly (() => Rejection)[]): Verdict {
 }
 
 /** Rejects a name that is blank, is too long or contains invalid characters. */
-export function checkNameValid(name: string, longest = 100): Rejection {
+export function checkNameValid(name: string, longest = 100): CheckResult {
   return (
     rejectIf(name.trim() === '', 'name.empty') ??
     rejectIf(name.length > longest, 'name.tooLong', { longest }) ??
@@ -43,5 +43,5 @@ export const portIdSchema = z
   .check(z.minLength(1)) as z.ZodMiniType<string> as z.ZodMiniType<PortId>;
 
 /** Builds the schema for a command whose only field is a nonempty name. */
-export const singleNameSchema = <K extends string>(key: K) =>
+export const singleNameCommandSchema = <K extends string>(key: K) =>
   z.strictObject({ [key]: z.string().check(z.minLength(1)) } as Record<K, z.ZodMiniString>);

@@ -7,12 +7,12 @@ import type { World } from './world.ts';
 /**
  * The base type of all commands. They refer to objects by name, so that logs and level files are readable.
  */
-export interface AnyCommand {
+export interface BaseCommand {
   readonly type: string;
 }
 
 /** A command's fields without `type`. Jobs store these as their payload. */
-export type CommandPayload<C extends AnyCommand> = Omit<C, 'type'>;
+export type CommandPayload<C extends BaseCommand> = Omit<C, 'type'>;
 
 /** The type that a schema outputs for `T`, in which optional fields can also be undefined. */
 type Parsed<T> = T extends readonly (infer E)[]
@@ -26,12 +26,12 @@ type OptionalOf<T, K extends keyof T> = Record<never, never> extends Pick<T, K> 
  * Requires a schema for every field, including optional ones. Otherwise, a field would work during play but
  * be lost from saves.
  */
-type FieldSchemas<C extends AnyCommand> = {
+type FieldSchemas<C extends BaseCommand> = {
   readonly [K in Exclude<keyof C, 'type'>]-?: z.ZodMiniType<Parsed<C[K]> | OptionalOf<C, K>>;
 };
 
 /** The definition of a command. Each has its own file and is registered in `engine/command-specs.ts`. */
-export interface CommandSpec<C extends AnyCommand> {
+export interface CommandSpec<C extends BaseCommand> {
   readonly type: C['type'];
   /**
    * The schema for all fields except `type`. It rejects unknown keys. It is built lazily, because opening a

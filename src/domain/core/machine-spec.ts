@@ -3,7 +3,11 @@ import type { Tx } from './tx.ts';
 import type { World } from './world.ts';
 
 /** Implements a state machine's named action. */
-export type Effect = (tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>) => void;
+export type MachineActionHandler = (
+  tx: Tx,
+  chartId: string,
+  params: Readonly<Record<string, unknown>>,
+) => void;
 
 /** A state machine definition and the callbacks that connect it to the world. */
 export interface MachineSpec {
@@ -11,7 +15,7 @@ export interface MachineSpec {
   /** Computes the guard inputs when an event is delivered. Guards never read the world directly. */
   readonly facts: (world: World, chartId: string) => Readonly<Record<string, unknown>>;
   /** The action implementations, by name. */
-  readonly effects: Readonly<Record<string, Effect>>;
+  readonly effects: Readonly<Record<string, MachineActionHandler>>;
   /**
    * Per-instance delays, where null disables the timer. Other delays are looked up by name in `world.timing`.
    */

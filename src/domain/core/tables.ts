@@ -54,12 +54,12 @@ export const findEvsByName = (world: World, name: string): ExchangeVirtualServer
   byName(world, 'evs', name);
 
 /** Returns a device's ports in panel order. */
-export function portsOf(world: World, device: Device): readonly Port[] {
+export function listDevicePorts(world: World, device: Device): readonly Port[] {
   return device.ports.map((id) => world.entities.port[id]).filter((port) => port !== undefined);
 }
 
 /** Returns the cable that is plugged into a port, if any. */
-export function cableAt(world: World, port: string): Cable | undefined {
+export function findCableAtPort(world: World, port: string): Cable | undefined {
   return rows(world, 'cable').find((cable) => cable.from === port || cable.to === port);
 }
 

@@ -1,5 +1,5 @@
 import { hours, minutes } from '#kernel';
-import { type Rejection, rejectIf } from './checks.ts';
+import { type CheckResult, rejectIf } from './checks.ts';
 import type { World } from './world.ts';
 
 const timeOfDay = /^([01]\d|2[0-3]):([0-5]\d)$/;
@@ -15,7 +15,7 @@ export function msUntilTimeOfDay(world: World, text: string): number | null {
 }
 
 /** Checks that an optional time of day is in 24-hour `HH:MM` format. */
-export function checkTimeOfDay(world: World, time: string | undefined): Rejection {
+export function checkTimeOfDay(world: World, time: string | undefined): CheckResult {
   const isWrong = time !== undefined && msUntilTimeOfDay(world, time) === null;
   return rejectIf(isWrong, 'time.invalid', { time: time ?? '' });
 }

@@ -1,5 +1,5 @@
 import {
-  after,
+  addDelay,
   type ChartState,
   cancelTimer,
   drawRandomBetween,
@@ -295,7 +295,7 @@ export class Tx {
     timerId?: string,
     cause = this.cause,
   ): void {
-    const at = after(this.world.now, ms(delayMs));
+    const at = addDelay(this.world.now, ms(delayMs));
     const item = {
       at,
       lane,

@@ -325,7 +325,7 @@ export function canIssueCommand(actor: Actor, type: CommandType): boolean {
 }
 
 /** Describes why a value could not be parsed as a command. */
-export interface CommandError {
+export interface CommandParseError {
   /**
    * The dotted path of the invalid field, such as `parameters.address`. Empty if the whole value is invalid.
    */
@@ -335,7 +335,7 @@ export interface CommandError {
   readonly expected: string;
 }
 
-function toCommandError(type: CommandType, issue: z.core.$ZodIssue): CommandError {
+function toCommandError(type: CommandType, issue: z.core.$ZodIssue): CommandParseError {
   const path = issue.path.map(String).join('.');
   if (issue.code !== 'unrecognized_keys') return { path, message: issue.message, expected: '' };
   const [key = ''] = issue.keys;
@@ -352,7 +352,7 @@ function toCommandError(type: CommandType, issue: z.core.$ZodIssue): CommandErro
 const MAX_TYPE_LENGTH = 80;
 
 /** Parses and validates a command from a level, save or script. */
-export function parseCommand(value: unknown): Result<Command, CommandError> {
+export function parseCommand(value: unknown): Result<Command, CommandParseError> {
   if (typeof value !== 'object' || value === null || !('type' in value))
     return err({ path: 'type', message: 'a command must have a type', expected: '' });
   const { type, ...fields } = value as { type: unknown };

@@ -6,8 +6,8 @@ import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
 import { addComputer } from '../windows/clean-install.ts';
-import { drainUntil, settle, simVersion } from './engine.ts';
-import { startMissingCharts } from './hardware-lifecycle.ts';
+import { advanceWorldTo, settle, simVersion } from './engine.ts';
+import { startMissingStatecharts } from './hardware-lifecycle.ts';
 import type { WorldSetup } from './world-setup.ts';
 
 const noEntities: Entities = {
@@ -87,9 +87,9 @@ export function createBaseWorld(setup: WorldSetup, seed: number, at: SimTime): W
   for (const device of setup.devices) addDevice(tx, device);
   addComputers(tx, setup);
   addCablesDisksAndAccounts(tx, setup);
-  startMissingCharts(tx);
+  startMissingStatecharts(tx);
   settle(tx);
-  return drainUntil(tx.world, tx.world.now);
+  return advanceWorldTo(tx.world, tx.world.now);
 }
 
 /** Starts the scored run: sets the objectives, planned faults and deadline, and clears the ledger. */
@@ -106,7 +106,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
   // world.
   tx.touched = true;
   settle(tx);
-  return drainUntil(tx.world, tx.world.now);
+  return advanceWorldTo(tx.world, tx.world.now);
 }
 
 /** Creates the world at time 0 for a level that has no setup steps. */

@@ -1,12 +1,12 @@
 import { type CommandLogEntry, invariant, type QueueItem, type SimTime } from '#kernel';
-import { settleNlb } from '../balancing/convergence.ts';
+import { detectNlbMembershipChanges } from '../balancing/convergence.ts';
 import { settleCluster } from '../cluster/settle-cluster.ts';
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { settleDirectoryOutages } from '../exchange/directory-outage.ts';
+import { trackDirectoryOutages } from '../exchange/directory-outage.ts';
 import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
 import { settleGoal } from '../run/settle-goal.ts';
 import { settleLedger } from '../run/settle-ledger.ts';
@@ -32,8 +32,8 @@ export function settle(tx: Tx): void {
   if (!tx.touched) return;
   settleHardware(tx);
   settleCluster(tx);
-  settleNlb(tx);
-  settleDirectoryOutages(tx);
+  detectNlbMembershipChanges(tx);
+  trackDirectoryOutages(tx);
   settleGoExchange(tx);
   settleLedger(tx);
   settleGoal(tx);
@@ -60,7 +60,7 @@ export function nextEventAt(world: World): SimTime | null {
  * Advances the world to `until`, delivering all due events in order. Time stops when the run ends. `own`
  * tracks the tables that can be updated in place.
  */
-export function drainUntil(world: World, until: SimTime, own = new CopyOnWriteTables()): World {
+export function advanceWorldTo(world: World, until: SimTime, own = new CopyOnWriteTables()): World {
   let next = world;
   let time = world.now;
   let count = 0;
@@ -98,5 +98,5 @@ export function executeCommand(
   } else
     tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
   settle(tx);
-  return { world: drainUntil(tx.world, tx.world.now, own), verdict };
+  return { world: advanceWorldTo(tx.world, tx.world.now, own), verdict };
 }

@@ -5,9 +5,9 @@ import { finishBackUpNode } from '../cluster/commands/back-up-node.ts';
 import { finishCreateCluster } from '../cluster/commands/create-cluster.ts';
 import { finishRestoreNode } from '../cluster/commands/restore-node.ts';
 import { finishRestoreSystemState } from '../cluster/commands/restore-system-state.ts';
-import { listOperationalMembers } from '../cluster/connectivity.ts';
+import { listOperationalMemberIds } from '../cluster/connectivity.ts';
 import { failBackIfEligible } from '../cluster/groups/failback.ts';
-import { orphanedGroups, takeOverGroup } from '../cluster/groups/failover.ts';
+import { failOverOrphanedGroup, orphanedGroups } from '../cluster/groups/failover.ts';
 import { handleNodeUp } from '../cluster/membership/cluster-service-actions.ts';
 import { canAccessQuorum } from '../cluster/membership/quorum-actions.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
@@ -83,14 +83,15 @@ function finishJob(tx: Tx, id: JobId): void {
 function loseQuorum(tx: Tx, owner: NodeId): void {
   const mns = quorumKind(tx.world) === 'mns';
   if (!mns) tx.emit('quorum.lost', owner, { node: tx.get('node', owner).name }, 'error');
-  for (const node of mns ? listOperationalMembers(tx.world) : [owner])
+  for (const node of mns ? listOperationalMemberIds(tx.world) : [owner])
     tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
 }
 
 function onCluster(tx: Tx, event: QueuedEvent): void {
   const node = event.node as NodeId;
   if (event.type === 'NODE_UP') handleNodeUp(tx, node);
-  else if (event.type === 'NODE_LEFT') for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group);
+  else if (event.type === 'NODE_LEFT')
+    for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
   else if (
     event.type === 'RESERVATION' &&
     isClusterServiceActive(tx.world, node) &&

@@ -26,7 +26,7 @@ export function addCardPort(tx: Tx, device: DeviceId, port: PartPort): PortId {
 }
 
 /** Starts the statecharts of all hardware and nodes that do not have one yet. */
-export function startMissingCharts(tx: Tx): void {
+export function startMissingStatecharts(tx: Tx): void {
   for (const { id, machineName, input } of initialHardwareStatecharts(tx.world))
     if (tx.world.charts[id] === undefined) spawnStatechart(tx, id, machineSpecOf(machineName), input);
   for (const { id } of rows(tx.world, 'node'))

@@ -8,7 +8,7 @@ export type OldWorld = Readonly<Record<string, unknown>>;
 export type Migration = (world: OldWorld) => OldWorld;
 
 /** A target rules version and the migrations that lead to it. */
-export interface RulesVersion {
+export interface MigrationTarget {
   readonly version: number;
   /** Keyed by source version. Never change a released migration; add a new one instead. */
   readonly migrations: Readonly<Record<number, Migration>>;
@@ -50,13 +50,16 @@ function migrateToVersion10(old: OldWorld): OldWorld {
 }
 
 /** The rules version and migrations of this build. */
-export const currentRules: RulesVersion = { version: simVersion, migrations: { 9: migrateToVersion10 } };
+export const currentMigrationTarget: MigrationTarget = {
+  version: simVersion,
+  migrations: { 9: migrateToVersion10 },
+};
 
 /** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */
 export function migrateWorld(
   world: OldWorld,
   from: number,
-  rules: RulesVersion = currentRules,
+  rules: MigrationTarget = currentMigrationTarget,
 ): World | null {
   let migrated = world;
   for (let version = from; version !== rules.version; version += 1) {

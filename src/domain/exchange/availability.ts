@@ -31,12 +31,12 @@ export function getClientUserCounts(world: World, evs: EvsId): readonly ClientUs
 }
 
 /** Counts the users of an EVS who currently cannot access their mailboxes. */
-export function usersAffected(world: World, evs: EvsId): number {
+export function countAffectedEvsUsers(world: World, evs: EvsId): number {
   return sumAffectedUsers(getClientUserCounts(world, evs));
 }
 
 /** Counts the affected users of an EVS, weighted by how much service each one has lost. */
-export function weightedUsersAffected(world: World, evs: EvsId): number {
+export function countWeightedAffectedEvsUsers(world: World, evs: EvsId): number {
   return sumWeightedUsers(world, evs, getClientUserCounts(world, evs));
 }
 
@@ -68,12 +68,15 @@ export function hasMailServiceStarted(world: World): boolean {
 }
 
 /** Counts the users across all EVSs who currently cannot access their mailboxes. */
-export function usersWithoutMail(world: World): number {
+export function countAllAffectedUsers(world: World): number {
   return Object.values(world.ledger.open).reduce((sum, loss) => sum + loss.users, 0);
 }
 
 /** Returns the weighted user count of a ledger interval. */
-export function weightedUserCount(loss: { readonly users: number; readonly counted?: number }): number {
+export function getIntervalWeightedUsers(loss: {
+  readonly users: number;
+  readonly counted?: number;
+}): number {
   return loss.counted ?? loss.users;
 }
 
@@ -83,8 +86,8 @@ export function lostUserMsForEvs(world: World, evs: EvsId): number {
   return world.ledger.entries
     .filter((entry) => entry.evs === evs)
     .reduce(
-      (sum, entry) => sum + weightedUserCount(entry) * (entry.to - entry.from),
-      open === undefined ? 0 : weightedUserCount(open) * (world.now - open.from),
+      (sum, entry) => sum + getIntervalWeightedUsers(entry) * (entry.to - entry.from),
+      open === undefined ? 0 : getIntervalWeightedUsers(open) * (world.now - open.from),
     );
 }
 
@@ -94,11 +97,11 @@ export function lostUserMsForEvs(world: World, evs: EvsId): number {
  */
 export function lostUserMs(world: World): number {
   const closed = world.ledger.entries.reduce(
-    (sum, entry) => sum + weightedUserCount(entry) * (entry.to - entry.from),
+    (sum, entry) => sum + getIntervalWeightedUsers(entry) * (entry.to - entry.from),
     0,
   );
   const open = Object.values(world.ledger.open).reduce(
-    (sum, loss) => sum + weightedUserCount(loss) * (world.now - loss.from),
+    (sum, loss) => sum + getIntervalWeightedUsers(loss) * (world.now - loss.from),
     0,
   );
   return closed + open;
@@ -111,7 +114,7 @@ export function timeAtRiskMs(world: World): number {
 }
 
 /** Returns the availability over a period of `horizonMs`, as a fraction from 0 to 1. */
-export function currentAvailability(world: World, horizonMs: number): number {
+export function availabilityOverHorizon(world: World, horizonMs: number): number {
   const users = totalUsers(world);
   return users === 0 ? 1 : Math.max(0, 1 - lostUserMs(world) / (users * horizonMs));
 }

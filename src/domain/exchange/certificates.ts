@@ -1,4 +1,4 @@
-import { possibleOwnersOf } from '../cluster/resources/resources.ts';
+import { listGroupPossibleOwners } from '../cluster/resources/resources.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
@@ -15,7 +15,7 @@ export function nodesWithoutCertificate(
 ): readonly ComputerNode[] {
   const row = world.entities.group[group];
   if (row === undefined) return [];
-  const owners = possibleOwnersOf(world, row);
+  const owners = listGroupPossibleOwners(world, row);
   return rows(world, 'node').filter((node) => owners.includes(node.id) && node.webCertificate !== true);
 }
 

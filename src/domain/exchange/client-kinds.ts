@@ -29,7 +29,7 @@ export const inboundMailResourceType: ResourceTypeName = 'Microsoft Exchange SMT
  * The downtime weight of each client kind, in percent [SIM]. Users in Cached Exchange Mode count less because
  * they can keep working and only new mail is delayed.
  */
-export const downtimePercentByClient: Readonly<Record<ClientKind, number>> = {
+export const downtimeWeightPercentByClient: Readonly<Record<ClientKind, number>> = {
   outlook: 100,
   outlookCached: 25,
   owa: 100,
@@ -38,4 +38,4 @@ export const downtimePercentByClient: Readonly<Record<ClientKind, number>> = {
 };
 
 /** The downtime weight, in percent, of a user whose inbound mail is delayed [SIM]. */
-export const DELAYED_MAIL_DOWNTIME_PERCENT = 10;
+export const DELAYED_MAIL_WEIGHT_PERCENT = 10;

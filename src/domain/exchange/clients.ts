@@ -1,5 +1,5 @@
 import { lostWebTrafficFraction } from '../balancing/hosts.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { ResourceTypeName } from '../cluster/world.ts';
 import type { EvsId } from '../core/ids.ts';
@@ -7,8 +7,8 @@ import type { World } from '../core/world.ts';
 import { meetsSslRequirement } from './certificates.ts';
 import {
   clientKinds,
-  DELAYED_MAIL_DOWNTIME_PERCENT,
-  downtimePercentByClient,
+  DELAYED_MAIL_WEIGHT_PERCENT,
+  downtimeWeightPercentByClient,
   inboundMailResourceType,
   resourceTypeByClient,
 } from './client-kinds.ts';
@@ -43,7 +43,7 @@ function isProtocolAvailable(world: World, evs: EvsId, type: ResourceTypeName): 
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
   if (group === undefined) return false;
-  return resourcesOf(world, group).some(
+  return listGroupResources(world, group).some(
     (resource) =>
       resource.resourceType === type &&
       resource.ailment?.kind !== 'hung' &&
@@ -99,10 +99,10 @@ export function sumAffectedUsers(clients: readonly ClientUserCounts[]): number {
 export function sumWeightedUsers(world: World, evs: EvsId, clients: readonly ClientUserCounts[]): number {
   const row = world.entities.evs[evs];
   const isQueued = row !== undefined && isMailAwaitingDirectoryLookup(row);
-  const delayPercent = isQueued || isInboundMailDelayed(world, evs) ? DELAYED_MAIL_DOWNTIME_PERCENT : 0;
+  const delayPercent = isQueued || isInboundMailDelayed(world, evs) ? DELAYED_MAIL_WEIGHT_PERCENT : 0;
   const hundredths = clients.reduce(
     (sum, { client, users, without }) =>
-      sum + without * downtimePercentByClient[client] + (users - without) * delayPercent,
+      sum + without * downtimeWeightPercentByClient[client] + (users - without) * delayPercent,
     0,
   );
   return Math.ceil(hundredths / 100);

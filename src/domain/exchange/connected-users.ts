@@ -1,11 +1,11 @@
 import type { EvsId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { usersAffected } from './availability.ts';
+import { countAffectedEvsUsers } from './availability.ts';
 import { mailServiceState } from './mail-state.ts';
 
 /** The total and connected user counts of an EVS. */
-export interface ConnectedUsers {
+export interface EvsUserCounts {
   readonly evs: EvsId;
   readonly name: string;
   /** The number of users who currently have their mailboxes open. */
@@ -16,13 +16,13 @@ export interface ConnectedUsers {
 /**
  * Returns user counts for each EVS that a node owns. A hung or failed EVS is listed with no connected users.
  */
-export function connectedUsersOnNode(world: World, node: NodeId): readonly ConnectedUsers[] {
+export function listEvsUserCountsOnNode(world: World, node: NodeId): readonly EvsUserCounts[] {
   return rows(world, 'evs')
     .filter(({ group }) => world.entities.group[group]?.owner === node)
     .map(({ id, name, users }) => ({
       evs: id,
       name,
       users,
-      connected: mailServiceState(world, id) === 'up' ? users - usersAffected(world, id) : 0,
+      connected: mailServiceState(world, id) === 'up' ? users - countAffectedEvsUsers(world, id) : 0,
     }));
 }

@@ -67,7 +67,7 @@ function affectsDirectory(tx: Tx): boolean {
  * Starts tracking a directory outage for each EVS that has lost its domain controller. Tracking is canceled
  * if connectivity returns before the first lookup or the EVS goes down.
  */
-export function settleDirectoryOutages(tx: Tx): void {
+export function trackDirectoryOutages(tx: Tx): void {
   if (!affectsDirectory(tx)) return;
   for (const evs of rows(tx.world, 'evs')) {
     const outage = evs.directoryAway;

@@ -1,4 +1,4 @@
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { DeviceId, NodeId } from '../core/ids.ts';
 import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -34,7 +34,7 @@ function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
 export function isDiskIoStalled(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   if (group === undefined || initializingHubs(world.entities.device).size === 0) return false;
-  return resourcesOf(world, group).some(({ parameters }) => {
+  return listGroupResources(world, group).some(({ parameters }) => {
     const array = world.entities.disk[parameters.disk ?? 'disk:']?.array;
     return array !== undefined && waitsForLoop(world, group.owner, array);
   });

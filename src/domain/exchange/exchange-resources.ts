@@ -1,5 +1,5 @@
 import { isInformationStore, isSystemAttendant, MTA_TYPE } from '../cluster/resources/resource-types.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { Group, Resource } from '../cluster/world.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -11,7 +11,7 @@ import type { ExchangeVirtualServer } from './world.ts';
  */
 export function findSystemAttendant(world: World, { group }: ExchangeVirtualServer): Resource | undefined {
   const row = world.entities.group[group];
-  return row === undefined ? undefined : resourcesOf(world, row).find(isSystemAttendant);
+  return row === undefined ? undefined : listGroupResources(world, row).find(isSystemAttendant);
 }
 
 /** Returns the EVS in a cluster group, if there is one (E-2). */
@@ -27,7 +27,9 @@ export function listEvssWithResources(world: World): readonly ExchangeVirtualSer
 /** Whether the EVS hosts the cluster's only Message Transfer Agent (E-7, L-19). */
 export function ownsMta(world: World, { group }: ExchangeVirtualServer): boolean {
   const row = world.entities.group[group];
-  return row !== undefined && resourcesOf(world, row).some(({ resourceType }) => resourceType === MTA_TYPE);
+  return (
+    row !== undefined && listGroupResources(world, row).some(({ resourceType }) => resourceType === MTA_TYPE)
+  );
 }
 
 /** Returns the Information Store resource of an EVS, or undefined if it has not been created. */

@@ -1,5 +1,5 @@
 import { isNodeOperational } from '../cluster/connectivity.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
 import { rows } from '../core/tables.ts';
@@ -32,7 +32,7 @@ const resourceTypeByService: Readonly<Record<MonitoredService, ResourceTypeName>
 };
 
 /** Lists the servers in the Exchange organization. These are always EVSs, never physical nodes (E-5). */
-export function exchangeServers(world: World): readonly ExchangeVirtualServer[] {
+export function listExchangeVirtualServers(world: World): readonly ExchangeVirtualServer[] {
   return rows(world, 'evs');
 }
 
@@ -49,7 +49,7 @@ export function findEvsResource(
 ): Resource | undefined {
   const group = world.entities.group[evs.group];
   if (group === undefined) return undefined;
-  return resourcesOf(world, group).find((row) => row.resourceType === resourceType);
+  return listGroupResources(world, group).find((row) => row.resourceType === resourceType);
 }
 
 /**
@@ -100,7 +100,7 @@ export function isMonitoredServiceRunning(
 }
 
 /** A server's entry under Monitoring and Status in Exchange System Manager. */
-export interface ServerStatus {
+export interface EvsMonitoringStatus {
   readonly state: 'available' | 'critical' | 'unreachable';
   /** The monitored services that are not running. */
   readonly stopped: readonly MonitoredService[];
@@ -110,7 +110,7 @@ export interface ServerStatus {
  * Returns a server's monitoring status: unreachable if its network name is unavailable, or critical if a
  * monitored service is not running (E-72).
  */
-export function serverStatus(world: World, evs: ExchangeVirtualServer): ServerStatus {
+export function getEvsMonitoringStatus(world: World, evs: ExchangeVirtualServer): EvsMonitoringStatus {
   const stopped = listMonitoredServices(evs).filter(
     (service) => !isMonitoredServiceRunning(world, evs, service),
   );

@@ -1,5 +1,5 @@
 import { isInformationStore } from '../cluster/resources/resource-types.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
@@ -33,8 +33,8 @@ export function upgradeEvsTo2003(tx: Tx, evs: ExchangeVirtualServer, attendant: 
   const group = tx.get('group', evs.group);
   const { version: _old, ...upgraded } = evs;
   tx.put('evs', evs.id, upgraded);
-  const store = resourcesOf(tx.world, group).find(isInformationStore);
-  for (const { id, dependsOn, resourceType } of resourcesOf(tx.world, group)) {
+  const store = listGroupResources(tx.world, group).find(isInformationStore);
+  for (const { id, dependsOn, resourceType } of listGroupResources(tx.world, group)) {
     if (store === undefined || !dependsOn.includes(store.id) || !isProtocol(resourceType)) continue;
     const others = dependsOn.filter((other) => other !== store.id && other !== attendant.id);
     tx.patch('resource', id, { dependsOn: [attendant.id, ...others] });

@@ -3,7 +3,7 @@
  * (L-10, L-11). The other values are chosen to reproduce it. CPU is in percent of all processors, and memory
  * is in KB. Load is only displayed and does not affect server behavior.
  */
-export const loadModel = {
+export const serverLoadParameters = {
   /** The connection count at which `cpuAtLimit` applies (L-10). CPU use grows linearly with connections. */
   connectionLimit: 1_900,
   /** These total 38%. Adding `cpuIdle` gives the documented 40% (L-11). */

@@ -1,6 +1,6 @@
 import { findNicOnNetwork, isNodeOperational } from '../cluster/connectivity.ts';
 import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
@@ -23,7 +23,7 @@ export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
   if (group === undefined || !isNodeOperational(world, group.owner)) return 'down';
-  const needed = resourcesOf(world, group).filter((resource) =>
+  const needed = listGroupResources(world, group).filter((resource) =>
     requiredResourceTypes.includes(resource.resourceType),
   );
   const stores = needed.filter(isInformationStore);

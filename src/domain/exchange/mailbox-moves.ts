@@ -1,4 +1,4 @@
-import { after, ms } from '#kernel';
+import { addDelay, ms } from '#kernel';
 import type { JobId } from '../core/ids.ts';
 import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -68,13 +68,13 @@ export function beginMailboxMove(
     known: placed?.store.corruptMailboxes?.length ?? 0,
     problem: null,
   };
-  const moving = { code: 'mailboxes.move', at: after(now, ms(begin)) } as const;
+  const moving = { code: 'mailboxes.move', at: addDelay(now, ms(begin)) } as const;
   tx.put('job', id, {
     id,
     jobKind: 'moveMailboxes',
     node: node.id,
     startedAt: now,
-    endsAt: after(now, ms(end === null ? last : Math.min(last, end + timing.moveMailboxMs))),
+    endsAt: addDelay(now, ms(end === null ? last : Math.min(last, end + timing.moveMailboxMs))),
     steps: begin === 0 ? [moving] : [{ code: 'mailboxes.wait', at: now }, moving],
     state: 'running',
     payload: { ...state },

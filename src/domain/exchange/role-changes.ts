@@ -6,7 +6,7 @@ import type { World } from '../core/world.ts';
 import type { RoleHolder, ServerRole } from '../windows/directory-roles.ts';
 import { startJob } from '../windows/jobs.ts';
 import type { JobOf } from '../windows/world.ts';
-import { hasRole, isRoutingGroupRole, publicStoreOf } from './server-roles.ts';
+import { hasServerRole, isRoutingGroupRole, publicStoreOf } from './server-roles.ts';
 import { getDismountReason } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
@@ -65,7 +65,7 @@ export function finishMoveReplicas(tx: Tx, job: JobOf<'moveReplicas'>): string |
   const [from, to] = [findEvsByName(tx.world, server), findEvsByName(tx.world, toServer)];
   if (from === undefined || to === undefined) return 'exchange.serverGone';
   if (![from, to].every((evs) => isPublicStoreMounted(tx.world, evs))) return 'exchange.storeUnavailable';
-  if (!hasRole(tx.world, from, 'publicFolders')) return 'exchange.serverGone';
+  if (!hasServerRole(tx.world, from, 'publicFolders')) return 'exchange.serverGone';
   assignServerRole(tx, 'publicFolders', to);
   tx.emit('publicFolders.moved', to.id, { server: from.name, toServer: to.name });
   return null;

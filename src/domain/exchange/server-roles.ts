@@ -2,7 +2,7 @@ import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ServerRole } from '../windows/directory-roles.ts';
 import { listEvssWithResources } from './exchange-resources.ts';
-import { type StoreWithGroup, storesOf } from './stores.ts';
+import { type StoreWithStorageGroup, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /** The roles that can be assigned directly. Public folders are transferred with Move All Replicas instead. */
@@ -16,7 +16,7 @@ export const assignableRoles = [
 export type AssignableRole = (typeof assignableRoles)[number];
 
 /** Returns the server's public folder store, if any. A server has at most one. */
-export function publicStoreOf(evs: ExchangeVirtualServer): StoreWithGroup | undefined {
+export function publicStoreOf(evs: ExchangeVirtualServer): StoreWithStorageGroup | undefined {
   return storesOf(evs).find(({ store }) => store.storeKind === 'public');
 }
 
@@ -28,7 +28,7 @@ export function routingGroupMembers(world: World, routingGroup: string): readonl
 /**
  * Whether the routing group has a connector. One is assumed if both this group and another contain servers.
  */
-export function hasConnector(world: World, routingGroup: string): boolean {
+export function hasRoutingGroupConnector(world: World, routingGroup: string): boolean {
   const isOther = (evs: ExchangeVirtualServer): boolean => !sameName(evs.routingGroup, routingGroup);
   return routingGroupMembers(world, routingGroup).length > 0 && rows(world, 'evs').some(isOther);
 }
@@ -49,7 +49,7 @@ function candidates(world: World, role: ServerRole, routingGroup: string): reado
  * Returns the server that holds a role, which defaults to the first eligible server installed (E-68). Returns
  * undefined if no server is eligible.
  */
-export function roleHolder(
+export function findEvsHoldingRole(
   world: World,
   role: ServerRole,
   routingGroup = '',
@@ -63,13 +63,13 @@ export function roleHolder(
 }
 
 /** Whether the server holds a role. Routing group roles are checked within the server's own routing group. */
-export function hasRole(world: World, evs: ExchangeVirtualServer, role: ServerRole): boolean {
-  if (role === 'bridgehead' && !hasConnector(world, evs.routingGroup)) return false;
-  return roleHolder(world, role, evs.routingGroup)?.id === evs.id;
+export function hasServerRole(world: World, evs: ExchangeVirtualServer, role: ServerRole): boolean {
+  if (role === 'bridgehead' && !hasRoutingGroupConnector(world, evs.routingGroup)) return false;
+  return findEvsHoldingRole(world, role, evs.routingGroup)?.id === evs.id;
 }
 
 /** Lists the other servers that could take over a role. They must be eligible and have cluster resources. */
-export function listRoleSuccessors(
+export function listRoleTransferCandidates(
   world: World,
   evs: ExchangeVirtualServer,
   role: ServerRole,
@@ -84,7 +84,7 @@ export function listRoleSuccessors(
  * Returns the server that hosts a mailbox store's default public store. Unless one is configured, this is the
  * store's own server, or else the first server that has a public store.
  */
-export function findDefaultPublicServer(
+export function findDefaultPublicStoreServer(
   world: World,
   evs: ExchangeVirtualServer,
   store: MessageStore,
@@ -101,11 +101,11 @@ export function findDefaultPublicServer(
 export function listStoresUsingPublicStore(
   world: World,
   evs: ExchangeVirtualServer,
-): readonly { readonly server: ExchangeVirtualServer; readonly placed: StoreWithGroup }[] {
+): readonly { readonly server: ExchangeVirtualServer; readonly placed: StoreWithStorageGroup }[] {
   return rows(world, 'evs').flatMap((server) =>
     storesOf(server)
       .filter(({ store }) => store.storeKind === 'mailbox')
-      .filter(({ store }) => findDefaultPublicServer(world, server, store)?.id === evs.id)
+      .filter(({ store }) => findDefaultPublicStoreServer(world, server, store)?.id === evs.id)
       .map((placed) => ({ server, placed })),
   );
 }

@@ -7,7 +7,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findEvsInGroup, findInformationStore } from './exchange-resources.ts';
 import { skipStoresWithMissingPaths } from './store-paths.ts';
-import { storageGroupLimit } from './stores.ts';
+import { MAX_STORAGE_GROUPS } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 /**
@@ -22,7 +22,7 @@ export function mountStorageGroups(tx: Tx, resource: Resource, group: Group): vo
 }
 
 function mountUpToLimit(tx: Tx, group: Group, evs: ExchangeVirtualServer): void {
-  const capacity = Math.max(0, storageGroupLimit - countMountedByOthers(tx.world, evs, group.owner));
+  const capacity = Math.max(0, MAX_STORAGE_GROUPS - countMountedByOthers(tx.world, evs, group.owner));
   const isSame = evs.storageGroups.every(({ surplus }, index) => (surplus === true) === index >= capacity);
   if (!isSame) {
     tx.patch('evs', evs.id, {
@@ -41,7 +41,7 @@ function mountUpToLimit(tx: Tx, group: Group, evs: ExchangeVirtualServer): void 
 export function canMountAnotherStorageGroup(world: World, evs: ExchangeVirtualServer): boolean {
   const owner = world.entities.group[evs.group]?.owner;
   const own = evs.storageGroups.filter(({ surplus }) => surplus !== true).length;
-  return owner !== undefined && own + countMountedByOthers(world, evs, owner) < storageGroupLimit;
+  return owner !== undefined && own + countMountedByOthers(world, evs, owner) < MAX_STORAGE_GROUPS;
 }
 
 /** Counts the storage groups that other EVSs have mounted on the node. */

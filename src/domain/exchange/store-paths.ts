@@ -3,7 +3,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import { patchStores } from './store-updates.ts';
-import { getDismountReason, type StoreWithGroup, storesOf } from './stores.ts';
+import { getDismountReason, type StoreWithStorageGroup, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
 /**
@@ -20,7 +20,11 @@ export function findUnresolvedStorePath(
 }
 
 /** Dismounts any of the given stores that have an unresolved path. Their files remain intact. */
-function dismountUnresolved(tx: Tx, evs: ExchangeVirtualServer, placed: readonly StoreWithGroup[]): void {
+function dismountUnresolved(
+  tx: Tx,
+  evs: ExchangeVirtualServer,
+  placed: readonly StoreWithStorageGroup[],
+): void {
   const lost = placed.filter(({ group, store }) => findUnresolvedStorePath(tx.world, group, store) !== null);
   const [first] = lost;
   if (first === undefined) return;

@@ -1,4 +1,4 @@
-import { members } from '../cluster/members.ts';
+import { listClusterNodes } from '../cluster/members.ts';
 import { findDiskByLetter, rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listJobsByKind } from '../windows/computers.ts';
@@ -10,14 +10,14 @@ import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.
 /**
  * The maximum number of storage groups per server. It also limits the total that one node can mount (L-5).
  */
-export const storageGroupLimit = 4;
+export const MAX_STORAGE_GROUPS = 4;
 /** The maximum number of databases per storage group (L-7). */
-export const storesPerGroupLimit = 5;
+export const MAX_STORES_PER_STORAGE_GROUP = 5;
 /** The maximum number of databases per server (L-7). */
-export const storesPerServerLimit = 20;
+export const MAX_STORES_PER_SERVER = 20;
 
 /** A store and the storage group that contains it. */
-export interface StoreWithGroup {
+export interface StoreWithStorageGroup {
   readonly group: StorageGroup;
   readonly store: MessageStore;
 }
@@ -30,14 +30,14 @@ export function findStoreByName(
   evs: ExchangeVirtualServer,
   groupName: string,
   name: string,
-): StoreWithGroup | undefined {
+): StoreWithStorageGroup | undefined {
   const group = findStorageGroupByName(evs, groupName);
   const store = group?.stores.find((one) => sameName(one.name, name));
   return group === undefined || store === undefined ? undefined : { group, store };
 }
 
 /** Lists all stores on a server, in storage group order. */
-export function storesOf(evs: ExchangeVirtualServer): readonly StoreWithGroup[] {
+export function storesOf(evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] {
   return evs.storageGroups.flatMap((group) => group.stores.map((store) => ({ group, store })));
 }
 
@@ -60,7 +60,7 @@ export type DismountReason =
 function databaseJob(
   world: World,
   evs: ExchangeVirtualServer,
-  { group, store }: StoreWithGroup,
+  { group, store }: StoreWithStorageGroup,
 ): Job | undefined {
   return rows(world, 'job').find(
     ({ jobKind, state, payload }) =>
@@ -76,7 +76,7 @@ function databaseJob(
 function storeLevelDismountReason(
   world: World,
   evs: ExchangeVirtualServer,
-  placed: StoreWithGroup,
+  placed: StoreWithStorageGroup,
 ): DismountReason | null {
   if (placed.store.maintainedBy !== undefined) return 'maintenance';
   if (placed.group.halted === true) return 'logDriveFull';
@@ -90,7 +90,7 @@ function storeLevelDismountReason(
 export function getDismountReason(
   world: World,
   evs: ExchangeVirtualServer,
-  placed: StoreWithGroup,
+  placed: StoreWithStorageGroup,
 ): DismountReason | null {
   return mailServiceState(world, evs.id) === 'down'
     ? 'serverDown'
@@ -128,7 +128,7 @@ export function countMailboxesInTransit(world: World, evs: ExchangeVirtualServer
 export function findMailboxMoveFromStore(
   world: World,
   evs: ExchangeVirtualServer,
-  placed: StoreWithGroup,
+  placed: StoreWithStorageGroup,
 ): JobOf<'moveMailboxes'> | undefined {
   return movesFrom(world, evs).find(
     ({ payload }) =>
@@ -189,7 +189,7 @@ export function logsShareDatabaseDisk(group: StorageGroup): boolean {
  * up to two nodes (L-5, E-60, E-65).
  */
 export function countStorageGroupsAfterFailover(world: World, evs: ExchangeVirtualServer): number {
-  const servers = members(world).length <= 2 ? rows(world, 'evs') : [evs];
+  const servers = listClusterNodes(world).length <= 2 ? rows(world, 'evs') : [evs];
   return servers.reduce((sum, row) => sum + row.storageGroups.length, 0);
 }
 

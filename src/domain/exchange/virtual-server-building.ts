@@ -72,7 +72,7 @@ const exchange2000Instances: readonly Instance[] = [
  * Creates the remaining Exchange resources for a new System Attendant and registers the EVS in Active
  * Directory. Only one MTA is created per cluster (E-13, E-30, L-19).
  */
-export function buildVirtualServer(tx: Tx, attendant: Resource, group: Group, networkName: string): void {
+export function provisionEvs(tx: Tx, attendant: Resource, group: Group, networkName: string): void {
   const hasMta = rows(tx.world, 'resource').some((row) => row.resourceType === MTA_TYPE);
   const version = tx.world.entities.node[group.owner]?.exchange?.version;
   let store: ResourceId = attendant.id;

@@ -36,7 +36,7 @@ export function listIgnoredEvsNames(world: World, node: ComputerNode): readonly 
 }
 
 /** Returns the maintenance run in progress on a node, if any. */
-export function runningMaintenance({ goexchange }: ComputerNode): MaintenanceRun | undefined {
+export function findActiveMaintenanceRun({ goexchange }: ComputerNode): MaintenanceRun | undefined {
   const last = goexchange?.runs.at(-1);
   return last?.result === 'running' ? last : undefined;
 }

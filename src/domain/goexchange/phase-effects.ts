@@ -12,7 +12,7 @@ export interface StoreWithReport {
 /**
  * Returns the unused space in a database: 15% of its size, unless it is empty or has been defragmented [SIM].
  */
-export const unusedMb = (store: MessageStore): number =>
+export const unusedDatabaseMb = (store: MessageStore): number =>
   store.defragmented === true || store.mailboxes === 0 ? 0 : Math.trunc((databaseMb(store) * 15) / 100);
 
 /**
@@ -55,7 +55,7 @@ export const phaseEffects: Readonly<
   },
   // GX-30: The new file replaces the old one only when the phase completes.
   defragment({ store: { halfFileMb: _half, ...old }, report }) {
-    const store = { ...old, defragmented: true, extraMb: (old.extraMb ?? 0) - unusedMb(old) };
+    const store = { ...old, defragmented: true, extraMb: (old.extraMb ?? 0) - unusedDatabaseMb(old) };
     return { store, report: { ...report, afterMb: databaseMb(store) } };
   },
   // GX-31: Rebuilding the database exposes more errors.
@@ -70,7 +70,7 @@ export const phaseEffects: Readonly<
  * `fraction` is the progress from 0 to 1.
  */
 export function withPartialDefragFile({ store, report }: StoreWithReport, fraction: number): StoreWithReport {
-  const halfFileMb = Math.ceil((databaseMb(store) - unusedMb(store)) * fraction);
+  const halfFileMb = Math.ceil((databaseMb(store) - unusedDatabaseMb(store)) * fraction);
   return { store: { ...store, halfFileMb }, report: { ...report, left: 'halfFile' } };
 }
 

@@ -5,34 +5,34 @@ import type { Tx } from '../core/tx.ts';
 import { patchStores } from '../exchange/store-updates.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
-import { nodesMountingDisk } from '../windows/storage.ts';
+import { listNodesWithDiskMounted } from '../windows/storage.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { patchAgent, patchMaintenanceJob, setNodeLicense } from './agent-changes.ts';
 import {
+  findActiveMaintenanceRun,
   findDesignatedEvs,
   findNodeLicense,
   hostsDesignatedEvs,
   listIgnoredEvsNames,
   listJobStoreNames,
   resolveStoreNames,
-  runningMaintenance,
 } from './agents.ts';
 import {
   phaseEffects,
   type StoreWithReport,
-  unusedMb,
+  unusedDatabaseMb,
   withDamagedStore,
   withPartialDefragFile,
 } from './phase-effects.ts';
 import { findMaintenanceBlocker } from './readiness.ts';
-import { maintenanceEndTime, maintenancePhases } from './scripts.ts';
+import { computePhaseEndTimes, maintenanceEndTime } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceResult, MaintenanceRun } from './world.ts';
 
 const timerOf = (node: NodeId): string => `run:${node}`;
 
 const getCurrentRun = (tx: Tx, node: NodeId): MaintenanceRun =>
-  assertDefined(runningMaintenance(tx.get('node', node)));
+  assertDefined(findActiveMaintenanceRun(tx.get('node', node)));
 
 function patchRun(tx: Tx, node: NodeId, fields: Partial<MaintenanceRun>): void {
   patchAgent(tx, node, ({ runs }) => ({ runs: runs.with(-1, { ...getCurrentRun(tx, node), ...fields }) }));
@@ -71,11 +71,11 @@ export function beginMaintenance(tx: Tx, node: ComputerNode, job: MaintenanceJob
     evs: assertDefined(node.goexchange).evs,
     ignored: listIgnoredEvsNames(world, node),
     startedAt: world.now,
-    phases: maintenancePhases(job.script, resolveStoreNames(evs, names), world.now),
+    phases: computePhaseEndTimes(job.script, resolveStoreNames(evs, names), world.now),
     phase: 'check',
     stores: names.map((name) => {
       const [store] = resolveStoreNames(evs, [name]);
-      const [size, unused] = store === undefined ? [0, 0] : [databaseMb(store), unusedMb(store)];
+      const [size, unused] = store === undefined ? [0, 0] : [databaseMb(store), unusedDatabaseMb(store)];
       return { ...name, beforeMb: size, afterMb: size, unusedMb: unused, passes: [] };
     }),
     result: 'running',
@@ -148,7 +148,9 @@ function findInterruption({ world }: Tx, node: ComputerNode, run: MaintenanceRun
     ({ database, filesMissing }) => {
       const disk = findDiskContainingPath(world, database);
       return (
-        filesMissing !== true && disk !== undefined && nodesMountingDisk(world, disk.id).includes(node.id)
+        filesMissing !== true &&
+        disk !== undefined &&
+        listNodesWithDiskMounted(world, disk.id).includes(node.id)
       );
     },
   );
@@ -160,7 +162,7 @@ function findInterruption({ world }: Tx, node: ComputerNode, run: MaintenanceRun
  * each database unmountable (GX-48) [SIM].
  */
 export function abortInterruptedMaintenance(tx: Tx, node: ComputerNode): void {
-  const run = runningMaintenance(node);
+  const run = findActiveMaintenanceRun(node);
   const interruption = run === undefined ? null : findInterruption(tx, node, run);
   if (run === undefined || interruption === null) return;
   if (run.phase === 'defragment') {

@@ -1,10 +1,10 @@
-import { after, hours, minutes } from '#kernel';
+import { addDelay, hours, minutes } from '#kernel';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { patchMaintenanceJob } from './agent-changes.ts';
-import { runningMaintenance } from './agents.ts';
+import { findActiveMaintenanceRun } from './agents.ts';
 import { beginMaintenance } from './runs.ts';
 import { estimateMaintenanceImpact } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceSchedule, RepeatInterval } from './world.ts';
@@ -45,7 +45,7 @@ function nextCycle(
   if (plan === undefined || plan.nextAt > now) return plan;
   if (plan.every === undefined) return undefined;
   const cycleMs = hours(24 * intervalDays[plan.every]);
-  return { ...plan, nextAt: after(now, cycleMs - ((now - plan.nextAt) % cycleMs)) };
+  return { ...plan, nextAt: addDelay(now, cycleMs - ((now - plan.nextAt) % cycleMs)) };
 }
 
 /** Notifies the affected users that their mailboxes are about to become unavailable (GX-24). */
@@ -60,7 +60,7 @@ export function announceMaintenance(tx: Tx, node: ComputerNode, job: Maintenance
  * recurring schedule continues regardless of the result (GX-47).
  */
 export function startScheduledJob(tx: Tx, node: ComputerNode, job: MaintenanceJob): void {
-  if (isWindowsRunning(tx.world, node.id) && runningMaintenance(node) === undefined)
+  if (isWindowsRunning(tx.world, node.id) && findActiveMaintenanceRun(node) === undefined)
     beginMaintenance(tx, node, job, job.plan?.limitMs);
   else {
     patchMaintenanceJob(tx, node.id, job.name, (row) => ({ ...row, missedAt: tx.world.now }));

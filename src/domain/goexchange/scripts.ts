@@ -1,4 +1,4 @@
-import { after, minutes, type SimTime } from '#kernel';
+import { addDelay, minutes, type SimTime } from '#kernel';
 import type { World } from '../core/world.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import type { MessageStore } from '../exchange/world.ts';
@@ -40,7 +40,7 @@ const phaseMinutes: Readonly<
 };
 
 /** Returns the end time of each phase for a script that starts on these stores at `from`. */
-export function maintenancePhases(
+export function computePhaseEndTimes(
   script: MaintenanceScript,
   stores: readonly MessageStore[],
   from: SimTime,
@@ -49,7 +49,7 @@ export function maintenancePhases(
   let endsAt = from;
   return phasesByScript[script].map((phase) => {
     const { fixed = 0, bySize = 0 } = phaseMinutes[phase];
-    endsAt = after(endsAt, minutes(fixed + Math.round((bySize * sizeMb) / REFERENCE_STORE_MB)));
+    endsAt = addDelay(endsAt, minutes(fixed + Math.round((bySize * sizeMb) / REFERENCE_STORE_MB)));
     return { phase, endsAt };
   });
 }
@@ -70,7 +70,7 @@ export function estimateMaintenanceImpact(
 ): { readonly takesMs: number; readonly users: number } {
   const evs = findDesignatedEvs(world, node);
   const stores = resolveStoreNames(evs, listJobStoreNames(evs, job));
-  const phases = maintenancePhases(job.script, stores, world.now);
+  const phases = computePhaseEndTimes(job.script, stores, world.now);
   return {
     takesMs: maintenanceEndTime({ phases, startedAt: world.now }) - world.now,
     users: stores.reduce((sum, { mailboxes }) => sum + mailboxes, 0),

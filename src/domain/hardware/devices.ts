@@ -22,7 +22,7 @@ export function hasPower(world: World, device: DeviceId): boolean {
  * Returns the distinct live power strips and UPSs that supply a device. Power is redundant if two of them
  * have independent paths to the building supply.
  */
-export function powerFeeds(world: World, device: DeviceId): readonly DeviceId[] {
+export function listLivePowerFeeds(world: World, device: DeviceId): readonly DeviceId[] {
   return wiringGraph(world).feeds.get(device) ?? [];
 }
 
@@ -37,7 +37,7 @@ export function portLinkState(world: World, port: PortId): PortLinkState {
 }
 
 /** Returns the ID of the LAN or storage network segment that a port is on, or null if it has no link. */
-export function lanSegment(world: World, port: PortId): string | null {
+export function getPortSegmentId(world: World, port: PortId): string | null {
   return wiringGraph(world).segment.get(port) ?? null;
 }
 

@@ -1,5 +1,5 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
-import { cableAt } from '../core/tables.ts';
+import { findCableAtPort } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { portLinkState } from './devices.ts';
@@ -10,7 +10,7 @@ function hubsOnLoop(world: World, hub: DeviceId): readonly DeviceId[] {
   const hubs: DeviceId[] = [hub];
   for (const id of hubs) {
     for (const own of device[id]?.ports ?? []) {
-      const cable = portLinkState(world, own) === 'up' ? cableAt(world, own) : undefined;
+      const cable = portLinkState(world, own) === 'up' ? findCableAtPort(world, own) : undefined;
       const peerPort = cable === undefined ? undefined : port[cable.from === own ? cable.to : cable.from];
       const isHub = peerPort !== undefined && device[peerPort.device]?.deviceKind === 'fcHub';
       if (isHub && !hubs.includes(peerPort.device)) hubs.push(peerPort.device);

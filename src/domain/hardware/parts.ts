@@ -1,14 +1,19 @@
 import type { PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { isTerminated, type ScsiBusProblem, scsiIdOf, scsiSettingsPort } from './scsi-bus.ts';
+import {
+  getPortHoldingScsiSettings,
+  isScsiTerminationOn,
+  type ScsiBusProblem,
+  scsiIdOf,
+} from './scsi-bus.ts';
 import type { ShelfDevice } from './shelf.ts';
 import { wiringGraph } from './wiring-graph.ts';
 
 export type { ScsiBusProblem };
 
 /** The SCSI configuration and bus status of a controller or storage array (T-15). */
-export interface ScsiSetting {
+export interface ScsiPortStatus {
   /** The port that stores these settings. */
   readonly port: PortId;
   readonly id: number;
@@ -17,13 +22,13 @@ export interface ScsiSetting {
 }
 
 /** Returns a port's SCSI settings, or null for a non-SCSI port or a storage array's second port. */
-export function scsiSetting(world: World, port: PortId): ScsiSetting | null {
+export function getScsiPortStatus(world: World, port: PortId): ScsiPortStatus | null {
   const row = world.entities.port[port];
-  if (row?.portKind !== 'scsi' || scsiSettingsPort(world.entities, row) !== row) return null;
+  if (row?.portKind !== 'scsi' || getPortHoldingScsiSettings(world.entities, row) !== row) return null;
   return {
     port,
     id: scsiIdOf(world.entities, row),
-    terminated: isTerminated(world.entities, row),
+    terminated: isScsiTerminationOn(world.entities, row),
     problem: wiringGraph(world).busProblem.get(port) ?? null,
   };
 }

@@ -14,7 +14,7 @@ const DEFAULT_ARRAY_ID = 0;
  * Returns the port that stores the SCSI ID and termination for `port`. All SCSI ports on a storage array
  * share the settings of the first one.
  */
-export function scsiSettingsPort(tables: HardwareTables, port: Port): Port {
+export function getPortHoldingScsiSettings(tables: HardwareTables, port: Port): Port {
   const device = tables.device[port.device];
   if (device?.deviceKind !== 'storageArray') return port;
   const [first] = scsiPortsOf(tables, device);
@@ -25,12 +25,12 @@ export function scsiSettingsPort(tables: HardwareTables, port: Port): Port {
 export function scsiIdOf(tables: HardwareTables, port: Port): number {
   const defaultId =
     tables.device[port.device]?.deviceKind === 'storageArray' ? DEFAULT_ARRAY_ID : DEFAULT_CONTROLLER_ID;
-  return scsiSettingsPort(tables, port).scsiId ?? defaultId;
+  return getPortHoldingScsiSettings(tables, port).scsiId ?? defaultId;
 }
 
 /** Whether termination is enabled on the port's controller or storage array. */
-export function isTerminated(tables: HardwareTables, port: Port): boolean {
-  return scsiSettingsPort(tables, port).terminated ?? true;
+export function isScsiTerminationOn(tables: HardwareTables, port: Port): boolean {
+  return getPortHoldingScsiSettings(tables, port).terminated ?? true;
 }
 
 /** Maps each port on a misconfigured SCSI bus to that bus's problem. */
@@ -86,12 +86,12 @@ function diagnoseBus(
   if (!ports.some(({ id }) => plugged.has(id))) return null;
   const ids: number[] = [];
   for (const port of ports) {
-    if (scsiSettingsPort(tables, port) !== port) continue;
+    if (getPortHoldingScsiSettings(tables, port) !== port) continue;
     const cabled = ports.filter(({ id, device }) => device === port.device && plugged.has(id)).length;
     // A storage array with two cables is in the middle of the bus. Every other device is at an end.
     const isArray = tables.device[port.device]?.deviceKind === 'storageArray';
     const isEnd = !isArray || cabled < 2;
-    if (isTerminated(tables, port) !== isEnd) return 'termination';
+    if (isScsiTerminationOn(tables, port) !== isEnd) return 'termination';
     if (on.has(port.device)) ids.push(scsiIdOf(tables, port));
   }
   return new Set(ids).size < ids.length ? 'scsiId' : null;

@@ -265,4 +265,6 @@ const catalog = {
 export const clusterLogCatalog: Catalog = catalog;
 
 /** The message key of a cluster.log line, such as `regroup.stage.pruning`. */
-export type ClusterLogKey = 'checkpoint.timer' | (typeof catalog)[keyof typeof catalog][number]['text'];
+export type ClusterLogMessageKey =
+  | 'checkpoint.timer'
+  | (typeof catalog)[keyof typeof catalog][number]['text'];

@@ -8,17 +8,17 @@ import { nicsOf } from '../windows/computers.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import {
   type ClusterLogComponent,
-  type ClusterLogKey,
   type ClusterLogLevel,
   type ClusterLogLineDefinition,
+  type ClusterLogMessageKey,
   clusterLogCatalog,
 } from './cluster-log-catalog.ts';
 import { ClusterServiceTracker } from './cluster-service-tracker.ts';
 import { clusterServicePid, sharedMonitorPid } from './process-ids.ts';
-import { hasLongHistory } from './routine-events.ts';
+import { hasHistoryForRoutineEvents } from './routine-events.ts';
 import { nodeStateCode, resourceStateCode } from './state-codes.ts';
 
-export type { ClusterLogComponent, ClusterLogKey, ClusterLogLevel };
+export type { ClusterLogComponent, ClusterLogLevel, ClusterLogMessageKey };
 
 /** The capacity of the circular log (Q-12). The real file is limited by size, not by line count [SIM]. */
 export const MAX_CLUSTER_LOG_LINES = 5000;
@@ -36,7 +36,7 @@ export interface ClusterLogLine {
   /** For resource DLL lines, the resource type and name, such as `Physical Disk <Disk Q:>`. */
   readonly resource?: string;
   /** The message key. */
-  readonly type: ClusterLogKey;
+  readonly type: ClusterLogMessageKey;
   readonly params: Readonly<Record<string, string | number | boolean>>;
   /**
    * The ID of the writing process, as shown in Task Manager. It changes each time the service starts, and the
@@ -58,14 +58,16 @@ type AnyEntry = ClusterLogLineDefinition<DomainEventType>;
 type Data = Readonly<Record<string, string | number | boolean>>;
 
 /** Builds a computer's cluster.log. Events are logged only while its Cluster service is running. */
-export function clusterLog(world: World, nodeName: string): ClusterLog {
+export function buildClusterLog(world: World, nodeName: string): ClusterLog {
   const node = findNodeByName(world, nodeName);
   if (node === undefined) return { lines: [], overwritten: 0 };
   const tracker = new ClusterServiceTracker(world, node);
   const builder = new LogLineBuilder(world, node);
   const connections = new Map<string, string>(nicsOf(world, node).map((nic) => [nic.port, nic.name]));
   const found: ClusterLogLine[] = [];
-  let checkpointAt = hasLongHistory(world) ? (world.events[0]?.at ?? 0) : Number.POSITIVE_INFINITY;
+  let checkpointAt = hasHistoryForRoutineEvents(world)
+    ? (world.events[0]?.at ?? 0)
+    : Number.POSITIVE_INFINITY;
   const writeCheckpointsUntil = (at: SimTime): void => {
     for (; checkpointAt < at; checkpointAt += CHECKPOINT_INTERVAL_MS)
       if (tracker.writes && tracker.isMember)
@@ -162,7 +164,7 @@ class LogLineBuilder {
       level: entry.level,
       component,
       ...(resource === null ? {} : { resource }),
-      type: entry.text as ClusterLogKey,
+      type: entry.text as ClusterLogMessageKey,
       params: { ...data, ...stateCodesOf(event), ...(connection === undefined ? {} : { connection }) },
       process,
       thread: this.threadIdFor(`${start} ${process} ${component} ${resource ?? ''}`),

@@ -35,15 +35,20 @@ export function separateMonitorPid(node: ComputerNode, resourceIndex: number): n
 }
 
 /** A computer's count of Cluster service starts (`starts`) and Resource Monitor crashes (`deaths`). */
-export interface ServiceStartCounts {
+export interface ServiceStartAndMonitorCrashCounts {
   readonly starts: number;
   readonly deaths: number;
 }
 
-const cacheFor = memoizeByIdentity((_: World['events']) => new Map<string, ServiceStartCounts>());
+const cacheFor = memoizeByIdentity(
+  (_: World['events']) => new Map<string, ServiceStartAndMonitorCrashCounts>(),
+);
 
 /** Counts Cluster service starts and Resource Monitor crashes in the event history. */
-export function countServiceStarts(world: World, node: ComputerNode): ServiceStartCounts {
+export function countServiceStartsAndMonitorCrashes(
+  world: World,
+  node: ComputerNode,
+): ServiceStartAndMonitorCrashCounts {
   const cache = cacheFor(world.events);
   const cached = cache.get(node.name);
   if (cached !== undefined) return cached;

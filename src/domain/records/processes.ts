@@ -5,15 +5,15 @@ import { chartStatePath } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { connectedUsersOnNode } from '../exchange/connected-users.ts';
-import { loadModel } from '../exchange/load-model.ts';
+import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
+import { serverLoadParameters } from '../exchange/load-model.ts';
 import { isIisInstalled } from '../windows/components.ts';
 import { runningJobs } from '../windows/computers.ts';
 import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode, Job } from '../windows/world.ts';
 import {
   clusterServicePid,
-  countServiceStarts,
+  countServiceStartsAndMonitorCrashes,
   processIdForSlot,
   separateMonitorPid,
   sharedMonitorPid,
@@ -71,12 +71,12 @@ type Draft = Omit<Process, 'cpuPercent'> & { readonly cpu: number };
 
 const IDLE = 'System Idle Process';
 const clusterStartupStates: readonly string[] = ['starting', 'joining', 'arbitrating', 'forming'];
-const { cpuAtLimit, cpuIdle, cpuJob } = loadModel;
+const { cpuAtLimit, cpuIdle, cpuJob } = serverLoadParameters;
 
 const none = () => 0;
 const always = () => true;
 const cpuForUsers = (atLimit: number, { users }: ProcessFacts) =>
-  (atLimit * users) / loadModel.connectionLimit;
+  (atLimit * users) / serverLoadParameters.connectionLimit;
 const jobCpu = (facts: ProcessFacts, kinds: readonly Job['jobKind'][]) =>
   facts.jobs.reduce((sum, { jobKind }) => sum + (kinds.includes(jobKind) ? cpuJob[jobKind] : 0), 0);
 
@@ -100,7 +100,7 @@ const clusteredProgram = (
   windowsProgram(image, kb, {
     owner: 'clustered',
     runs: (facts) => hasResourceType(facts.live, type),
-    cpu: (facts) => (hasResourceType(facts.pending, type) ? loadModel.cpuServiceStart : 0),
+    cpu: (facts) => (hasResourceType(facts.pending, type) ? serverLoadParameters.cpuServiceStart : 0),
     ...fields,
   });
 
@@ -144,16 +144,17 @@ const programs: readonly Program[] = [
     owner: 'cluster',
     runs: clusterServiceRuns,
     cpu: clusterServiceCpu,
-    pid: ({ world, node }) => clusterServicePid(node, countServiceStarts(world, node).starts),
+    pid: ({ world, node }) =>
+      clusterServicePid(node, countServiceStartsAndMonitorCrashes(world, node).starts),
   }),
   windowsProgram('exmgmt.exe', 15_300, { runs: ({ node }) => hasExchange(node) }),
   clusteredProgram('mad.exe', ATTENDANT, 38_500, {
     cpu: (facts) =>
       cpuForUsers(cpuAtLimit.attendant, facts) +
-      (hasResourceType(facts.pending, ATTENDANT) ? loadModel.cpuServiceStart : 0),
+      (hasResourceType(facts.pending, ATTENDANT) ? serverLoadParameters.cpuServiceStart : 0),
   }),
   clusteredProgram('store.exe', INFORMATION_STORE_TYPE, 0, {
-    memoryKb: ({ users }) => 62_000 + users * loadModel.storeKbPerUser,
+    memoryKb: ({ users }) => 62_000 + users * serverLoadParameters.storeKbPerUser,
     cpu: storeCpu,
   }),
   clusteredProgram('emsmta.exe', 'Microsoft Exchange Message Transfer Agent', 21_700),
@@ -215,7 +216,7 @@ function factsOf(world: World, node: ComputerNode): ProcessFacts {
     world,
     node,
     clusterPath: chartStatePath(world, `clussvc:${node.id}`),
-    users: connectedUsersOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0),
+    users: listEvsUserCountsOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0),
     jobs: runningJobs(world, node),
     live: hosted.filter((resource) => hasProcess(world, resource)),
     pending: hosted.filter((resource) => isStartingOrStopping(world, resource)),
@@ -255,8 +256,8 @@ function clusterServiceRuns({ clusterPath }: ProcessFacts): boolean {
 
 function clusterServiceCpu({ clusterPath, pending }: ProcessFacts): number {
   if (clusterPath === 'hung') return 0;
-  if (clusterStartupStates.includes(clusterPath)) return loadModel.cpuClusterStart;
-  return pending.length > 0 ? loadModel.cpuClusterWork : 0;
+  if (clusterStartupStates.includes(clusterPath)) return serverLoadParameters.cpuClusterStart;
+  return pending.length > 0 ? serverLoadParameters.cpuClusterWork : 0;
 }
 
 /** A hung store uses no CPU (E-45). A starting store uses extra CPU to replay its logs (E-48). */
@@ -268,7 +269,7 @@ function storeCpu(facts: ProcessFacts): number {
       isInformationStore(row) &&
       chartStatePath(facts.world, resourceChartId(row.id)) === 'onlinePending.starting',
   );
-  return cpuForUsers(cpuAtLimit.store, facts) + (starts ? loadModel.cpuRecovery : 0);
+  return cpuForUsers(cpuAtLimit.store, facts) + (starts ? serverLoadParameters.cpuRecovery : 0);
 }
 
 function systemCpu(facts: ProcessFacts): number {
@@ -281,12 +282,12 @@ function resourceMonitors(facts: ProcessFacts): readonly Draft[] {
   const monitor = windowsProgram('resrcmon.exe', 5_900, { user: 'cluster', owner: 'cluster' });
   const cpuOf = (own: string | null) =>
     facts.pending.filter(({ id, ownMonitor }) => (ownMonitor ? id : null) === own).length *
-    loadModel.cpuPending;
+    serverLoadParameters.cpuPending;
   const isolated = rows(facts.world, 'resource').flatMap((resource, index) =>
     resource.ownMonitor && facts.live.includes(resource) ? [{ resource, index }] : [],
   );
   const { node } = facts;
-  const { starts, deaths } = countServiceStarts(facts.world, node);
+  const { starts, deaths } = countServiceStartsAndMonitorCrashes(facts.world, node);
   return [
     { ...draftOf(monitor, facts, sharedMonitorPid(node, starts, deaths), 'monitor'), cpu: cpuOf(null) },
     ...isolated.map(({ resource, index }) => ({

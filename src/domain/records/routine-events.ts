@@ -45,7 +45,8 @@ const DAY = hours(24);
 const MIN_HISTORY_MS = 5 * DAY;
 
 /** Whether the event history starts early enough for the logs to include routine events. */
-export const hasLongHistory = ({ events }: World): boolean => (events[0]?.at ?? 0) <= -MIN_HISTORY_MS;
+export const hasHistoryForRoutineEvents = ({ events }: World): boolean =>
+  (events[0]?.at ?? 0) <= -MIN_HISTORY_MS;
 
 /** A period during which Windows was running. */
 export type UptimeSpan = readonly [from: SimTime, to: SimTime];
@@ -62,12 +63,12 @@ export interface RoutineEvent extends Pick<RoutineEventDefinition, 'eventId' | '
  * Generates a computer's routine event log entries for levels with a long history. The entries are derived
  * from the world and do not modify it.
  */
-export function routineEvents(
+export function generateRoutineEvents(
   world: World,
   node: ComputerNode,
   spans: readonly UptimeSpan[],
 ): readonly RoutineEvent[] {
-  if (!hasLongHistory(world)) return [];
+  if (!hasHistoryForRoutineEvents(world)) return [];
   const first = world.events[0]?.at ?? 0;
   const midnight = first - ((((world.startsAtMs + first) % DAY) + DAY) % DAY);
   const hostedEvsAt = createEvsHostingCheck(world, node.name);

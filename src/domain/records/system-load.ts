@@ -1,11 +1,11 @@
-import { agreedMembers, findNicOnNetwork } from '../cluster/connectivity.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { findNicOnNetwork, listAgreedMemberIds } from '../cluster/connectivity.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import { isClusterServiceActive } from '../cluster/states.ts';
 import type { NicId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { connectedUsersOnNode } from '../exchange/connected-users.ts';
-import { loadModel } from '../exchange/load-model.ts';
+import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
+import { serverLoadParameters } from '../exchange/load-model.ts';
 import { nicsOf } from '../windows/computers.ts';
 import { findConflictingNic, isNicOperational, isWindowsResponsive, nicHasLink } from '../windows/network.ts';
 import type { ComputerNode, Nic } from '../windows/world.ts';
@@ -28,7 +28,7 @@ export interface MemoryLoad {
 }
 
 /** The current status and utilization of a network connection. */
-export interface ConnectionLoad {
+export interface NicLoad {
   readonly id: NicId;
   readonly name: string;
   readonly state: 'operational' | 'unplugged' | 'conflict';
@@ -46,8 +46,8 @@ export function computerLoad(world: World, node: ComputerNode): ComputerLoad {
 }
 
 /** Returns the load that mail clients and heartbeats put on each connection, in port order. */
-export function connectionLoads(world: World, node: ComputerNode): readonly ConnectionLoad[] {
-  const speed = loadModel.linkSpeedMbps;
+export function listNicLoads(world: World, node: ComputerNode): readonly NicLoad[] {
+  const speed = serverLoadParameters.linkSpeedMbps;
   return nicsOf(world, node).map((nic) => {
     const isLinked = nicHasLink(world, nic);
     const kbit = isLinked ? mailTraffic(world, nic) + heartbeatTraffic(world, nic) : 0;
@@ -62,7 +62,7 @@ export function connectionLoads(world: World, node: ComputerNode): readonly Conn
 }
 
 function memoryOf(processes: readonly Process[]): MemoryLoad {
-  const { physicalKb, pageFileKb, kernelKb } = loadModel;
+  const { physicalKb, pageFileKb, kernelKb } = serverLoadParameters;
   const used = processes.reduce((sum, { memoryKb }) => sum + memoryKb, 0);
   const kernel = processes.length === 0 ? 0 : kernelKb;
   return {
@@ -73,24 +73,24 @@ function memoryOf(processes: readonly Process[]): MemoryLoad {
   };
 }
 
-function stateOf(world: World, nic: Nic, isLinked: boolean): ConnectionLoad['state'] {
+function stateOf(world: World, nic: Nic, isLinked: boolean): NicLoad['state'] {
   if (!isLinked) return 'unplugged';
   return findConflictingNic(world, nic) === null ? 'operational' : 'conflict';
 }
 
 /** Returns mail traffic in kbit/s. Clients use the connection that hosts the EVS IP address (E-26). */
 function mailTraffic(world: World, nic: Nic): number {
-  const users = connectedUsersOnNode(world, nic.node)
+  const users = listEvsUserCountsOnNode(world, nic.node)
     .filter(({ evs }) => findEvsNic(world, evs, nic.node)?.id === nic.id)
     .reduce((sum, { connected }) => sum + connected, 0);
-  return users * loadModel.kbitPerUser;
+  return users * serverLoadParameters.kbitPerUser;
 }
 
 function findEvsNic(world: World, evs: `evs:${string}`, node: NodeId): Nic | undefined {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
   if (group === undefined) return undefined;
-  const address = resourcesOf(world, group).find(({ resourceType }) => resourceType === 'IP Address');
+  const address = listGroupResources(world, group).find(({ resourceType }) => resourceType === 'IP Address');
   const network = world.entities.network[address?.parameters.network ?? 'net:'];
   return network === undefined ? undefined : findNicOnNetwork(world, node, network);
 }
@@ -111,6 +111,6 @@ function heartbeatTraffic(world: World, nic: Nic): number {
       (network.role === 'internal' || network.role === 'all') &&
       findNicOnNetwork(world, nic.node, network)?.id === nic.id,
   );
-  const peers = agreedMembers(world).filter((other) => other !== nic.node).length;
-  return carriesHeartbeats ? peers * loadModel.kbitPerPeer : 0;
+  const peers = listAgreedMemberIds(world).filter((other) => other !== nic.node).length;
+  return carriesHeartbeats ? peers * serverLoadParameters.kbitPerPeer : 0;
 }

@@ -6,7 +6,7 @@ import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import { routineEvents, type UptimeSpan } from './routine-events.ts';
+import { generateRoutineEvents, type UptimeSpan } from './routine-events.ts';
 import {
   type EventLogNodeSelector,
   type WindowsEventDefinition,
@@ -113,7 +113,7 @@ function failedNodeParams(event: DomainEvent, lastFailure: DomainEvent | null): 
 }
 
 /** Returns a computer's event log entries, oldest first. Nothing is logged while Windows is down. */
-export function windowsEvents(world: World, nodeName: string): readonly WindowsEvent[] {
+export function listWindowsEvents(world: World, nodeName: string): readonly WindowsEvent[] {
   const node = findNodeByName(world, nodeName);
   if (node === undefined) return [];
   const device = world.entities.device[node.device]?.name ?? '';
@@ -140,6 +140,6 @@ export function windowsEvents(world: World, nodeName: string): readonly WindowsE
     }
   }
   if (running) spans.push([since, ms(Number.POSITIVE_INFINITY)]);
-  const routine = routineEvents(world, node, spans);
+  const routine = generateRoutineEvents(world, node, spans);
   return routine.length === 0 ? found : [...found, ...routine].toSorted((a, b) => a.at - b.at);
 }

@@ -1,6 +1,6 @@
 import type { SimTime } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
-import type { FaultKinds } from './faults/fault-kinds.ts';
+import type { FaultKindRegistry } from './faults/fault-kinds.ts';
 
 /** A condition on the world that a level uses as an objective or trigger. Evaluated in `predicates.ts`. */
 export type Predicate =
@@ -69,7 +69,7 @@ export interface Goal {
 }
 
 /** The fault kinds that the engine can inject. */
-export type FaultKind = keyof FaultKinds & string;
+export type FaultKind = keyof FaultKindRegistry & string;
 
 /** The target of a fault. `ownerOfEvs` and `ownerOfGroup` are resolved when the fault occurs. */
 export type FaultTarget =

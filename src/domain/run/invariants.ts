@@ -1,14 +1,19 @@
-import { agreedMembers, quorumOwner } from '../cluster/connectivity.ts';
+import { listAgreedMemberIds, quorumOwner } from '../cluster/connectivity.ts';
 import { quorumResource } from '../cluster/members.ts';
 import { isFixQuorumMode } from '../cluster/resources/core-resources.ts';
 import { isClusterServiceActive, resourceState } from '../cluster/states.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { lostUserMs, weightedUserCount } from '../exchange/availability.ts';
-import { countMailboxes, storageGroupLimit, storesOf, storesPerGroupLimit } from '../exchange/stores.ts';
-import { runningMaintenance } from '../goexchange/agents.ts';
-import { nodesMountingDisk } from '../windows/storage.ts';
+import { getIntervalWeightedUsers, lostUserMs } from '../exchange/availability.ts';
+import {
+  countMailboxes,
+  MAX_STORAGE_GROUPS,
+  MAX_STORES_PER_STORAGE_GROUP,
+  storesOf,
+} from '../exchange/stores.ts';
+import { findActiveMaintenanceRun } from '../goexchange/agents.ts';
+import { listNodesWithDiskMounted } from '../windows/storage.ts';
 
 type Check = (world: World) => readonly string[];
 
@@ -43,7 +48,7 @@ const quorumOwners: Check = (world) => {
  * W-26: Every node with an active Cluster service is in the agreed membership, so there is no split brain.
  */
 const oneCluster: Check = (world) => {
-  const agreed = agreedMembers(world);
+  const agreed = listAgreedMemberIds(world);
   return rows(world, 'node')
     .filter((node) => isClusterServiceActive(world, node.id) && !agreed.includes(node.id))
     .map((node) => `${node.name} has an active Cluster service but is not a member`);
@@ -58,7 +63,7 @@ const onlineResources: Check = (world) =>
     const found = unmet.map(
       (id) => `${resource.name} is online without its dependency ${world.entities.resource[id]?.name ?? id}`,
     );
-    return owner !== undefined && agreedMembers(world).includes(owner)
+    return owner !== undefined && listAgreedMemberIds(world).includes(owner)
       ? found
       : [...found, `${resource.name} is online on a node that is not a member`];
   });
@@ -96,7 +101,7 @@ const disks: Check = (world) =>
     const resources = rows(world, 'resource').filter((resource) => resource.parameters.disk === disk.id);
     const found =
       resources.length > 1 ? [`disk ${disk.number} belongs to ${resources.length} resources`] : [];
-    const holders = resources.length > 0 ? nodesMountingDisk(world, disk.id) : [];
+    const holders = resources.length > 0 ? listNodesWithDiskMounted(world, disk.id) : [];
     return holders.length > 1
       ? [...found, `disk ${disk.number} is mounted on ${holders.join(' and ')}`]
       : found;
@@ -123,9 +128,9 @@ const stores: Check = (world) =>
     ...(countMailboxes(evs) === evs.users
       ? []
       : [`${evs.name} has ${evs.users} users but a different mailbox count`]),
-    ...(evs.storageGroups.length <= storageGroupLimit ? [] : [`${evs.name} has too many storage groups`]),
+    ...(evs.storageGroups.length <= MAX_STORAGE_GROUPS ? [] : [`${evs.name} has too many storage groups`]),
     ...evs.storageGroups
-      .filter((group) => group.stores.length > storesPerGroupLimit)
+      .filter((group) => group.stores.length > MAX_STORES_PER_STORAGE_GROUP)
       .map((group) => `${group.name} on ${evs.name} has too many stores`),
   ]);
 
@@ -138,7 +143,7 @@ const maintenance: Check = (world) =>
     storesOf(evs).flatMap(({ store: { name, maintainedBy } }) => {
       if (maintainedBy === undefined) return [];
       const node = world.entities.node[maintainedBy];
-      const runs = node !== undefined && runningMaintenance(node)?.evs === evs.name;
+      const runs = node !== undefined && findActiveMaintenanceRun(node)?.evs === evs.name;
       return runs && world.entities.group[evs.group]?.owner === maintainedBy
         ? []
         : [`${name} is kept dismounted by ${maintainedBy}, which is not maintaining it`];
@@ -166,7 +171,7 @@ const ledger: Check = (world) => {
     for (const entry of [...closed, ...(open === undefined ? [] : [{ ...open, to: world.now }])]) {
       if (entry.from < last || entry.to < entry.from)
         found.push(`ledger intervals for ${evs.name} overlap at ${entry.from}`);
-      if (!Number.isInteger(weightedUserCount(entry) * (entry.to - entry.from)))
+      if (!Number.isInteger(getIntervalWeightedUsers(entry) * (entry.to - entry.from)))
         found.push(`downtime for ${evs.name} is not an integer`);
       last = entry.to;
     }
@@ -184,7 +189,7 @@ const queue: Check = (world) =>
  * Checks the invariants that must hold after all events at a timestamp are delivered. Returns one message per
  * violation.
  */
-export function checkInvariants(world: World): readonly string[] {
+export function listInvariantViolations(world: World): readonly string[] {
   return [
     groupOwners,
     quorumOwners,

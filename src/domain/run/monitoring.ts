@@ -1,10 +1,10 @@
 import { networkState } from '../cluster/connectivity.ts';
-import { members } from '../cluster/members.ts';
+import { listClusterNodes } from '../cluster/members.ts';
 import { nodeState } from '../cluster/states.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
-import { riskReasons } from './risk.ts';
+import { listCurrentRiskReasons } from './risk.ts';
 
 /** The monitoring modes, which report all risks, only risks that raise an alarm, or no risks. */
 export const monitoringModes = ['full', 'alarms', 'none'] as const;
@@ -16,7 +16,7 @@ export type MonitoringMode = (typeof monitoringModes)[number];
  * intentional [SIM].
  */
 const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
-  node: (world) => members(world).some(({ id }) => nodeState(world, id) !== 'Up'),
+  node: (world) => listClusterNodes(world).some(({ id }) => nodeState(world, id) !== 'Up'),
   network: (world) =>
     rows(world, 'network').some(({ id, role }) => role !== 'disabled' && networkState(world, id) !== 'Up'),
   path: () => true,
@@ -28,5 +28,5 @@ const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
 /** Lists the risks that monitoring reports to the trainee. Unreported risks still count toward the score. */
 export function listReportedRisks(world: World, monitoring: MonitoringMode): readonly RiskReason[] {
   if (monitoring === 'none') return [];
-  return riskReasons(world).filter((reason) => monitoring === 'full' || alarms[reason](world));
+  return listCurrentRiskReasons(world).filter((reason) => monitoring === 'full' || alarms[reason](world));
 }

@@ -1,24 +1,24 @@
-import { members } from '../cluster/members.ts';
+import { listClusterNodes } from '../cluster/members.ts';
 import { groupState, isGroupBusy, nodeState, resourceState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { listScoredEvss, weightedUsersAffected } from '../exchange/availability.ts';
-import { serverStatus } from '../exchange/exchange-servers.ts';
+import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
+import { getEvsMonitoringStatus } from '../exchange/exchange-servers.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import {
   countDismountedMailboxes,
   getDismountReason,
   logsShareDatabaseDisk,
-  type StoreWithGroup,
+  type StoreWithStorageGroup,
   storesOf,
 } from '../exchange/stores.ts';
 import { hasCompletedMaintenance, isMaintenanceScheduled } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
 import type { Predicate, PredicateKind } from './goal.ts';
-import { riskReasons } from './risk.ts';
+import { listCurrentRiskReasons } from './risk.ts';
 
 type Evaluator<K extends PredicateKind> = (
   world: World,
@@ -50,7 +50,7 @@ function isGroupStable(world: World, group: Group): boolean {
  */
 const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   clusterFormed: (world, { nodes }) =>
-    members(world).filter((node) => nodeState(world, node.id) === 'Up').length >= nodes,
+    listClusterNodes(world).filter((node) => nodeState(world, node.id) === 'Up').length >= nodes,
   resourceTypeOnline: (world, { resourceType }) =>
     rows(world, 'resource').some(
       (row) => row.resourceType === resourceType && resourceState(world, row.id) === 'Online',
@@ -62,7 +62,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     listScoredEvss(world).filter((evs) => mailServiceState(world, evs.id) === 'up').length >= count,
   everyoneServed: (world) =>
     listScoredEvss(world).length > 0 &&
-    listScoredEvss(world).every(({ id }) => weightedUsersAffected(world, id) === 0),
+    listScoredEvss(world).every(({ id }) => countWeightedAffectedEvsUsers(world, id) === 0),
   shiftOver: (world) =>
     world.now >= world.goal.deadlineMs && listScoredEvss(world).length > 0 && allMailboxesAvailable(world),
   groupOnline: (world, { group, on }) => {
@@ -84,7 +84,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   // N-28
   nodeEvicted: (world, { node }) =>
     world.cluster !== null && findNodeByName(world, node)?.clusterMember === false,
-  nodesBackedUp: (world, { nodes }) => members(world).filter(hasCompleteAsrSet).length >= nodes,
+  nodesBackedUp: (world, { nodes }) => listClusterNodes(world).filter(hasCompleteAsrSet).length >= nodes,
   faultSurvived: (world, { fault }) => {
     const row = rows(world, 'fault').find((planned) => planned.id === `fault:${fault}`);
     return row?.felt === true && allMailboxesAvailable(world);
@@ -97,7 +97,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   separateStorageGroup: (world, { evs }) => {
     const row = findEvsByName(world, evs);
     if (row === undefined) return false;
-    const isMounted = (placed: StoreWithGroup): boolean =>
+    const isMounted = (placed: StoreWithStorageGroup): boolean =>
       placed.store.storeKind === 'mailbox' && getDismountReason(world, row, placed) === null;
     return storesOf(row).some((placed) => !logsShareDatabaseDisk(placed.group) && isMounted(placed));
   },
@@ -111,10 +111,12 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   },
   serverAvailable: (world, { evs }) => {
     const row = findEvsByName(world, evs);
-    return row !== undefined && serverStatus(world, row).state === 'available';
+    return row !== undefined && getEvsMonitoringStatus(world, row).state === 'available';
   },
   redundancyRestored: (world) =>
-    listScoredEvss(world).length > 0 && allMailboxesAvailable(world) && riskReasons(world).length === 0,
+    listScoredEvss(world).length > 0 &&
+    allMailboxesAvailable(world) &&
+    listCurrentRiskReasons(world).length === 0,
   failbackAllowed: (world, { group }) => {
     const row = findGroupByName(world, group);
     return row !== undefined && row.failback.kind !== 'prevent' && isGroupStable(world, row);

@@ -1,9 +1,9 @@
-import { members } from '../cluster/members.ts';
-import { resourcesOf } from '../cluster/resources/resources.ts';
+import { listClusterNodes } from '../cluster/members.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
 import { groupState, nodeState, resourceState } from '../cluster/states.ts';
 import { findEvsByName, findGroupByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { listScoredEvss, weightedUsersAffected } from '../exchange/availability.ts';
+import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
@@ -13,7 +13,7 @@ import { getRedundancyProgress } from './redundancy-progress.ts';
 import {
   cablingProgressItems,
   hasAddressesOnTwoSubnets,
-  hasServiceAccount,
+  hasUsableServiceAccount,
   isStepPrerequisite,
   type ProgressItem,
   resourceProgressItems,
@@ -62,14 +62,14 @@ const onlineEvsItems = (world: World): readonly ProgressItem[] =>
   evsItems(world, ({ id }) => mailServiceState(world, id) === 'up');
 
 const fullyAvailableEvsItems = (world: World): readonly ProgressItem[] =>
-  evsItems(world, ({ id }) => weightedUsersAffected(world, id) === 0);
+  evsItems(world, ({ id }) => countWeightedAffectedEvsUsers(world, id) === 0);
 
 const isFaultPending = (world: World, fault: string): boolean =>
   world.entities.fault[`fault:${fault}`]?.hit == null;
 
 const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   clusterFormed: (world, { nodes }) => {
-    const up = new Set(members(world).filter((node) => nodeState(world, node.id) === 'Up'));
+    const up = new Set(listClusterNodes(world).filter((node) => nodeState(world, node.id) === 'Up'));
     return { parts: serverProgressItems(world, (node) => up.has(node)), wanted: nodes };
   },
   resourceTypeOnline: (world, { resourceType }) => ({
@@ -88,7 +88,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   }),
   groupOnline: (world, { group }) => {
     const row = findGroupByName(world, group);
-    const resources = row === undefined ? [] : resourcesOf(world, row);
+    const resources = row === undefined ? [] : listGroupResources(world, row);
     return {
       parts: resources.map(({ id, name }) => ({ name, isThere: resourceState(world, id) === 'Online' })),
     };
@@ -103,7 +103,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   exchangeRemoved: allOrNothing,
   nodeEvicted: allOrNothing,
   nodesBackedUp: (world, { nodes }) => ({
-    parts: members(world).map((node) => ({ name: node.name, isThere: hasCompleteAsrSet(node) })),
+    parts: listClusterNodes(world).map((node) => ({ name: node.name, isThere: hasCompleteAsrSet(node) })),
     wanted: nodes,
   }),
   faultSurvived: (world, { fault }) => ({
@@ -142,7 +142,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   volumesReady: (world, { disks }) => ({ parts: volumeProgressItems(world), wanted: disks }),
-  serviceAccountMade: (world) => ({ parts: [], done: hasServiceAccount(world) ? 1 : 0 }),
+  serviceAccountMade: (world) => ({ parts: [], done: hasUsableServiceAccount(world) ? 1 : 0 }),
   resourcesOnline: (world, { resourceType, count }) => ({
     parts: resourceProgressItems(world, resourceType),
     wanted: count,

@@ -1,7 +1,7 @@
 import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
-import { riskReasons } from './risk.ts';
+import { listCurrentRiskReasons } from './risk.ts';
 import type { WeaknessId } from './weaknesses/weakness.ts';
 import { listWeaknesses } from './weaknesses/weaknesses.ts';
 
@@ -24,7 +24,7 @@ const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
 
 /** Lists the redundancy gaps, with one entry per required fix. */
 const listRedundancyGaps = memoizeByIdentity((world: World): readonly string[] => {
-  const reasons = riskReasons(world);
+  const reasons = listCurrentRiskReasons(world);
   const found = listWeaknesses(world).filter(({ weakness }) => {
     const risk = risks[weakness];
     return risk !== null && reasons.includes(risk);

@@ -1,24 +1,24 @@
-import { listActiveNlbHosts } from '../balancing/hosts.ts';
-import { findNicOnNetwork, listOperationalMembers, networkState } from '../cluster/connectivity.ts';
-import { members, quorumResource } from '../cluster/members.ts';
+import { listActiveNlbHostIds } from '../balancing/hosts.ts';
+import { findNicOnNetwork, listOperationalMemberIds, networkState } from '../cluster/connectivity.ts';
+import { listClusterNodes, quorumResource } from '../cluster/members.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
-import { spareVotes } from '../cluster/membership/quorum-votes.ts';
-import { possibleOwnersOf, resourcesOf } from '../cluster/resources/resources.ts';
+import { countVotesAboveMajority } from '../cluster/membership/quorum-votes.ts';
+import { listGroupPossibleOwners, listGroupResources } from '../cluster/resources/resources.ts';
 import { nodeState } from '../cluster/states.ts';
 import { chartStatePath } from '../core/charts.ts';
 import type { DiskId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listScoredEvss } from '../exchange/availability.ts';
-import { connectedUsersOnNode } from '../exchange/connected-users.ts';
-import { loadModel } from '../exchange/load-model.ts';
-import { storageGroupLimit } from '../exchange/stores.ts';
+import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
+import { serverLoadParameters } from '../exchange/load-model.ts';
+import { MAX_STORAGE_GROUPS } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
-import { nicSegment } from '../windows/nic-teams.ts';
+import { getNicSegmentId } from '../windows/nic-teams.ts';
 import { hasStoragePath, storagePathCount, storagePorts } from '../windows/storage.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { RiskReason } from './ledger.ts';
-import { singlePowerFeed } from './weaknesses/wiring-weaknesses.ts';
+import { singlePowerFeedWeakness } from './weaknesses/wiring-weaknesses.ts';
 
 /** Whether the node's Cluster service is actually up and the cluster also reports the node as Up. */
 const isUp = (world: World, { id }: ComputerNode): boolean =>
@@ -26,7 +26,7 @@ const isUp = (world: World, { id }: ComputerNode): boolean =>
 
 function disksOf(world: World, evs: ExchangeVirtualServer): readonly DiskId[] {
   const group = world.entities.group[evs.group];
-  const resources = group === undefined ? [] : resourcesOf(world, group);
+  const resources = group === undefined ? [] : listGroupResources(world, group);
   return resources.flatMap(({ parameters }) => parameters.disk ?? []);
 }
 
@@ -42,15 +42,15 @@ function lacksCapacity(world: World, node: ComputerNode, evs: ExchangeVirtualSer
   const others = listScoredEvss(world).filter(
     ({ id, group }) => id !== evs.id && world.entities.group[group]?.owner === node.id,
   );
-  if (members(world).length >= 3) return others.length > 0;
+  if (listClusterNodes(world).length >= 3) return others.length > 0;
   const all = [evs, ...others].flatMap((one) => one.storageGroups);
-  return all.length > storageGroupLimit;
+  return all.length > MAX_STORAGE_GROUPS;
 }
 
 /** Whether fewer than two of the load-balanced front-end servers are still handling requests (B-34). */
 function lacksSpareFrontEnd(world: World): boolean {
   const count = world.frontEnds?.length ?? 0;
-  return count >= 2 && world.nlb !== undefined && listActiveNlbHosts(world, world.nlb).length < 2;
+  return count >= 2 && world.nlb !== undefined && listActiveNlbHostIds(world, world.nlb).length < 2;
 }
 
 /**
@@ -58,11 +58,11 @@ function lacksSpareFrontEnd(world: World): boolean {
  * handle the full load (L-8 to L-12).
  */
 function isOverloaded(world: World): boolean {
-  const nodes = members(world);
+  const nodes = listClusterNodes(world);
   const isActiveActive = nodes.length === 2 && listScoredEvss(world).length >= nodes.length;
   const connectedTo = (node: ComputerNode): number =>
-    connectedUsersOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0);
-  return isActiveActive && nodes.some((node) => connectedTo(node) > loadModel.connectionLimit);
+    listEvsUserCountsOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0);
+  return isActiveActive && nodes.some((node) => connectedTo(node) > serverLoadParameters.connectionLimit);
 }
 
 /**
@@ -72,9 +72,9 @@ function isOverloaded(world: World): boolean {
 function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   if (group === undefined) return true;
-  const owners = possibleOwnersOf(world, group);
+  const owners = listGroupPossibleOwners(world, group);
   const disks = disksOf(world, evs);
-  return !members(world).some(
+  return !listClusterNodes(world).some(
     (node) =>
       node.id !== group.owner &&
       node.exchange !== null &&
@@ -93,7 +93,7 @@ function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean 
 function lacksRedundantPath(world: World): boolean {
   const quorum = quorumDisk(world);
   const hasSinglePath = (disk: DiskId, nodes: readonly NodeId[]): boolean =>
-    members(world).some((node) => {
+    listClusterNodes(world).some((node) => {
       if (!nodes.includes(node.id)) return false;
       const array = world.entities.disk[disk]?.array;
       const portCounts = [node.device, array].map((id) =>
@@ -101,11 +101,11 @@ function lacksRedundantPath(world: World): boolean {
       );
       return Math.min(...portCounts) >= 2 && storagePathCount(world, node.id, disk) < 2;
     });
-  const allNodes = members(world).map(({ id }) => id);
+  const allNodes = listClusterNodes(world).map(({ id }) => id);
   if (quorum !== undefined && hasSinglePath(quorum, allNodes)) return true;
   return listScoredEvss(world).some((evs) => {
     const group = world.entities.group[evs.group];
-    const owners = group === undefined ? allNodes : possibleOwnersOf(world, group); // T-4
+    const owners = group === undefined ? allNodes : listGroupPossibleOwners(world, group); // T-4
     return disksOf(world, evs).some((disk) => hasSinglePath(disk, owners));
   });
 }
@@ -114,8 +114,10 @@ function lacksRedundantPath(world: World): boolean {
 function independentNetworks(world: World): number {
   const segments = rows(world, 'network').flatMap((network) => {
     const internal = network.role === 'internal' || network.role === 'all';
-    const [first] = members(world).flatMap((node) => findNicOnNetwork(world, node.id, network) ?? []);
-    const segment = first === undefined ? null : nicSegment(world, first);
+    const [first] = listClusterNodes(world).flatMap(
+      (node) => findNicOnNetwork(world, node.id, network) ?? [],
+    );
+    const segment = first === undefined ? null : getNicSegmentId(world, first);
     return internal && segment !== null && networkState(world, network.id) === 'Up' ? [segment] : [];
   });
   return new Set(segments).size;
@@ -126,11 +128,11 @@ function independentNetworks(world: World): number {
  * survive losing another vote (Q-31).
  */
 function quorumAtRisk(world: World): boolean {
-  if (quorumKind(world) === 'mns') return spareVotes(world, listOperationalMembers(world)) < 1;
+  if (quorumKind(world) === 'mns') return countVotesAboveMajority(world, listOperationalMemberIds(world)) < 1;
   const disk = quorumDisk(world);
   return (
     disk === undefined ||
-    members(world).some((node) => isUp(world, node) && !hasStoragePath(world, node.id, disk))
+    listClusterNodes(world).some((node) => isUp(world, node) && !hasStoragePath(world, node.id, disk))
   );
 }
 
@@ -138,14 +140,14 @@ function quorumAtRisk(world: World): boolean {
  * Lists the areas that have an avoidable single point of failure. Both the time at risk and the redundancy
  * objective use this rule. The list is empty until an EVS with users enters service.
  */
-export function riskReasons(world: World): readonly RiskReason[] {
+export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
   const serving = listScoredEvss(world).filter(({ users }) => users > 0);
   if (serving.length === 0) return [];
   const found: Readonly<Record<RiskReason, boolean>> = {
     node: serving.some((evs) => lacksFailoverTarget(world, evs)) || lacksSpareFrontEnd(world),
     path: lacksRedundantPath(world),
     network: independentNetworks(world) < 2, // W-41, W-42
-    power: singlePowerFeed.standing(world).length > 0,
+    power: singlePowerFeedWeakness.standing(world).length > 0,
     quorum: quorumAtRisk(world),
     load: isOverloaded(world),
   };

@@ -3,12 +3,12 @@ import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import {
-  currentAvailability,
+  availabilityOverHorizon,
+  getIntervalWeightedUsers,
   hasMailServiceStarted,
   lostUserMs,
   lostUserMsForEvs,
   timeAtRiskMs,
-  weightedUserCount,
 } from '../exchange/availability.ts';
 import type { DowntimeCauseRow, Medal, ScoreReport, SlaBand } from './score-report.ts';
 
@@ -61,7 +61,14 @@ function buildCauseRows(world: World): readonly DowntimeCauseRow[] {
   const lines: (DowntimeCauseRow & { readonly evs: string })[] = [];
   for (const loss of [...world.ledger.entries, ...open]) {
     const { evs, kind, cause, from, to } = loss;
-    const line = { evs, kind, cause, userMs: weightedUserCount(loss) * (to - from), fromMs: from, toMs: to };
+    const line = {
+      evs,
+      kind,
+      cause,
+      userMs: getIntervalWeightedUsers(loss) * (to - from),
+      fromMs: from,
+      toMs: to,
+    };
     if (line.userMs === 0) continue;
     const before = lines.findLastIndex((other) => other.evs === evs);
     const last = lines[before];
@@ -87,9 +94,9 @@ function reportedEvsIds(world: World): readonly EvsId[] {
 const nameOf = (id: EvsId): string => id.slice('evs:'.length);
 
 /** Builds the score report for the run so far. The rows in `causes` add up to exactly `lostUserMs`. */
-export function scoreReport(world: World, input: ScoreInput): ScoreReport {
+export function buildScoreReport(world: World, input: ScoreInput): ScoreReport {
   const lost = lostUserMs(world);
-  const availability = currentAvailability(world, input.horizonMs);
+  const availability = availabilityOverHorizon(world, input.horizonMs);
   const byEvs = reportedEvsIds(world).map(
     (id) => [nameOf(id), lostUserMsForEvs(world, id) / 60_000] as const,
   );

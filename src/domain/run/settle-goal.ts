@@ -1,4 +1,4 @@
-import { after } from '#kernel';
+import { addDelay } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -18,7 +18,7 @@ function scheduleTriggeredFaults(tx: Tx): void {
   for (const fault of rows(tx.world, 'fault')) {
     if (fault.state !== 'waiting' || !isDue(tx, fault)) continue;
     const delay = tx.draw(`fault:${fault.id}`, fault.delayMs);
-    tx.patch('fault', fault.id, { state: 'scheduled', strikesAt: after(tx.world.now, delay) });
+    tx.patch('fault', fault.id, { state: 'scheduled', strikesAt: addDelay(tx.world.now, delay) });
     tx.scheduleInjection('faults', { type: 'STRIKE', fault: fault.id }, delay, {
       kind: 'fault',
       fault: fault.id,

@@ -5,15 +5,15 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import {
   getClientUserCounts,
+  getIntervalWeightedUsers,
   isAffectedOnlyByMailboxMoves,
   listScoredEvss,
-  weightedUserCount,
 } from '../exchange/availability.ts';
 import { sumAffectedUsers, sumWeightedUsers } from '../exchange/clients.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
-import { riskReasons } from './risk.ts';
+import { listCurrentRiskReasons } from './risk.ts';
 
 export const emptyLedger: Ledger = { entries: [], open: {}, riskMs: 0, riskSince: null, riskReasons: [] };
 
@@ -90,7 +90,7 @@ function beginOutage(tx: Tx, evs: EvsId, impact: Impact): void {
   };
   tx.setLedger({ ...world.ledger, open: { ...world.ledger.open, [evs]: loss } });
   if (moving) return;
-  if (weightedUserCount(impact) > 0 && impact.users === 0)
+  if (getIntervalWeightedUsers(impact) > 0 && impact.users === 0)
     tx.emit('mail.waits', evs, { evs: tx.get('evs', evs).name }, 'warning');
   else emitUsersLost(tx, evs, impact.users);
 }
@@ -104,7 +104,7 @@ function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): 
   if (
     kind === open.kind &&
     impact.users === open.users &&
-    weightedUserCount(impact) === weightedUserCount(open)
+    getIntervalWeightedUsers(impact) === getIntervalWeightedUsers(open)
   )
     return;
   const { world } = tx;
@@ -152,7 +152,7 @@ export function closeEvsOutage(tx: Tx, evs: EvsId): void {
 
 function settleOutage(tx: Tx, evs: EvsId): void {
   const impact = currentImpact(tx.world, evs);
-  const isOut = weightedUserCount(impact) > 0;
+  const isOut = getIntervalWeightedUsers(impact) > 0;
   const open = tx.world.ledger.open[evs];
   if (open === undefined) {
     if (isOut) beginOutage(tx, evs, impact);
@@ -174,7 +174,7 @@ function settleRisk(tx: Tx): void {
   const { world } = tx;
   const { ledger } = world;
   const isOut = Object.values(ledger.open).some(({ moving, users }) => moving !== true && users > 0);
-  const reasons = isOut ? ledger.riskReasons : riskReasons(world);
+  const reasons = isOut ? ledger.riskReasons : listCurrentRiskReasons(world);
   const counts = !isOut && reasons.length > 0;
   const isNew = reasons.join() !== ledger.riskReasons.join();
   if (!isNew && counts === (ledger.riskSince !== null)) return;

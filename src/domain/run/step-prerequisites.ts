@@ -1,8 +1,8 @@
-import { members } from '../cluster/members.ts';
+import { listClusterNodes } from '../cluster/members.ts';
 import { resourceState } from '../cluster/states.ts';
-import { cableAt, rows } from '../core/tables.ts';
+import { findCableAtPort, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { powerFeeds } from '../hardware/devices.ts';
+import { listLivePowerFeeds } from '../hardware/devices.ts';
 import type { Device } from '../hardware/world.ts';
 import { isBuiltInAccount } from '../windows/accounts.ts';
 import { isValidAddress, networkAddress } from '../windows/network.ts';
@@ -71,12 +71,12 @@ export function resourceProgressItems(world: World, resourceType: string): reado
 type Cabled = Extract<StepPrerequisite, { kind: 'cabled' }>;
 
 function countCables(world: World, device: Device, cables: Cabled['cables']): number {
-  if (cables === 'power') return powerFeeds(world, device.id).length;
+  if (cables === 'power') return listLivePowerFeeds(world, device.id).length;
   const ports =
     cables === 'storage'
       ? storagePorts(world, device.id)
       : device.ports.filter((id) => world.entities.port[id]?.portKind === 'rj45');
-  return ports.filter((port) => cableAt(world, port) !== undefined).length;
+  return ports.filter((port) => findCableAtPort(world, port) !== undefined).length;
 }
 
 /** Returns a progress item for each device that needs cables: servers and, for power, storage arrays. */
@@ -112,6 +112,8 @@ export function volumeProgressItems(world: World): readonly ProgressItem[] {
 /**
  * Whether an account has been created that the Cluster service could use, or a cluster already exists (F-26).
  */
-export function hasServiceAccount(world: World): boolean {
-  return members(world).length > 0 || rows(world, 'account').some((account) => !isBuiltInAccount(account));
+export function hasUsableServiceAccount(world: World): boolean {
+  return (
+    listClusterNodes(world).length > 0 || rows(world, 'account').some((account) => !isBuiltInAccount(account))
+  );
 }

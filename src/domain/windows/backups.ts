@@ -1,6 +1,6 @@
 import { findDiskByLetter } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { hasStoragePath, nodesMountingDisk } from './storage.ts';
+import { hasStoragePath, listNodesWithDiskMounted } from './storage.ts';
 import type { BackupSet, ComputerNode } from './world.ts';
 
 /** The media name for a tape backup. Any other media name is a file path. */
@@ -38,7 +38,7 @@ export function canWriteMedia(world: World, node: ComputerNode, media: string): 
   if (drive === undefined) return false;
   if (drive === null || drive === 'C') return true;
   const disk = findDiskByLetter(world, drive);
-  return disk !== undefined && nodesMountingDisk(world, disk.id).includes(node.id);
+  return disk !== undefined && listNodesWithDiskMounted(world, disk.id).includes(node.id);
 }
 
 /**
@@ -52,5 +52,5 @@ export function canReadMedia(world: World, node: ComputerNode, { media }: Backup
   if (drive === 'C') return node.systemDisk === undefined;
   const disk = findDiskByLetter(world, drive);
   if (disk === undefined || !hasStoragePath(world, node.id, disk.id)) return false;
-  return nodesMountingDisk(world, disk.id).every((holder) => holder === node.id);
+  return listNodesWithDiskMounted(world, disk.id).every((holder) => holder === node.id);
 }

@@ -1,7 +1,7 @@
 import type { ComputerNode, WindowsComponent } from './world.ts';
 
 /** The Windows components that Exchange Setup requires, in the order in which it lists them (E-33). */
-export const windowsComponents = [
+export const exchangePrerequisiteComponents = [
   'dotNet',
   'aspNet',
   'www',
@@ -17,7 +17,7 @@ const dependencies: Readonly<Partial<Record<WindowsComponent, readonly WindowsCo
 /** Returns the selected components and their dependencies, in `windowsComponents` order. */
 export function withComponentDependencies(chosen: readonly WindowsComponent[]): readonly WindowsComponent[] {
   const required = new Set(chosen.flatMap((component) => [component, ...(dependencies[component] ?? [])]));
-  return windowsComponents.filter((component) => required.has(component));
+  return exchangePrerequisiteComponents.filter((component) => required.has(component));
 }
 
 /** Returns the selected components and dependencies that are not installed yet. */
@@ -30,7 +30,7 @@ export function componentsToInstall(
 
 /** Returns the Windows components that Exchange Setup requires but the computer lacks (E-33). */
 export function missingExchangePrerequisites(node: ComputerNode): readonly WindowsComponent[] {
-  return componentsToInstall(node, windowsComponents);
+  return componentsToInstall(node, exchangePrerequisiteComponents);
 }
 
 /** Whether any Internet Information Services (IIS) service is installed, so that its process runs. */

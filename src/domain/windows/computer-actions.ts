@@ -1,5 +1,5 @@
 import type { NodeId } from '../core/ids.ts';
-import type { Effect, MachineSpec } from '../core/machine-spec.ts';
+import type { MachineActionHandler, MachineSpec } from '../core/machine-spec.ts';
 import type { Tx } from '../core/tx.ts';
 import { linkMachine } from '../hardware/link-machine.ts';
 import { startLoopInitialization } from '../hardware/loop-initialization.ts';
@@ -21,7 +21,9 @@ import type { ComputerNode } from './world.ts';
 
 /** Wraps an effect so that it receives the computer to which the statechart belongs. */
 const onComputer =
-  (run: (tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>) => void): Effect =>
+  (
+    run: (tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>) => void,
+  ): MachineActionHandler =>
   (tx, chartId, params) =>
     run(tx, tx.get('node', nodeIdFromChartId(chartId)), params);
 
@@ -94,7 +96,7 @@ function switchOff(tx: Tx, node: ComputerNode): void {
 }
 
 /** Implements the named actions of `computerMachine`. */
-const computerEffects: Readonly<Record<string, Effect>> = {
+const computerEffects: Readonly<Record<string, MachineActionHandler>> = {
   started: onComputer(handleStarted),
   stopping: onComputer((tx, node) => tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPING' })),
   stopped: onComputer(handleStopped),
@@ -118,7 +120,7 @@ function notifyComputer(tx: Tx, chartId: string, type: 'POWER_ON' | 'POWER_LOST'
 }
 
 /** Implements the named actions of `powerMachine`. */
-const powerEffects: Readonly<Record<string, Effect>> = {
+const powerEffects: Readonly<Record<string, MachineActionHandler>> = {
   poweredOn: (tx, chartId) => {
     const device = tx.get('device', deviceIdFromChartId(chartId));
     tx.emit('device.poweredOn', device.id, { device: device.name });
@@ -132,7 +134,7 @@ const powerEffects: Readonly<Record<string, Effect>> = {
 };
 
 /** Implements the named actions of `linkMachine`. */
-const linkEffects: Readonly<Record<string, Effect>> = {
+const linkEffects: Readonly<Record<string, MachineActionHandler>> = {
   linkUp: (tx, chartId) => {
     const port = portIdFromChartId(chartId);
     emitLinkEvent(tx, port, true);

@@ -1,5 +1,5 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
-import { cableAt } from '../core/tables.ts';
+import { findCableAtPort } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { hasPower, isDeviceOn, portLinkState } from '../hardware/devices.ts';
 import type { PortLinkState } from '../hardware/wiring-types.ts';
@@ -23,7 +23,7 @@ export type CableStatus = PortLinkState | 'off' | 'noPower';
 /** Returns the status of the cable at a port, distinguishing a powered-off device from a failed link. */
 export function cableStatusAtPort(world: World, port: PortId): CableStatus {
   const link = portLinkState(world, port);
-  const cable = cableAt(world, port);
+  const cable = findCableAtPort(world, port);
   if (link !== 'down' || cable === undefined || cable.cableKind === 'power') return link;
   const ends = [cable.from, cable.to].flatMap((end) => world.entities.port[end]?.device ?? []);
   const states = ends.map((device) => deviceStatus(world, device));

@@ -2,11 +2,11 @@ import { sameSubnet } from '../core/addresses.ts';
 import type { DeviceId, NodeId, PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { lanSegment } from '../hardware/devices.ts';
+import { getPortSegmentId } from '../hardware/devices.ts';
 import { nicsOf } from './computers.ts';
 import type { IscsiInitiator, IscsiTarget } from './iscsi-world.ts';
 import { isNicOperational } from './network.ts';
-import { nicSegment } from './nic-teams.ts';
+import { getNicSegmentId } from './nic-teams.ts';
 import type { ComputerNode, Nic } from './world.ts';
 
 /** An iSCSI port through which a storage array provides its disks over the LAN (T-18). */
@@ -42,9 +42,9 @@ export function allPortals(world: World): readonly IscsiPortal[] {
 
 /** Whether the portal responds. If two portals on a segment share an address, only the first one does. */
 function isPortalResponding(world: World, portal: IscsiPortal): boolean {
-  const segment = lanSegment(world, portal.port);
+  const segment = getPortSegmentId(world, portal.port);
   const first = allPortals(world).find(
-    ({ port, address }) => address === portal.address && lanSegment(world, port) === segment,
+    ({ port, address }) => address === portal.address && getPortSegmentId(world, port) === segment,
   );
   return segment !== null && first?.port === portal.port;
 }
@@ -52,11 +52,11 @@ function isPortalResponding(world: World, portal: IscsiPortal): boolean {
 /** Returns the computer's working connections that are on the portal's segment and subnet. */
 function nicsReachingPortal(world: World, node: ComputerNode, portal: IscsiPortal): readonly Nic[] {
   if (!isPortalResponding(world, portal)) return [];
-  const segment = lanSegment(world, portal.port);
+  const segment = getPortSegmentId(world, portal.port);
   return nicsOf(world, node).filter(
     (nic) =>
       isNicOperational(world, nic) &&
-      nicSegment(world, nic) === segment &&
+      getNicSegmentId(world, nic) === segment &&
       nic.address !== portal.address &&
       sameSubnet(nic.address, portal.address, nic.mask) &&
       sameSubnet(nic.address, portal.address, portal.mask),

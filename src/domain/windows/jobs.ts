@@ -1,4 +1,4 @@
-import { after, ms } from '#kernel';
+import { addDelay, ms } from '#kernel';
 import type { JobId, NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { Job, JobKind, JobPayloads, JobStep } from './world.ts';
@@ -20,8 +20,8 @@ export function startJob<K extends JobKind>(
     jobKind,
     node,
     startedAt: now,
-    endsAt: after(now, ms(durationMs)),
-    steps: steps.map((code, index) => ({ code, at: after(now, ms(index * stepMs)) })),
+    endsAt: addDelay(now, ms(durationMs)),
+    steps: steps.map((code, index) => ({ code, at: addDelay(now, ms(index * stepMs)) })),
     state: 'running',
     payload,
   } as Job);

@@ -5,7 +5,7 @@ import type { World } from '../core/world.ts';
 import { portLinkState, segmentHasUplink } from '../hardware/devices.ts';
 import { wiringGraph } from '../hardware/wiring-graph.ts';
 import { computerState } from './computers.ts';
-import { activeNicPort, nicSegment } from './nic-teams.ts';
+import { activeNicPort, getNicSegmentId } from './nic-teams.ts';
 import type { Nic } from './world.ts';
 
 export { isValidAddress, isValidMask, networkAddress } from '../core/addresses.ts';
@@ -35,7 +35,7 @@ export function findConflictingNic(world: World, nic: Nic): Nic | null {
     // Compare addresses first, because duplicates are rare and tracing cables costs more.
     if (other.address !== nic.address || other.disabled === true || !isWindowsResponsive(world, other.node))
       continue;
-    if (nicHasLink(world, nic) && nicSegment(world, other) === nicSegment(world, nic)) return other;
+    if (nicHasLink(world, nic) && getNicSegmentId(world, other) === getNicSegmentId(world, nic)) return other;
   }
   return null;
 }
@@ -64,7 +64,7 @@ export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
   return (
     isNicOperational(world, a) &&
     isNicOperational(world, b) &&
-    nicSegment(world, a) === nicSegment(world, b) &&
+    getNicSegmentId(world, a) === getNicSegmentId(world, b) &&
     sameSubnet(a.address, b.address, a.mask) &&
     sameSubnet(a.address, b.address, b.mask) &&
     !shareMacAddress(world, a, b)
@@ -81,7 +81,7 @@ export function domainControllerSegments(world: World): readonly string[] {
 
 /** Whether the connection is operational and on the domain controller's segment and subnet. */
 export function nicReachesDomainController(world: World, nic: Nic): boolean {
-  const segment = nicSegment(world, nic);
+  const segment = getNicSegmentId(world, nic);
   return (
     segment !== null &&
     isNicOperational(world, nic) &&
@@ -107,7 +107,7 @@ export function canReachDomainController(world: World, node: NodeId): boolean {
  * with an uplink (L-63).
  */
 export function isReachableByUsers(world: World, nic: Nic): boolean {
-  const segment = nicSegment(world, nic);
+  const segment = getNicSegmentId(world, nic);
   return (
     segment !== null &&
     isNicOperational(world, nic) &&

@@ -1,7 +1,7 @@
 import type { PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { lanSegment, portLinkState } from '../hardware/devices.ts';
+import { getPortSegmentId, portLinkState } from '../hardware/devices.ts';
 import type { Nic } from './world.ts';
 
 /** Returns all of a connection's IP addresses, with the primary address first. */
@@ -19,8 +19,8 @@ export function activeNicPort(world: World, nic: Nic): PortId {
 }
 
 /** Returns the LAN segment that a connection is on, or null if it has no link. */
-export function nicSegment(world: World, nic: Nic): string | null {
-  return lanSegment(world, activeNicPort(world, nic));
+export function getNicSegmentId(world: World, nic: Nic): string | null {
+  return getPortSegmentId(world, activeNicPort(world, nic));
 }
 
 /** Finds the teamed connection that includes the port. */

@@ -15,7 +15,7 @@ const standardKeys: readonly string[] = [
 ];
 
 /** Returns a computer's stored registry values, ordered by key and name. */
-export function registryOf(node: ComputerNode): readonly RegistryValue[] {
+export function listAllRegistryValues(node: ComputerNode): readonly RegistryValue[] {
   return node.registry ?? [];
 }
 
@@ -25,7 +25,7 @@ export function isKeyOrSubkey(key: string, root: string): boolean {
 }
 
 function keysOf(node: ComputerNode): readonly string[] {
-  return [...standardKeys, ...registryOf(node).map(({ key }) => key)];
+  return [...standardKeys, ...listAllRegistryValues(node).map(({ key }) => key)];
 }
 
 /** Returns the key path with its stored capitalization, or null if the key does not exist. */
@@ -46,6 +46,6 @@ export function subkeysOf(node: ComputerNode, key: string): readonly string[] {
 }
 
 /** Returns a key's values, excluding those of its subkeys. */
-export function registryValuesOf(node: ComputerNode, key: string): readonly RegistryValue[] {
-  return registryOf(node).filter((value) => sameName(value.key, key));
+export function listRegistryKeyValues(node: ComputerNode, key: string): readonly RegistryValue[] {
+  return listAllRegistryValues(node).filter((value) => sameName(value.key, key));
 }

@@ -3,7 +3,7 @@ import type { World } from '../core/world.ts';
 import { findAccountByName, isBuiltInAccount } from './accounts.ts';
 import {
   type DomainGroup,
-  domainGroups,
+  domainAdministratorGroups,
   type ExchangeDelegation,
   type ExchangeRole,
   exchangeRoles,
@@ -34,7 +34,7 @@ export function qualifiedUserName({ directory }: World, user: string): string {
 
 /** Returns the domain administrator groups to which an account belongs. */
 export function domainGroupsOf(account: Account): readonly DomainGroup[] {
-  return account.groups ?? (isBuiltInAccount(account) ? domainGroups : []);
+  return account.groups ?? (isBuiltInAccount(account) ? domainAdministratorGroups : []);
 }
 
 /** Returns the user name and the names of the user's domain groups. */
@@ -127,7 +127,7 @@ export function exchangeRoleOf(world: World, user: string): ExchangeRole | null 
 
 /** Whether the name is a domain account or group that can be granted rights and roles. */
 export function isPrincipal(world: World, name: string): boolean {
-  return findAccountByName(world, name) !== undefined || includesAnyName([name], domainGroups);
+  return findAccountByName(world, name) !== undefined || includesAnyName([name], domainAdministratorGroups);
 }
 
 /** Returns a name as it is spelled in Active Directory, without a domain prefix or suffix. */
@@ -138,6 +138,8 @@ export function normalizePrincipalName(world: World, typed: string): string {
   const name = after !== undefined && sameName(before, netbiosName) ? after : typed.trim();
   const plain = after === undefined && suffix !== undefined && sameName(suffix, domain) ? local : name;
   return (
-    domainGroups.find((group) => sameName(group, plain)) ?? findAccountByName(world, plain)?.name ?? plain
+    domainAdministratorGroups.find((group) => sameName(group, plain)) ??
+    findAccountByName(world, plain)?.name ??
+    plain
   );
 }

@@ -2,13 +2,13 @@ import type { DiskId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { destroyDatabasesOnDisk } from '../exchange/mail-files.ts';
-import { findDiskResource, nodesMountingDisk } from './storage.ts';
-import { volumeName } from './volumes.ts';
+import { findDiskResource, listNodesWithDiskMounted } from './storage.ts';
+import { volumeDisplayName } from './volumes.ts';
 
 /** Returns the other computers that have the volume mounted. Cluster disks never have any (L-41). */
 function otherMountingNodes(tx: Tx, node: NodeId, disk: DiskId): readonly NodeId[] {
   if (findDiskResource(tx.world, disk) !== undefined) return [];
-  return nodesMountingDisk(tx.world, disk).filter((id) => id !== node);
+  return listNodesWithDiskMounted(tx.world, disk).filter((id) => id !== node);
 }
 
 /** Makes a volume unreadable after uncoordinated writes from several computers (L-41, L-56, V-57). */
@@ -21,7 +21,11 @@ function corruptVolume(tx: Tx, disk: DiskId, nodes: readonly NodeId[]): void {
     tx.emit(
       'volume.corrupted',
       disk,
-      { node: tx.get('node', node).name, disk: number, volume: volumeName(tx.world, tx.get('disk', disk)) },
+      {
+        node: tx.get('node', node).name,
+        disk: number,
+        volume: volumeDisplayName(tx.world, tx.get('disk', disk)),
+      },
       'error',
     );
 }
@@ -30,7 +34,7 @@ function corruptVolume(tx: Tx, disk: DiskId, nodes: readonly NodeId[]): void {
  * Records a write to the volume, which also mounts it on this computer (Windows does not mount it
  * automatically, L-57). If another running computer has the volume mounted, its cached writes corrupt it.
  */
-export function writeToVolume(tx: Tx, node: NodeId, disk: DiskId): void {
+export function recordVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherMountingNodes(tx, node, disk);
   const { mountedOn = [] } = tx.get('disk', disk);
   if (!mountedOn.includes(node)) tx.patch('disk', disk, { mountedOn: [...mountedOn, node] });
@@ -41,10 +45,10 @@ export function writeToVolume(tx: Tx, node: NodeId, disk: DiskId): void {
  * Records a write to a newly formatted volume. Mounts of the old volume are cleared, except on computers that
  * are still using it (L-56).
  */
-export function writeNewVolume(tx: Tx, node: NodeId, disk: DiskId): void {
+export function recordNewVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherMountingNodes(tx, node, disk);
   tx.patch('disk', disk, { mountedOn: others });
-  writeToVolume(tx, node, disk);
+  recordVolumeWrite(tx, node, disk);
 }
 
 /**

@@ -93,7 +93,7 @@ export function findDiskResource(world: World, disk: DiskId): Resource | undefin
  * Returns the computers that have the disk's volume mounted. A nonclustered volume must be mounted explicitly
  * (L-57). A cluster disk is mounted only on its owner, while the resource is online (L-41).
  */
-export function nodesMountingDisk(world: World, disk: DiskId): readonly NodeId[] {
+export function listNodesWithDiskMounted(world: World, disk: DiskId): readonly NodeId[] {
   const row = world.entities.disk[disk];
   if (row === undefined || row.volume === null) return [];
   const resource = findDiskResource(world, disk);
@@ -111,5 +111,5 @@ export function nodesMountingDisk(world: World, disk: DiskId): readonly NodeId[]
 
 /** Whether this computer may modify the disk, which must be either nonclustered or mounted here. */
 export function canModifyDisk(world: World, node: NodeId, disk: DiskId): boolean {
-  return findDiskResource(world, disk) === undefined || nodesMountingDisk(world, disk).includes(node);
+  return findDiskResource(world, disk) === undefined || listNodesWithDiskMounted(world, disk).includes(node);
 }

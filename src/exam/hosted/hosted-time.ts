@@ -5,22 +5,22 @@ import { type Exam, getTimeLimitMs } from '../exam-schema.ts';
 export const GRACE_MS = 20_000;
 
 /** When an exam session opens and closes, by the server's clock. */
-export interface ExamWindow {
+export interface ExamAvailabilityWindow {
   readonly from: number;
   readonly until: number;
 }
 
 /** A candidate's start time, by the server's clock, and their extra time. */
-export interface CandidateTime {
+export interface CandidateTiming {
   readonly begunAt: number;
   readonly extraMinutes: number;
 }
 
 /** Returns when a candidate's time runs out. Extra time can extend past the end of the exam session. */
 export function getCandidateDeadline(
-  { begunAt, extraMinutes }: CandidateTime,
+  { begunAt, extraMinutes }: CandidateTiming,
   exam: Pick<Exam, 'minutes'>,
-  { until }: Pick<ExamWindow, 'until'>,
+  { until }: Pick<ExamAvailabilityWindow, 'until'>,
 ): number {
   return Math.min(begunAt + getTimeLimitMs(exam), until) + extraMinutes * 60_000;
 }

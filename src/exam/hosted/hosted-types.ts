@@ -1,12 +1,12 @@
 import type { RecordedRun } from '#session';
-import type { Evidence } from '../evidence.ts';
+import type { ExamEvidence } from '../evidence.ts';
 import type { ExamAttempt } from '../exam-attempt.ts';
 import type { Exam } from '../exam-schema.ts';
 import type { ExamObjective, ExamQuestion } from '../question-schema.ts';
-import type { ExamWindow, TimedExamAction } from './hosted-time.ts';
+import type { ExamAvailabilityWindow, TimedExamAction } from './hosted-time.ts';
 
 /** The settings that an instructor chooses when creating an exam session. */
-export interface ExamSessionSettings extends ExamWindow {
+export interface ExamSessionSettings extends ExamAvailabilityWindow {
   readonly title: string;
   readonly examId: string;
   /** The password that candidates enter in addition to the PIN. Empty if none is required. */
@@ -42,7 +42,7 @@ export interface HostedExamStatus {
 }
 
 /** The details that a candidate can see before starting. */
-export interface HostedExamInfo extends ExamWindow {
+export interface HostedExamInfo extends ExamAvailabilityWindow {
   readonly title: string;
   readonly name: string;
   readonly exam: Exam;
@@ -58,7 +58,7 @@ export interface ExamPaper<Level = unknown> {
 }
 
 /** The data that a candidate's browser loads when it opens the exam. */
-export interface HostedExamSeat<Level = unknown> {
+export interface CandidateExamData<Level = unknown> {
   readonly facts: HostedExamInfo;
   readonly now: HostedExamStatus;
   /** Null until the candidate starts. */
@@ -102,7 +102,7 @@ export interface ExamResultUpdate {
 export interface HostedExamResult {
   /** The public verification code for this result. */
   readonly code: string;
-  readonly evidence: Evidence;
+  readonly evidence: ExamEvidence;
   /** The questions in the exam, including answer keys and explanations. */
   readonly items: readonly ExamQuestion[];
   readonly objectives: readonly ExamObjective[];
@@ -146,10 +146,10 @@ export interface UnverifiedLab {
 }
 
 /** `exclude` grades the candidate on the remaining tasks. `noCredit` counts the lab as not attempted. */
-export type LabDecision = 'exclude' | 'noCredit';
+export type UnverifiedLabDecision = 'exclude' | 'noCredit';
 
 /** All that a candidate can see while the review is withheld. */
-export type ExamScore = Pick<Evidence['result'], 'points' | 'isPassed'>;
+export type ExamScore = Pick<ExamEvidence['result'], 'points' | 'isPassed'>;
 
 /** An exam session as shown on the instructor dashboard. */
 export interface ExamSessionOverview {

@@ -1,10 +1,10 @@
 import { type Resource, rows, type World } from '#domain';
-import type { ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, tableOutput } from '../responses.ts';
 import { columns } from './columns.ts';
 import { getOptionValues, type SubcommandCall } from './options.ts';
 
-function checkpointTable(resources: readonly Resource[]): PromptLine {
+function checkpointTable(resources: readonly Resource[]): PromptOutputItem {
   return tableOutput(
     [columns.resource, columns.checkpoint],
     resources.flatMap(({ name, checkpoints = [] }) => checkpoints.map((key) => [name, key])),
@@ -15,7 +15,7 @@ function checkpointTable(resources: readonly Resource[]): PromptLine {
  * Handles `/checkpoints`, which lists the checkpointed registry keys of one resource, or of all if `row` is
  * null (R-59).
  */
-export function listCheckpoints(world: World, row: Resource | null): ProgramResponse {
+export function handleListCheckpoints(world: World, row: Resource | null): ProgramResponse {
   return row === null
     ? outputResponse([
         messageLine('listing.allCheckpoints'),
@@ -29,13 +29,13 @@ export function listCheckpoints(world: World, row: Resource | null): ProgramResp
       ]);
 }
 
-function checkpointOutput(world: World, { id }: Resource): readonly PromptLine[] {
+function checkpointOutput(world: World, { id }: Resource): readonly PromptOutputItem[] {
   const row = world.entities.resource[id];
   return row === undefined ? [] : [blankLine, checkpointTable([row])];
 }
 
 /** Handles `/addcheckpoints` and `/removecheckpoints` by issuing one command per registry key (R-59). */
-export function changeCheckpoints(
+export function handleChangeCheckpoints(
   call: SubcommandCall,
   row: Resource,
   option: 'addCheck' | 'removeCheck',

@@ -54,7 +54,7 @@ export const helpCommandNames: Readonly<Record<ClusterObjectType, string>> = {
 };
 
 /** Reports a syntax error and points to the help. Exits with code 87 (invalid parameter). */
-export function usageError(
+export function usageErrorResponse(
   object: ClusterObjectType,
   key: PromptMessageKey,
   params: Readonly<Record<string, string | number>> = {},
@@ -80,7 +80,8 @@ export function parseClusterCommandLine(
   if (first !== undefined && /^[/-]cluster[:=]/i.test(first)) {
     cluster = stripQuotes(splitOnce(first, ':=')[1] ?? '');
     rest.shift();
-    if (cluster === '') return err(usageError('cluster', 'usage.missingValue', { option: '/cluster' }));
+    if (cluster === '')
+      return err(usageErrorResponse('cluster', 'usage.missingValue', { option: '/cluster' }));
   } else if (first !== undefined && !isOption(first) && parseObjectType(first) === null) {
     cluster = stripQuotes(first);
     rest.shift();
@@ -91,10 +92,10 @@ export function parseClusterCommandLine(
   const [next] = rest;
   if (next !== undefined && !isOption(next)) {
     if (object === 'cluster')
-      return err(usageError('cluster', 'usage.unknownObject', { word: stripQuotes(next) }));
+      return err(usageErrorResponse('cluster', 'usage.unknownObject', { word: stripQuotes(next) }));
     name = stripQuotes(next);
     rest.shift();
-    if (name.trim() === '') return err(usageError(object, 'usage.emptyName'));
+    if (name.trim() === '') return err(usageErrorResponse(object, 'usage.emptyName'));
   }
   const options: ParsedOption[] = [];
   for (const word of rest) {
@@ -102,7 +103,7 @@ export function parseClusterCommandLine(
     else {
       const last = options.at(-1);
       if (last === undefined)
-        return err(usageError(object, 'usage.extraParameter', { word: stripQuotes(word) }));
+        return err(usageErrorResponse(object, 'usage.extraParameter', { word: stripQuotes(word) }));
       options[options.length - 1] = { ...last, params: [...last.params, word] };
     }
   }

@@ -19,7 +19,7 @@ import {
   tryBuildCommand,
 } from '../responses.ts';
 import { splitList } from '../tokens.ts';
-import { usageError } from './cluster-command-line.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { columns } from './columns.ts';
 import { nameTable } from './listings.ts';
 import {
@@ -119,13 +119,13 @@ function parseAccountName(world: World, user: string): { readonly account: strin
 
 function create(call: SubcommandCall): ProgramResponse {
   const { world, cluster, local } = call;
-  if (cluster === null || cluster === '.') return usageError('cluster', 'usage.missingClusterName');
+  if (cluster === null || cluster === '.') return usageErrorResponse('cluster', 'usage.missingClusterName');
   for (const [id, option] of [
     ['ipAddr', '/ipaddr'],
     ['user', '/user'],
     ['pass', '/pass'],
   ] as const)
-    if (!hasOption(call, id)) return usageError('cluster', 'usage.missingOption', { option });
+    if (!hasOption(call, id)) return usageErrorResponse('cluster', 'usage.missingOption', { option });
   const typed = getOptionValue(call, 'node') ?? local.name;
   const node = findNodeByName(world, typed)?.name ?? typed;
   const [address = ''] = getOptionValues(call, 'ipAddr');
@@ -162,7 +162,8 @@ function jobsDone(world: World, nodes: readonly string[]): boolean {
 
 function addNodes(call: SubcommandCall): ProgramResponse {
   const password = getOptionValue(call, 'pass');
-  if (password === undefined) return usageError('cluster', 'usage.missingOption', { option: '/pass' });
+  if (password === undefined)
+    return usageErrorResponse('cluster', 'usage.missingOption', { option: '/pass' });
   const nodes = getOptionValues(call, 'addNodes').map(
     (node) => findNodeByName(call.world, node)?.name ?? node,
   );
@@ -193,7 +194,7 @@ function changePassword(call: SubcommandCall): ProgramResponse {
     call.uses.find(([id]) => id === 'changePass')?.[1].value ?? '',
   );
   if (password === undefined || oldPassword === undefined || more.length > 0)
-    return usageError('cluster', 'usage.twoPasswords');
+    return usageErrorResponse('cluster', 'usage.twoPasswords');
   if (hasOption(call, 'test')) return outputResponse([messageLine('cluster.passwordTested')]);
   return commandResponse({
     commands: [{ type: 'changeServicePassword', password, oldPassword }],
@@ -215,7 +216,7 @@ function quorum(call: SubcommandCall): ProgramResponse {
   if (resource === undefined) return systemErrorResponse(5086);
   const path = getOptionValue(call, 'path');
   if (path !== undefined && !/^[A-Za-z]:\\/.test(path))
-    return usageError('cluster', 'usage.badPath', { path });
+    return usageErrorResponse('cluster', 'usage.badPath', { path });
   const command = tryBuildCommand({
     type: 'setQuorum',
     resource,

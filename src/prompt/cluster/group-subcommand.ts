@@ -6,8 +6,8 @@ import {
   type Group,
   groupState,
   isGroupBusy,
-  members,
-  resourcesOf,
+  listClusterNodes,
+  listGroupResources,
   rows,
   sameName,
   type World,
@@ -21,7 +21,7 @@ import {
   systemErrorResponse,
   tryBuildCommand,
 } from '../responses.ts';
-import { usageError } from './cluster-command-line.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { groupTable, nameTable, nodeName } from './listings.ts';
 import {
   getOptionArgs,
@@ -61,7 +61,7 @@ const properties: readonly PropertySpec<Group, GroupPatch>[] = [
   },
   definePersistentStateProperty(
     (world, group) =>
-      group.persistentState ?? resourcesOf(world, group).some(({ wantOnline }) => wantOnline === true),
+      group.persistentState ?? listGroupResources(world, group).some(({ wantOnline }) => wantOnline === true),
   ),
   {
     name: 'FailoverThreshold',
@@ -168,7 +168,7 @@ export const groupSubcommand: SubcommandSpec = {
 
 /** Requires a group name and passes it to the handler, with its case corrected if the group exists. */
 function withGroupName(call: SubcommandCall, handler: (name: string) => ProgramResponse): ProgramResponse {
-  if (call.name === null) return usageError('group', 'usage.missingName');
+  if (call.name === null) return usageErrorResponse('group', 'usage.missingName');
   return handler(findGroupByName(call.world, call.name)?.name ?? call.name);
 }
 
@@ -177,7 +177,8 @@ const canonicalNodeName = (world: World, node: string): string => findNodeByName
 function status(call: SubcommandCall): ProgramResponse {
   const { world, name } = call;
   const node = getOptionValue(call, 'node');
-  const owner = node === undefined ? undefined : members(world).find((row) => sameName(row.name, node));
+  const owner =
+    node === undefined ? undefined : listClusterNodes(world).find((row) => sameName(row.name, node));
   if (node !== undefined && owner === undefined) return systemErrorResponse(5042);
   const all = rows(world, 'group').filter((group) => owner === undefined || group.owner === owner.id);
   if (name === null)

@@ -5,7 +5,7 @@ import {
   type Group,
   groupState,
   interfaceState,
-  members,
+  listClusterNodes,
   networkState,
   nodeState,
   type Resource,
@@ -13,7 +13,7 @@ import {
   rows,
   type World,
 } from '#domain';
-import type { PromptLine } from '../prompt-types.ts';
+import type { PromptOutputItem } from '../prompt-types.ts';
 import { tableOutput } from '../responses.ts';
 import { columns } from './columns.ts';
 
@@ -23,7 +23,7 @@ export function nodeName(world: World, id: ComputerNode['id']): string {
 }
 
 /** Builds a table with Node, Node ID and Status columns. */
-export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptLine {
+export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptOutputItem {
   return tableOutput(
     [columns.node, columns.nodeId, columns.nodeStatus],
     nodes.map((node) => [node.name, String(node.nodeNumber ?? ''), nodeState(world, node.id)]),
@@ -31,7 +31,7 @@ export function nodeTable(world: World, nodes: readonly ComputerNode[]): PromptL
 }
 
 /** Builds a table with Group, Node and Status columns. */
-export function groupTable(world: World, groups: readonly Group[]): PromptLine {
+export function groupTable(world: World, groups: readonly Group[]): PromptOutputItem {
   return tableOutput(
     [columns.group, columns.owner, columns.status],
     groups.map((group) => [group.name, nodeName(world, group.owner), groupState(world, group)]),
@@ -39,7 +39,7 @@ export function groupTable(world: World, groups: readonly Group[]): PromptLine {
 }
 
 /** Builds a table with Resource, Group, Node and Status columns. */
-export function resourceTable(world: World, resources: readonly Resource[]): PromptLine {
+export function resourceTable(world: World, resources: readonly Resource[]): PromptOutputItem {
   return tableOutput(
     [columns.resource, columns.group, columns.owner, columns.status],
     resources.map((resource) => {
@@ -51,7 +51,7 @@ export function resourceTable(world: World, resources: readonly Resource[]): Pro
 }
 
 /** Builds a table with Network and Status columns. */
-export function networkTable(world: World, networks: readonly ClusterNetwork[]): PromptLine {
+export function networkTable(world: World, networks: readonly ClusterNetwork[]): PromptOutputItem {
   return tableOutput(
     [columns.network, columns.status],
     networks.map((network) => [network.name, networkState(world, network.id)]),
@@ -66,7 +66,7 @@ export interface NetInterface {
 
 /** Returns all cluster network interfaces, ordered by node ID and then by network. */
 export function listNetInterfaces(world: World): readonly NetInterface[] {
-  return members(world).flatMap((node) =>
+  return listClusterNodes(world).flatMap((node) =>
     rows(world, 'network')
       .filter((network) => findNicOnNetwork(world, node.id, network) !== undefined)
       .map((network) => ({ node, network })),
@@ -74,7 +74,7 @@ export function listNetInterfaces(world: World): readonly NetInterface[] {
 }
 
 /** Builds a table with Node, Network and Status columns. */
-export function interfaceTable(world: World, interfaces: readonly NetInterface[]): PromptLine {
+export function interfaceTable(world: World, interfaces: readonly NetInterface[]): PromptOutputItem {
   return tableOutput(
     [columns.node, columns.network, columns.status],
     interfaces.map(({ node, network }) => [
@@ -86,7 +86,7 @@ export function interfaceTable(world: World, interfaces: readonly NetInterface[]
 }
 
 /** Builds a single-column table of names. */
-export function nameTable(column: keyof typeof columns, names: readonly string[]): PromptLine {
+export function nameTable(column: keyof typeof columns, names: readonly string[]): PromptOutputItem {
   return tableOutput(
     [columns[column]],
     names.map((name) => [name]),

@@ -16,7 +16,7 @@ import {
   systemErrorResponse,
   tryBuildCommand,
 } from '../responses.ts';
-import { usageError } from './cluster-command-line.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, type NetInterface, networkTable } from './listings.ts';
 import { getOptionArgs, getOptionValue, type SubcommandCall, type SubcommandSpec } from './options.ts';
 import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
@@ -98,7 +98,7 @@ export const networkSubcommand: SubcommandSpec = {
 };
 
 function withNetworkName(call: SubcommandCall, handler: (name: string) => ProgramResponse): ProgramResponse {
-  if (call.name === null) return usageError('network', 'usage.missingName');
+  if (call.name === null) return usageErrorResponse('network', 'usage.missingName');
   return handler(findNetworkByName(call.world, call.name)?.name ?? call.name);
 }
 

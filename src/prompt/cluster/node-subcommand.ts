@@ -1,4 +1,11 @@
-import { type ComputerNode, chartStatePath, findNodeByName, members, nodeState, type World } from '#domain';
+import {
+  type ComputerNode,
+  chartStatePath,
+  findNodeByName,
+  listClusterNodes,
+  nodeState,
+  type World,
+} from '#domain';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,
@@ -8,7 +15,7 @@ import {
   systemErrorResponse,
 } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
-import { usageError } from './cluster-command-line.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, nodeTable } from './listings.ts';
 import { getOptionArgs, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
 import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
@@ -64,12 +71,12 @@ export const nodeSubcommand: SubcommandSpec = {
 };
 
 function withNodeName(call: SubcommandCall, handler: (name: string) => ProgramResponse): ProgramResponse {
-  return call.name === null ? usageError('node', 'usage.missingName') : handler(call.name);
+  return call.name === null ? usageErrorResponse('node', 'usage.missingName') : handler(call.name);
 }
 
 /** Returns the named node, or all nodes if the command line has no name. */
 function selectNodes({ world, name }: SubcommandCall): readonly ComputerNode[] {
-  const all = members(world);
+  const all = listClusterNodes(world);
   return name === null ? all : all.filter((node) => node.name.toLowerCase() === name.toLowerCase());
 }
 
@@ -122,7 +129,7 @@ function change(
     ...parseWaitOption(call, () => true),
     tellsWarnings: true,
     getOutput: (world) => {
-      const remaining = members(world).filter((row) => row.id === node?.id);
+      const remaining = listClusterNodes(world).filter((row) => row.id === node?.id);
       return remaining.length === 0
         ? [messageLine('node.done', { name })]
         : [blankLine, nodeTable(world, remaining)];

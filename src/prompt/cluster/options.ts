@@ -2,7 +2,7 @@ import type { ComputerNode, World } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import type { ProgramResponse, ShellState } from '../prompt-types.ts';
 import { matchesAbbreviation, splitList, stripQuotes } from '../tokens.ts';
-import { type ClusterCommandLine, type ParsedOption, usageError } from './cluster-command-line.ts';
+import { type ClusterCommandLine, type ParsedOption, usageErrorResponse } from './cluster-command-line.ts';
 
 /** The syntax of a cluster.exe option. */
 export interface OptionSpec {
@@ -87,14 +87,17 @@ export function resolveOptions(
       [];
     const shown = `/${option.word}`;
     if (id === undefined || optionSpec === undefined)
-      return err(usageError(line.object, 'usage.unknownOption', { option: shown }));
+      return err(usageErrorResponse(line.object, 'usage.unknownOption', { option: shown }));
     const errorKey = findUsageError(option, optionSpec);
     if (errorKey !== null)
       return err(
-        usageError(line.object, errorKey, { option: shown, word: stripQuotes(option.params[0] ?? '') }),
+        usageErrorResponse(line.object, errorKey, {
+          option: shown,
+          word: stripQuotes(option.params[0] ?? ''),
+        }),
       );
     if (optionSpec.many !== true && uses.some(([use]) => use === id))
-      return err(usageError(line.object, 'usage.repeated', { option: shown }));
+      return err(usageErrorResponse(line.object, 'usage.repeated', { option: shown }));
     uses.push([id, option]);
   }
   return resolveMainAction(line, spec, uses);
@@ -122,9 +125,9 @@ function resolveMainAction(
     spec.together.includes(id) || spec.options[id]?.joins?.includes(main) === true;
   const incompatible = mains.find((id) => id !== main && !isPart(id));
   const mixed = incompatible ?? (spec.together.includes(main) ? undefined : mains.find((id) => id !== main));
-  if (mixed !== undefined) return err(usageError(line.object, 'usage.tooManyOptions'));
+  if (mixed !== undefined) return err(usageErrorResponse(line.object, 'usage.tooManyOptions'));
   const strayModifier = uses.find(([id]) => spec.options[id]?.addsTo?.includes(main) === false);
   if (strayModifier !== undefined)
-    return err(usageError(line.object, 'usage.notAlone', { option: `/${strayModifier[1].word}` }));
+    return err(usageErrorResponse(line.object, 'usage.notAlone', { option: `/${strayModifier[1].word}` }));
   return ok({ uses, main });
 }

@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import { err, ok, type Result } from '#kernel';
-import type { ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemErrorResponse, tableOutput } from '../responses.ts';
 import { splitList, splitOnce, stripQuotes } from '../tokens.ts';
 import { columns } from './columns.ts';
@@ -125,7 +125,7 @@ export function propertyListing<Row, Patch>(
   shown: readonly string[],
 ): ProgramResponse {
   const selected = known.filter(({ name }) => shown.length === 0 || shown.includes(name));
-  const lines = listed.map(({ label, row }): PromptLine[] => [
+  const lines = listed.map(({ label, row }): PromptOutputItem[] => [
     messageLine('listing.properties', { name: label }),
     blankLine,
     tableOutput(

@@ -16,7 +16,7 @@ import {
   systemErrorResponse,
   tryBuildCommand,
 } from '../responses.ts';
-import { usageError } from './cluster-command-line.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { nodeName, resourceTable } from './listings.ts';
 import { getOptionArgs, getOptionValue, getOptionValues, hasOption, type SubcommandCall } from './options.ts';
 import { parsePropertyArgs } from './properties.ts';
@@ -85,7 +85,7 @@ function dependenciesOf(
 }
 
 /** Handles the options that modify a resource, such as `/prop`, `/priv` and `/adddep`. */
-export function editResource(call: SubcommandCall, name: string): ProgramResponse {
+export function handleEditResource(call: SubcommandCall, name: string): ProgramResponse {
   const row = findResourceByName(call.world, name);
   if (row === undefined) return systemErrorResponse(5007);
   const edit = parseResourceEdit(call, row.resourceType, row);
@@ -114,15 +114,15 @@ const postCreationProperties: readonly (keyof ResourcePatch)[] = [
  * Handles `/create` with the same command as the New Resource wizard. Required parameters and dependencies
  * can be supplied later (C-4).
  */
-export function createResource(
+export function handleCreateResource(
   call: SubcommandCall,
   name: string,
   typeNames: readonly string[],
 ): ProgramResponse {
   const group = getOptionValue(call, 'group');
   const typed = getOptionValue(call, 'type');
-  if (group === undefined) return usageError('resource', 'usage.missingOption', { option: '/group' });
-  if (typed === undefined) return usageError('resource', 'usage.missingOption', { option: '/type' });
+  if (group === undefined) return usageErrorResponse('resource', 'usage.missingOption', { option: '/group' });
+  if (typed === undefined) return usageErrorResponse('resource', 'usage.missingOption', { option: '/type' });
   const resourceType = typeNames.find((one) => one.toLowerCase() === typed.toLowerCase());
   const registeredType = findResourceTypeByName(call.world, typed);
   if (registeredType?.isBuiltIn === false)

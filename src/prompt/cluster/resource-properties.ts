@@ -6,7 +6,7 @@ import {
   type ResourceTypeName,
   type RestartAction,
   shouldBeOnline,
-  volumeName,
+  volumeDisplayName,
   type World,
 } from '#domain';
 import { definePersistentStateProperty, dwordToBoolean, maxDword, type PropertySpec } from './properties.ts';
@@ -21,7 +21,7 @@ const restartActions: readonly RestartAction[] = ['doNotRestart', 'restart', 're
 /** Returns a volume's drive letter, such as `S:`, or its mount point path (L-14). */
 function driveOf(world: World, id: DiskId | undefined): string {
   const disk = id === undefined ? undefined : world.entities.disk[id];
-  return disk === undefined ? '' : volumeName(world, disk);
+  return disk === undefined ? '' : volumeDisplayName(world, disk);
 }
 
 /**

@@ -1,9 +1,9 @@
 import {
+  builtInResourceTypeNames,
   findGroupByName,
   findResourceByName,
   type Resource,
   resourceState,
-  resourceTypeNames,
   rows,
   type World,
 } from '#domain';
@@ -16,8 +16,8 @@ import {
   systemErrorResponse,
   tryBuildCommand,
 } from '../responses.ts';
-import { changeCheckpoints, listCheckpoints } from './checkpoints.ts';
-import { usageError } from './cluster-command-line.ts';
+import { handleChangeCheckpoints, handleListCheckpoints } from './checkpoints.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { nameTable, nodeName, resourceTable } from './listings.ts';
 import {
   getOptionArgs,
@@ -27,7 +27,7 @@ import {
   type SubcommandSpec,
 } from './options.ts';
 import { parsePropertyArgs, propertyListing } from './properties.ts';
-import { createResource, editResource, resourceStatusOutput } from './resource-edit.ts';
+import { handleCreateResource, handleEditResource, resourceStatusOutput } from './resource-edit.ts';
 import { commonProperties, getPrivateProperties } from './resource-properties.ts';
 import { parseWaitOption } from './waits.ts';
 
@@ -66,8 +66,8 @@ export const resourceSubcommand: SubcommandSpec = {
     status: (call) => status(call),
     create: (call) =>
       call.name === null
-        ? usageError('resource', 'usage.missingName')
-        : createResource(withCanonicalGroupName(call), call.name, resourceTypeNames),
+        ? usageErrorResponse('resource', 'usage.missingName')
+        : handleCreateResource(withCanonicalGroupName(call), call.name, builtInResourceTypeNames),
     delete: (call) =>
       withResourceName(call, (resource) => issueCommand({ type: 'deleteResource', resource }, 'deleting')),
     rename: (call) =>
@@ -105,17 +105,17 @@ export const resourceSubcommand: SubcommandSpec = {
     listDep: (call) => withResource(call, (row) => dependencies(call.world, row)),
     check: (call) =>
       call.name === null
-        ? listCheckpoints(call.world, null)
-        : withResource(call, (row) => listCheckpoints(call.world, row)),
-    addCheck: (call) => withResource(call, (row) => changeCheckpoints(call, row, 'addCheck')),
-    removeCheck: (call) => withResource(call, (row) => changeCheckpoints(call, row, 'removeCheck')),
+        ? handleListCheckpoints(call.world, null)
+        : withResource(call, (row) => handleListCheckpoints(call.world, row)),
+    addCheck: (call) => withResource(call, (row) => handleChangeCheckpoints(call, row, 'addCheck')),
+    removeCheck: (call) => withResource(call, (row) => handleChangeCheckpoints(call, row, 'removeCheck')),
     maint: (call) => withResource(call, (row) => maintenance(call, row)),
   },
 };
 
 /** Requires a resource name and passes it to the handler, with its case corrected if the resource exists. */
 function withResourceName(call: SubcommandCall, handler: (name: string) => ProgramResponse): ProgramResponse {
-  if (call.name === null) return usageError('resource', 'usage.missingName');
+  if (call.name === null) return usageErrorResponse('resource', 'usage.missingName');
   return handler(findResourceByName(call.world, call.name)?.name ?? call.name);
 }
 
@@ -231,7 +231,7 @@ function getOrSetProperties(call: SubcommandCall): ProgramResponse {
   return withResource(call, (row) => {
     const args = [...getOptionArgs(call, 'prop'), ...getOptionArgs(call, 'priv')];
     const changes = ['addOwner', 'removeOwner', 'addDep', 'removeDep'].some((id) => hasOption(call, id));
-    if (changes || args.some((word) => word.includes('='))) return editResource(call, row.name);
+    if (changes || args.some((word) => word.includes('='))) return handleEditResource(call, row.name);
     const option = hasOption(call, 'prop') ? 'prop' : 'priv';
     const known = option === 'prop' ? commonProperties : getPrivateProperties(row.resourceType);
     const read = parsePropertyArgs(getOptionArgs(call, option), known);

@@ -1,8 +1,8 @@
 import {
   type CommandOf,
   findResourceTypeByName,
+  listRegisteredResourceTypes,
   type RegisteredResourceType,
-  resourceTypesOf,
 } from '#domain';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
@@ -13,7 +13,7 @@ import {
   systemErrorResponse,
   tryBuildCommand,
 } from '../responses.ts';
-import { usageError } from './cluster-command-line.ts';
+import { usageErrorResponse } from './cluster-command-line.ts';
 import { nameTable } from './listings.ts';
 import { getOptionArgs, getOptionValue, type SubcommandCall, type SubcommandSpec } from './options.ts';
 import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
@@ -64,7 +64,11 @@ export const resourceTypeSubcommand: SubcommandSpec = {
   actions: {
     list: (call) =>
       call.name === null
-        ? outputResponse([messageLine('listing.allTypes'), blankLine, typeTable(resourceTypesOf(call.world))])
+        ? outputResponse([
+            messageLine('listing.allTypes'),
+            blankLine,
+            typeTable(listRegisteredResourceTypes(call.world)),
+          ])
         : withResourceType(call, (type) =>
             outputResponse([messageLine('listing.type', { name: type.name }), blankLine, typeTable([type])]),
           ),
@@ -79,8 +83,9 @@ export const resourceTypeSubcommand: SubcommandSpec = {
     create: (call) => {
       const { name } = call;
       const dll = getOptionValue(call, 'dll');
-      if (name === null) return usageError('resourceType', 'usage.missingName');
-      if (dll === undefined) return usageError('resourceType', 'usage.missingOption', { option: '/dll' });
+      if (name === null) return usageErrorResponse('resourceType', 'usage.missingName');
+      if (dll === undefined)
+        return usageErrorResponse('resourceType', 'usage.missingOption', { option: '/dll' });
       return change({ type: 'createResourceType', resourceType: name, dll }, 'creating');
     },
     delete: (call) =>
@@ -115,7 +120,7 @@ function withResourceType(
   handler: (type: RegisteredResourceType) => ProgramResponse,
 ): ProgramResponse {
   const { world, name } = call;
-  if (name === null) return usageError('resourceType', 'usage.missingName');
+  if (name === null) return usageErrorResponse('resourceType', 'usage.missingName');
   const type = findResourceTypeByName(world, name);
   return type === undefined ? systemErrorResponse(5078) : handler(type);
 }

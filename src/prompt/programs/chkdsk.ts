@@ -1,4 +1,4 @@
-import { findDiskByLetter, findDiskResource, findNodeByName, nodesMountingDisk } from '#domain';
+import { findDiskByLetter, findDiskResource, findNodeByName, listNodesWithDiskMounted } from '#domain';
 import type { Program } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -19,7 +19,7 @@ export const chkdsk: Program = ({ world, at, words }) => {
   const node = findNodeByName(world, at.node);
   const disk = letter === 'C' ? undefined : findDiskByLetter(world, letter);
   const isMounted =
-    disk !== undefined && node !== undefined && nodesMountingDisk(world, disk.id).includes(node.id);
+    disk !== undefined && node !== undefined && listNodesWithDiskMounted(world, disk.id).includes(node.id);
   if (letter !== 'C' && !isMounted) return outputResponse([messageLine('chkdsk.noVolume')], 3);
   const { fileSystem = 'NTFS', label = 'System' } = disk?.volume ?? {};
   const heading = [messageLine('chkdsk.type', { fileSystem }), messageLine('chkdsk.label', { label })];

@@ -1,4 +1,4 @@
-import { findDiskByLetter, findNodeByName, nodesMountingDisk } from '#domain';
+import { findDiskByLetter, findNodeByName, listNodesWithDiskMounted } from '#domain';
 import type { Program } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -24,7 +24,7 @@ export const convertProgram: Program = ({ world, at, words }) => {
   if (letter === 'C') return outputResponse([messageLine('convert.already', { letter })], 1);
   const node = findNodeByName(world, at.node);
   const disk = findDiskByLetter(world, letter);
-  if (node === undefined || disk === undefined || !nodesMountingDisk(world, disk.id).includes(node.id))
+  if (node === undefined || disk === undefined || !listNodesWithDiskMounted(world, disk.id).includes(node.id))
     return outputResponse([messageLine('chkdsk.noVolume')], 1);
   if (disk.volume?.fileSystem === 'NTFS')
     return outputResponse([messageLine('convert.already', { letter })], 1);

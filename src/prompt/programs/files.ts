@@ -1,4 +1,4 @@
-import { clusterLog, withLocalTimestamps } from '#domain';
+import { buildClusterLog, withLocalTimestamps } from '#domain';
 import type { ProgramCall } from '../prompt-types.ts';
 import { findAnswerFile, formatAnswerFile } from './answer-files.ts';
 import { isFolder, resolveWindowsPath } from './folders.ts';
@@ -17,7 +17,7 @@ export function readSimulatedFile({ world, at, reader }: ProgramCall, typed: str
   if (isFolder(path)) return 'isFolder';
   if (path.toLowerCase() !== 'c:\\windows\\cluster\\cluster.log')
     return isFolder(path.slice(0, path.lastIndexOf('\\'))) ? 'noFile' : 'noFolder';
-  const { lines } = clusterLog(world, at.node);
+  const { lines } = buildClusterLog(world, at.node);
   return lines.length === 0
     ? 'noFile'
     : { lines: withLocalTimestamps(world, at.node, lines).map(reader.logLine) };

@@ -4,12 +4,12 @@ import {
   canReachDomainController,
   findNicOnNetwork,
   findNodeByName,
+  getActiveNetworkName,
   isNicOperational,
   isReachableByUsers,
   isWindowsResponsive,
   type Nic,
   networkAddress,
-  networkNameOf,
   nicAddresses,
   nicReachesDomainController,
   nicsInBindingOrder,
@@ -51,14 +51,14 @@ function nameOn(world: World, address: Resource): string | null {
       resource.parameters.networkName !== undefined &&
       resourceState(world, resource.id) === 'Online',
   );
-  return nameResource === undefined ? null : (networkNameOf(nameResource) ?? null);
+  return nameResource === undefined ? null : (getActiveNetworkName(nameResource) ?? null);
 }
 
 export const isDottedQuad = (text: string): boolean =>
   /^\d{1,3}(\.\d{1,3}){3}$/.test(text) && text.split('.').every((part) => Number(part) <= 255);
 
 /** Resolves a host name from the given node. Returns null if resolution fails. */
-export function resolveHostName(world: World, from: ComputerNode, typed: string): string | null {
+export function resolveTypedHostName(world: World, from: ComputerNode, typed: string): string | null {
   const host = typed.toLowerCase();
   if (isDottedQuad(host)) return host;
   if (host === 'localhost') return '127.0.0.1';
@@ -72,7 +72,7 @@ export function resolveHostName(world: World, from: ComputerNode, typed: string)
   const node = findNodeByName(world, short);
   if (node !== undefined) return firstAddress(world, node);
   const nameResource = rows(world, 'resource').find(
-    (resource) => networkNameOf(resource)?.toLowerCase() === short,
+    (resource) => getActiveNetworkName(resource)?.toLowerCase() === short,
   );
   const addresses = nameResource?.dependsOn.map((id) => world.entities.resource[id]?.parameters.address);
   return addresses?.find((address) => address !== undefined) ?? null;
@@ -88,10 +88,10 @@ function firstAddress(world: World, node: ComputerNode): string | null {
   return (nics.find((nic) => nic.registerInDns) ?? nics[0])?.address ?? null;
 }
 
-export type EchoResult = 'replies' | 'timedOut' | 'unreachable';
+export type IcmpEchoResult = 'replies' | 'timedOut' | 'unreachable';
 
 /** Simulates an ICMP echo request. */
-export function sendEchoRequest(world: World, from: ComputerNode, address: string): EchoResult {
+export function sendEchoRequest(world: World, from: ComputerNode, address: string): IcmpEchoResult {
   if (address === '127.0.0.1') return 'replies';
   const localNics = nicsOf(world, from);
   const mine = [
@@ -146,7 +146,7 @@ function canCommunicate(world: World, mine: Nic, theirs: Nic): boolean {
  * An unanswered request times out if the sender has a working adapter. Otherwise, the destination is
  * unreachable.
  */
-function noReplyResult(world: World, localNics: readonly Nic[]): EchoResult {
+function noReplyResult(world: World, localNics: readonly Nic[]): IcmpEchoResult {
   return localNics.some((nic) => isNicOperational(world, nic)) ? 'timedOut' : 'unreachable';
 }
 

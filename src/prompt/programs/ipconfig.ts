@@ -6,7 +6,7 @@ import {
   nicsInBindingOrder,
   type World,
 } from '#domain';
-import type { Program, PromptLine, PromptText } from '../prompt-types.ts';
+import type { Program, PromptOutputItem, PromptOutputText } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
 import { clusterAddressesOn } from './hosts.ts';
@@ -28,11 +28,11 @@ export const ipconfig: Program = ({ world, at, words }) => {
   ]);
 };
 
-function field(key: PromptMessageKey, value: string | PromptText): PromptLine {
+function field(key: PromptMessageKey, value: string | PromptOutputText): PromptOutputItem {
   return { kind: 'field', label: key, value: typeof value === 'string' ? rawLine(value) : value };
 }
 
-function hostLines(world: World, node: ComputerNode): readonly PromptLine[] {
+function hostLines(world: World, node: ComputerNode): readonly PromptOutputItem[] {
   const domain = node.domain ?? '';
   return [
     blankLine,
@@ -44,7 +44,7 @@ function hostLines(world: World, node: ComputerNode): readonly PromptLine[] {
   ];
 }
 
-function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean): readonly PromptLine[] {
+function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean): readonly PromptOutputItem[] {
   const heading = [blankLine, messageLine('ipconfig.adapter', { name: nic.name }), blankLine];
   const details = all
     ? [field('ipconfig.dhcp', messageLine(nic.address === '' ? 'ipconfig.yes' : 'ipconfig.no'))]
@@ -73,7 +73,7 @@ function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean):
 }
 
 /** The first WINS server is the primary one; all others are secondary. */
-function winsLines({ wins = [] }: Nic): readonly PromptLine[] {
+function winsLines({ wins = [] }: Nic): readonly PromptOutputItem[] {
   return wins.map((server, index) =>
     field(index === 0 ? 'ipconfig.primaryWins' : 'ipconfig.secondaryWins', server),
   );

@@ -8,7 +8,7 @@ import {
   targetIqn,
   type World,
 } from '#domain';
-import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
@@ -30,7 +30,7 @@ function sessionsOf({
   }));
 }
 
-const listResponse = (lines: readonly PromptLine[]): ProgramResponse =>
+const listResponse = (lines: readonly PromptOutputItem[]): ProgramResponse =>
   outputResponse([...lines, ...successOutput]);
 const issueCommand = (command: Command): ProgramResponse =>
   commandResponse({ commands: [command], getOutput: () => successOutput });

@@ -4,12 +4,12 @@ import {
   type Disk,
   findDiskByLetterOrMountPath,
   findNodeByName,
+  listNodesWithDiskMounted,
   mountPath,
-  nodesMountingDisk,
   visibleDisks,
   type World,
 } from '#domain';
-import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
@@ -27,13 +27,13 @@ function accessibleVolumes(world: World, node: ComputerNode): readonly Disk[] {
 
 /** Returns the volume's drive letter and mount point on this node. */
 function mountPointsOf(world: World, node: ComputerNode, disk: Disk): readonly string[] {
-  if (!nodesMountingDisk(world, disk.id).includes(node.id)) return [];
+  if (!listNodesWithDiskMounted(world, disk.id).includes(node.id)) return [];
   const letter = disk.volume?.letter ?? '';
   const path = mountPath(world, disk);
   return [...(letter === '' ? [] : [`${letter}:\\`]), ...(path === '' ? [] : [`${path}\\`])];
 }
 
-function listing(world: World, node: ComputerNode): readonly PromptLine[] {
+function listing(world: World, node: ComputerNode): readonly PromptOutputItem[] {
   const rows = [
     { number: 0, places: ['C:\\'] },
     ...accessibleVolumes(world, node).map((disk) => ({
@@ -56,7 +56,9 @@ const isRoot = (mountPoint: string): boolean => /^[A-Za-z]:\\?$/.test(mountPoint
 function volumeAt(world: World, node: ComputerNode, mountPoint: string): number | null {
   if (/^c:\\?$/i.test(mountPoint)) return 0;
   const disk = findDiskByLetterOrMountPath(world, mountPoint.replace(/:?\\?$/, ''));
-  return disk === undefined || !nodesMountingDisk(world, disk.id).includes(node.id) ? null : disk.number;
+  return disk === undefined || !listNodesWithDiskMounted(world, disk.id).includes(node.id)
+    ? null
+    : disk.number;
 }
 
 function remove(world: World, node: ComputerNode, mountPoint: string): ProgramResponse {

@@ -1,5 +1,5 @@
 import { type ComputerNode, findNodeByName, isNicOperational, nicsOf, rows, type World } from '#domain';
-import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, tableOutput } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { canReachServer, clusterAddressesOn } from './hosts.ts';
@@ -37,7 +37,7 @@ function nameTables(world: World, node: ComputerNode): ProgramResponse {
   );
 }
 
-function namesOf(world: World, node: ComputerNode, nic?: string): PromptLine {
+function namesOf(world: World, node: ComputerNode, nic?: string): PromptOutputItem {
   const shared = clusterAddressesOn(world, node)
     .filter((one) => nic === undefined || one.nic.id === nic)
     .flatMap(({ name, resource }) =>

@@ -9,7 +9,7 @@ import {
 import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { netError } from './net-service.ts';
+import { netErrorResponse } from './net-service.ts';
 
 /** The group names in German Windows. They are always accepted, so scripts work in any interface language. */
 const englishByGermanName: Readonly<Record<string, string>> = {
@@ -28,14 +28,14 @@ export function netLocalGroup({ world, at }: ProgramCall, words: readonly string
   const switches = args.filter((word) => word.startsWith('/'));
   const [group, ...accounts] = args.filter((word) => !word.startsWith('/'));
   const node = findNodeByName(world, at.node);
-  if (node === undefined) return netError(53);
+  if (node === undefined) return netErrorResponse(53);
   if (group === undefined)
     return outputResponse([
       messageLine('net.groupsOf', { node: node.name }),
       blankLine,
       messageLine('net.alias', { group: localAdministratorsGroup }),
     ]);
-  if (!sameName(group, localAdministratorsGroup)) return netError(1376);
+  if (!sameName(group, localAdministratorsGroup)) return netErrorResponse(1376);
   if (accounts.length === 0 && switches.length === 0)
     return outputResponse([
       messageLine('net.membersOf', { group: localAdministratorsGroup }),

@@ -1,7 +1,7 @@
 import { chartStatePath, findNodeByName, type World } from '#domain';
 import { isClusterServiceSettled } from '../cluster/node-subcommand.ts';
 import type { WindowsErrorCode } from '../errors.ts';
-import type { ProgramCall, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
@@ -28,11 +28,14 @@ const switches: Readonly<Record<string, 'alone' | 'list' | 'number'>> = {
 };
 
 /** Formats an error as net.exe does. System errors get a heading, and NET errors refer to NET HELPMSG. */
-export function netError(code: WindowsErrorCode, ...params: readonly PromptLine[]): ProgramResponse {
+export function netErrorResponse(
+  code: WindowsErrorCode,
+  ...params: readonly PromptOutputItem[]
+): ProgramResponse {
   return outputResponse([...netErrorLines(code), ...params], code);
 }
 
-function netErrorLines(code: WindowsErrorCode): readonly PromptLine[] {
+function netErrorLines(code: WindowsErrorCode): readonly PromptOutputItem[] {
   if (code >= 2100 && code < 4000)
     return [messageLine(`error.e${code}`), blankLine, messageLine('net.moreHelp', { code })];
   return [messageLine('error.netHeading', { code }), blankLine, messageLine(`error.e${code}`)];
@@ -49,14 +52,14 @@ const isClusterService = (word: string | undefined): boolean =>
   ['clussvc', 'cluster service'].includes(stripQuotes(word ?? '').toLowerCase());
 
 /** Simulates `net start clussvc [/switch]`. */
-export function startService(call: ProgramCall, args: readonly string[]): ProgramResponse {
+export function handleNetStart(call: ProgramCall, args: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const [service, ...rest] = args;
   if (!isClusterService(service)) return otherService(service, 2182);
   const read = parseSwitches(rest);
-  if (read === null) return netError(3506);
+  if (read === null) return netErrorResponse(3506);
   const node = findNodeByName(world, at.node);
-  if (node === undefined) return netError(1058);
+  if (node === undefined) return netErrorResponse(1058);
   const settled = (now: World): boolean => isClusterServiceSettled(now, node);
   return commandResponse({
     commands: [{ type: 'startClusterService', node: node.name, ...(read === '' ? {} : { switches: read }) }],
@@ -73,13 +76,13 @@ export function startService(call: ProgramCall, args: readonly string[]): Progra
 }
 
 /** Simulates `net stop clussvc`. */
-export function stopService(call: ProgramCall, args: readonly string[]): ProgramResponse {
+export function handleNetStop(call: ProgramCall, args: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const [service, ...rest] = args;
   if (!isClusterService(service)) return otherService(service, 1051);
-  if (rest.some((word) => !/^\/y(es)?$/i.test(word))) return netError(3506);
+  if (rest.some((word) => !/^\/y(es)?$/i.test(word))) return netErrorResponse(3506);
   const node = findNodeByName(world, at.node);
-  if (node === undefined || !node.clusterMember) return netError(3521);
+  if (node === undefined || !node.clusterMember) return netErrorResponse(3521);
   const settled = (now: World): boolean => isClusterServiceSettled(now, node);
   return commandResponse({
     commands: [{ type: 'stopClusterService', node: node.name }],
@@ -111,7 +114,9 @@ function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): P
     'workstation',
     'netlogon',
   ];
-  return known.includes(stripQuotes(typed ?? '').toLowerCase()) ? netError(whenKnown) : netError(2185);
+  return known.includes(stripQuotes(typed ?? '').toLowerCase())
+    ? netErrorResponse(whenKnown)
+    : netErrorResponse(2185);
 }
 
 /**

@@ -3,9 +3,9 @@ import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { resolveHostName, sendEchoRequest } from './hosts.ts';
+import { resolveTypedHostName, sendEchoRequest } from './hosts.ts';
 import { netLocalGroup } from './net-local-group.ts';
-import { netError, startService, stopService } from './net-service.ts';
+import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
 import { netTime } from './time.ts';
 
 /** Services that run on every server. */
@@ -27,8 +27,8 @@ const exchangeServices = ['Microsoft Exchange System Attendant', 'Microsoft Exch
 const subcommands: Readonly<
   Record<string, (call: ProgramCall, words: readonly string[]) => ProgramResponse>
 > = {
-  start: (call, words) => (words.length === 0 ? listStartedServices(call) : startService(call, words)),
-  stop: (call, words) => stopService(call, words),
+  start: (call, words) => (words.length === 0 ? listStartedServices(call) : handleNetStart(call, words)),
+  stop: (call, words) => handleNetStop(call, words),
   localgroup: (call, words) => netLocalGroup(call, words),
   use: (call, words) => netUse(call, words),
   time: (call, words) => netTime(call, words),
@@ -50,7 +50,7 @@ export const netProgram: Program = (call) => {
 
 function listStartedServices({ world, at }: ProgramCall): ProgramResponse {
   const node = findNodeByName(world, at.node);
-  if (node === undefined) return netError(53);
+  if (node === undefined) return netErrorResponse(53);
   const services = [
     ...standardServices.filter((name) => name !== 'Net Logon' || node.domain !== null),
     ...(isClusterServiceActive(world, node.id) ? ['Cluster Service'] : []),
@@ -69,23 +69,25 @@ function listStartedServices({ world, at }: ProgramCall): ProgramResponse {
 function netUse({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
   const plain = words.map(stripQuotes);
   if (plain.length === 0) return outputResponse([messageLine('net.noEntries')]);
-  if (plain.some((word) => /^\/d(elete)?$/i.test(word))) return netError(2250);
+  if (plain.some((word) => /^\/d(elete)?$/i.test(word))) return netErrorResponse(2250);
   const share = plain.find((word) => word.startsWith('\\\\'));
   const parsed = /^\\\\([^\\]+)\\([^\\]+)$/.exec(share ?? '');
   if (parsed === null)
-    return share === undefined ? outputResponse([messageLine('help.net')], 1) : netError(67);
+    return share === undefined ? outputResponse([messageLine('help.net')], 1) : netErrorResponse(67);
   const node = findNodeByName(world, at.node);
   const [, host = '', name = ''] = parsed;
-  const address = node === undefined ? null : resolveHostName(world, node, host);
+  const address = node === undefined ? null : resolveTypedHostName(world, node, host);
   if (node === undefined || address === null || sendEchoRequest(world, node, address) !== 'replies')
-    return netError(53);
+    return netErrorResponse(53);
   return /^(ipc\$|admin\$|[a-z]\$|netlogon|sysvol)$/i.test(name)
     ? outputResponse([messageLine('net.done')])
-    : netError(67);
+    : netErrorResponse(67);
 }
 
 function helpMessage(words: readonly string[]): ProgramResponse {
   const code = Number(words[0]);
   const known = windowsErrorCodes.find((one): one is WindowsErrorCode => one === code);
-  return known === undefined ? netError(2351) : outputResponse([blankLine, messageLine(`error.e${known}`)]);
+  return known === undefined
+    ? netErrorResponse(2351)
+    : outputResponse([blankLine, messageLine(`error.e${known}`)]);
 }

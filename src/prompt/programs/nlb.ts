@@ -3,13 +3,13 @@ import {
   getHostPortSettings,
   type NlbHost,
   type NlbMode,
-  nlbActions,
+  nlbHostActions,
   nlbHostStatus,
   nlbPortActions,
   ruleForPort,
   type World,
 } from '#domain';
-import type { Program, PromptLine } from '../prompt-types.ts';
+import type { Program, PromptOutputItem } from '../prompt-types.ts';
 import {
   blankLine,
   commandResponse,
@@ -21,7 +21,7 @@ import {
 import { stripQuotes } from '../tokens.ts';
 
 /** Returns the output of `nlb query`, which lists the hosts and their states (B-22, B-28a). */
-function queryOutput(world: World, node: string): readonly PromptLine[] {
+function queryOutput(world: World, node: string): readonly PromptOutputItem[] {
   const { nlb } = world;
   if (nlb === undefined) return [messageLine('nlb.notInstalled')];
   const rows = nlb.hosts.map((host) => [
@@ -44,7 +44,7 @@ function queryOutput(world: World, node: string): readonly PromptLine[] {
 }
 
 /** Returns the output of `nlb display`, which lists the cluster settings and port rules (B-13, B-27). */
-function displayOutput(world: World, node: string): readonly PromptLine[] {
+function displayOutput(world: World, node: string): readonly PromptOutputItem[] {
   const { nlb } = world;
   if (nlb === undefined) return [messageLine('nlb.notInstalled')];
   const rules = nlb.rules.map(({ from, to, protocol, filtering, affinity }) =>
@@ -62,7 +62,7 @@ function displayOutput(world: World, node: string): readonly PromptLine[] {
 const macPrefix = { unicast: '02-bf', multicast: '03-bf', igmp: '01-00-5e-7f' } as const;
 
 /** Lists the MAC addresses derived from a cluster IP address (B-18, B-27). */
-function macAddressOutput(address: string): readonly PromptLine[] {
+function macAddressOutput(address: string): readonly PromptOutputItem[] {
   const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
   const row = (mode: NlbMode): readonly string[] => {
     const own = mode === 'igmp' ? bytes.slice(2) : bytes;
@@ -80,7 +80,7 @@ function macAddressOutput(address: string): readonly PromptLine[] {
 }
 
 /** Reports this host's state for the port rule that covers `port` (B-27). */
-function queryPortOutput(world: World, host: NlbHost, port: number): readonly PromptLine[] {
+function queryPortOutput(world: World, host: NlbHost, port: number): readonly PromptOutputItem[] {
   const rule = world.nlb === undefined ? undefined : ruleForPort(world.nlb, port);
   if (rule === undefined) return [messageLine('nlb.noRule', { port })];
   const { closed } = getHostPortSettings(host, rule);
@@ -121,7 +121,7 @@ export const nlb: Program = ({ world, at, words }) => {
   if (verb === 'query') return outputResponse(queryOutput(world, at.node));
   if (verb === 'display' || verb === 'params') return outputResponse(displayOutput(world, at.node));
   if (verb === 'reload') return outputResponse([messageLine('nlb.reloaded')]);
-  const action = nlbActions.find((one) => one === verb);
+  const action = nlbHostActions.find((one) => one === verb);
   if (action === undefined) return outputResponse(usage, 87);
   return commandResponse({
     commands: [{ type: 'controlNlbHost', node: at.node, action }],

@@ -2,7 +2,7 @@ import { findNodeByName } from '#domain';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse } from '../responses.ts';
 import { isOption, stripQuotes } from '../tokens.ts';
-import { isDottedQuad, resolveHostName, sendEchoRequest } from './hosts.ts';
+import { isDottedQuad, resolveTypedHostName, sendEchoRequest } from './hosts.ts';
 
 /** Options that take a numeric value. */
 const numericOptions = ['n', 'l', 'i', 'v', 'r', 's', 'w'];
@@ -22,7 +22,7 @@ export const ping: Program = ({ world, at, words }) => {
   if ('output' in request) return request;
   const { host, count } = request as Request;
   const from = findNodeByName(world, at.node);
-  const address = from === undefined ? null : resolveHostName(world, from, host);
+  const address = from === undefined ? null : resolveTypedHostName(world, from, host);
   if (from === undefined || address === null)
     return outputResponse([messageLine('ping.noHost', { host })], 1);
   const echo = sendEchoRequest(world, from, address);

@@ -2,13 +2,13 @@ import {
   type ComputerNode,
   findCanonicalRegistryKey,
   findNodeByName,
+  listRegistryKeyValues,
   type RegistryValue,
   type RegistryValueType,
-  registryValuesOf,
   sameName,
   subkeysOf,
 } from '#domain';
-import type { Program, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
@@ -27,7 +27,7 @@ interface RegOptions {
   readonly below: boolean;
 }
 
-const errorResponse = (line: PromptLine): ProgramResponse => outputResponse([line], 1);
+const errorResponse = (line: PromptOutputItem): ProgramResponse => outputResponse([line], 1);
 const invalidArgument = (word: string): ProgramResponse =>
   outputResponse([messageLine('reg.badWord', { word }), messageLine('help.reg')], 1);
 const fullName = (key: string): string => (key === '' ? rootName : `${rootName}\\${key}`);
@@ -92,17 +92,17 @@ function query(node: ComputerNode, { key, name, below }: RegOptions): ProgramRes
   const canonicalKey = key === '' ? '' : findCanonicalRegistryKey(node, key);
   if (canonicalKey === null) return errorResponse(messageLine('reg.noKey', { key: fullName(key) }));
   if (name === null) return outputResponse(below ? tree(node, canonicalKey) : shallow(node, canonicalKey));
-  const value = registryValuesOf(node, canonicalKey).find((one) => sameName(one.name, name));
+  const value = listRegistryKeyValues(node, canonicalKey).find((one) => sameName(one.name, name));
   if (value === undefined)
     return errorResponse(messageLine('reg.noValue', { key: fullName(canonicalKey), name }));
   return outputResponse([blankLine, rawLine(fullName(canonicalKey)), valueLine(value)]);
 }
 
-function listing(node: ComputerNode, key: string): readonly PromptLine[] {
-  return [blankLine, rawLine(fullName(key)), ...registryValuesOf(node, key).map(valueLine)];
+function listing(node: ComputerNode, key: string): readonly PromptOutputItem[] {
+  return [blankLine, rawLine(fullName(key)), ...listRegistryKeyValues(node, key).map(valueLine)];
 }
 
-function valueLine({ name, valueType, data }: RegistryValue): PromptLine {
+function valueLine({ name, valueType, data }: RegistryValue): PromptOutputItem {
   const rest = `${valueType.padEnd(13)} ${data}`.trimEnd();
   return name === '' ? messageLine('reg.defaultValue', { rest }) : rawLine(`    ${name.padEnd(20)} ${rest}`);
 }
@@ -111,19 +111,19 @@ const childrenOf = (node: ComputerNode, key: string): readonly string[] =>
   subkeysOf(node, key).map((name) => (key === '' ? name : `${key}\\${name}`));
 
 /** Lists a key's values and its immediate subkeys. */
-function shallow(node: ComputerNode, key: string): readonly PromptLine[] {
+function shallow(node: ComputerNode, key: string): readonly PromptOutputItem[] {
   const children = childrenOf(node, key).map((child) => rawLine(fullName(child)));
   return [...listing(node, key), ...(children.length === 0 ? [] : [blankLine, ...children])];
 }
 
-function tree(node: ComputerNode, key: string): readonly PromptLine[] {
+function tree(node: ComputerNode, key: string): readonly PromptOutputItem[] {
   return [...listing(node, key), ...childrenOf(node, key).flatMap((child) => tree(node, child))];
 }
 
 /** The real reg.exe prompts before overwriting a value. This version cannot prompt, so it requires `/f`. */
 function add(node: ComputerNode, { key, name, valueType, data, force }: RegOptions): ProgramResponse {
   if (name === null) return errorResponse(messageLine('reg.incomplete'));
-  const exists = registryValuesOf(node, key).some((one) => sameName(one.name, name));
+  const exists = listRegistryKeyValues(node, key).some((one) => sameName(one.name, name));
   if (exists && !force)
     return errorResponse(messageLine('reg.exists', { name: name === '' ? fullName(key) : name }));
   return commandResponse({

@@ -17,7 +17,7 @@ import { exchangeSetupProgram } from './setup.ts';
 import { changeDrive, shellBuiltins } from './shell-builtins.ts';
 import { shutdown } from './shutdown.ts';
 import { systeminfo } from './systeminfo.ts';
-import { findProgram, moreProgram, typeProgram } from './text-files.ts';
+import { findExeProgram, moreProgram, typeProgram } from './text-files.ts';
 import { timeProgram, w32tm } from './time.ts';
 
 const letters = [...'abcdefghijklmnopqrstuvwxyz'];
@@ -47,7 +47,7 @@ export const programs: Readonly<Record<string, Program>> = {
   time: timeProgram,
   w32tm,
   type: typeProgram,
-  find: findProgram,
+  find: findExeProgram,
   more: moreProgram,
 };
 

@@ -1,7 +1,7 @@
 import {
   findNodeByName,
+  listNodesWithDiskMounted,
   loggedOnUser,
-  nodesMountingDisk,
   qualifiedUserName,
   rows,
   type World,
@@ -41,7 +41,7 @@ export const changeDrive =
       (disk) =>
         disk.volume?.letter === letter &&
         node !== undefined &&
-        nodesMountingDisk(world, disk.id).includes(node.id),
+        listNodesWithDiskMounted(world, disk.id).includes(node.id),
     );
     if (letter !== 'C' && !isMounted) return outputResponse([messageLine('shell.noDrive')], 1);
     return { place: { ...at, cwd: `${letter}:\\` } };

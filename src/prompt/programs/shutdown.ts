@@ -1,5 +1,5 @@
 import { findNodeByName } from '#domain';
-import type { Program, PromptLine } from '../prompt-types.ts';
+import type { Program, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, systemErrorLines } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { canReachServer } from './hosts.ts';
@@ -40,7 +40,7 @@ export const shutdown: Program = ({ world, at, words }) => {
   });
 };
 
-const errorLines = (code: Parameters<typeof systemErrorLines>[0]): readonly PromptLine[] =>
+const errorLines = (code: Parameters<typeof systemErrorLines>[0]): readonly PromptOutputItem[] =>
   systemErrorLines(code).slice(1);
 
 function parseOptions(words: readonly string[], local: string): ShutdownOptions {

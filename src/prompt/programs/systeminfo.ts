@@ -1,9 +1,13 @@
 import { findNodeByName } from '#domain';
-import type { Program, PromptLine, PromptText } from '../prompt-types.ts';
+import type { Program, PromptOutputItem, PromptOutputText } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
 
-const row = (label: PromptMessageKey, value: PromptText): PromptLine => ({ kind: 'field', label, value });
+const row = (label: PromptMessageKey, value: PromptOutputText): PromptOutputItem => ({
+  kind: 'field',
+  label,
+  value,
+});
 
 /** Simulates `systeminfo`, which prints the host name, Windows edition, service pack and domain. */
 export const systeminfo: Program = ({ world, at, words }) => {

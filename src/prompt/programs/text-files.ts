@@ -1,4 +1,4 @@
-import type { Program, ProgramCall, ProgramResponse, PromptLine } from '../prompt-types.ts';
+import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { isOption, stripQuotes } from '../tokens.ts';
 import { type FileReadResult, readSimulatedFile } from './files.ts';
@@ -7,9 +7,9 @@ const readErrors = {
   isFolder: messageLine('file.denied'),
   noFile: messageLine('file.notFound'),
   noFolder: messageLine('shell.noFolder'),
-} as const satisfies Readonly<Record<Exclude<FileReadResult, object>, PromptLine>>;
+} as const satisfies Readonly<Record<Exclude<FileReadResult, object>, PromptOutputItem>>;
 
-const asText = (lines: readonly string[]): readonly PromptLine[] =>
+const asText = (lines: readonly string[]): readonly PromptOutputItem[] =>
   lines.length === 0 ? [] : [rawLine(lines.join('\n'))];
 
 /** Simulates `type file …`. If there are several files, each is preceded by its name. */
@@ -17,12 +17,14 @@ export const typeProgram: Program = (call) => {
   const names = call.words.map(stripQuotes);
   if (names.includes('/?')) return outputResponse([messageLine('help.type')]);
   if (names.length === 0) return outputResponse([messageLine('shell.badSyntax')], 1);
-  const shown = names.map((name): ProgramResponse & { output: readonly PromptLine[]; exitCode: number } => {
-    const found = readSimulatedFile(call, name);
-    if (typeof found === 'string') return { output: [readErrors[found]], exitCode: 1 };
-    const heading = names.length > 1 ? [blankLine, rawLine(name), blankLine] : [];
-    return { output: [...heading, ...asText(found.lines)], exitCode: 0 };
-  });
+  const shown = names.map(
+    (name): ProgramResponse & { output: readonly PromptOutputItem[]; exitCode: number } => {
+      const found = readSimulatedFile(call, name);
+      if (typeof found === 'string') return { output: [readErrors[found]], exitCode: 1 };
+      const heading = names.length > 1 ? [blankLine, rawLine(name), blankLine] : [];
+      return { output: [...heading, ...asText(found.lines)], exitCode: 0 };
+    },
+  );
   return outputResponse(
     shown.flatMap(({ output }) => output),
     Math.max(...shown.map(({ exitCode }) => exitCode)),
@@ -47,7 +49,7 @@ interface Search {
 const exitCodes = { found: 0, nothing: 1, wrong: 2 } as const;
 
 /** Simulates `find [/i] [/v] [/n] [/c] "text" [file …]`, which searches files or piped input. */
-export const findProgram: Program = (call) => {
+export const findExeProgram: Program = (call) => {
   if (call.words.some((word) => stripQuotes(word) === '/?'))
     return outputResponse([messageLine('help.find')]);
   const search = parseSearch(call.words);
@@ -76,7 +78,7 @@ function parseSearch(words: readonly string[]): Search | null {
 
 function searchFiles(call: ProgramCall, search: Search): ProgramResponse {
   const codes: number[] = [];
-  const output = search.files.flatMap((name): readonly PromptLine[] => {
+  const output = search.files.flatMap((name): readonly PromptOutputItem[] => {
     const found = readSimulatedFile(call, name);
     const shown = name.toUpperCase();
     if (typeof found === 'string') {

@@ -8,7 +8,7 @@ import {
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { netError } from './net-service.ts';
+import { netErrorResponse } from './net-service.ts';
 
 const daySeconds = 86_400;
 
@@ -50,7 +50,7 @@ export function netTime({ world, at }: ProgramCall, words: readonly string[]): P
   const invalidArg = args.find((word) => !/^(\\\\.+|\/set|\/y|\/yes|\/domain(:.+)?)$/.test(word));
   if (node === undefined || invalidArg !== undefined) return outputResponse([messageLine('help.netTime')], 1);
   if (host !== undefined && host !== controller.toLowerCase() && host !== world.directory.controllerAddress)
-    return netError(53);
+    return netErrorResponse(53);
   const current = messageLine('netTime.current', { host: controller, time: timeOfDay(domainTime(world)) });
   if (!sets) return outputResponse([current, blankLine, messageLine('net.done')]);
   return commandResponse({

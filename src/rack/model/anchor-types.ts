@@ -1,7 +1,7 @@
 import type { PortKind } from '#domain';
 
 /** A rectangle, in millimeters. */
-export interface Box {
+export interface RectMm {
   readonly x: number;
   readonly y: number;
   readonly width: number;
@@ -9,7 +9,7 @@ export interface Box {
 }
 
 /** The position of a port in a device drawing. */
-export interface PortAnchor extends Box {
+export interface PortAnchor extends RectMm {
   readonly portKind: PortKind;
   /**
    * The vertical position of the cable's horizontal run below the labels, in mm from the device's top edge.
@@ -38,6 +38,6 @@ export interface DrawingAnchors {
   readonly ports: Readonly<Record<string, PortAnchor>>;
   readonly leds: Readonly<Record<string, LedAnchor>>;
   readonly labels: Readonly<Record<string, LabelAnchor>>;
-  readonly slots: Readonly<Record<string, Box>>;
-  readonly hits: Readonly<Record<string, Box>>;
+  readonly slots: Readonly<Record<string, RectMm>>;
+  readonly hits: Readonly<Record<string, RectMm>>;
 }

@@ -1,21 +1,21 @@
 import type { Cable, ComputerNode, Device, Disk, Port, World } from '#domain';
 import {
-  cableAt,
   cableStatusAtPort,
   deviceStatus as engineStatus,
+  findCableAtPort,
   findComputerByDevice,
+  getScsiPortStatus,
   hasPower,
   hasPowerButton,
   isDeviceOn,
   isWindowsRunning,
+  listDevicePorts,
   portLinkState,
-  portsOf,
   rows,
-  scsiSetting,
 } from '#domain/selectors';
 import type {
   CableView,
-  DeviceStatus,
+  DeviceDisplayStatus,
   DeviceView,
   DiskView,
   LedState,
@@ -66,11 +66,11 @@ function deviceView(world: World, device: Device): DeviceView {
     unit: device.unit,
     heightUnits: device.heightUnits,
     status,
-    lamp: getStatusLed(status),
+    led: getStatusLed(status),
     powered,
     hasPowerButton: hasPowerButton(device),
     hasConsole: findComputerByDevice(world, device.id) !== undefined,
-    ports: portsOf(world, device).map((port) => portView(world, port)),
+    ports: listDevicePorts(world, device).map((port) => portView(world, port)),
     slots: slotsOf(device),
     disks: rows(world, 'disk')
       .filter((disk) => disk.array === device.id)
@@ -93,7 +93,7 @@ function slotsOf({ slots = 0, cards = [] }: Device): readonly string[] {
 }
 
 /** Maps the engine's status to the name plate status. A running server is UP, and any other device is ON. */
-function statusOf(world: World, device: Device): DeviceStatus {
+function statusOf(world: World, device: Device): DeviceDisplayStatus {
   const status = engineStatus(world, device.id);
   if (status === 'broken') return 'fault';
   if (status === 'shuttingDown') return 'stopping';
@@ -101,7 +101,7 @@ function statusOf(world: World, device: Device): DeviceStatus {
   return status;
 }
 
-const STATUS_LEDS: Readonly<Record<DeviceStatus, LedState>> = {
+const STATUS_LEDS: Readonly<Record<DeviceDisplayStatus, LedState>> = {
   up: 'good',
   on: 'good',
   setup: 'activity',
@@ -114,12 +114,12 @@ const STATUS_LEDS: Readonly<Record<DeviceStatus, LedState>> = {
   fault: 'fault',
 };
 
-function getStatusLed(status: DeviceStatus): LedState {
+function getStatusLed(status: DeviceDisplayStatus): LedState {
   return STATUS_LEDS[status];
 }
 
 function portView(world: World, port: Port): PortView {
-  const cable = cableAt(world, port.id);
+  const cable = findCableAtPort(world, port.id);
   const link = cableStatusAtPort(world, port.id);
   const isData = port.portKind !== 'inlet' && port.portKind !== 'outlet';
   return {
@@ -137,7 +137,7 @@ function portView(world: World, port: Port): PortView {
 
 /** Appends the SCSI ID to a SCSI port's label, followed by a bar if the port terminates the bus (T-15). */
 function formatPortLabel(world: World, { id, label }: Port): string {
-  const scsi = scsiSetting(world, id);
+  const scsi = getScsiPortStatus(world, id);
   return scsi === null ? label : `${label} ID${scsi.id}${scsi.terminated ? ' ▮' : ''}`;
 }
 
@@ -160,11 +160,11 @@ function diskView(world: World, disk: Disk, array: Device): DiskView {
         ? 'good'
         : 'activity'
       : 'off';
-  return { number: disk.number, letter: disk.volume?.letter ?? '', lamp };
+  return { number: disk.number, letter: disk.volume?.letter ?? '', led: lamp };
 }
 
 /** Returns the UPS load as a percentage. Every connected device contributes equally. */
 function getUpsLoad(world: World, ups: Device): number {
-  const fed = portsOf(world, ups).filter((port) => portLinkState(world, port.id) === 'up').length;
+  const fed = listDevicePorts(world, ups).filter((port) => portLinkState(world, port.id) === 'up').length;
   return Math.min(100, fed * LOAD_PER_DEVICE_PERCENT);
 }

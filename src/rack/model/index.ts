@@ -1,5 +1,5 @@
 export type { CableId, CableKind, DeviceId, PortId } from '#domain';
-export type { Box } from './anchor-types.ts';
+export type { RectMm } from './anchor-types.ts';
 export { buildRackViewModel } from './build-view-model.ts';
 export {
   type CableRoute,
@@ -22,7 +22,7 @@ export {
   type RoomDrawingName,
   renderDeviceSvg,
 } from './drawings/drawings.ts';
-export type { Drawing, Shape, SvgAttributes } from './drawings/svg.ts';
+export type { Shape, SvgAttributes, SvgDrawing } from './drawings/svg.ts';
 export type { GestureEvent, GestureOutput, PluggedEnd } from './gesture-machine.ts';
 export { getHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
 export { createGestureTracker, type GestureTracker } from './gesture-tracker.ts';
@@ -38,9 +38,9 @@ export {
 } from './layout.ts';
 export { BLINK_STEP_MS, hasBlinkingLeds, isLit, type Led, listActiveLeds } from './leds.ts';
 export type {
+  CableTargetVerdict,
   CableView,
-  ConnectionTarget,
-  DeviceStatus,
+  DeviceDisplayStatus,
   DeviceView,
   DiskView,
   LedState,

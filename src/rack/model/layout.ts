@@ -1,5 +1,5 @@
 import type { DeviceId, PortId } from '#domain';
-import type { Box, PortAnchor } from './anchor-types.ts';
+import type { PortAnchor, RectMm } from './anchor-types.ts';
 import { DEVICE_WIDTH, getDeviceAnchors, getPortAnchors, UNIT_HEIGHT } from './device-anchors.ts';
 import type { DeviceView, RackSide, RackViewModel } from './view-model.ts';
 
@@ -27,7 +27,7 @@ export const rackDimensions = {
 const CABLE_CLEARANCE = 6;
 
 /** A rack's position in the room. `unitsBottom` is the bottom edge of unit 1. */
-export interface PlacedRack extends Box {
+export interface PlacedRack extends RectMm {
   readonly id: string;
   readonly units: number;
   readonly unitsTop: number;
@@ -35,7 +35,7 @@ export interface PlacedRack extends Box {
 }
 
 /** A port's position in the room. */
-export interface PlacedPort extends Box {
+export interface PlacedPort extends RectMm {
   readonly id: PortId;
   readonly device: DeviceId;
   readonly rack: string;
@@ -48,7 +48,7 @@ export interface PlacedPort extends Box {
 }
 
 /** A clickable area: the server screen button, the power button or a failed system disk. */
-export interface ClickableArea extends Box {
+export interface ClickableArea extends RectMm {
   readonly device: DeviceId;
   readonly action: 'console' | 'power' | 'systemDisk';
 }
@@ -59,7 +59,7 @@ export interface RoomLayout {
   readonly width: number;
   readonly height: number;
   readonly racks: readonly PlacedRack[];
-  readonly devices: ReadonlyMap<DeviceId, Box>;
+  readonly devices: ReadonlyMap<DeviceId, RectMm>;
   /** The ports that are visible from this side. */
   readonly ports: ReadonlyMap<PortId, PlacedPort>;
   readonly hits: readonly ClickableArea[];
@@ -91,7 +91,7 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
       unitsBottom: y + m.top + rack.units * UNIT_HEIGHT,
     };
   });
-  const devices = new Map<DeviceId, Box>();
+  const devices = new Map<DeviceId, RectMm>();
   const ports = new Map<PortId, PlacedPort>();
   const hits: ClickableArea[] = [];
   for (const device of viewModel.devices) {
@@ -138,7 +138,7 @@ function nearestPort(layout: RoomLayout, x: number, y: number, reach: number): P
   return best;
 }
 
-function containsPoint(box: Box, x: number, y: number, reach: number): boolean {
+function containsPoint(box: RectMm, x: number, y: number, reach: number): boolean {
   return (
     x >= box.x - reach &&
     x <= box.x + box.width + reach &&
@@ -147,7 +147,7 @@ function containsPoint(box: Box, x: number, y: number, reach: number): boolean {
   );
 }
 
-function deviceBox(device: DeviceView, racks: readonly PlacedRack[]): Box | null {
+function deviceBox(device: DeviceView, racks: readonly PlacedRack[]): RectMm | null {
   const rack = racks.find((each) => each.id === device.rack);
   if (rack === undefined) return null;
   return {
@@ -166,7 +166,7 @@ function getFreeSpaceBelow(device: DeviceView, devices: readonly DeviceView[]): 
   return (device.unit - Math.max(1, ...tops)) * UNIT_HEIGHT;
 }
 
-function placePorts(device: DeviceView, box: Box, free: number, ports: Map<PortId, PlacedPort>): void {
+function placePorts(device: DeviceView, box: RectMm, free: number, ports: Map<PortId, PlacedPort>): void {
   const sockets = getPortAnchors(device);
   for (const port of device.ports) {
     const socket = sockets[port.key];
@@ -190,11 +190,11 @@ function placePorts(device: DeviceView, box: Box, free: number, ports: Map<PortI
 }
 
 /** Whether the port's cables run along the device's bottom edge and can hang into an empty unit below. */
-function isLowest(socket: PortAnchor, box: Box): boolean {
+function isLowest(socket: PortAnchor, box: RectMm): boolean {
   return socket.laneY + socket.laneRoom > box.height - 6;
 }
 
-function placeHits(device: DeviceView, box: Box, side: RackSide, hits: ClickableArea[]): void {
+function placeHits(device: DeviceView, box: RectMm, side: RackSide, hits: ClickableArea[]): void {
   for (const [key, hit] of Object.entries(getDeviceAnchors(device, side).hits)) {
     if (key === 'console' && !device.hasConsole) continue;
     if (key === 'power' && !device.hasPowerButton) continue;

@@ -26,10 +26,10 @@ export function listActiveLeds(viewModel: RackViewModel, layout: RoomLayout): re
 }
 
 function getLedState(device: DeviceView, ports: ReadonlyMap<string, PortView>, key: string): LedState {
-  if (key === 'status') return device.lamp;
+  if (key === 'status') return device.led;
   if (key === 'systemDisk') return getSystemDiskLed(device);
   if (key.startsWith('disk'))
-    return device.powered ? (device.disks[Number(key.slice(4)) - 1]?.lamp ?? 'off') : 'off';
+    return device.powered ? (device.disks[Number(key.slice(4)) - 1]?.led ?? 'off') : 'off';
   if (key.startsWith('psu')) return getPowerSupplyLed(device, ports.get(key));
   const dash = key.indexOf('-');
   const port = ports.get(key.slice(dash + 1));
@@ -46,7 +46,7 @@ function getLedState(device: DeviceView, ports: ReadonlyMap<string, PortView>, k
 function getSystemDiskLed(device: DeviceView): LedState {
   if (!device.powered || device.systemDisk === 'none') return 'off';
   if (device.systemDisk === 'dead') return 'warning';
-  return device.lamp === 'off' ? 'off' : 'good';
+  return device.led === 'off' ? 'off' : 'good';
 }
 
 /** A power supply shows green if it has power, and red if it is broken or only another supply has power. */

@@ -7,7 +7,7 @@ export type RackSide = 'front' | 'rear';
 export type PortLinkState = 'empty' | 'down' | 'up' | 'off' | 'noPower';
 
 /** The status shown next to a device's status LED. Each value has a translation in the `rack` namespace. */
-export type DeviceStatus =
+export type DeviceDisplayStatus =
   | 'up'
   | 'starting'
   | 'stopping'
@@ -42,7 +42,7 @@ export interface DiskView {
   readonly number: number;
   /** The drive letter without the colon. Empty if none is assigned. */
   readonly letter: string;
-  readonly lamp: LedState;
+  readonly led: LedState;
 }
 
 export interface DeviceView {
@@ -53,8 +53,8 @@ export interface DeviceView {
   readonly rack: string;
   readonly unit: number;
   readonly heightUnits: number;
-  readonly status: DeviceStatus;
-  readonly lamp: LedState;
+  readonly status: DeviceDisplayStatus;
+  readonly led: LedState;
   /** Whether the device is receiving power. */
   readonly powered: boolean;
   readonly hasPowerButton: boolean;
@@ -89,7 +89,7 @@ export interface RackViewModel {
 }
 
 /** The engine's verdict on connecting a cable to a port. */
-export interface ConnectionTarget {
+export interface CableTargetVerdict {
   readonly port: PortId;
   readonly ok: boolean;
   /** The cable type that would be used, with `auto` resolved. */

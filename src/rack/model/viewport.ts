@@ -1,4 +1,4 @@
-import type { Box } from './anchor-types.ts';
+import type { RectMm } from './anchor-types.ts';
 import type { Point } from './cable-routes.ts';
 
 /** The transform from room coordinates to canvas pixels: `canvas = room * zoom + offset`. */
@@ -30,7 +30,7 @@ export function fitRoom(room: Size, canvas: Size): Viewport {
 }
 
 /** Fits and centers an area of the room on the canvas, with a small margin. */
-export function fitBox(box: Box, room: Size, canvas: Size, maxZoom: number): Viewport {
+export function fitBox(box: RectMm, room: Size, canvas: Size, maxZoom: number): Viewport {
   const zoom = Math.min(maxZoom, (canvas.width * 0.94) / box.width, (canvas.height * 0.94) / box.height);
   return clampViewport(
     {

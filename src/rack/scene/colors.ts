@@ -1,4 +1,4 @@
-import type { CableKind, DeviceStatus, LedState } from '#rack/model';
+import type { CableKind, DeviceDisplayStatus, LedState } from '#rack/model';
 
 /** The base, highlight and shadow colors of a cable jacket. */
 export interface CableColors {
@@ -25,7 +25,7 @@ export const ledColors: Readonly<Record<Exclude<LedState, 'off'>, { core: string
 };
 
 /** Status text colors. The text conveys the status without relying on color. */
-export const statusColors: Readonly<Record<DeviceStatus, string>> = {
+export const statusColors: Readonly<Record<DeviceDisplayStatus, string>> = {
   up: '#57e389',
   on: '#57e389',
   setup: '#ffc866',

@@ -1,7 +1,7 @@
 import type { Game } from 'phaser';
 import type {
+  CableTargetVerdict,
   ClickableArea,
-  ConnectionTarget,
   DeviceId,
   Point,
   PortId,
@@ -32,7 +32,7 @@ export interface RackSceneOptions {
   readonly reducedMotion: () => boolean;
   readonly onIntent: (intent: RackIntent) => void;
   /** Called when a plug is dropped on a port that rejects it. `note` gives the reason. */
-  readonly onRefused?: (port: PortId, note: string) => void;
+  readonly onRejected?: (port: PortId, note: string) => void;
   /**
    * Returns the possible targets for a cable that has one end in `port`. If `lifted` is set, that cable is
    * treated as disconnected. Ports omitted from the result get no highlight or explanation.
@@ -41,7 +41,7 @@ export interface RackSceneOptions {
     port: PortId,
     cable: SelectedCableKind,
     lifted: string | null,
-  ) => readonly ConnectionTarget[];
+  ) => readonly CableTargetVerdict[];
   /**
    * Called with true if a lost WebGL context is not restored in time, and with false once it is restored. In
    * between, the application should show the wiring list.
@@ -131,7 +131,7 @@ class PhaserRackScene implements RackScene {
         pixelRatio: this.#pixelRatio,
         reducedMotion: options.reducedMotion,
         onIntent: options.onIntent,
-        onRefused: (port, note) => options.onRefused?.(port, note),
+        onRejected: (port, note) => options.onRejected?.(port, note),
         getLegalTargets: options.getLegalTargets,
         requestFrame: () => this.redraw(),
         setCursor: (cursor) => {

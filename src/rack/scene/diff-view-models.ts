@@ -1,20 +1,20 @@
 import type { DeviceView, RackViewModel } from '#rack/model';
 
 /** Flags for the parts of the scene that must be redrawn. */
-export interface SceneChanges {
+export interface SceneDirtyFlags {
   /** Devices or racks were added, removed or moved. */
   readonly places: boolean;
   /** Static content changed, such as a cable, a label or a device's power state. */
   readonly resting: boolean;
   /** An LED changed state. */
-  readonly lamps: boolean;
+  readonly leds: boolean;
 }
 
 /** Compares two view models device by device. Identical device objects are skipped. */
-export function diffViewModels(before: RackViewModel, after: RackViewModel): SceneChanges {
-  if (before === after) return { places: false, resting: false, lamps: false };
+export function diffViewModels(before: RackViewModel, after: RackViewModel): SceneDirtyFlags {
+  if (before === after) return { places: false, resting: false, leds: false };
   const places = JSON.stringify(layoutSignature(before)) !== JSON.stringify(layoutSignature(after));
-  if (places) return { places: true, resting: true, lamps: true };
+  if (places) return { places: true, resting: true, leds: true };
   let resting = JSON.stringify(before.cables) !== JSON.stringify(after.cables);
   let lamps = resting;
   after.devices.forEach((device, index) => {
@@ -23,7 +23,7 @@ export function diffViewModels(before: RackViewModel, after: RackViewModel): Sce
     resting ||= labelSignature(old) !== labelSignature(device);
     lamps ||= ledSignature(old) !== ledSignature(device);
   });
-  return { places: false, resting, lamps };
+  return { places: false, resting, leds: lamps };
 }
 
 function layoutSignature(viewModel: RackViewModel): unknown {
@@ -44,7 +44,7 @@ function layoutSignature(viewModel: RackViewModel): unknown {
 }
 
 function labelSignature(device: DeviceView): string {
-  const { name, status, lamp, powered, loadPercent, disks, ports } = device;
+  const { name, status, led: lamp, powered, loadPercent, disks, ports } = device;
   return JSON.stringify([
     name,
     status,
@@ -58,7 +58,7 @@ function labelSignature(device: DeviceView): string {
 
 function ledSignature(device: DeviceView): string {
   return JSON.stringify([
-    device.lamp,
+    device.led,
     device.powered,
     device.disks,
     device.systemDisk,

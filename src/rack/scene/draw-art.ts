@@ -1,12 +1,12 @@
 import {
   type DrawableDevice,
-  type Drawing,
   getDeviceDrawing,
   getDeviceDrawingKey,
   getRoomDrawing,
   type RackSide,
   ROOM_DRAWING_NAMES,
   type RoomDrawingName,
+  type SvgDrawing,
 } from '#rack/model';
 import { compileDrawing, type Painter } from './drawing-painter.ts';
 
@@ -18,12 +18,12 @@ type Context = CanvasRenderingContext2D;
 const painters = new Map<string, Painter>();
 
 /** Draws a room fixture with its top-left corner at (x, y), in mm. */
-export function drawRoomFixture(context: Context, name: RoomDrawingName, x: number, y: number): void {
+export function paintRoomFixture(context: Context, name: RoomDrawingName, x: number, y: number): void {
   drawAt(context, fixturePainter(name), x, y);
 }
 
 /** Draws one side of a device with its top-left corner at (x, y), in mm. */
-export function drawDevice(
+export function paintDeviceDrawing(
   context: Context,
   device: DrawableDevice,
   side: RackSide,
@@ -53,7 +53,7 @@ function devicePainter(device: DrawableDevice, side: RackSide): Painter {
   return getOrCompile(`${key}-${side}`, () => getDeviceDrawing(key, side));
 }
 
-function getOrCompile(name: string, drawing: () => Drawing | undefined): Painter {
+function getOrCompile(name: string, drawing: () => SvgDrawing | undefined): Painter {
   const cached = painters.get(name);
   if (cached !== undefined) return cached;
   const drawn = drawing();

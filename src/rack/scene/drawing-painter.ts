@@ -1,4 +1,4 @@
-import type { Drawing, Shape, SvgAttributes } from '#rack/model';
+import type { Shape, SvgAttributes, SvgDrawing } from '#rack/model';
 import { createCpuCanvas } from './painted-texture.ts';
 
 type Context = CanvasRenderingContext2D;
@@ -27,7 +27,7 @@ interface Definitions {
  * an SVG image instead would be asynchronous and several times slower, because the browser treats it as a
  * separate document with its own styles and layout.
  */
-export function compileDrawing({ definitions, shapes }: Drawing): Painter {
+export function compileDrawing({ definitions, shapes }: SvgDrawing): Painter {
   const defs: Definitions = { inks: new Map(), stamps: new Map() };
   for (const each of definitions) define(each, defs);
   const painters = compileShapes(shapes, defs);

@@ -8,7 +8,7 @@ import {
   type Viewport,
 } from '#rack/model';
 import { MONO_FONT } from './colors.ts';
-import { drawDevice, drawRoomFixture } from './draw-art.ts';
+import { paintDeviceDrawing, paintRoomFixture } from './draw-art.ts';
 import { createCpuCanvas } from './painted-texture.ts';
 import type { RackTranslator } from './rack-text.ts';
 
@@ -143,7 +143,7 @@ function paintTray(context: Context, layout: RoomLayout): void {
   context.rect(first.x + 6, 0, last.x + last.width - first.x - 12, 200);
   context.clip();
   for (let x = first.x + 6; x < last.x + last.width; x += 80)
-    drawRoomFixture(context, 'cable-tray', x, rackDimensions.trayY - 12);
+    paintRoomFixture(context, 'cable-tray', x, rackDimensions.trayY - 12);
   context.restore();
 }
 
@@ -155,7 +155,7 @@ function paintLights(context: Context, layout: RoomLayout): void {
     halo.addColorStop(1, 'rgba(215,238,255,0)');
     context.fillStyle = halo;
     context.fillRect(x - 340, -60, 680, 260);
-    drawRoomFixture(context, 'ceiling-light', x - 230, 4);
+    paintRoomFixture(context, 'ceiling-light', x - 230, 4);
   }
 }
 
@@ -188,10 +188,10 @@ function paintRack(
   for (let index = 0; index < rack.units; index += 1) {
     const y = rack.unitsTop + index * UNIT_HEIGHT;
     if (y < visibleArea.y + visibleArea.height && y + UNIT_HEIGHT > visibleArea.y)
-      drawRoomFixture(context, 'rack-unit', rack.x, y);
+      paintRoomFixture(context, 'rack-unit', rack.x, y);
   }
-  drawRoomFixture(context, 'rack-top', rack.x, rack.y);
-  drawRoomFixture(context, 'rack-base', rack.x, rack.unitsBottom);
+  paintRoomFixture(context, 'rack-top', rack.x, rack.y);
+  paintRoomFixture(context, 'rack-base', rack.x, rack.unitsBottom);
   const inner = context.createLinearGradient(0, rack.unitsTop, 0, rack.unitsTop + 60);
   inner.addColorStop(0, 'rgba(0,0,0,0.7)');
   inner.addColorStop(1, 'rgba(0,0,0,0)');
@@ -228,7 +228,7 @@ function paintDevices(context: Context, { viewModel, layout }: BackdropInput, vi
     if (box.y > visibleArea.y + visibleArea.height || box.y + box.height < visibleArea.y) continue;
     context.fillStyle = 'rgba(0,0,0,0.5)';
     context.fillRect(box.x + 2, box.y + box.height, box.width - 4, 2.5);
-    drawDevice(context, device, layout.side, box.x, box.y);
+    paintDeviceDrawing(context, device, layout.side, box.x, box.y);
   }
 }
 
@@ -253,8 +253,8 @@ function paintReflection(context: Context, rack: PlacedRack, zoom: number): void
   if (mirror.context === null) return;
   const foot = rack.y + rack.height;
   mirror.context.setTransform(zoom, 0, 0, -zoom, -rack.x * zoom, foot * zoom);
-  drawRoomFixture(mirror.context, 'rack-unit', rack.x, rack.unitsBottom - UNIT_HEIGHT);
-  drawRoomFixture(mirror.context, 'rack-base', rack.x, rack.unitsBottom);
+  paintRoomFixture(mirror.context, 'rack-unit', rack.x, rack.unitsBottom - UNIT_HEIGHT);
+  paintRoomFixture(mirror.context, 'rack-base', rack.x, rack.unitsBottom);
   const fade = mirror.context.createLinearGradient(0, foot, 0, foot - depth);
   fade.addColorStop(0, 'rgba(0,0,0,0.24)');
   fade.addColorStop(0.5, 'rgba(0,0,0,0.08)');

@@ -1,4 +1,4 @@
-import { type Box, type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide } from '#rack/model';
+import { type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide, type RectMm } from '#rack/model';
 import { MONO_FONT, statusColors } from './colors.ts';
 import type { RackTranslator } from './rack-text.ts';
 
@@ -13,7 +13,7 @@ const MAX_NAME_SIZE = 20;
 /**
  * Dims an unpowered device and covers any ports that it lacks. The context must use room coordinates (mm).
  */
-export function paintDeviceState(context: Context, device: DeviceView, box: Box, side: RackSide): void {
+export function paintDeviceState(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
   if (!device.powered) {
     context.fillStyle = 'rgba(4,7,10,0.42)';
     context.fillRect(box.x + 15, box.y, box.width - 30, box.height);
@@ -23,7 +23,7 @@ export function paintDeviceState(context: Context, device: DeviceView, box: Box,
 }
 
 /** Outlines the bay of a failed disk, because its LED is off while the server has no power. */
-function paintDeadDisk(context: Context, device: DeviceView, box: Box): void {
+function paintDeadDisk(context: Context, device: DeviceView, box: RectMm): void {
   const bay = getDeviceAnchors(device, 'front').hits['systemDisk'];
   if (bay === undefined) return;
   context.strokeStyle = '#ff9d1c';
@@ -34,7 +34,7 @@ function paintDeadDisk(context: Context, device: DeviceView, box: Box): void {
 /**
  * Covers drawn ports that the device lacks, and adds a generic socket for each port that the drawing lacks.
  */
-function paintSockets(context: Context, device: DeviceView, box: Box): void {
+function paintSockets(context: Context, device: DeviceView, box: RectMm): void {
   const drawn = getDeviceAnchors(device, 'rear').ports;
   const present = new Set(device.ports.map((port) => port.key));
   for (const [key, socket] of Object.entries(drawn)) {
@@ -66,7 +66,7 @@ function paintSockets(context: Context, device: DeviceView, box: Box): void {
 export function paintDeviceLabels(
   context: Context,
   device: DeviceView,
-  box: Box,
+  box: RectMm,
   side: RackSide,
   zoom: number,
   text: RackTranslator,
@@ -95,13 +95,13 @@ export function paintDeviceLabels(
 function paintPlate(
   context: Context,
   device: DeviceView,
-  box: Box,
-  slots: Readonly<Record<string, Box>>,
+  box: RectMm,
+  slots: Readonly<Record<string, RectMm>>,
   zoom: number,
   text: RackTranslator,
 ): void {
   const { name, status, screen } = slots;
-  const fault = device.lamp === 'fault';
+  const fault = device.led === 'fault';
   const color = fault ? '#ff9b9b' : device.powered ? '#f4f9fc' : '#aebdc8';
   if (name !== undefined) {
     const isTiny = fitFontSize(device.name, name, MAX_NAME_SIZE) * zoom < MIN_NAME_PX;
@@ -120,7 +120,7 @@ function paintPlate(
 }
 
 /** Paints the button that opens the server screen. It has a monitor icon, and a label if there is space. */
-function paintScreenButton(context: Context, box: Box, zoom: number, text: RackTranslator): void {
+function paintScreenButton(context: Context, box: RectMm, zoom: number, text: RackTranslator): void {
   context.fillStyle = '#15384f';
   context.strokeStyle = '#6db9e8';
   context.lineWidth = 0.9;
@@ -142,7 +142,13 @@ function paintScreenButton(context: Context, box: Box, zoom: number, text: RackT
   drawFittedText(context, text('plate.screen'), area, '#c9eaff', zoom, 600, 8.4);
 }
 
-function paintLcd(context: Context, device: DeviceView, box: Box, zoom: number, text: RackTranslator): void {
+function paintLcd(
+  context: Context,
+  device: DeviceView,
+  box: RectMm,
+  zoom: number,
+  text: RackTranslator,
+): void {
   const glow = context.createLinearGradient(0, box.y, 0, box.y + box.height);
   glow.addColorStop(0, 'rgba(70,255,150,0.14)');
   glow.addColorStop(1, 'rgba(70,255,150,0.05)');
@@ -164,12 +170,12 @@ function paintLcd(context: Context, device: DeviceView, box: Box, zoom: number, 
   }
 }
 
-function at(box: Box, area: Box): Box {
+function at(box: RectMm, area: RectMm): RectMm {
   return { x: box.x + area.x, y: box.y + area.y, width: area.width, height: area.height };
 }
 
 /** Returns the largest font size at which the text fits. IBM Plex Mono characters are 0.6 em wide. */
-function fitFontSize(caption: string, area: Box, maxSize: number): number {
+function fitFontSize(caption: string, area: RectMm, maxSize: number): number {
   return Math.min(maxSize, area.height * 0.82, area.width / (Math.max(1, caption.length) * 0.602));
 }
 
@@ -177,7 +183,7 @@ function fitFontSize(caption: string, area: Box, maxSize: number): number {
 function drawFittedText(
   context: Context,
   caption: string,
-  area: Box,
+  area: RectMm,
   color: string,
   zoom: number,
   weight: number,

@@ -1,4 +1,11 @@
-import { type Box, type DeviceId, type DeviceView, routeCables, type Size, type Viewport } from '#rack/model';
+import {
+  type DeviceId,
+  type DeviceView,
+  type RectMm,
+  routeCables,
+  type Size,
+  type Viewport,
+} from '#rack/model';
 import type { BackdropInput } from './paint-backdrop.ts';
 import { paintCable, paintPlug } from './paint-cable.ts';
 import { paintDeviceLabels, paintDeviceState } from './paint-device.ts';
@@ -11,14 +18,19 @@ export interface RoomPaintInput extends BackdropInput {
 }
 
 /** Paints the static content above the backdrop: device states, cables, labels and the focus outline. */
-export function paintRoom(context: Context, size: Size, input: RoomPaintInput, view: Viewport): void {
+export function paintRoomForeground(
+  context: Context,
+  size: Size,
+  input: RoomPaintInput,
+  view: Viewport,
+): void {
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.clearRect(0, 0, size.width, size.height);
   context.setTransform(view.zoom, 0, 0, view.zoom, view.x, view.y);
   const [top, bottom] = [-view.y / view.zoom, (size.height - view.y) / view.zoom];
   const { devices } = input.viewModel;
   const { side } = input.layout;
-  const visible = devices.flatMap((device): [DeviceView, Box][] => {
+  const visible = devices.flatMap((device): [DeviceView, RectMm][] => {
     const box = input.layout.devices.get(device.id);
     return box === undefined || box.y > bottom || box.y + box.height < top ? [] : [[device, box]];
   });

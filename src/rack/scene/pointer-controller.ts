@@ -1,8 +1,8 @@
 import type { Scene } from 'phaser';
 import {
   type CableKind,
+  type CableTargetVerdict,
   type ClickableArea,
-  type ConnectionTarget,
   canvasToRoom,
   createGestureTracker,
   type DeviceId,
@@ -32,12 +32,12 @@ import { getDropTooltip, getHoverTooltip, getPowerHoldTooltip } from './tooltips
 export interface PointerControllerHost {
   readonly text: () => RackTranslator;
   readonly onIntent: (intent: RackIntent) => void;
-  readonly onRefused: (port: PortId, note: string) => void;
+  readonly onRejected: (port: PortId, note: string) => void;
   readonly getLegalTargets: (
     port: PortId,
     cable: SelectedCableKind,
     lifted: string | null,
-  ) => readonly ConnectionTarget[];
+  ) => readonly CableTargetVerdict[];
   readonly pixelRatio: number;
   readonly reducedMotion: () => boolean;
 }
@@ -53,7 +53,7 @@ export class PointerController {
   readonly #holdRing: HoldProgressRing;
   #viewModel: RackViewModel = { racks: [], devices: [], cables: [] };
   #layout: RoomLayout | null = null;
-  #targets: ReadonlyMap<PortId, ConnectionTarget> = new Map();
+  #targets: ReadonlyMap<PortId, CableTargetVerdict> = new Map();
   #targetsFor = '';
   #hover: HitTestResult = NO_HIT;
   #pointer: Point | null = null;
@@ -233,7 +233,7 @@ export class PointerController {
     );
   }
 
-  #draggedCableKind(target: ConnectionTarget | undefined): CableKind {
+  #draggedCableKind(target: CableTargetVerdict | undefined): CableKind {
     const { lifted, shelf } = this.#gesture.context();
     if (lifted !== null) return lifted.cableKind;
     if (shelf !== 'auto') return shelf;
@@ -283,7 +283,7 @@ export class PointerController {
 
   #handleOutput(output: GestureOutput): void {
     if (output.type === 'intent') this.#host.onIntent(output.intent);
-    else this.#host.onRefused(output.port, output.note);
+    else this.#host.onRejected(output.port, output.note);
   }
 }
 

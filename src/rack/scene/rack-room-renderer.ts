@@ -1,7 +1,6 @@
 import type { Scene } from 'phaser';
 import {
   BLINK_STEP_MS,
-  type Box,
   type ClickableArea,
   type DeviceId,
   hasBlinkingLeds,
@@ -12,11 +11,12 @@ import {
   type PortId,
   type RackSide,
   type RackViewModel,
+  type RectMm,
   type RoomLayout,
   type SelectedCableKind,
   type Size,
 } from '#rack/model';
-import { diffViewModels, type SceneChanges } from './diff-view-models.ts';
+import { diffViewModels, type SceneDirtyFlags } from './diff-view-models.ts';
 import { LedLayer } from './led-layer.ts';
 import type { RoomPaintInput } from './paint-room.ts';
 import {
@@ -88,7 +88,7 @@ export class RackRoomRenderer {
   /** Redraws everything, for example after a time jump, a language change or a lost WebGL context. */
   rebuild(viewModel: RackViewModel): void {
     this.#viewModel = viewModel;
-    this.#apply({ resting: true, lamps: true, places: true });
+    this.#apply({ resting: true, leds: true, places: true });
   }
 
   setText(text: RackTranslator): void {
@@ -237,7 +237,7 @@ export class RackRoomRenderer {
     return { viewModel, layout: this.#layout, text: this.#text, focused: this.#focused };
   }
 
-  #apply(changes: SceneChanges): void {
+  #apply(changes: SceneDirtyFlags): void {
     if (changes.places) {
       const before = this.#layout;
       this.#layout = layoutRoom(this.#viewModel, this.#side);
@@ -246,12 +246,12 @@ export class RackRoomRenderer {
       }
       this.#ready = true;
     }
-    if (changes.places || changes.resting || changes.lamps)
+    if (changes.places || changes.resting || changes.leds)
       this.#pointer.update(this.#viewModel, this.#layout);
     if (changes.places || changes.resting) this.#staticLayers.invalidate();
-    if (changes.places || changes.lamps) this.#updateLeds();
+    if (changes.places || changes.leds) this.#updateLeds();
     // Skip the frame if time advanced but nothing visible changed.
-    if (changes.places || changes.resting || changes.lamps) this.#requestFrame();
+    if (changes.places || changes.resting || changes.leds) this.#requestFrame();
   }
 
   #updateLeds(): void {
@@ -282,6 +282,6 @@ export class RackRoomRenderer {
 }
 
 /** Expands a device's bounds enough to show where its cables lead. */
-function withCableMargin(box: Box): Box {
+function withCableMargin(box: RectMm): RectMm {
   return { x: box.x - 44, y: box.y - 60, width: box.width + 88, height: box.height + 140 };
 }

@@ -1,8 +1,8 @@
-import type { CableKind, DeviceStatus, PortLinkState } from '#rack/model';
+import type { CableKind, DeviceDisplayStatus, PortLinkState } from '#rack/model';
 
 /** Keys in the `rack` translation namespace for text that is drawn on the canvas. */
 export type RackTextKey =
-  | `status.${DeviceStatus}`
+  | `status.${DeviceDisplayStatus}`
   | `side.${'front' | 'rear'}`
   | `cable.${CableKind}`
   | `link.${PortLinkState}`

@@ -1,11 +1,11 @@
 import {
-  type Box,
   clampViewport,
   fitBox,
   fitRoom,
   interpolateViewport,
   MAX_ZOOM,
   type Point,
+  type RectMm,
   type Size,
   type Viewport,
   zoomAtPoint,
@@ -61,13 +61,13 @@ export class RoomCamera {
   }
 
   /** Moves the camera to show an area of the room. */
-  lookAt(box: Box, now: number, maxZoom = this.#maxZoom): void {
+  lookAt(box: RectMm, now: number, maxZoom = this.#maxZoom): void {
     this.#followsFit = false;
     this.#animateTo(fitBox(box, this.#room, this.#canvas, Math.min(maxZoom, this.#maxZoom)), now);
   }
 
   /** Whether the camera is already where `lookAt(box)` would move it. */
-  isAt(box: Box): boolean {
+  isAt(box: RectMm): boolean {
     const { zoom, x, y } = fitBox(box, this.#room, this.#canvas, this.#maxZoom);
     return this.#view.zoom === zoom && this.#view.x === x && this.#view.y === y;
   }

@@ -1,6 +1,6 @@
 import { fitRoom, type RoomLayout, type Size, type Viewport } from '#rack/model';
 import { paintBackdrop } from './paint-backdrop.ts';
-import { paintRoom, type RoomPaintInput } from './paint-room.ts';
+import { paintRoomForeground, type RoomPaintInput } from './paint-room.ts';
 import type { CpuCanvas } from './painted-texture.ts';
 import { acquireLayerCanvas } from './room-sheets.ts';
 
@@ -80,7 +80,9 @@ export class StaticRoomLayers {
       paintClipped(layer.back, this.#canvas, (context) => paintBackdrop(context, this.#canvas, input, view));
       layer.backdrop = { view, layout };
     }
-    paintClipped(layer.front, this.#canvas, (context) => paintRoom(context, this.#canvas, input, view));
+    paintClipped(layer.front, this.#canvas, (context) =>
+      paintRoomForeground(context, this.#canvas, input, view),
+    );
     layer.painted = view;
   }
 

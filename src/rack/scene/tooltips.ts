@@ -1,6 +1,6 @@
 import type {
+  CableTargetVerdict,
   CableView,
-  ConnectionTarget,
   DeviceId,
   DeviceView,
   HitTestResult,
@@ -60,7 +60,7 @@ export function getPowerHoldTooltip(
 
 /** Returns the tooltip shown while a plug is dragged over a port. */
 export function getDropTooltip(
-  { port, note, ok }: ConnectionTarget,
+  { port, note, ok }: CableTargetVerdict,
   viewModel: RackViewModel,
   text: RackTranslator,
 ): readonly TooltipLine[] {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { BASELINE_MIGRATION, schemaVersion } from '../store/migrate.ts';
+import { BASELINE_MIGRATION, readSchemaVersion } from '../store/migrate.ts';
 import type { Database } from '../store/sql.ts';
 import { DATA_TABLES } from '../store/tables.ts';
 import { type BackupRecord, CONTENT_PATH_PATTERN, writeBackupFile } from './backup-file.ts';
@@ -10,7 +10,7 @@ export const existingDataTables = async (database: Database): Promise<readonly s
 
 /** Backs up the database and the data folder's custom content. It changes neither, so the server can keep running. */
 export async function createBackup(database: Database, folder: string, file: string): Promise<void> {
-  const schema = (await schemaVersion(database)) ?? BASELINE_MIGRATION;
+  const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION;
   const tables = await existingDataTables(database);
   async function* records(): AsyncGenerator<BackupRecord> {
     yield { format: 'cluster-room-backup', version: 1, schema };

@@ -2,7 +2,7 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { sql } from 'kysely';
 import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
-import { MIGRATIONS, migrate, requireKnownSchema, schemaVersion } from '../store/migrate.ts';
+import { MIGRATIONS, migrate, readSchemaVersion, requireKnownSchema } from '../store/migrate.ts';
 import type { Database } from '../store/sql.ts';
 import { StorageError } from '../store/storage-error.ts';
 import { DATA_TABLES } from '../store/tables.ts';
@@ -56,7 +56,7 @@ async function validate(file: string, folder: string): Promise<string> {
 async function requireEmpty(database: Database, schema: string): Promise<void> {
   const tables = await existingDataTables(database);
   const rows = await Promise.all(tables.map((table) => database.all(`select 1 from ${table} limit 1`)));
-  if (rows.flat().length > 0 || ((await schemaVersion(database)) ?? schema) > schema)
+  if (rows.flat().length > 0 || ((await readSchemaVersion(database)) ?? schema) > schema)
     throw new StorageError(
       'The target database is not empty. Restore into a new --data folder or an empty PostgreSQL database.',
     );

@@ -2,15 +2,15 @@ import type { FastifyBaseLogger } from 'fastify';
 import type { Seat } from '#classroom';
 import {
   createExamAttempt,
-  createSignedEvidence,
-  type Evidence,
+  createSignedExamEvidence,
   type ExamAttempt,
+  type ExamEvidence,
   filterAcceptedSubmissions,
   finalizeExamAttempt,
   getCandidateDeadline,
   gradeExam,
-  type LabDecision,
   type ReceivedExamAction,
+  type UnverifiedLabDecision,
   unmaskAnswer,
 } from '#exam';
 import { hashOf } from '#kernel';
@@ -39,7 +39,7 @@ interface Submission {
   readonly time: { readonly begunAt: number; readonly endsAt: number };
   readonly acts: readonly ReceivedExamAction[];
   readonly withdrawn: readonly string[];
-  readonly decisions: ReadonlyMap<string, LabDecision>;
+  readonly decisions: ReadonlyMap<string, UnverifiedLabDecision>;
   /** A hash of the inputs that can change. It is stored with each result, so its formula must stay compatible. */
   readonly basis: string;
 }
@@ -145,7 +145,9 @@ export class ExamGrader {
       result: gradeExam(paper.exam, sitting, paper.stock, labs.reports, withdrawn),
       held: { title, candidate: seat.name, extraMinutes, countsLate, withdrawn, arrived },
     };
-    const evidence = createSignedEvidence(paper.exam, paper.stock, content, (text) => this.key.sign(text));
+    const evidence = createSignedExamEvidence(paper.exam, paper.stock, content, (text) =>
+      this.key.sign(text),
+    );
     const record = { version: (previous?.version ?? 0) + 1, code: newVerificationCode(), basis, evidence };
     await store.addResult({ classId: seat.classId, seat: seat.id }, record, this.exams.now());
     // Another server may have stored its result first.
@@ -157,7 +159,7 @@ const undecided = (labs: readonly string[], { withdrawn, decisions }: Submission
   labs.filter((lab) => !withdrawn.includes(lab) && !decisions.has(lab));
 
 /** Labs that were submitted but are missing from the evidence. Release 8a3d0fce scored them 0 without a warning. */
-function omittedLabs(evidence: Evidence): readonly string[] {
+function omittedLabs(evidence: ExamEvidence): readonly string[] {
   const arrived = evidence.version === 2 ? evidence.held.arrived : {};
   return Object.keys(evidence.result.rooms).filter((lab) => lab in arrived && !(lab in evidence.rooms));
 }

@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
 import {
+  createTextLineSchema,
   logEntrySchema,
   MAX_DISPLAY_NAME_LENGTH,
   MAX_TEXT_LENGTH,
   rulesVersionFields,
-  textLineSchema,
 } from '#classroom';
 import type { ExamProgressUpdate, ExamSessionSettings } from '#exam';
 
@@ -36,7 +36,7 @@ export const progressUpdateSchema: z.ZodMiniType<ExamProgressUpdate> = z.strictO
 
 /** Validates a request to create an exam session. */
 export const newExamSessionSchema: z.ZodMiniType<ExamSessionSettings> = z.strictObject({
-  title: textLineSchema(MAX_DISPLAY_NAME_LENGTH),
+  title: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
   examId: name,
   from: count,
   until: count,
@@ -52,8 +52,11 @@ export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum([
 export const extraTimeSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });
 
 /** A candidate's objection to how a task was graded. */
-export const appealSchema = z.strictObject({ task: name, said: textLineSchema(MAX_TEXT_LENGTH) });
+export const appealSchema = z.strictObject({ task: name, said: createTextLineSchema(MAX_TEXT_LENGTH) });
 /** The instructor's reply to an appeal. */
-export const appealReplySchema = z.strictObject({ task: name, answer: textLineSchema(MAX_TEXT_LENGTH) });
+export const appealReplySchema = z.strictObject({
+  task: name,
+  answer: createTextLineSchema(MAX_TEXT_LENGTH),
+});
 /** A request to exclude a task from grading for all candidates, with the reason. */
-export const withdrawTaskSchema = z.strictObject({ task: name, why: textLineSchema(MAX_TEXT_LENGTH) });
+export const withdrawTaskSchema = z.strictObject({ task: name, why: createTextLineSchema(MAX_TEXT_LENGTH) });

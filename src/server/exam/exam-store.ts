@@ -1,15 +1,15 @@
 import type {
   Appeal,
-  Evidence,
+  ExamEvidence,
   ExamProgressUpdate,
   ExamSessionSettings,
-  LabDecision,
   LabRun,
   ReceivedExamAction,
   TimedExamAction,
+  UnverifiedLabDecision,
   WithdrawnTask,
 } from '#exam';
-import { buildInserts, type Database, type Row, type Statement } from '../store/sql.ts';
+import { buildInserts, type Database, type SqlRow, type Statement } from '../store/sql.ts';
 
 /** A candidate's enrollment and timing. Their actions are stored separately. */
 export interface CandidateRecord {
@@ -40,14 +40,14 @@ export interface ResultRecord {
   readonly code: string;
   /** A hash of the grading inputs. The exam is regraded if it changes. */
   readonly basis: string;
-  readonly evidence: Evidence;
+  readonly evidence: ExamEvidence;
 }
 
-const text = (row: Row | undefined, column: string): string => String(row?.[column] ?? '');
-const orNull = (row: Row, column: string): number | null =>
+const text = (row: SqlRow | undefined, column: string): string => String(row?.[column] ?? '');
+const orNull = (row: SqlRow, column: string): number | null =>
   row[column] === null ? null : Number(row[column]);
 
-const candidateOf = (row: Row): CandidateRecord => ({
+const candidateOf = (row: SqlRow): CandidateRecord => ({
   seat: text(row, 'seat'),
   seed: Number(row['seed']),
   salt: Number(row['salt']),
@@ -57,18 +57,21 @@ const candidateOf = (row: Row): CandidateRecord => ({
   countsLate: Number(row['late']) === 1,
 });
 
-const arrivalOf = (row: Row): LabRunReceipt => ({ room: text(row, 'room'), arrived: Number(row['arrived']) });
+const arrivalOf = (row: SqlRow): LabRunReceipt => ({
+  room: text(row, 'room'),
+  arrived: Number(row['arrived']),
+});
 
-const actionOf = (row: Row): ReceivedExamAction => ({
+const actionOf = (row: SqlRow): ReceivedExamAction => ({
   ...(JSON.parse(text(row, 'act')) as TimedExamAction),
   arrived: Number(row['arrived']),
 });
 
-const resultOf = (row: Row): ResultRecord => ({
+const resultOf = (row: SqlRow): ResultRecord => ({
   version: Number(row['version']),
   code: text(row, 'code'),
   basis: text(row, 'basis'),
-  evidence: JSON.parse(text(row, 'evidence')) as Evidence,
+  evidence: JSON.parse(text(row, 'evidence')) as ExamEvidence,
 });
 
 /** Enrolls a seat as a candidate. It has no effect if the seat does not exist or is already enrolled. */
@@ -116,15 +119,15 @@ export class ExamStore {
     ]);
   }
 
-  async labDecisions(seat: string): Promise<ReadonlyMap<string, LabDecision>> {
+  async labDecisions(seat: string): Promise<ReadonlyMap<string, UnverifiedLabDecision>> {
     const rows = await this.database.all(
       'select * from exam_lab_decisions where seat = $1 order by room',
       seat,
     );
-    return new Map(rows.map((row) => [text(row, 'room'), text(row, 'decision') as LabDecision]));
+    return new Map(rows.map((row) => [text(row, 'room'), text(row, 'decision') as UnverifiedLabDecision]));
   }
 
-  async decideLab(seat: string, room: string, decision: LabDecision): Promise<void> {
+  async decideLab(seat: string, room: string, decision: UnverifiedLabDecision): Promise<void> {
     await this.database.all(
       'insert into exam_lab_decisions select id, $2, class, $3 from seats where id = $1 on conflict do nothing',
       seat,

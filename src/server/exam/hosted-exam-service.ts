@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import type { Seat } from '#classroom';
 import {
   applyExamActions,
+  type CandidateExamData,
   createExamAttempt,
   type ExamPaper,
   type ExamProgressUpdate,
@@ -9,7 +10,6 @@ import {
   filterAcceptedSubmissions,
   GRACE_MS,
   getCandidateDeadline,
-  type HostedExamSeat,
   type HostedExamStatus,
   type LabRun,
   maskQuestion,
@@ -102,7 +102,7 @@ export class HostedExamService {
   }
 
   /** Returns everything that a candidate needs to resume the exam in any browser. */
-  async seat(seat: ExamSeat): Promise<HostedExamSeat<CompiledLevel>> {
+  async seat(seat: ExamSeat): Promise<CandidateExamData<CompiledLevel>> {
     const [candidate, settings, { exam }] = await Promise.all([
       this.candidate(seat.id),
       this.settings(seat.classId),
@@ -121,7 +121,7 @@ export class HostedExamService {
   }
 
   /** Starts a candidate's exam if the session is open. */
-  async begin(seat: ExamSeat): Promise<HostedExamSeat<CompiledLevel>> {
+  async begin(seat: ExamSeat): Promise<CandidateExamData<CompiledLevel>> {
     const { from, until } = await this.settings(seat.classId);
     const now = this.now();
     const { begunAt } = await this.candidate(seat.id);

@@ -1,12 +1,12 @@
 import { createPrivateKey, createPublicKey, generateKeyPairSync, sign } from 'node:crypto';
-import type { SignedEvidence } from '#exam';
+import type { SignedExamEvidence } from '#exam';
 import type { ClassStore } from '../store/class-store.ts';
 
 /** The key with which the server signs evidence files. */
 export interface SigningKey {
   /** The 32-byte Ed25519 public key, in base64url. */
   readonly open: string;
-  sign(text: string): SignedEvidence['signature'];
+  sign(text: string): SignedExamEvidence['signature'];
 }
 
 const newKey = (): string =>

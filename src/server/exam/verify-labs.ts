@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify';
-import type { Evidence, ExamAttempt, LabReport } from '#exam';
+import type { ExamAttempt, ExamEvidence, LabReport } from '#exam';
 import type { SaveFile } from '#session';
 import type { LabReplayResult } from '../verifier/replay-exam-lab.ts';
 import { ReplayError, type VerifierProcess } from '../verifier/verifier-process.ts';
@@ -18,7 +18,7 @@ interface Submission {
   readonly sitting: ExamAttempt;
   readonly runs: readonly ReceivedLabRun[];
   /** The candidate's previous evidence. The labs that it contains are not replayed again. */
-  readonly previous: Evidence | undefined;
+  readonly previous: ExamEvidence | undefined;
 }
 
 export async function verifyLabs(
@@ -56,7 +56,7 @@ export async function verifyLabs(
 }
 
 function storedLab(
-  evidence: Evidence | undefined,
+  evidence: ExamEvidence | undefined,
   { room, arrived }: ReceivedLabRun,
 ): LabReplayResult | null {
   const save = evidence?.rooms[room] as SaveFile | undefined;

@@ -1,12 +1,12 @@
 import { randomInt } from 'node:crypto';
-import { type ClassRecord, MAX_DISPLAY_NAME_LENGTH, placeholderName, textLineSchema } from '#classroom';
+import { type ClassRecord, createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, placeholderName } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import { getOrCreateClass } from '../new-class.ts';
-import { hashToken, SEED_RANGE } from '../secrets.ts';
+import { hashToken, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { LtiStore } from './lti-store.ts';
 import { getRegistrationId } from './platforms.ts';
-import { type Launch, LaunchError } from './verify-launch.ts';
+import { LaunchError, type VerifiedLaunch } from './verify-launch.ts';
 
 /** Characters reserved for the number that is appended to a duplicate name. */
 const SUFFIX_LENGTH = 5;
@@ -16,7 +16,7 @@ function sanitizeName(given: string): string {
   const short = Array.from(given.trim())
     .slice(0, MAX_DISPLAY_NAME_LENGTH - SUFFIX_LENGTH)
     .join('');
-  const parsed = textLineSchema(MAX_DISPLAY_NAME_LENGTH).safeParse(short);
+  const parsed = createTextLineSchema(MAX_DISPLAY_NAME_LENGTH).safeParse(short);
   return parsed.success ? parsed.data : '';
 }
 
@@ -36,7 +36,7 @@ interface Stores {
 export async function getOrCreateLtiClass(
   { store, lti }: Stores,
   loadLevel: (id: string) => CompiledLevel | null,
-  launch: Launch,
+  launch: VerifiedLaunch,
 ): Promise<ClassRecord> {
   const { line, deployment, link, level, lineItem } = launch;
   const classId = hashToken(JSON.stringify([getRegistrationId(line.platform), deployment, link.id, level]));
@@ -46,13 +46,13 @@ export async function getOrCreateLtiClass(
   return classRecord;
 }
 
-export const seatIdOf = (classRecord: ClassRecord, { learner }: Launch): string =>
+export const seatIdOf = (classRecord: ClassRecord, { learner }: VerifiedLaunch): string =>
   hashToken(JSON.stringify([classRecord.id, learner]));
 
 export async function assignLtiSeat(
   { store, lti, secret }: Stores,
   classRecord: ClassRecord,
-  launch: Launch,
+  launch: VerifiedLaunch,
 ): Promise<SeatCredentials> {
   const platform = getRegistrationId(launch.line.platform);
   const seat = seatIdOf(classRecord, launch);
@@ -75,7 +75,7 @@ async function createLtiClass(
   store: ClassStore,
   id: string,
   loadLevel: (id: string) => CompiledLevel | null,
-  { line: { platform }, link, level: levelId }: Launch,
+  { line: { platform }, link, level: levelId }: VerifiedLaunch,
 ): Promise<ClassRecord> {
   const level = loadLevel(levelId);
   if (level === null)
@@ -100,7 +100,7 @@ async function addSeat(
     const number = name === '' ? (await store.seatsOf(classId)).length + tries : tries;
     const uniqueName = name === '' ? placeholderName(number) : number === 1 ? name : `${name} ${number}`;
     await store.addSeat(
-      { id, classId, name: uniqueName, seed: randomInt(SEED_RANGE) },
+      { id, classId, name: uniqueName, seed: randomInt(SEED_UPPER_BOUND) },
       tokenHash,
       Date.now(),
     );

@@ -1,11 +1,11 @@
 import type { ClassOverviewService } from '../overview.ts';
-import type { ClassStore, DeskState } from '../store/class-store.ts';
+import type { ClassStore, ReportedDeskState } from '../store/class-store.ts';
 import { describeError } from './call-platform.ts';
-import { type LtiClient, ScoreError } from './lti-client.ts';
+import { type LtiClient, ScoreRequestError } from './lti-client.ts';
 import type { LtiSeat, LtiStore } from './lti-store.ts';
 import { getRegistrationId, isAllowedGradeUrl } from './platforms.ts';
 import { parseStoredScore, selectCurrentScore } from './result.ts';
-import { scoreMessage } from './score-message.ts';
+import { buildScoreRequestBody } from './score-message.ts';
 
 /** How often to check for new results. */
 const POLL_MS = 2000;
@@ -86,8 +86,8 @@ export class GradePassback {
     if (seen === state && stored.submittedAt > 0) return stored;
     const seat = await this.store.seatBy('id', id);
     if (seat === null) return stored;
-    const newest = JSON.parse(state) as DeskState;
-    const from = seen === '' ? 1 : (JSON.parse(seen) as DeskState).attempt;
+    const newest = JSON.parse(state) as ReportedDeskState;
+    const from = seen === '' ? 1 : (JSON.parse(seen) as ReportedDeskState).attempt;
     let updated = { ...stored, submittedAt: stored.submittedAt || newest.heard };
     for (const one of [...(await this.store.pastStates(id, from, newest.attempt)), newest]) {
       const result = selectCurrentScore(updated.result, await this.overview.grade(seat, one));
@@ -114,10 +114,10 @@ export class GradePassback {
     try {
       await client.sendScore(
         lineItem,
-        scoreMessage(client.platform, learner, parseStoredScore(result), submittedAt || Date.now()),
+        buildScoreRequestBody(client.platform, learner, parseStoredScore(result), submittedAt || Date.now()),
       );
     } catch (error) {
-      const status = error instanceof ScoreError ? error.status : 0;
+      const status = error instanceof ScoreRequestError ? error.status : 0;
       if (REJECTED.includes(status)) return this.reject(client, seat, describeError(error));
       // Moodle answers 500 for a locked grade, which must not hold up other learners.
       return this.pause(status === 500 ? seat.seat : seat.platform, client, describeError(error));

@@ -1,6 +1,6 @@
 import { describeError } from './call-platform.ts';
 import { isAllowedGradeUrl } from './platforms.ts';
-import type { Launch } from './verify-launch.ts';
+import type { VerifiedLaunch } from './verify-launch.ts';
 
 interface SetupProblem {
   /** Selects the text on the instructor's page. */
@@ -10,12 +10,12 @@ interface SetupProblem {
 }
 
 /** Finds out why a link's grades cannot be delivered. Only an instructor's launch waits for a request to the platform. */
-export async function checkGradeSetup({
+export async function findGradePassbackProblem({
   line,
   link,
   lineItem,
   isLearner,
-}: Launch): Promise<SetupProblem | null> {
+}: VerifiedLaunch): Promise<SetupProblem | null> {
   const subject = `The link ${JSON.stringify((link.title ?? link.id).slice(0, 80))} in ${line.platform.issuer}`;
   if (lineItem === '') {
     const logMessage = `${subject} has no grade column. To send grades, enable them for the tool and for the activity.`;

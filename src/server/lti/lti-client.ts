@@ -9,7 +9,7 @@ const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 const EXPIRY_MARGIN_MS = 60_000;
 
 /** An error response to a score request. */
-export class ScoreError extends Error {
+export class ScoreRequestError extends Error {
   readonly status: number;
 
   constructor(message: string, status: number) {
@@ -48,7 +48,7 @@ export class LtiClient {
     });
     if (response.ok) return;
     if (response.status === 401) this.token.until = 0;
-    throw new ScoreError(await describeResponse(response, token), response.status);
+    throw new ScoreRequestError(await describeResponse(response, token), response.status);
   }
 
   async requestToken(): Promise<string> {

@@ -6,18 +6,18 @@ import type { ClassStore } from '../store/class-store.ts';
 import { assignLtiSeat, getOrCreateLtiClass, seatIdOf } from './assign-seat.ts';
 import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
 import { GradePassback } from './grade-passback.ts';
-import { checkGradeSetup } from './grade-setup.ts';
+import { findGradePassbackProblem } from './grade-setup.ts';
 import { LtiClient } from './lti-client.ts';
 import { LtiStore } from './lti-store.ts';
 import { getToolUrls, type LtiSettings } from './platforms.ts';
 import { loadToolKey } from './tool-key.ts';
 import {
   createLoginState,
-  type Launch,
   LaunchError,
-  type LaunchProblem,
+  type LaunchErrorCode,
   LOGIN_TIMEOUT_MS,
   unregisteredPlatformMessage,
+  type VerifiedLaunch,
   verifyLaunch,
 } from './verify-launch.ts';
 
@@ -29,7 +29,7 @@ export interface LtiOptions {
   readonly onWarning?: (text: string) => void;
 }
 
-const statusOf: Readonly<Record<LaunchProblem, number>> = {
+const statusOf: Readonly<Record<LaunchErrorCode, number>> = {
   old: 401,
   wrongBrowser: 401,
   malformed: 400,
@@ -91,7 +91,7 @@ function logIn(settings: LtiSettings, secret: string, fields: Fields, reply: Fas
 }
 
 /** Forwards to the game's page that explains the problem in the user's language. */
-function sendProblem(reply: FastifyReply, { address }: LtiSettings, problem: LaunchProblem): FastifyReply {
+function sendProblem(reply: FastifyReply, { address }: LtiSettings, problem: LaunchErrorCode): FastifyReply {
   const page = `${address}#/class?problem=${problem}`;
   return reply
     .code(statusOf[problem])
@@ -115,11 +115,11 @@ export async function addLtiRoutes(
   const grades = new GradePassback(clients, { store, lti, overview }, warn);
 
   /** Returns the route that a verified launch leads to. */
-  const admit = async (launch: Launch): Promise<string> => {
+  const admit = async (launch: VerifiedLaunch): Promise<string> => {
     // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
     if (!(await lti.useNonce(launch.nonce, Date.now() + LOGIN_TIMEOUT_MS))) throw new LaunchError('old');
     const classRecord = await getOrCreateLtiClass({ store, lti, secret }, loadLevel, launch);
-    const problem = await checkGradeSetup(launch);
+    const problem = await findGradePassbackProblem(launch);
     if (problem !== null) warn(problem.logMessage);
     if (launch.isLearner) {
       const seat = await assignLtiSeat({ store, lti, secret }, classRecord, launch);

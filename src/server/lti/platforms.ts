@@ -40,7 +40,7 @@ export type Platform = z.infer<typeof platformSchema>;
 export type LtiSettings = z.infer<typeof ltiSettingsSchema>;
 
 /** Parses `lti.json`. On failure, returns the first error and its location. */
-export function readLtiSettings(text: string): Result<LtiSettings, string> {
+export function parseLtiSettings(text: string): Result<LtiSettings, string> {
   let value: unknown;
   try {
     value = JSON.parse(text);

@@ -1,15 +1,15 @@
 import type { Grade } from '../verifier/run-verifier.ts';
 
 /** A score to send to a platform, from 0 to 100 points. */
-export interface Score {
+export interface LtiScore {
   readonly points: number;
   readonly progress: 'InProgress' | 'Completed';
 }
 
 /** Serializes a score for storage. Equal scores produce equal strings. */
-const serializeScore = ({ points, progress }: Score): string => `${points} ${progress}`;
+const serializeScore = ({ points, progress }: LtiScore): string => `${points} ${progress}`;
 
-export function parseStoredScore(text: string): Score {
+export function parseStoredScore(text: string): LtiScore {
   const [points, progress] = text.split(' ');
   return { points: Number(points), progress: progress === 'Completed' ? progress : 'InProgress' };
 }

@@ -1,15 +1,15 @@
 import type { Platform } from './platforms.ts';
-import type { Score } from './result.ts';
+import type { LtiScore } from './result.ts';
 
 const CANVAS_SUBMISSION = 'https://canvas.instructure.com/lti/submission';
 
 const isMoodle = ({ token }: Platform): boolean => new URL(token).pathname.endsWith('/mod/lti/token.php');
 
 /** Builds the body of an Assignment and Grade Services score request. */
-export function scoreMessage(
+export function buildScoreRequestBody(
   platform: Platform,
   userId: string,
-  { points, progress }: Score,
+  { points, progress }: LtiScore,
   submittedAtMs: number,
 ): object {
   // Platforms reject a timestamp that is older than their last change, so every retry gets a new one.

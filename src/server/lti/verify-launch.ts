@@ -13,7 +13,7 @@ export const LOGIN_TIMEOUT_MS = 10 * 60_000;
 const TOLERANCE_S = 60;
 
 /** The reason that a launch was rejected. The client has a localized message for each code. */
-export type LaunchProblem =
+export type LaunchErrorCode =
   | 'old'
   | 'wrongBrowser'
   | 'malformed'
@@ -27,10 +27,10 @@ export type LaunchProblem =
 
 /** A rejected launch. `remedy` tells the server administrator how to fix the problem. */
 export class LaunchError extends Error {
-  readonly problem: LaunchProblem;
+  readonly problem: LaunchErrorCode;
   readonly remedy: string;
 
-  constructor(problem: LaunchProblem, remedy = '') {
+  constructor(problem: LaunchErrorCode, remedy = '') {
     super(problem);
     this.problem = problem;
     this.remedy = remedy;
@@ -71,7 +71,7 @@ const namedClaims = (payload: JWTPayload) => ({
 });
 
 /** A verified LTI launch. Values that the platform omitted are empty strings. */
-export interface Launch {
+export interface VerifiedLaunch {
   readonly line: LtiClient;
   readonly isLearner: boolean;
   readonly nonce: string;
@@ -119,7 +119,7 @@ function findClient(clients: readonly LtiClient[], { iss, aud = [] }: JWTPayload
   return found;
 }
 
-function problemOf(error: unknown): LaunchProblem {
+function problemOf(error: unknown): LaunchErrorCode {
   if (error instanceof errors.JWTExpired) return 'old';
   if (error instanceof errors.JWTClaimValidationFailed) return 'malformed';
   if (error instanceof errors.JWSSignatureVerificationFailed || error instanceof errors.JWKSNoMatchingKey)
@@ -160,7 +160,7 @@ export async function verifyLaunch(
   clients: readonly LtiClient[],
   secret: string,
   { token, state }: { readonly token: string; readonly state: string },
-): Promise<Launch> {
+): Promise<VerifiedLaunch> {
   const line = findClient(clients, decodeUnverified(token));
   const { platform } = line;
   const payload = await verifyClaims(line, token);

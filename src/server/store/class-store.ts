@@ -5,17 +5,17 @@ import {
   type InstructorCommandBody,
   type LogAck,
   type LogEntry,
-  type LogMessage,
+  type LogUploadMessage,
   type Seat,
 } from '#classroom';
 import type { RecordedRun } from '#session';
 import { migrate } from './migrate.ts';
 import { ResultStore } from './result-store.ts';
-import { buildInserts, type Database, type Row, type SqlValue, type Statement } from './sql.ts';
+import { buildInserts, type Database, type SqlRow, type SqlValue, type Statement } from './sql.ts';
 import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
 /** The last state that a desk reported. */
-export type DeskState = Omit<LogMessage, 't' | 'from' | 'entries'> & {
+export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'> & {
   readonly simVersion: number;
   readonly seq: number;
   /** The wall-clock times of the last message (`heard`) and the trainee's last action (`acted`). */
@@ -24,12 +24,12 @@ export type DeskState = Omit<LogMessage, 't' | 'from' | 'entries'> & {
 };
 
 /** A chunk of a desk's log that is waiting to be stored. */
-export interface LogChunk extends DeskState {
+export interface LogChunk extends ReportedDeskState {
   readonly seat: string;
   readonly classId: string;
   readonly entries: readonly LogEntry[];
   /** Whether this chunk starts a new attempt. */
-  readonly isAnew?: boolean;
+  readonly isNewAttempt?: boolean;
 }
 
 /** A class and all its data are deleted after this time. Exam sessions have their own retention setting. */
@@ -37,10 +37,10 @@ const RETENTION_MS = 30 * 24 * 3_600_000;
 const expiresAt = ({ created, settings }: ClassRecord): number =>
   settings.exam?.keptUntil ?? created + RETENTION_MS;
 
-const text = (row: Row | undefined, column: string): string => String(row?.[column] ?? '');
-const parsed = <T>(row: Row, column = 'body'): T => JSON.parse(text(row, column)) as T;
+const text = (row: SqlRow | undefined, column: string): string => String(row?.[column] ?? '');
+const parsed = <T>(row: SqlRow, column = 'body'): T => JSON.parse(text(row, column)) as T;
 
-function classOf(row: Row): ClassRecord {
+function classOf(row: SqlRow): ClassRecord {
   return {
     id: text(row, 'id'),
     pin: text(row, 'pin'),
@@ -50,7 +50,7 @@ function classOf(row: Row): ClassRecord {
   };
 }
 
-const commandOf = (row: Row): InstructorCommand => ({
+const commandOf = (row: SqlRow): InstructorCommand => ({
   ...parsed<InstructorCommandBody>(row),
   n: Number(row['n']),
   given: Number(row['given']),
@@ -264,7 +264,7 @@ export class ClassStore {
     );
     const statements: Statement[] = [
       ...batch
-        .filter(({ isAnew }) => isAnew)
+        .filter(({ isNewAttempt }) => isNewAttempt)
         .map(({ seat, attempt }) => ({
           text: `insert into past_states select seat, cast($2 as integer), class, body from states where seat = $1
           on conflict do nothing`,
@@ -281,7 +281,7 @@ export class ClassStore {
       ...buildInserts(
         'states',
         ['seat', 'class', 'body'],
-        [...newest.values()].map(({ seat, classId, entries: _, isAnew: __, ...state }) => [
+        [...newest.values()].map(({ seat, classId, entries: _, isNewAttempt: __, ...state }) => [
           seat,
           classId,
           JSON.stringify(state),
@@ -292,9 +292,9 @@ export class ClassStore {
     await this.database.transaction(statements);
   }
 
-  async state(seat: string): Promise<DeskState | null> {
+  async state(seat: string): Promise<ReportedDeskState | null> {
     const [row] = await this.database.all('select body from states where seat = $1', seat);
-    return row === undefined ? null : parsed<DeskState>(row);
+    return row === undefined ? null : parsed<ReportedDeskState>(row);
   }
 
   /** How much of a seat's log has been stored. */
@@ -320,7 +320,7 @@ export class ClassStore {
   /** The run that a state describes, omitting the first `after` entries. */
   async run(
     seat: string,
-    { attempt, seq, simVersion, earlier, now, hash }: DeskState,
+    { attempt, seq, simVersion, earlier, now, hash }: ReportedDeskState,
     after = 0,
   ): Promise<RecordedRun> {
     const entries = seq > after ? await this.entries(seat, { attempt, seq: after }) : [];
@@ -330,24 +330,24 @@ export class ClassStore {
   /**
    * Returns the final states of a seat's attempts, starting at attempt `from` and excluding attempt `before`.
    */
-  async pastStates(seat: string, from: number, before: number): Promise<readonly DeskState[]> {
+  async pastStates(seat: string, from: number, before: number): Promise<readonly ReportedDeskState[]> {
     const rows = await this.database.all(
       'select body from past_states where seat = $1 and next > $2 and next <= $3 order by next',
       seat,
       from,
       before,
     );
-    return rows.map((row) => parsed<DeskState>(row));
+    return rows.map((row) => parsed<ReportedDeskState>(row));
   }
 
   /** Returns the latest state of each desk in a class, by seat ID. */
-  async states(classId: string): Promise<ReadonlyMap<string, DeskState>> {
+  async states(classId: string): Promise<ReadonlyMap<string, ReportedDeskState>> {
     const rows = await this.database.all('select seat, body from states where class = $1', classId);
-    return new Map(rows.map((row) => [text(row, 'seat'), parsed<DeskState>(row)]));
+    return new Map(rows.map((row) => [text(row, 'seat'), parsed<ReportedDeskState>(row)]));
   }
 }
 
-function seatOf(row: Row): Seat {
+function seatOf(row: SqlRow): Seat {
   return {
     id: text(row, 'id'),
     classId: text(row, 'class'),

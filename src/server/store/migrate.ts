@@ -27,7 +27,7 @@ const toMigration = (statements: readonly string[]): Migration => ({
 });
 
 /** The latest applied migration, or null for an empty or unversioned database. Rejects a newer release's database. */
-export async function schemaVersion(database: Database): Promise<string | null> {
+export async function readSchemaVersion(database: Database): Promise<string | null> {
   if (!(await database.tables()).includes(MIGRATION_TABLE)) return null;
   const names = (await database.all(`select name from ${MIGRATION_TABLE}`)).map((row) => String(row['name']));
   for (const name of names) requireKnownSchema(name, 'database');
@@ -43,7 +43,7 @@ export function requireKnownSchema(version: string, source: 'database' | 'backup
 
 /** Applies all pending migrations in one transaction. Servers that start simultaneously wait for each other. */
 export async function migrate(database: Database, migrations = MIGRATIONS): Promise<void> {
-  await schemaVersion(database);
+  await readSchemaVersion(database);
   const entries = Object.entries(migrations).map(([name, statements]) => [name, toMigration(statements)]);
   const { error } = await new Migrator({
     db: database.kysely,

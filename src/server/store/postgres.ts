@@ -1,7 +1,7 @@
 import { Kysely, PostgresDialect } from 'kysely';
 import pg from 'pg';
 import { CHANNEL, listen } from './postgres-listener.ts';
-import type { Database, Row, SqlValue, Statement } from './sql.ts';
+import type { Database, SqlRow, SqlValue, Statement } from './sql.ts';
 import { DatabaseUnavailableError } from './storage-error.ts';
 
 const TIMEOUTS = {
@@ -27,7 +27,7 @@ export async function openPostgres(address: string): Promise<Database> {
   pool.on('error', () => {});
   pool.on('connect', (client) => client.on('error', () => {}));
   const all = async (text: string, ...values: readonly SqlValue[]) =>
-    (await pool.query<Row>(text, [...values]).catch(rethrow)).rows;
+    (await pool.query<SqlRow>(text, [...values]).catch(rethrow)).rows;
   const [current] = await all('select current_schema() as name');
   const schema = String(current?.['name'] ?? 'public');
   return {
@@ -74,9 +74,12 @@ async function transaction(pool: pg.Pool, statements: readonly Statement[]): Pro
   }
 }
 
-async function* snapshot(pool: pg.Pool, tables: readonly string[]): AsyncGenerator<readonly [string, Row]> {
+async function* snapshot(
+  pool: pg.Pool,
+  tables: readonly string[],
+): AsyncGenerator<readonly [string, SqlRow]> {
   const client = await pool.connect().catch(rethrow);
-  const query = async (text: string) => (await client.query<Row>(text).catch(rethrow)).rows;
+  const query = async (text: string) => (await client.query<SqlRow>(text).catch(rethrow)).rows;
   try {
     await query('begin isolation level repeatable read read only');
     for (const table of tables) {

@@ -1,7 +1,7 @@
 import type { Kysely } from 'kysely';
 
 export type SqlValue = string | number | null;
-export type Row = Readonly<Record<string, SqlValue>>;
+export type SqlRow = Readonly<Record<string, SqlValue>>;
 
 /** A SQL statement and the values for its placeholders (`$1`, `$2` and so on). */
 export interface Statement {
@@ -12,13 +12,13 @@ export interface Statement {
 /** A minimal interface that lets the same SQL run on SQLite and PostgreSQL. */
 export interface Database {
   /** For migrations and restores. SQLite has a single connection, so do not use this while serving requests. */
-  readonly kysely: Kysely<Record<string, Row>>;
+  readonly kysely: Kysely<Record<string, SqlRow>>;
   /** The PostgreSQL schema that holds the tables. */
   readonly schema: string | null;
   tables(): Promise<readonly string[]>;
   /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
-  snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: Row]>;
-  all(text: string, ...values: readonly SqlValue[]): Promise<readonly Row[]>;
+  snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
+  all(text: string, ...values: readonly SqlValue[]): Promise<readonly SqlRow[]>;
   /** Runs the statements atomically. */
   transaction(statements: readonly Statement[]): Promise<void>;
   /** Notifies every process that uses this database, including this one. */

@@ -1,8 +1,8 @@
 import { Kysely, SqliteAdapter, type SqliteDatabase, SqliteDialect, SqliteQueryCompiler } from 'kysely';
-import type { Database, Row, SqlValue } from './sql.ts';
+import type { Database, SqlRow, SqlValue } from './sql.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 
-type Execute = (text: string, values: readonly unknown[]) => Row[];
+type Execute = (text: string, values: readonly unknown[]) => SqlRow[];
 
 const SNAPSHOT_BATCH = 100;
 
@@ -59,7 +59,7 @@ function executor(connection: SqliteConnection): Execute {
     const statement = prepared.get(text) ?? connection.prepare(text);
     prepared.set(text, statement);
     const parameters = Object.fromEntries(values.map((value, index) => [String(index + 1), value]));
-    if (statement.reader !== false) return statement.all(parameters) as Row[];
+    if (statement.reader !== false) return statement.all(parameters) as SqlRow[];
     statement.run(parameters);
     return [];
   };
@@ -73,7 +73,7 @@ function rollBack(connection: SqliteConnection): void {
   }
 }
 
-function* rowsOf(execute: Execute, table: string): Generator<readonly [string, Row]> {
+function* rowsOf(execute: Execute, table: string): Generator<readonly [string, SqlRow]> {
   const query = `select rowid as row_id, * from ${table} where rowid > $1 order by rowid limit ${SNAPSHOT_BATCH}`;
   for (let after: SqlValue | undefined = 0; after !== undefined; ) {
     const rows = execute(query, [after]);

@@ -1,7 +1,7 @@
 import type { LogEntry, VerificationFailure } from '#classroom';
 import type { LabReport, LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
-import { FIRST_RECORDED_RULES } from '#session';
+import { FIRST_RECORDED_RULES_VERSION } from '#session';
 import { verifyFromStart } from './verify-run.ts';
 
 /** The result of replaying an exam lab: its save and report, or the reason that verification failed. */
@@ -23,7 +23,7 @@ export async function replayExamLab(
   level: CompiledLevel,
   seed: number,
   run: LabRun,
-  oldestRules = FIRST_RECORDED_RULES,
+  oldestRules = FIRST_RECORDED_RULES_VERSION,
 ): Promise<LabReplayResult> {
   const entries = run.entries as readonly LogEntry[];
   if (Math.max(run.now, entries.at(-1)?.at ?? 0) > level.setup.deadlineMs + MAX_OVERRUN_MS)

@@ -1,12 +1,17 @@
 import { type AttemptResult, getDeskProgress, type InjectableFault, type LogReplayer } from '#classroom';
-import { possibleFaults } from '#domain';
+import { listInjectableFaults } from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { fullLog, type RecordedRun } from '#session';
-import { continueVerification, type RunContext, type Verification, verifyFromStart } from './verify-run.ts';
+import {
+  continueVerification,
+  type VerificationContext,
+  type VerificationOutcome,
+  verifyFromStart,
+} from './verify-run.ts';
 
-export interface LogUpdate extends Omit<RunContext, 'level'> {
+export interface LogUpdate extends Omit<VerificationContext, 'level'> {
   readonly seat: string;
   readonly levelKey: string;
   /** If false, `run.entries` holds only the entries since the previous update for this seat. */
@@ -52,7 +57,7 @@ export class RunVerifier {
     const found = new Map<string, InjectableFault>();
     for (const seat of seats) {
       const world = this.replayers.get(seat)?.session.frame().world;
-      for (const possible of world === undefined ? [] : possibleFaults(world)) {
+      for (const possible of world === undefined ? [] : listInjectableFaults(world)) {
         const key = serializeCanonical(possible);
         found.set(key, { ...possible, seats: (found.get(key)?.seats ?? 0) + 1 });
       }
@@ -67,7 +72,7 @@ export class RunVerifier {
   }
 }
 
-function summarize({ follower, doubt }: Verification): VerificationSummary {
+function summarize({ follower, doubt }: VerificationOutcome): VerificationSummary {
   if (follower === null) return { row: null, doubt, score: null, faults: 0 };
   const { session } = follower;
   const report = session.report();

@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import type { CompiledLevel } from '#levels';
-import { advanceSetup } from '#session';
+import { simulateNextSetupEvent } from '#session';
 
 const SLICE_MS = 5;
 
@@ -11,7 +11,7 @@ const waiting: { readonly slices: number; readonly resume: () => void }[] = [];
  * Simulates a level's setup steps in time slices. Most take a few milliseconds, but some variants have weeks of history
  * and take a second, which would otherwise delay every other trainee while a class is starting.
  */
-export async function prepareSetup(level: CompiledLevel, seed: number): Promise<void> {
+export async function precomputeInitialWorld(level: CompiledLevel, seed: number): Promise<void> {
   if (level.past === null) return;
   for (let slices = 1; !runSlice(level, seed); slices++)
     await new Promise<void>((resume) => {
@@ -22,7 +22,7 @@ export async function prepareSetup(level: CompiledLevel, seed: number): Promise<
 function runSlice(level: CompiledLevel, seed: number): boolean {
   const end = performance.now() + SLICE_MS;
   do {
-    if (advanceSetup(level, seed) !== null) return true;
+    if (simulateNextSetupEvent(level, seed) !== null) return true;
   } while (performance.now() < end);
   return false;
 }

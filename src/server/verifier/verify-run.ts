@@ -1,15 +1,15 @@
 import { type InstructorCommand, LogReplayer, type VerificationFailure } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { replayEarlierRules } from '#released';
+import { replayEarlierRuleSegments } from '#released';
 import { listRunSegments, type RecordedRun } from '#session';
-import { prepareSetup } from './setup-scheduler.ts';
+import { precomputeInitialWorld } from './setup-scheduler.ts';
 
-export type Verification =
+export type VerificationOutcome =
   | { readonly follower: LogReplayer; readonly doubt: null }
   | { readonly follower: LogReplayer | null; readonly doubt: VerificationFailure };
 
-export interface RunContext {
+export interface VerificationContext {
   readonly level: CompiledLevel;
   readonly seed: number;
   readonly orders: readonly InstructorCommand[];
@@ -21,13 +21,13 @@ export const UNSUPPORTED_RULES_FAILURE: VerificationFailure = { seq: null, why: 
 
 /** Verifies a run from its start. The returned replayer can then continue with later entries. */
 export async function verifyFromStart(
-  { level, seed, orders, oldestRules }: RunContext,
+  { level, seed, orders, oldestRules }: VerificationContext,
   run: RecordedRun,
-): Promise<Verification> {
+): Promise<VerificationOutcome> {
   if (listRunSegments(run).some((segment) => segment.simVersion < oldestRules))
     return { follower: null, doubt: UNSUPPORTED_RULES_FAILURE };
-  if (listRunSegments(run)[0]?.simVersion === simVersion) await prepareSetup(level, seed);
-  const started = await replayEarlierRules(level, seed, run);
+  if (listRunSegments(run)[0]?.simVersion === simVersion) await precomputeInitialWorld(level, seed);
+  const started = await replayEarlierRuleSegments(level, seed, run);
   if (!started.ok) return { follower: null, doubt: started.error };
   // A hash made under earlier rules has just been checked by the engine for those rules.
   const hash = run.simVersion === simVersion ? run.hash : null;
@@ -38,7 +38,7 @@ export function continueVerification(
   follower: LogReplayer,
   orders: readonly InstructorCommand[],
   update: RecordedRun,
-): Verification {
+): VerificationOutcome {
   const replayed = follower.replay(update.entries, orders, update);
   return replayed.ok ? { follower, doubt: null } : { follower, doubt: replayed.error };
 }

@@ -1,4 +1,4 @@
-import { scoreReport, type World } from '#domain';
+import { buildScoreReport, type World } from '#domain';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualList, ExistingWeakness } from './counterfactual-types.ts';
 import { findWeaknessesBeforeOutages } from './existing-weaknesses.ts';
@@ -72,5 +72,5 @@ function* findMinimalFixes(
 }
 
 function minutesLost({ level }: Session, world: World): number {
-  return scoreReport(world, { horizonMs: level.horizonMs, floorUserMs: null }).lostUserMs / 60_000;
+  return buildScoreReport(world, { horizonMs: level.horizonMs, floorUserMs: null }).lostUserMs / 60_000;
 }

@@ -1,8 +1,8 @@
 import {
+  advanceWorldTo,
   type Cause,
   CopyOnWriteTables,
   type DomainEvent,
-  drainUntil,
   executeCommand,
   faultIdStartedBy,
   listWeaknesses,
@@ -74,10 +74,10 @@ export function findWeaknessesBeforeOutages(
   let world = getWorldAtLogStart(session);
   const advanceTo = (at: SimTime): void => {
     for (let next = nextEventAt(world); next !== null && next <= at; next = nextEventAt(world)) {
-      world = drainUntil(world, next, writableTables);
+      world = advanceWorldTo(world, next, writableTables);
       tracker.look(world);
     }
-    world = drainUntil(world, at, writableTables);
+    world = advanceWorldTo(world, at, writableTables);
   };
   tracker.look(world);
   for (const envelope of session.log()) {

@@ -3,12 +3,12 @@ import {
   type FaultOccurrence,
   getRemedyCommands,
   hasWeakness,
-  pinFaults,
+  pinFaultsToOccurrences,
   pinFaultTarget,
   type World,
 } from '#domain';
 import { type Actor, type CommandLogEntry, ms, serializeCanonical } from '#kernel';
-import { createWorldTarget } from '../play-script.ts';
+import { worldToScriptTarget } from '../play-script.ts';
 import type { ScriptTarget } from '../script-runner.ts';
 import type { Session } from '../session-types.ts';
 import type { ExistingWeakness } from './counterfactual-types.ts';
@@ -130,7 +130,7 @@ export function replayWithFixes(session: Session, toFix: readonly ExistingWeakne
   const start = session.worldAt(ms(earliestWeaknessTime(toFix)));
   // Remove the objectives so that the replay cannot end before the original run did.
   const goal = { ...start.goal, objectives: [], outcome: 'running', endedAt: null } as const;
-  const target = createWorldTarget(pinFaults({ ...start, goal }, listFaultOccurrences(end)));
+  const target = worldToScriptTarget(pinFaultsToOccurrences({ ...start, goal }, listFaultOccurrences(end)));
   replayLogWithFixes(
     target,
     session.log().map((envelope) => pinInjectedFault(end, envelope)),

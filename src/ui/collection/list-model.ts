@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { IconName, IconState } from '../icon/icon.tsx';
+import type { IconName, IconOverlayName } from '../icon/icon.tsx';
 
 export interface ListColumn<Row> {
   readonly id: string;
@@ -19,7 +19,7 @@ export interface ListColumn<Row> {
 /** The icon at the start of a row's first cell. */
 export interface RowIcon {
   readonly name: IconName;
-  readonly state?: IconState | undefined;
+  readonly state?: IconOverlayName | undefined;
 }
 
 export interface ListSort {

@@ -16,7 +16,7 @@ import { currentLanguage } from '#i18n';
 import { Icon } from '../icon/icon.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { findRowKey } from './find-row-key.ts';
 import { type ListColumn, type ListSort, type RowIcon, sortRows } from './list-model.ts';
 import { type ColumnSizeProps, useColumnSizes } from './use-column-sizes.ts';
@@ -46,7 +46,7 @@ export interface ListViewProps<Row extends { readonly id: string }> {
 
 /** A list with sortable, resizable columns, as used in a console's details pane. */
 export function ListView<Row extends { readonly id: string }>(props: ListViewProps<Row>): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const [internalSort, setSort] = useState<ListSort | null>(props.defaultSort ?? null);
   const sort = props.sort === undefined ? internalSort : props.sort;
   const rows = sortRows(props.rows, props.columns, sort, currentLanguage().tag);
@@ -151,7 +151,7 @@ function HeaderCell<Row>({
   isFirst: boolean;
   size: ColumnSizeProps;
 }): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   return (
     <Column
       id={column.id}

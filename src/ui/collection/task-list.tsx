@@ -2,24 +2,24 @@ import { type ReactNode, useState } from 'react';
 import { type Key, Tree, TreeItem, TreeItemContent } from 'react-aria-components';
 import { Icon, type IconName } from '../icon/icon.tsx';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { TreeToggle } from './tree-toggle.tsx';
 
 export type TaskStatus = 'waiting' | 'running' | 'ok' | 'information' | 'warning' | 'error';
 
 /** One step of a long-running operation, with its result. */
-export interface Task {
+export interface TaskListItem {
   readonly id: string;
   readonly label: string;
   readonly status: TaskStatus;
   /** Text shown below the task when it is expanded. */
   readonly detail?: string | undefined;
-  readonly children?: readonly Task[];
+  readonly children?: readonly TaskListItem[];
 }
 
 export interface TaskListProps {
   readonly label: string;
-  readonly tasks: readonly Task[];
+  readonly tasks: readonly TaskListItem[];
   readonly selectedId?: string | null;
   readonly onSelect?: (id: string) => void;
   /** Called on double-click or Enter, for example to show details. */
@@ -45,7 +45,7 @@ const STATUS_TEXT = {
 } as const;
 
 /** Returns the status to show for a parent task. Errors take priority, then warnings, then running tasks. */
-export function worstStatus(tasks: readonly Pick<Task, 'status'>[]): TaskStatus {
+export function worstStatus(tasks: readonly Pick<TaskListItem, 'status'>[]): TaskStatus {
   const order: readonly TaskStatus[] = ['error', 'warning', 'running', 'waiting', 'information', 'ok'];
   return order.find((status) => tasks.some((task) => task.status === status)) ?? 'ok';
 }
@@ -88,7 +88,10 @@ export function TaskList(props: TaskListProps): ReactNode {
 
 const DETAIL_SUFFIX = /\/detail$/;
 
-function expandedIds(tasks: readonly Task[], toggled: ReadonlyMap<string, boolean>): readonly string[] {
+function expandedIds(
+  tasks: readonly TaskListItem[],
+  toggled: ReadonlyMap<string, boolean>,
+): readonly string[] {
   return tasks.flatMap((task) => {
     const autoExpands = task.status === 'warning' || task.status === 'error' || task.status === 'running';
     const isOpen = toggled.get(task.id) ?? autoExpands;
@@ -96,7 +99,7 @@ function expandedIds(tasks: readonly Task[], toggled: ReadonlyMap<string, boolea
   });
 }
 
-function renderTasks(tasks: readonly Task[], level: number): ReactNode {
+function renderTasks(tasks: readonly TaskListItem[], level: number): ReactNode {
   return tasks.map((task) => (
     <TreeItem
       key={task.id}
@@ -122,8 +125,16 @@ function renderTasks(tasks: readonly Task[], level: number): ReactNode {
   ));
 }
 
-function TaskRow({ task, level, isExpanded }: { task: Task; level: number; isExpanded: boolean }): ReactNode {
-  const t = useText();
+function TaskRow({
+  task,
+  level,
+  isExpanded,
+}: {
+  task: TaskListItem;
+  level: number;
+  isExpanded: boolean;
+}): ReactNode {
+  const t = useTranslator();
   const icon = ICONS[task.status];
   const hasMore = task.detail !== undefined || (task.children ?? []).length > 0;
   return (

@@ -1,10 +1,10 @@
-import type { IconName, IconState } from '../icon/icon.tsx';
+import type { IconName, IconOverlayName } from '../icon/icon.tsx';
 
 export interface TreeNode {
   readonly id: string;
   readonly label: string;
   readonly icon?: IconName;
-  readonly state?: IconState | undefined;
+  readonly state?: IconOverlayName | undefined;
   /** The screen reader text for the state overlay, such as "Down". */
   readonly stateText?: string | undefined;
   readonly children?: readonly TreeNode[];

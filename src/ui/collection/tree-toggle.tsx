@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
 import { Button } from 'react-aria-components';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 
 /** The plus or minus button that expands or collapses a tree node. */
 export function TreeToggle({ isExpanded }: { isExpanded: boolean }): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   return (
     <Button
       slot="chevron"

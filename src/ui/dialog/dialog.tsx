@@ -15,7 +15,7 @@ import { createPortal } from 'react-dom';
 import { classNames } from '../class-names.ts';
 import { isNarrowScreen } from '../use-narrow-screen.ts';
 import { TitleBar } from '../window/title-bar.tsx';
-import { useLastFocus } from '../window/use-last-focus.ts';
+import { useRestoreFocus } from '../window/use-last-focus.ts';
 import {
   isCoveredByModal,
   type ModalStack,
@@ -72,7 +72,7 @@ function DialogFrame({ owner, ownerModals, id, ...props }: DialogFrameProps): Re
   const titleId = useId();
   useInitialFocus(element);
   const move = useDialogPosition(element);
-  const focusLast = useLastFocus(element);
+  const focusLast = useRestoreFocus(element);
   const isCompact = owner?.isCompact ?? false;
   const close = props.onClose;
   const context = useMemo<WindowContextValue>(

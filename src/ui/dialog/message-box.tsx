@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react';
 import { Button } from '../fields/button.tsx';
 import { Icon, type IconName } from '../icon/icon.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { Dialog } from './dialog.tsx';
 
 export type MessageKind = 'info' | 'warning' | 'error' | 'question';
@@ -27,7 +27,7 @@ const ICONS: Readonly<Record<MessageKind, IconName>> = {
 
 /** A modal message box. Mount it to show the message, and unmount it in `onAnswer`. */
 export function MessageBox(props: MessageBoxProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const textId = useId();
   const buttons = props.buttons ?? ['ok'];
   const defaultButton = props.defaultButton ?? buttons[0] ?? 'ok';

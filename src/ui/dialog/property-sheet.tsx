@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Button } from '../fields/button.tsx';
 import { type PropertyTab, TabPages } from '../layout/tab-pages.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { Dialog } from './dialog.tsx';
 
 export interface PropertySheetProps {
@@ -24,7 +24,7 @@ export interface PropertySheetProps {
 
 /** A tabbed dialog with OK, Cancel and Apply buttons. The caller manages all field values. */
 export function PropertySheet(props: PropertySheetProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const canOk = props.canOk !== false;
   return (
     <Dialog

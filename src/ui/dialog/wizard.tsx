@@ -1,7 +1,7 @@
 import { type ReactNode, type RefObject, useEffect, useId, useRef, useState } from 'react';
 import { Button } from '../fields/button.tsx';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { Dialog } from './dialog.tsx';
 import { WizardHeaderArt, WizardWatermark } from './wizard-art.tsx';
 import { WizardContent } from './wizard-content.tsx';
@@ -109,7 +109,7 @@ function useWizard(props: WizardProps): WizardControl {
 }
 
 function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const { page, position, total, wasTried } = wizard;
   const heading = useRef<HTMLHeadingElement>(null);
   const content = useRef<HTMLDivElement>(null);
@@ -183,7 +183,7 @@ function useFocusOnPage(
 }
 
 function WizardButtons({ wizard }: { wizard: WizardControl }): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const { page, isLast, canNext, canBack } = wizard;
   const label = isLast ? (wizard.finishLabel ?? t('ui:wizard.finish')) : t('ui:wizard.next');
   return (

@@ -1,5 +1,5 @@
 import { type ReactNode, useState } from 'react';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { Button } from './button.tsx';
 import { addChosen, moveChosen, removeChosen } from './dual-list.ts';
 import { ListBox } from './list-box.tsx';
@@ -22,7 +22,7 @@ export interface DualListBoxProps {
 
 /** Two lists with Add and Remove buttons, used for possible owners, preferred owners and dependencies. */
 export function DualListBox(props: DualListBoxProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const [left, setLeft] = useState<readonly string[]>([]);
   const [right, setRight] = useState<readonly string[]>([]);
   const { options, chosenIds, onChange } = props;

@@ -1,5 +1,5 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { endsWithPunctuation, stripTrailingColon } from './field-label.tsx';
 import { type FieldProps, getFieldClassName } from './field-props.ts';
 import { editOctet, joinOctets, type Octets, parseOctets } from './ip-address.ts';
@@ -16,7 +16,7 @@ const INDICES = [0, 1, 2, 3] as const;
  * The classic Windows IP address control: a labeled group of four inputs. A period moves to the next octet.
  */
 export function IpAddressField(props: IpAddressFieldProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const ids = { label: useId(), hint: useId(), error: useId() };
   const inputs = useRef<(HTMLInputElement | null)[]>([]);
   const [rejected, setRejected] = useState<string | null>(null);

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { Select as AriaSelect, Button, type Key, ListBox, SelectValue } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { FieldLabel } from './field-label.tsx';
 import { FieldMessages } from './field-messages.tsx';
 import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
@@ -16,7 +16,7 @@ export interface SelectProps extends FieldProps {
 
 /** A single-selection drop-down list. */
 export function Select(props: SelectProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   return (
     <AriaSelect
       {...toAriaFieldProps(props)}

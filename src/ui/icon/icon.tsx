@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 import { glyphs, type IconName } from './glyphs.tsx';
-import { type IconState, overlays } from './overlays.tsx';
+import { type IconOverlayName, overlays } from './overlays.tsx';
 
 export type { IconName } from './glyphs.tsx';
-export type { IconState } from './overlays.tsx';
+export type { IconOverlayName } from './overlays.tsx';
 
 export interface IconProps {
   readonly name: IconName;
-  readonly state?: IconState | undefined;
+  readonly state?: IconOverlayName | undefined;
   /** Size in pixels at the default text size. The icon scales with the text. */
   readonly size?: 16 | 24 | 32 | 48;
   /** The accessible name. If omitted, the icon is decorative and adjacent text must convey the state. */

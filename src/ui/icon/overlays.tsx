@@ -76,4 +76,4 @@ export const overlays = {
 } satisfies Record<string, ReactNode>;
 
 /** The name of a state overlay. */
-export type IconState = keyof typeof overlays;
+export type IconOverlayName = keyof typeof overlays;

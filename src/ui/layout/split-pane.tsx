@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type ReactNode, useId, useRef, useState } from 'react';
 import { useNarrowScreen } from '../use-narrow-screen.ts';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { trackPointerDrag } from '../window/drag.ts';
 
 export interface SplitPaneProps {
@@ -21,7 +21,7 @@ const MAX_SHARE = 0.88;
 
 /** Two panes with a divider that can be dragged or moved with the arrow keys. */
 export function SplitPane(props: SplitPaneProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const isRow = !useNarrowScreen() && props.direction !== 'column';
   const [share, setShare] = useState(props.initialShare ?? 0.32);
   const frame = useRef<HTMLDivElement>(null);

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button, MenuTrigger } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { useWindowElement } from '../window/window-context.ts';
 import { AccessKeyLabel, MenuList } from './menu-list.tsx';
 import type { MenuEntry, MenuItem } from './menu-model.ts';
@@ -17,7 +17,7 @@ export interface MenuBarProps {
  * keys move between menus. While a menu is open, hovering over another one opens that menu instead.
  */
 export function MenuBar({ menus, label }: MenuBarProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const [openIndex, setOpenIndex] = useState<number | null>(null);
   const [current, setCurrent] = useState(0);
   const [isByKey, setByKey] = useState(false);

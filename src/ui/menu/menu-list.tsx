@@ -3,7 +3,7 @@ import { MenuItem as AriaMenuItem, Menu, Separator, SubmenuTrigger, Text } from 
 import { classNames } from '../class-names.ts';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { useNarrowScreen } from '../use-narrow-screen.ts';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import {
   findItemByAccessKey,
   isSeparator,
@@ -97,7 +97,7 @@ function renderEntry(entry: MenuEntry, isNarrow: boolean, onClose: (() => void) 
 }
 
 function Item({ item, hasSubmenu = false }: { item: MenuItem; hasSubmenu?: boolean }): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const blocked = item.isDisabled === true;
   const isCheckable = item.isChecked !== undefined;
   const reason = blocked && item.reason ? t('ui:menu.unavailable', { reason: item.reason }) : '';

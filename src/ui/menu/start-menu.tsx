@@ -2,7 +2,7 @@ import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'rea
 import { Button, MenuTrigger } from 'react-aria-components';
 import { Icon } from '../icon/icon.tsx';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { MenuList } from './menu-list.tsx';
 import type { MenuEntry } from './menu-model.ts';
 
@@ -14,7 +14,7 @@ export interface StartMenuProps {
 
 /** The Start button and Start menu. */
 export function StartMenu({ entries, machineName }: StartMenuProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const [isOpen, setOpen] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const stayClosed = useCloseOnOutsidePress(button, isOpen, () => setOpen(false));

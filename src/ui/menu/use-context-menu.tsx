@@ -9,7 +9,7 @@ import {
 } from 'react';
 import { Button, MenuTrigger } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { MenuList } from './menu-list.tsx';
 import type { MenuEntry } from './menu-model.ts';
 
@@ -37,7 +37,7 @@ export function useContextMenu(
   entriesFor: (target: Element) => readonly MenuEntry[],
   label?: string,
 ): ContextMenuHandle {
-  const t = useText();
+  const t = useTranslator();
   const [open, setOpen] = useState<OpenMenu | null>(null);
   const press = useRef<{ timer: number; x: number; y: number } | null>(null);
 

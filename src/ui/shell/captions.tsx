@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 
 /** A caption for a sound effect. */
-export interface Caption {
+export interface SoundCaption {
   readonly id: string;
   readonly text: string;
 }
@@ -11,8 +11,8 @@ export interface Caption {
  * Shows captions for current sounds, newest last. It is not a live region, because the events are announced
  * separately.
  */
-export function Captions({ captions }: { captions: readonly Caption[] }): ReactNode {
-  const t = useText();
+export function SoundCaptions({ captions }: { captions: readonly SoundCaption[] }): ReactNode {
+  const t = useTranslator();
   if (captions.length === 0) return null;
   return (
     <ul className="s-captions" aria-label={t('ui:live.captions')}>

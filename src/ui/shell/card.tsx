@@ -1,12 +1,12 @@
 import type { ReactNode } from 'react';
-import type { Tone } from './tone.tsx';
+import type { StatusTone } from './tone.tsx';
 import { ToneIcon } from './tone.tsx';
 
 export interface CardProps {
   readonly title?: string;
   /** Defaults to 3. */
   readonly headingLevel?: 2 | 3 | 4;
-  readonly tone?: Tone;
+  readonly tone?: StatusTone;
   /** Content to the right of the title, such as a timestamp. */
   readonly aside?: ReactNode;
   readonly children?: ReactNode;

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 
 /** A semantic status style. Each colored tone also has a distinct shape. */
-export type Tone = 'neutral' | 'good' | 'warning' | 'alarm' | 'accent';
+export type StatusTone = 'neutral' | 'good' | 'warning' | 'alarm' | 'accent';
 
-const SIGNS: Readonly<Record<Tone, string>> = {
+const SIGNS: Readonly<Record<StatusTone, string>> = {
   neutral: '',
   good: '●',
   warning: '◆',
@@ -12,7 +12,7 @@ const SIGNS: Readonly<Record<Tone, string>> = {
 };
 
 /** Shows the shape for a tone. It is decorative, because the adjacent text conveys the same information. */
-export function ToneIcon({ tone }: { tone: Tone }): ReactNode {
+export function ToneIcon({ tone }: { tone: StatusTone }): ReactNode {
   const sign = SIGNS[tone];
   if (sign === '') return null;
   return (

@@ -1,7 +1,7 @@
 import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
 import { AriaLocaleProvider } from '../aria-locale-provider.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { DesktopContext } from './desktop-context.ts';
 import { Taskbar } from './taskbar.tsx';
 import type { WindowHelp } from './title-bar.tsx';
@@ -49,7 +49,7 @@ export const COMPACT_WIDTH_PX = 700;
 export function Desktop(props: DesktopProps): ReactNode {
   const { manager } = props;
   const { state, actions } = manager;
-  const t = useText();
+  const t = useTranslator();
   const layer = useRef<HTMLDivElement>(null);
   const [area, setArea] = useState<HTMLElement | null>(null);
   const isCompact = useMeasuredBounds(layer, actions.setBounds);

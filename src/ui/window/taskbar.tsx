@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { StartMenu } from '../menu/start-menu.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import type { WindowActions } from './use-window-manager.ts';
 
 /** The data for an open window's taskbar button. */
@@ -22,7 +22,7 @@ export interface TaskbarProps {
 
 /** The taskbar, with the Start button, a button for each open window and the clock. */
 export function Taskbar({ machineName, startMenu, windows, actions, clock }: TaskbarProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   return (
     <nav className="c-taskbar" aria-label={t('ui:taskbar.label')}>
       <StartMenu entries={startMenu} machineName={machineName} />

@@ -2,7 +2,7 @@ import { type KeyboardEvent, type PointerEvent, type ReactNode, useId, useRef, u
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
-import { useText } from '../use-text.ts';
+import { useTranslator } from '../use-text.ts';
 import { trackPointerDrag } from './drag.ts';
 
 /** A window's help action, triggered by a title bar button or F1. */
@@ -41,7 +41,7 @@ const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
  * a double-click maximizes it. Enter or Alt+Space opens the window menu.
  */
 export function TitleBar(props: TitleBarProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const { title, titleId, isMaximised } = props;
   const [mode, setMode] = useState<Mode>('idle');
   const grip = useRef<HTMLButtonElement>(null);
@@ -110,7 +110,7 @@ export function TitleBar(props: TitleBarProps): ReactNode {
 }
 
 function CaptionButtons({ title, isMaximised, ...props }: TitleBarProps): ReactNode {
-  const t = useText();
+  const t = useTranslator();
   const max = isMaximised ? t('ui:window.restoreNamed', { title }) : t('ui:window.maximiseNamed', { title });
   return (
     <div className="c-caption-buttons">
@@ -168,7 +168,7 @@ function openMenuByKey(event: KeyboardEvent<HTMLButtonElement>): void {
 }
 
 function windowMenu(
-  t: ReturnType<typeof useText>,
+  t: ReturnType<typeof useTranslator>,
   props: TitleBarProps,
   enterMode: (mode: Mode) => void,
 ): readonly MenuEntry[] {

@@ -5,7 +5,7 @@ import { useCallback, useEffect, useRef } from 'react';
  * example, when a dialog opened from a row's context menu closes, focus returns to the row. The fallback is
  * the `data-first-focus` element, and then the window itself.
  */
-export function useLastFocus(element: HTMLElement | null): () => void {
+export function useRestoreFocus(element: HTMLElement | null): () => void {
   const last = useRef<HTMLElement | null>(null);
   useEffect(() => {
     if (element === null) return;

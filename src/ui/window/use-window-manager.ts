@@ -1,6 +1,6 @@
 import { useMemo, useReducer } from 'react';
 import {
-  INITIAL_WINDOW_STATE,
+  INITIAL_WINDOW_MANAGER_STATE,
   type OpenWindowOptions,
   type ResizeEdges,
   type WindowManagerState,
@@ -35,7 +35,7 @@ export interface WindowManager {
  * Manages a desktop's windows. Call it in a parent component if the windows must survive unmounting the
  * desktop.
  */
-export function useWindowManager(initial: WindowManagerState = INITIAL_WINDOW_STATE): WindowManager {
+export function useWindowManager(initial: WindowManagerState = INITIAL_WINDOW_MANAGER_STATE): WindowManager {
   const [state, dispatch] = useReducer(windowReducer, initial);
   const actions = useMemo<WindowActions>(
     () => ({

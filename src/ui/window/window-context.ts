@@ -24,7 +24,7 @@ export function useWindowElement(): HTMLElement | null {
 }
 
 /** Sets the title of the enclosing window, such as `Cluster Administrator - [MAILCLUS]`. */
-export function useWindowTitle(title: string): void {
+export function useSetWindowTitle(title: string): void {
   const setTitle = useContext(WindowContext)?.setTitle;
   useEffect(() => {
     setTitle?.(title);

@@ -69,7 +69,7 @@ export type WindowManagerAction =
   | { readonly type: 'bounds'; readonly width: number; readonly height: number };
 
 /** A desktop with no open windows. The bounds are placeholders until the desktop is measured. */
-export const INITIAL_WINDOW_STATE: WindowManagerState = {
+export const INITIAL_WINDOW_MANAGER_STATE: WindowManagerState = {
   opened: [],
   stack: [],
   activeId: null,

@@ -11,7 +11,7 @@ import {
 import { classNames } from '../class-names.ts';
 import { trackPointerDrag } from './drag.ts';
 import { TitleBar, type WindowHelp } from './title-bar.tsx';
-import { useLastFocus } from './use-last-focus.ts';
+import { useRestoreFocus } from './use-last-focus.ts';
 import { useModalStack } from './use-modal-stack.ts';
 import type { WindowActions } from './use-window-manager.ts';
 import { WindowContext, type WindowContextValue } from './window-context.ts';
@@ -42,7 +42,7 @@ export function Window(props: WindowProps): ReactNode {
   const modals = useModalStack();
   const isBlocked = modals.ids.length > 0;
   const titleId = useId();
-  const focusLast = useLastFocus(element);
+  const focusLast = useRestoreFocus(element);
   useFocusWhenActive(element, isActive && state.mode !== 'minimised', focusLast);
 
   const setTitle = useCallback((title: string | null) => onTitle(id, title), [onTitle, id]);

@@ -4,7 +4,7 @@ import {
   MODELS_WITH_DRAWINGS,
   ROOM_DRAWING_NAMES,
 } from '../../../src/rack/model/drawings/drawings.ts';
-import { type Drawing, serializeSvg } from '../../../src/rack/model/drawings/svg.ts';
+import { type SvgDrawing, serializeSvg } from '../../../src/rack/model/drawings/svg.ts';
 import { compileDrawing } from '../../../src/rack/scene/drawing-painter.ts';
 
 /**
@@ -24,7 +24,9 @@ declare global {
 }
 
 window.checkDrawings = (zoom) => {
-  const drawings = new Map<string, Drawing>(ROOM_DRAWING_NAMES.map((name) => [name, getRoomDrawing(name)]));
+  const drawings = new Map<string, SvgDrawing>(
+    ROOM_DRAWING_NAMES.map((name) => [name, getRoomDrawing(name)]),
+  );
   for (const model of [...MODELS_WITH_DRAWINGS, 'server-2u-pci_nic2_hba1_scsi1'])
     for (const side of ['front', 'rear'] as const) {
       const drawing = getDeviceDrawing(model, side);
@@ -38,7 +40,7 @@ window.checkDrawings = (zoom) => {
   );
 };
 
-async function measureDifference(drawing: Drawing, zoom: number): Promise<number> {
+async function measureDifference(drawing: SvgDrawing, zoom: number): Promise<number> {
   const image = new Image();
   image.src = `data:image/svg+xml,${encodeURIComponent(serializeSvg(drawing))}`;
   await image.decode();

@@ -35,7 +35,7 @@ export function createDeviceView(
     unit,
     heightUnits,
     status: server ? 'up' : 'on',
-    lamp: 'good',
+    led: 'good',
     powered: true,
     hasPowerButton: server,
     hasConsole: server,
@@ -100,13 +100,13 @@ export function createPowerFailureRoom(): RackViewModel {
     createDeviceView('NODE1', 'server', 'server-2u', 'A', 13, 2, {
       powered: false,
       status: 'noPower',
-      lamp: 'fault',
+      led: 'fault',
     }),
     createDeviceView('NODE2', 'server', 'server-2u', 'A', 10, 2),
     createDeviceView('ARRAY1', 'storageArray', 'storage-array', 'A', 6, 3, {
       disks: [
-        { number: 1, letter: 'Q', lamp: 'good' },
-        { number: 2, letter: 'S', lamp: 'activity' },
+        { number: 1, letter: 'Q', led: 'good' },
+        { number: 2, letter: 'S', led: 'activity' },
       ],
     }),
     createDeviceView('PDU-A', 'powerStrip', 'power-strip-8', 'A', 4, 1),

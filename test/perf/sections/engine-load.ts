@@ -1,4 +1,4 @@
-import { type Command, drainUntil, rows, type World } from '#domain';
+import { advanceWorldTo, type Command, rows, type World } from '#domain';
 import { measureCost } from '../baseline.ts';
 import {
   advanceTime,
@@ -23,7 +23,7 @@ export const engineLoadBenchmark: BenchSection = {
   name: 'load',
   run: async () => {
     const cluster = buildExchangeCluster();
-    const idle = measureCost(() => () => playIdleDay(cluster, drainUntil));
+    const idle = measureCost(() => () => playIdleDay(cluster, advanceWorldTo));
     const busy = measureCost(() => () => playBusyDay(cluster));
     return [
       ...dayRows('Idle day on 8 nodes', idle, { baselines: 0.65, speed: 10_000 }),

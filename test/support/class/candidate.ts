@@ -1,8 +1,8 @@
 import type {
+  CandidateExamData,
   ExamAction,
   ExamQuestion,
   HostedExamResult,
-  HostedExamSeat,
   HostedExamStatus,
   LabRun,
   TimedExamAction,
@@ -15,7 +15,7 @@ export class Candidate {
   readonly name: string;
   private readonly client: InstructorClient;
   private sent: TimedExamAction[] = [];
-  seat: HostedExamSeat<CompiledLevel> | null = null;
+  seat: CandidateExamData<CompiledLevel> | null = null;
 
   constructor(url: string, name: string) {
     this.name = name;
@@ -48,8 +48,8 @@ export class Candidate {
     this.client.setToken(token);
   }
 
-  async begin(): Promise<HostedExamSeat<CompiledLevel>> {
-    const seat = await this.client.request<HostedExamSeat<CompiledLevel>>('POST', 'exam/begin', {});
+  async begin(): Promise<CandidateExamData<CompiledLevel>> {
+    const seat = await this.client.request<CandidateExamData<CompiledLevel>>('POST', 'exam/begin', {});
     this.seat = seat;
     return seat;
   }

@@ -44,7 +44,7 @@ export async function startTestServer(parts: Partial<ClassServerOptions> = {}): 
   const log: string[] = [];
   const server = await createClassServer({
     store,
-    judge: new InProcessVerifier(),
+    verifier: new InProcessVerifier(),
     serveFile: (_, response) => response.end(),
     levels: { ids: () => [], load: getBuiltInLevel },
     exams: {

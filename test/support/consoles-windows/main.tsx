@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
-import { ServerDesktop } from '#consoles';
+import { KvmSwitch } from '#consoles';
 import { getLanguageById, i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -28,7 +28,7 @@ async function start(): Promise<void> {
   if (root === null) throw new Error('The page has no #app.');
   createRoot(root).render(
     <StrictMode>
-      <ServerDesktop session={session} node={query.get('node') ?? 'NODE1'} tools={level.tools} />
+      <KvmSwitch session={session} node={query.get('node') ?? 'NODE1'} tools={level.tools} />
     </StrictMode>,
   );
   const pace = Number(query.get('pace') ?? 0);

@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { type ReactNode, StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
-import { ClusterStateView, ServerDesktop } from '#consoles';
+import { ClusterStateView, KvmSwitch } from '#consoles';
 import { getLanguageById, i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -31,7 +31,7 @@ function Page({ session }: { session: Session }): ReactNode {
         ))}
       </nav>
       <div style={{ flex: 1, minBlockSize: 0 }}>
-        <ServerDesktop session={session} node={node} tools={session.level.tools} />
+        <KvmSwitch session={session} node={node} tools={session.level.tools} />
       </div>
     </div>
   );

@@ -1,4 +1,4 @@
-import { type Command, drainUntil, executeCommand, nextEventAt, type World } from '#domain';
+import { advanceWorldTo, type Command, executeCommand, nextEventAt, type World } from '#domain';
 import { type CommandLogEntry, hashOf, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { getInitialWorld } from '#session';
@@ -22,12 +22,12 @@ const identity = (world: World): World => world;
 function eventByEvent(world: World, to: number): World {
   let current = world;
   for (let next = nextEventAt(current); next !== null && next <= to; next = nextEventAt(current))
-    current = drainUntil(current, next);
-  return drainUntil(current, ms(to));
+    current = advanceWorldTo(current, next);
+  return advanceWorldTo(current, ms(to));
 }
 
 function inOneJump(world: World, to: number): World {
-  return drainUntil(world, ms(to));
+  return advanceWorldTo(world, ms(to));
 }
 
 /** Advances in random steps of 1 ms to 90 s, regardless of when events are scheduled. */
@@ -36,8 +36,8 @@ function inRandomSteps(seed: number): ReplayStrategy['advance'] {
   return (world, to) => {
     let current = world;
     while (current.now < to && current.goal.outcome === 'running')
-      current = drainUntil(current, ms(Math.min(to, current.now + 1 + pick(90_000))));
-    return drainUntil(current, ms(to));
+      current = advanceWorldTo(current, ms(Math.min(to, current.now + 1 + pick(90_000))));
+    return advanceWorldTo(current, ms(to));
   };
 }
 

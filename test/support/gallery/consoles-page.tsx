@@ -4,7 +4,7 @@ import {
   ConsoleFrame,
   Desktop,
   Icon,
-  INITIAL_WINDOW_STATE,
+  INITIAL_WINDOW_MANAGER_STATE,
   ListView,
   listBranchIds,
   MenuBar,
@@ -15,15 +15,15 @@ import {
   ToolBar,
   TreeView,
   useCloseWindow,
+  useSetWindowTitle,
   useWindowManager,
-  useWindowTitle,
 } from '#ui';
 import { AccountWizard, PropertiesSample } from './dialog-samples.tsx';
 import { analysisTasks, clusterTree, type ResourceRow, resourceRows, sampleMenu } from './sample.ts';
 
 /** A desktop with a console and a task list. `variant` adds a wizard, a property sheet or a message box. */
 export function ConsolesPage({ variant }: { variant: string }): ReactNode {
-  const manager = useWindowManager(INITIAL_WINDOW_STATE);
+  const manager = useWindowManager(INITIAL_WINDOW_MANAGER_STATE);
   const { open } = manager.actions;
   useEffect(() => {
     open('tasks', { width: 420, height: 300, x: 620, y: 330 });
@@ -104,7 +104,7 @@ function Cluadmin({ variant }: { variant: string }): ReactNode {
   const [status, setStatus] = useState('');
   const [dialog, setDialog] = useState(variant);
   const close = useCloseWindow();
-  useWindowTitle('Cluster Administrator - [MAILCLUS (mailclus.corp.example)]');
+  useSetWindowTitle('Cluster Administrator - [MAILCLUS (mailclus.corp.example)]');
   const menu = sampleMenu((id) => (id === 'props' ? setDialog('sheet') : setStatus(id)));
   const menus = [
     {

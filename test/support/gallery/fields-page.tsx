@@ -7,7 +7,7 @@ import {
   DualListBox,
   GroupBox,
   Icon,
-  INITIAL_WINDOW_STATE,
+  INITIAL_WINDOW_MANAGER_STATE,
   IpAddressField,
   ListBox,
   NumberField,
@@ -22,7 +22,7 @@ import { AccountWizard, nodeOptions } from './dialog-samples.tsx';
 
 /** A window that shows every field type and icon. */
 export function FieldsPage({ variant }: { variant: string }): ReactNode {
-  const manager = useWindowManager(INITIAL_WINDOW_STATE);
+  const manager = useWindowManager(INITIAL_WINDOW_MANAGER_STATE);
   const { open } = manager.actions;
   useEffect(() => open('fields', { width: 720, height: 640, x: 30, y: 16 }), [open]);
   return (

@@ -1,4 +1,4 @@
-import type { MenuEntry, Task, TreeNode } from '#ui';
+import type { MenuEntry, TaskListItem, TreeNode } from '#ui';
 
 /** A sample Cluster Administrator tree. Its labels are test data and are not translated. */
 export const clusterTree: readonly TreeNode[] = [
@@ -72,7 +72,7 @@ export const resourceRows: readonly ResourceRow[] = names.map(([name, state, typ
   type,
 }));
 
-export const analysisTasks: readonly Task[] = [
+export const analysisTasks: readonly TaskListItem[] = [
   { id: 'a', label: 'Checking for existing cluster', status: 'ok' },
   {
     id: 'b',

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { t } from '#i18n';
-import { Captions, Card, SegmentedControl } from '#ui';
+import { Card, SegmentedControl, SoundCaptions } from '#ui';
 
 /** Shows every component in the shell UI kit. */
 export function ShellPage(_: { variant: string }): ReactNode {
@@ -27,7 +27,7 @@ export function ShellPage(_: { variant: string }): ReactNode {
       <Card title="Reception" headingLevel={2} aside="09:41:52">
         “Outlook says it is trying to connect.”
       </Card>
-      <Captions captions={[{ id: 'a', text: '[phone rings]' }]} />
+      <SoundCaptions captions={[{ id: 'a', text: '[phone rings]' }]} />
     </main>
   );
 }

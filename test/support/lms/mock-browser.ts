@@ -1,11 +1,11 @@
 import { setImmediate } from 'node:timers/promises';
 import { vi } from 'vitest';
-import type { LmsPackage } from '#lms';
+import type { LmsPackageConfig } from '#lms';
 import { connectToLms } from '../../../src/app/lms/connect-to-lms.ts';
 import * as stores from '../../../src/app/store/key-value-store.ts';
 import type { LaunchMode, MoodleActivity } from './moodle-activity.ts';
 
-export type PackageContent = Omit<LmsPackage, 'version'>;
+export type PackageContent = Omit<LmsPackageConfig, 'version'>;
 
 /** A mock browser whose storage persists between visits. Tests that use it must restore mocks and globals. */
 export class MockBrowser {

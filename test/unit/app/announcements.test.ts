@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import {
   announce,
-  announcements,
+  announcementQueueStore,
   clearAnnouncements,
   summarizeAnnouncements,
 } from '../../../src/app/shell/announcements.ts';
@@ -15,7 +15,7 @@ it('drops duplicate announcements and counts those over the limit', () => {
 it('does not announce messages that were cleared', () => {
   announce('Level won.');
   clearAnnouncements();
-  expect(summarizeAnnouncements(announcements.get())).toEqual({ texts: [], more: 0 });
+  expect(summarizeAnnouncements(announcementQueueStore.get())).toEqual({ texts: [], more: 0 });
   announce('A new run.');
-  expect(summarizeAnnouncements(announcements.get()).texts).toEqual(['A new run.']);
+  expect(summarizeAnnouncements(announcementQueueStore.get()).texts).toEqual(['A new run.']);
 });

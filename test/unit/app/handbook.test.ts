@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listReferencedEvents } from '#content';
-import { createSessionTarget } from '#session';
+import { sessionToScriptTarget } from '#session';
 import {
   handbookDemos,
   openHandbookDemo,
@@ -33,7 +33,7 @@ function runSandbox(id: DemoId) {
   if (!built.ok) throw new Error(built.error);
   const session = createSandboxSession(id, built.value, {}, null);
   const wrong = handbookDemos[id].acts.flatMap(
-    (act) => runDemoSteps({ ...built.value, stage: createSessionTarget(session) }, act) ?? [],
+    (act) => runDemoSteps({ ...built.value, stage: sessionToScriptTarget(session) }, act) ?? [],
   );
   return { wrong, world: session.frame().world, lab: built.value, log: session.log() };
 }

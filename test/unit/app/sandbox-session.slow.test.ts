@@ -7,16 +7,16 @@ import {
   previewStepCommands,
   type ScenarioStep,
 } from '#scenarios';
-import { createSessionTarget } from '#session';
+import { sessionToScriptTarget } from '#session';
 import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
 import { readQuestionSetups } from '../../../src/cli/questions/read-question-setups.ts';
 import {
   listBuiltInQuestionFiles,
-  readObjectives,
+  readExamObjectives,
   readQuestions,
 } from '../../../src/cli/questions/read-questions.ts';
 
-const objectives = readObjectives();
+const objectives = readExamObjectives();
 const questions = listBuiltInQuestionFiles().flatMap((path) => {
   const read = readQuestions(path, objectives.ok ? objectives.value : []);
   return read.ok ? read.value.map(({ item }) => item) : [];
@@ -43,7 +43,7 @@ describe('question sandbox', () => {
     // The correct answer must also work when a user tries it in the sandbox.
     const right = item.options.find((option) => option.right === true);
     const steps = [...(item.steps ?? []), ...(right?.do ?? []), ...(right?.do ? (item.goal ?? []) : [])];
-    const runStep = createStepRunner({ ...lab, stage: createSessionTarget(session) });
+    const runStep = createStepRunner({ ...lab, stage: sessionToScriptTarget(session) });
     const failed = [...steps, ...(right?.holds ?? [])].map((step) => runStep(step as ScenarioStep));
     expect(failed.filter((wrong) => wrong !== null)).toEqual([]);
   });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   defaultShortcuts,
   findShortcutAction,
-  isShortcutKey,
+  isBindableKey,
   parseShortcuts,
   remapShortcut,
   shortcutActions,
@@ -28,7 +28,7 @@ describe('single-key shortcuts', () => {
 
   it('reject reserved keys', () => {
     for (const key of ['Tab', 'Enter', 'Escape', 'ArrowUp', '']) {
-      expect(isShortcutKey(key)).toBe(false);
+      expect(isBindableKey(key)).toBe(false);
       expect(remapShortcut(defaultShortcuts, 'pause', key)).toEqual(defaultShortcuts);
     }
   });

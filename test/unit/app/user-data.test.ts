@@ -17,8 +17,8 @@ import {
   archiveRun,
   getRunSeed,
   type RunRecord,
+  readLatestRuns,
   readRun,
-  readRuns,
   writeRun,
 } from '../../../src/app/store/runs.ts';
 import { defaultSettings, parseSettings } from '../../../src/app/store/settings.ts';
@@ -112,7 +112,7 @@ describe('saved runs', () => {
     const store = createInMemoryStore();
     await writeRun(store, run('a', 1));
     await writeRun(store, run('b', 2));
-    expect((await readRuns(store)).map((stored) => stored.levelId)).toEqual(['b', 'a']);
+    expect((await readLatestRuns(store)).map((stored) => stored.levelId)).toEqual(['b', 'a']);
     expect(await readRun(store, 'a')).toEqual(run('a', 1));
     expect(getRunSeed(run('a', 1))).toBe(7);
   });

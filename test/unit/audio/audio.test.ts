@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createAudio } from '#audio';
+import { createGameAudio } from '#audio';
 import type { DomainEvent, DomainEventData } from '#domain';
 import type { SimTime } from '#kernel';
 
@@ -22,7 +22,7 @@ function setUp() {
   };
   const clock = { ms: 0 };
   const savedSettings: unknown[] = [];
-  const audio = createAudio({
+  const audio = createGameAudio({
     onCaption: (key) => seen.captions.push(key),
     onSettings: (settings) => savedSettings.push(settings),
     settings: { volume: 0.3, muted: true },
@@ -84,7 +84,7 @@ describe('audio', () => {
   it('keeps working if the sounds fail to load, and retries on the next gesture', async () => {
     const captions: string[] = [];
     let tries = 0;
-    const audio = createAudio({
+    const audio = createGameAudio({
       onCaption: (key) => captions.push(key),
       loadPlayer: () => {
         tries += 1;

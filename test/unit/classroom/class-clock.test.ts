@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { computeClassTime, type InstructorCommand } from '#classroom';
+import { computeClassClockState, type InstructorCommand } from '#classroom';
 
 const paced = (given: number, pace: NonNullable<InstructorCommand['pace']>): InstructorCommand => ({
   n: 1,
@@ -12,8 +12,8 @@ const paced = (given: number, pace: NonNullable<InstructorCommand['pace']>): Ins
 
 it('derives the shared class time from instructor commands alone', () => {
   const orders = [paced(1000, 10), paced(3000, 'paused'), paced(9000, 60)];
-  expect(computeClassTime(orders, 2000)).toEqual({ pace: 60, at: 20_000 });
-  expect(computeClassTime(orders.slice(0, 1), 2000)).toEqual({ pace: 10, at: 10_000 });
-  expect(computeClassTime(orders, 10_000)).toEqual({ pace: 60, at: 80_000 });
-  expect(computeClassTime([], 10_000)).toEqual({ pace: 'own', at: 0 });
+  expect(computeClassClockState(orders, 2000)).toEqual({ pace: 60, at: 20_000 });
+  expect(computeClassClockState(orders.slice(0, 1), 2000)).toEqual({ pace: 10, at: 10_000 });
+  expect(computeClassClockState(orders, 10_000)).toEqual({ pace: 60, at: 80_000 });
+  expect(computeClassClockState([], 10_000)).toEqual({ pace: 'own', at: 0 });
 });

@@ -5,8 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import {
   applyExamAction,
-  createEvidence,
   createExamAttempt,
+  createExamEvidence,
   gradeExam,
   type QuestionDefinition,
 } from '#exam';
@@ -72,7 +72,7 @@ it('supports custom exams, questions and objectives without affecting the built-
   const result = gradeExam(first ?? expect.fail(), sitting, custom, new Map());
   const content = { begunAt: 1, finishedAt: 2, sitting, rooms: {}, result };
   const file = join(folder, 'evidence.json');
-  writeFileSync(file, JSON.stringify(createEvidence(first ?? expect.fail(), custom, content)));
+  writeFileSync(file, JSON.stringify(createExamEvidence(first ?? expect.fail(), custom, content)));
   expect(await run('evidence', file, '--data', folder)).toMatch(/^0 .*Ours[\s\S]*Verification succeeded/);
   expect(await run('evidence', file)).toMatch(/^1 [\s\S]*Exam ours is missing/);
 });

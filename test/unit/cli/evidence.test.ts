@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import {
   applyExamAction,
-  createEvidence,
   createExamAttempt,
-  type Evidence,
+  createExamEvidence,
   type ExamAttempt,
+  type ExamEvidence,
   gradeExam,
   type LabReport,
 } from '#exam';
@@ -54,9 +54,9 @@ function playSolution(actor: 'script' | 'trainee:1'): Session {
   return session;
 }
 
-function evidenceOf(save: unknown, report: LabReport): Evidence {
+function evidenceOf(save: unknown, report: LabReport): ExamEvidence {
   const result = gradeExam(exam, sitting, questionBank, new Map([[lab.id, report]]));
-  return createEvidence(exam, questionBank, {
+  return createExamEvidence(exam, questionBank, {
     begunAt: 1,
     finishedAt: 2,
     sitting,
@@ -98,7 +98,9 @@ it('replays a lab with the variant that its seed selects', async () => {
   };
   const result = gradeExam(exam, { tasks }, questionBank, new Map([[known.id, session.report()]]));
   const old = { ...questionBank, rooms: [] };
-  const verdict = await runEvidenceCommand(JSON.stringify(createEvidence(exam, old, { ...content, result })));
+  const verdict = await runEvidenceCommand(
+    JSON.stringify(createExamEvidence(exam, old, { ...content, result })),
+  );
   expect(verdict).toMatch(/^0 [\s\S]*Verification succeeded/);
 });
 
@@ -121,7 +123,9 @@ it("grades a lab from an earlier release under that release's rules", async () =
     rooms: { [releasedLab.id]: JSON.parse(save) },
   };
   const result = gradeExam(exam, { tasks }, questionBank, new Map([[releasedLab.id, session.report()]]));
-  const verdict = await runEvidenceCommand(JSON.stringify(createEvidence(exam, old, { ...content, result })));
+  const verdict = await runEvidenceCommand(
+    JSON.stringify(createExamEvidence(exam, old, { ...content, result })),
+  );
   expect(result.rooms[releasedLab.id]).toBeGreaterThanOrEqual(70);
   expect(verdict).toMatch(/^0 [\s\S]*task selection was not verified[\s\S]*Played with rules version 9/);
 });

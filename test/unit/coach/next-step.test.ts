@@ -3,13 +3,13 @@ import type { Command } from '#domain';
 import { isClusterServiceActive, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
-import { nextStep } from '../../../src/app/coach/next-step.ts';
+import { getNextSolutionStep } from '../../../src/app/coach/next-step.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
 
 const zero = getBuiltInLevel('00-first-five-minutes');
 const seconds = (count: number) => ms(count * 1000);
 const suggestion = (session: Session): Command | string => {
-  const step = nextStep(session);
+  const step = getNextSolutionStep(session);
   return step.kind === 'give' ? step.command : step.kind;
 };
 
@@ -21,7 +21,7 @@ function follow(
 ): readonly string[] {
   const submitted: string[] = [];
   while (session.frame().world.now < untilMs) {
-    const step = nextStep(session);
+    const step = getNextSolutionStep(session);
     if (step.kind === 'ended') break;
     if (step.kind === 'give') {
       submitted.push(step.command.type);
@@ -80,7 +80,7 @@ describe("the coach's next step", () => {
         isClusterServiceActive(session.frame().world, id),
       );
     while (!isUp()) {
-      expect(nextStep(session)).toEqual({ kind: 'wait', isBusy: true });
+      expect(getNextSolutionStep(session)).toEqual({ kind: 'wait', isBusy: true });
       session.advanceTo(ms(session.frame().world.now + 1000));
     }
   });

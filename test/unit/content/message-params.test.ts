@@ -4,7 +4,7 @@ import {
   describeCommand,
   describeEvent,
   describeLevelError,
-  faultEndParams,
+  getFaultEndMessageParams,
   localizeEventParams,
 } from '#content';
 import { type DomainEvent, reasonCodes } from '#domain';
@@ -49,7 +49,7 @@ describe.each([
       hit,
     );
     for (const type of ['fault.healed', 'fault.passed'])
-      expect(faultEndParams(event(type, data), events, translate)).toEqual({ hit });
+      expect(getFaultEndMessageParams(event(type, data), events, translate)).toEqual({ hit });
   });
 
   it('describes every job failure without placeholders or codes', () => {

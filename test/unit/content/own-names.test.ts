@@ -7,7 +7,7 @@ import {
   toCanonicalWindowsPath,
 } from '#content';
 import { initI18n, loadTranslations, setLanguage, translate } from '#i18n';
-import { setupCommand } from '../../../src/consoles/exchange-setup/setup-form.ts';
+import { buildExchangeSetupCommand } from '../../../src/consoles/exchange-setup/setup-form.ts';
 import { defaultSetupWizardState } from '../../../src/consoles/exchange-setup/setup-wizard-model.ts';
 
 describe('what German Windows calls its own', () => {
@@ -36,6 +36,6 @@ describe('what German Windows calls its own', () => {
     expect(localizeWindowsPath('C:\\Program Files 2', translate)).toBe('C:\\Program Files 2');
     expect(toCanonicalWindowsPath('c:\\programme\\Exchsrvr', translate)).toBe(english);
     const typed = { ...defaultSetupWizardState.fields, path: 'C:\\Programme\\Exchsrvr' };
-    expect(setupCommand(typed, 'NODE1')).toMatchObject({ path: english });
+    expect(buildExchangeSetupCommand(typed, 'NODE1')).toMatchObject({ path: english });
   });
 });

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import type { ExamLab, ExamQuestion } from '#exam';
-import { examObjectives } from '#levels';
+import { examObjectiveIds } from '#levels';
 import { readExam } from '../../../src/cli/questions/read-exams.ts';
 import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 
@@ -52,7 +52,7 @@ describe('exam file', () => {
 });
 
 it('levels and exams use the same list of objectives, and every exam is fully translated', () => {
-  expect(questionBank.objectives.map(({ id }) => id).toSorted()).toEqual(examObjectives.toSorted());
+  expect(questionBank.objectives.map(({ id }) => id).toSorted()).toEqual(examObjectiveIds.toSorted());
   for (const { id, text } of questionBank.exams)
     expect([id, Object.keys(text).toSorted()]).toEqual([id, ['de', 'en']]);
 });

@@ -4,12 +4,12 @@ import type { QuestionDefinition } from '#exam';
 import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import {
   listBuiltInQuestionFiles,
-  readObjectives,
+  readExamObjectives,
   readQuestions,
 } from '../../../src/cli/questions/read-questions.ts';
-import { validateQuestion } from '../../../src/cli/questions/validate-question.ts';
+import { findAnswerKeyErrors } from '../../../src/cli/questions/validate-question.ts';
 
-const objectives = readObjectives();
+const objectives = readExamObjectives();
 const files = listBuiltInQuestionFiles().map((path) => {
   const read = readQuestions(path, objectives.ok ? objectives.value : []);
   expect(read.ok ? [] : read.error).toEqual([]);
@@ -30,7 +30,7 @@ const hasValidCorrectCount: Readonly<
 
 describe('built-in questions', () => {
   it.each(files)('in $name have answer keys that the simulator confirms', ({ items }) => {
-    const found = items.map(({ item, locate }) => validateQuestion(item, locate));
+    const found = items.map(({ item, locate }) => findAnswerKeyErrors(item, locate));
     expect(
       found.flatMap((validation): readonly unknown[] =>
         validation.ok ? validation.value : validation.error,
@@ -74,7 +74,7 @@ function withWrongAnswerKey({ options, ...item }: QuestionDefinition): QuestionD
 it('validation detects a wrong answer key and identifies the option', () => {
   const single = allQuestions.filter(({ item }) => item.kind === 'single');
   for (const { item, locate } of single.slice(0, 10)) {
-    const validation = validateQuestion(withWrongAnswerKey(item), locate);
+    const validation = findAnswerKeyErrors(withWrongAnswerKey(item), locate);
     const right = item.options.find((option) => option.right)?.id;
     expect(validation.ok && validation.value.map(({ option }) => option)).toContain(right);
   }

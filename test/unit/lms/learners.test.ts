@@ -4,7 +4,7 @@ import { type CommandLogEntry, drawRandomBetween, hashOf, ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { createSession, openSave, runScript, type Session } from '#session';
 import { connectToLms } from '../../../src/app/lms/connect-to-lms.ts';
-import { lmsStatus } from '../../../src/app/lms/lms-status.ts';
+import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
 import { addRunToProgress, parseProgress } from '../../../src/app/progress/progress.ts';
 import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -151,11 +151,11 @@ it('omits a run that exceeds the LMS limit, warns the trainee and still reports 
   const learner = new Learner('1.2', 1);
   await learner.launch();
   await learner.autosave();
-  expect(lmsStatus.get()).toMatchObject({ line: 'arrived', isLong: false });
+  expect(lmsStatusStore.get()).toMatchObject({ line: 'arrived', isLong: false });
   for (let count = 0; count < 600; count++)
     learner.session.submit({ type: 'pressPowerButton', device: hashOf(count) });
   await learner.autosave();
-  expect(lmsStatus.get()).toMatchObject({ line: 'arrived', isLong: true });
+  expect(lmsStatusStore.get()).toMatchObject({ line: 'arrived', isLong: true });
   expect(String(learner.platform.stored?.cmi['suspend_data']).length).toBeLessThan(50);
   expect(learner.platform.grade).toMatchObject({ status: 'incomplete' });
 });

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { packValue } from '#lms';
 import { openExamRecord, parseExamRecord } from '../../../src/app/exam/exam-record.ts';
-import { lmsStatus } from '../../../src/app/lms/lms-status.ts';
+import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
 import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
 import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { type LaunchMode, MoodleActivity } from '../../support/lms/moodle-activity.ts';
@@ -52,10 +52,10 @@ describe.each(['1.2', '2004'] as const)('SCORM %s outages', (version) => {
     activity[outage] = true;
     await finishExam(store, points);
     await vi.advanceTimersByTimeAsync(60_000);
-    expect(lmsStatus.get().line).toBe('waiting');
+    expect(lmsStatusStore.get().line).toBe('waiting');
     activity[outage] = false;
     await computer.dispatch('online');
-    expect([activity.result, lmsStatus.get().line]).toEqual([result, 'arrived']);
+    expect([activity.result, lmsStatusStore.get().line]).toEqual([result, 'arrived']);
     expect(await pointsIn(await new MockBrowser().open(activity, EXAM))).toEqual([points]);
   });
 
@@ -85,7 +85,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s outages', (version) => {
     activity.stored = { 'cmi.exit': 'suspend', 'cmi.suspend_data': `other.${part}` };
     for (const language of ['de', 'en']) {
       await (await computer.open(activity, level)).write('settings', { language });
-      expect(lmsStatus.get().isForeign).toBe(true);
+      expect(lmsStatusStore.get().isForeign).toBe(true);
       expect(activity.stored['cmi.suspend_data']).toContain(part);
     }
   });
@@ -157,7 +157,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s ungraded modes', (version) => 
       expect(await pointsIn(store)).toEqual([300]);
       await finishExam(store, 946);
       await computer.dispatch('pagehide');
-      expect([activity.stored, lmsStatus.get().line]).toEqual([before, 'ungraded']);
+      expect([activity.stored, lmsStatusStore.get().line]).toEqual([before, 'ungraded']);
       await open({ mode: 'normal' });
       expect(activity.result).toEqual({ score: '30', status: 'failed' });
     },

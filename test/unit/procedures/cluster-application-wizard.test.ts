@@ -3,9 +3,9 @@ import { findGroupByName, findResourceByName, groupState, listScoredEvss, resour
 import { minutes } from '#kernel';
 import {
   type ApplicationWizardFields,
-  type ApplicationWizardPage,
+  type ApplicationWizardPageId,
+  buildGroupDraftPatch,
   initialApplicationWizardState,
-  updateGroupDraft,
   withMatchingNetwork,
 } from '../../../src/consoles/cluster-administrator/model/application.ts';
 import { applicationWizardSpec } from '../../../src/consoles/cluster-administrator/model/application-spec.ts';
@@ -13,7 +13,7 @@ import { buildContextMenu } from '../../../src/consoles/cluster-administrator/mo
 import {
   initialResourceWizardState,
   type NewResourceFields,
-  type NewResourcePage,
+  type NewResourcePageId,
   newResourceWizardSpec,
   withDependentFields,
 } from '../../../src/consoles/cluster-administrator/model/new-resource.ts';
@@ -59,7 +59,7 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
       action: { kind: 'configureApplication', group: '' },
     });
     // Steps 4 and 5: pass the Welcome page.
-    const wizard = new WizardDriver<ApplicationWizardFields, ApplicationWizardPage>(
+    const wizard = new WizardDriver<ApplicationWizardFields, ApplicationWizardPageId>(
       run,
       applicationWizardSpec,
       initialApplicationWizardState(run.world, '').fields,
@@ -67,13 +67,15 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
     wizard.next('welcome');
     wizard.next('server', () => ({ server: 'new' })); // Step 6
     wizard.next('resourceGroup', () => ({ groupChoice: 'new' })); // Step 7: create a group, not a resource
-    wizard.next('groupName', (fields) => updateGroupDraft(fields, { name: 'EVS1', description: 'Mail' })); // Steps 8 and 9
+    wizard.next('groupName', (fields) => buildGroupDraftPatch(fields, { name: 'EVS1', description: 'Mail' })); // Steps 8 and 9
     // Step 10: the page requires both a network name and an IP address (U-25).
     wizard.next('access', () => ({
       networkName: 'EVS1',
       ...withMatchingNetwork(run.world, { address: '10.1.0.21' }),
     }));
-    wizard.next('advanced', (fields) => updateGroupDraft(fields, { preferredOwners: ['NODE1', 'NODE2'] })); // Step 11
+    wizard.next('advanced', (fields) =>
+      buildGroupDraftPatch(fields, { preferredOwners: ['NODE1', 'NODE2'] }),
+    ); // Step 11
     wizard.next('application', () => ({ wantsApplication: false })); // Step 12
     wizard.next('completing');
     wizard.finish();
@@ -117,7 +119,7 @@ function tryDuplicateNetworkName(run: EngineHarness): string | undefined {
 
 /** Creates the System Attendant with New ▸ Resource (U-26). */
 function createAttendant(run: EngineHarness): void {
-  const wizard = new WizardDriver<NewResourceFields, NewResourcePage>(
+  const wizard = new WizardDriver<NewResourceFields, NewResourcePageId>(
     run,
     newResourceWizardSpec,
     initialResourceWizardState(run.world, 'EVS1').fields,

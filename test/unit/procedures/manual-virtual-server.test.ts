@@ -3,9 +3,9 @@ import {
   findGroupByName,
   findResourceByName,
   groupState,
+  listGroupResources,
   listScoredEvss,
   resourceState,
-  resourcesOf,
 } from '#domain';
 import { minutes } from '#kernel';
 import {
@@ -15,7 +15,7 @@ import {
 import {
   initialResourceWizardState,
   type NewResourceFields,
-  type NewResourcePage,
+  type NewResourcePageId,
   newResourceWizardSpec,
   withDependentFields,
 } from '../../../src/consoles/cluster-administrator/model/new-resource.ts';
@@ -31,9 +31,9 @@ function startResourceWizard(
   resourceType: NewResourceFields['resourceType'],
   resource: string,
   dependsOn: readonly string[],
-): WizardDriver<NewResourceFields, NewResourcePage> {
+): WizardDriver<NewResourceFields, NewResourcePageId> {
   const { fields } = initialResourceWizardState(run.world, 'EVS1');
-  const wizard = new WizardDriver<NewResourceFields, NewResourcePage>(run, newResourceWizardSpec, fields);
+  const wizard = new WizardDriver<NewResourceFields, NewResourcePageId>(run, newResourceWizardSpec, fields);
   expect(wizard.fields.group).toBe('EVS1');
   wizard.next('resource', () => ({ resource, description: `${resourceType} of EVS1`, resourceType }));
   wizard.next('owners', () => ({ possibleOwners: bothNodes }));
@@ -89,9 +89,9 @@ describe('creating an Exchange Virtual Server manually (E-25 to E-31)', () => {
     attendant.next('dataDirectory', () => ({ dataDirectory: 'S:\\Exchsrvr' }));
     attendant.next('summary');
     attendant.finish();
-    expect(createdGroup && resourcesOf(run.world, createdGroup).map((row) => row.resourceType)).toContain(
-      'Microsoft Exchange Information Store',
-    );
+    expect(
+      createdGroup && listGroupResources(run.world, createdGroup).map((row) => row.resourceType),
+    ).toContain('Microsoft Exchange Information Store');
     run.do({ type: 'onlineGroup', group: 'EVS1' }); // E-31
     expect(run.waitUntil((world) => listScoredEvss(world).length === 1, minutes(5))).toBeGreaterThan(0);
   });

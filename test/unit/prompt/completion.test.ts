@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { completeLine } from '#prompt';
+import { getTabCompletions } from '#prompt';
 import { clusterRun, typeLine } from './support.ts';
 
 describe('Tab completion', () => {
@@ -20,11 +20,11 @@ describe('Tab completion', () => {
     ['ping NODE2', ['NODE2']],
     ['nothing like it ever', []],
   ])('%s', (line, choices) => {
-    expect(completeLine(clusterRun().world, line).choices.toSorted()).toEqual(choices.toSorted());
+    expect(getTabCompletions(clusterRun().world, line).choices.toSorted()).toEqual(choices.toSorted());
   });
 
   test('preserves the preceding text and offers every option after a space', () => {
-    const { before, choices } = completeLine(clusterRun().world, 'cluster node NODE2 ');
+    const { before, choices } = getTabCompletions(clusterRun().world, 'cluster node NODE2 ');
     expect(before).toBe('cluster node NODE2 ');
     expect(choices).toContain('/pause');
   });
@@ -33,12 +33,12 @@ describe('Tab completion', () => {
     const run = clusterRun();
     typeLine(run, 'reg add "HKLM\\Software\\My app" /v Port /d 1');
     typeLine(run, 'cluster res "IP (EVS1)" /addcheck:Software');
-    expect(completeLine(run.world, 'reg q').choices).toEqual(['query']);
-    expect(completeLine(run.world, 'reg query HKLM\\So').choices).toEqual(['"HKLM\\Software\\My app"']);
-    expect(completeLine(run.world, 'cluster res x /addcheck:so').choices).toEqual([
+    expect(getTabCompletions(run.world, 'reg q').choices).toEqual(['query']);
+    expect(getTabCompletions(run.world, 'reg query HKLM\\So').choices).toEqual(['"HKLM\\Software\\My app"']);
+    expect(getTabCompletions(run.world, 'cluster res x /addcheck:so').choices).toEqual([
       '/addcheck:"Software\\My app"',
     ]);
-    expect(completeLine(run.world, 'cluster res x /removecheck:so').choices).toEqual([
+    expect(getTabCompletions(run.world, 'cluster res x /removecheck:so').choices).toEqual([
       '/removecheck:SOFTWARE',
     ]);
   });

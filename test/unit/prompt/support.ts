@@ -4,7 +4,7 @@ import {
   initialShellState,
   interpretCommandLine,
   type PromptFormatter,
-  type PromptLine,
+  type PromptOutputItem,
   renderOutput,
   type ShellState,
 } from '#prompt';
@@ -41,7 +41,7 @@ const reader: PromptFormatter = {
 };
 
 /** Renders the output in English. Throws if a message or placeholder value is missing. */
-export function renderEnglish(output: readonly PromptLine[]): string {
+export function renderEnglish(output: readonly PromptOutputItem[]): string {
   return renderOutput(output, reader).join('\n');
 }
 

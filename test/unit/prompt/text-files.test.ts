@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from 'vitest';
-import { clusterLog } from '#domain';
+import { buildClusterLog } from '#domain';
 import { initialShellState } from '#prompt';
 import { clusterRun, typeLine } from './support.ts';
 
 const file = '%SystemRoot%\\cluster\\cluster.log';
 const run = clusterRun();
-const lines = clusterLog(run.world, 'NODE1').lines.map(
+const lines = buildClusterLog(run.world, 'NODE1').lines.map(
   ({ id, level, type: kind }) => `${id} ${level} ${kind}`,
 );
 const typed = (line: string) => typeLine(run, line);

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import {
-  hasOutsideQuotes,
+  hasUnquotedSeparator,
   isOption,
   matchesAbbreviation,
   splitList,
@@ -36,8 +36,8 @@ describe('command-line tokens', () => {
   });
 
   test('can contain quoted separators', () => {
-    expect(hasOutsideQuotes('a "b|c"', '|')).toBe(false);
-    expect(hasOutsideQuotes('a | b', '|')).toBe(true);
+    expect(hasUnquotedSeparator('a "b|c"', '|')).toBe(false);
+    expect(hasUnquotedSeparator('a | b', '|')).toBe(true);
     expect(stripQuotes('"a" b')).toBe('a b');
   });
 

@@ -15,7 +15,7 @@ beforeAll(async () => {
   store = await ClassStore.open(openSqlite(':memory:'));
   server = await createClassServer({
     store,
-    judge: new VerifierProcess('never asked'),
+    verifier: new VerifierProcess('never asked'),
     serveFile: (_, response) => response.end(),
     levels: { ids: () => [], load: () => null },
     exams: {

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { SignedEvidence } from '#exam';
+import type { SignedExamEvidence } from '#exam';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { evidenceVerdict } from '../../support/class/evidence-verdict.ts';
@@ -133,7 +133,7 @@ it("evidence whose answer keys are no longer available is confirmed by the serve
   const { anna, finish } = await startExamSession();
   bank = questionBank();
   await finish();
-  const evidence = (await anna.result()).evidence as SignedEvidence;
+  const evidence = (await anna.result()).evidence as SignedExamEvidence;
   expect(await evidenceVerdict(evidence, server.url)).toMatch(/^0 [\s\S]*The signature confirms the result/);
   expect(await evidenceVerdict(evidence)).toMatch(/^1 [\s\S]*Use --key/);
   expect(await evidenceVerdict(evidence, 'A'.repeat(43))).toMatch(/^1 /);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ClassRecord } from '#classroom';
 import type {
-  Evidence,
+  ExamEvidence,
   ExamResultUpdate,
   ExamSessionOverview,
   ExamSessionSettings,
@@ -12,7 +12,7 @@ import type {
 } from '#exam';
 import { hashOf } from '#kernel';
 import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
-import { checkSignature, resolvePublicKey } from '../../../src/cli/check-signature.ts';
+import { checkEvidenceSignature, resolvePublicKey } from '../../../src/cli/check-signature.ts';
 import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
 import { Candidate } from '../../support/class/candidate.ts';
@@ -30,7 +30,7 @@ let trainer: InstructorClient;
 beforeAll(async () => {
   server = await createClassServer({
     store: await ClassStore.open(openSqlite(':memory:')),
-    judge: new VerifierProcess('never asked'),
+    verifier: new VerifierProcess('never asked'),
     serveFile: (_, response) => response.end(),
     levels: { ids: () => [], load: () => null },
     exams: {
@@ -66,7 +66,7 @@ function createExamSession(overrides: Partial<ExamSessionSettings> = {}): Promis
 }
 
 /** Runs `sim evidence` and returns its exit code and output. */
-async function runEvidenceCommand(evidence: Evidence, key?: string): Promise<string> {
+async function runEvidenceCommand(evidence: ExamEvidence, key?: string): Promise<string> {
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
   const file = join(folder, 'exam.json');
@@ -121,17 +121,17 @@ it('signs the evidence file so that tampering is detected', async () => {
   expect(await runEvidenceCommand(evidence, key)).toMatch(
     /^0 [\s\S]*Signed with the key that you specified[\s\S]*Verification succeeded/,
   );
-  expect(checkSignature(evidence, null)).toMatchObject({
+  expect(checkEvidenceSignature(evidence, null)).toMatchObject({
     isGood: true,
     text: expect.stringContaining('Use --key to verify the signer'),
   });
-  expect(checkSignature(evidence, 'A'.repeat(43))).toMatchObject({
+  expect(checkEvidenceSignature(evidence, 'A'.repeat(43))).toMatchObject({
     isGood: false,
     text: expect.stringContaining('not the key that you specified'),
   });
   const { checksum: _, signature, ...whole } = evidence;
   const better = { ...whole, finishedAt: whole.finishedAt - 1 };
-  const forged = { ...better, checksum: hashOf(better), signature } as Evidence;
+  const forged = { ...better, checksum: hashOf(better), signature } as ExamEvidence;
   expect(await runEvidenceCommand(forged)).toMatch(/^1 [\s\S]*modified after it was signed/);
   expect(await runEvidenceCommand(forged, 'nobody')).toMatch(/^2 "nobody" is not a valid public key/);
 });

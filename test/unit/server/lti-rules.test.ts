@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { readLtiSettings } from '#server';
+import { parseLtiSettings } from '#server';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
 import { selectCurrentScore } from '../../../src/server/lti/result.ts';
 
@@ -15,7 +15,7 @@ const platform = {
 describe('lti.json', () => {
   it('specifies the server address and the registered platforms', () => {
     const settings = { address: 'https://room.test/class', platforms: [platform] };
-    expect(readLtiSettings(JSON.stringify(settings))).toEqual({
+    expect(parseLtiSettings(JSON.stringify(settings))).toEqual({
       ok: true,
       value: { ...settings, address: 'https://room.test/class/' },
     });
@@ -36,7 +36,7 @@ describe('lti.json', () => {
       /^the file: .*plattforms/,
     ],
   ])('with %s produces an error that identifies the problem', (_, file, problem) => {
-    const read = readLtiSettings(typeof file === 'string' ? file : JSON.stringify(file));
+    const read = parseLtiSettings(typeof file === 'string' ? file : JSON.stringify(file));
     expect(read.ok ? '' : read.error).toMatch(problem);
   });
 });

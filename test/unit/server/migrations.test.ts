@@ -1,6 +1,11 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ClassStore, type Database, openPostgres, openSqlite } from '#server';
-import { MIGRATION_TABLE, MIGRATIONS, migrate, schemaVersion } from '../../../src/server/store/migrate.ts';
+import {
+  MIGRATION_TABLE,
+  MIGRATIONS,
+  migrate,
+  readSchemaVersion,
+} from '../../../src/server/store/migrate.ts';
 import { baseline } from '../../../src/server/store/migrations/001-baseline.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
@@ -27,7 +32,7 @@ for (const kind of ['SQLite', 'PostgreSQL']) {
       await expect(
         migrate(database, { ...MIGRATIONS, '999-broken': ['select * from missing'] }),
       ).rejects.toThrow('No data was changed');
-      expect(await schemaVersion(database)).toBeNull();
+      expect(await readSchemaVersion(database)).toBeNull();
       expect(await database.tables()).not.toContain('attempt_results');
       expect(await database.all('select body from states')).toEqual([{ body: '{"attempt":1}' }]);
     });

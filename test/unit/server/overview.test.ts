@@ -4,7 +4,7 @@ import { ms } from '#kernel';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
 import { ClassOverviewService } from '../../../src/server/overview.ts';
-import type { ClassStore, DeskState } from '../../../src/server/store/class-store.ts';
+import type { ClassStore, ReportedDeskState } from '../../../src/server/store/class-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
 
@@ -30,7 +30,7 @@ function overviewOf(current: () => Desk, overrides: () => { readonly hash?: stri
     states: async () => new Map([['a', { ...news(), ...overrides(), seq: news().entries.length }]]),
     requestedSeats: async () => new Set(),
     level: async () => JSON.stringify(level),
-    run: async (_: string, state: DeskState, after: number) => ({
+    run: async (_: string, state: ReportedDeskState, after: number) => ({
       ...state,
       entries: news().entries.slice(after),
     }),

@@ -109,7 +109,7 @@ describe.each([
     expect((await store.entries('s1', { attempt: 1, seq: 0 })).map(({ seq }) => seq)).toEqual([
       1, 2, 3, 4, 5,
     ]);
-    await store.addChunks([{ ...chunk([]), attempt: 2, isAnew: true }]);
+    await store.addChunks([{ ...chunk([]), attempt: 2, isNewAttempt: true }]);
     expect(await store.pastStates('s1', 1, 2)).toMatchObject([{ attempt: 1, seq: 5 }]);
     expect(await store.pastStates('s1', 2, 2)).toEqual([]);
   });

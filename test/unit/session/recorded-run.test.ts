@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { currentRules, simVersion } from '#domain';
+import { currentMigrationTarget, simVersion } from '#domain';
 import { ms } from '#kernel';
 import { findPlayedLevel, replayRun } from '#released';
-import { createSession, openSave, recordRun, type SaveFile, truncateRun } from '#session';
+import { createSession, openSave, type SaveFile, saveToRecordedRun, truncateRun } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { readJsonFixture } from '../../released/fixtures.ts';
 
@@ -14,16 +14,16 @@ function migratedRun() {
   before.advanceTo(ms(5000));
   const rules = {
     version: simVersion + 1,
-    migrations: { ...currentRules.migrations, [simVersion]: structuredClone },
+    migrations: { ...currentMigrationTarget.migrations, [simVersion]: structuredClone },
   };
   const opened = openSave(before.save(), () => level, rules);
   const after = opened.ok ? opened.value : expect.fail();
-  return { before, after, record: () => recordRun({ ...after.save(), simVersion: rules.version }) };
+  return { before, after, record: () => saveToRecordedRun({ ...after.save(), simVersion: rules.version }) };
 }
 
 it('migration alone does not change the record, so a finished exam lab is not submitted again', () => {
   const { before, record } = migratedRun();
-  expect(record()).toEqual(recordRun(before.save()));
+  expect(record()).toEqual(saveToRecordedRun(before.save()));
 });
 
 it('a continued run numbers its entries consecutively, and each prefix records its rules version', () => {
@@ -37,7 +37,7 @@ it('a continued run numbers its entries consecutively, and each prefix records i
 });
 
 it('a record cannot hide entries in a segment that would not be replayed', async () => {
-  const run = recordRun(migratedRun().before.save());
+  const run = saveToRecordedRun(migratedRun().before.save());
   expect((await replayRun(level, 1, run)).ok).toBe(true);
   const earlier = [{ simVersion, seq: 1, now: 0, hash: null }];
   expect(await replayRun(level, 1, { ...run, earlier, hash: null })).toMatchObject({
@@ -50,5 +50,7 @@ it("a run keeps its medal when only the level's solution has changed", async () 
   const edited = { ...save.level, reference: [] };
   const opened = openSave(save, () => edited);
   expect(opened.ok && opened.value.report().medal).toBe('gold');
-  expect((await findPlayedLevel(edited, save, recordRun(save)))?.reference).toEqual(save.level.reference);
+  expect((await findPlayedLevel(edited, save, saveToRecordedRun(save)))?.reference).toEqual(
+    save.level.reference,
+  );
 });

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
-  INITIAL_WINDOW_STATE,
+  INITIAL_WINDOW_MANAGER_STATE,
   type WindowManagerAction,
   type WindowManagerState,
   windowReducer,
@@ -10,7 +10,7 @@ import {
 const options = { width: 400, height: 300 };
 
 function run(...actions: readonly WindowManagerAction[]): WindowManagerState {
-  return actions.reduce(windowReducer, INITIAL_WINDOW_STATE);
+  return actions.reduce(windowReducer, INITIAL_WINDOW_MANAGER_STATE);
 }
 
 function open(id: string): WindowManagerAction {
@@ -98,7 +98,9 @@ describe('window manager', () => {
     expect(next.activeId).toBe('a');
     expect(windowReducer(next, { type: 'cycle', step: 1 }).activeId).toBe('c');
     expect(windowReducer(next, { type: 'cycle', step: -1 }).activeId).toBe('c');
-    expect(windowReducer(INITIAL_WINDOW_STATE, { type: 'cycle', step: 1 })).toBe(INITIAL_WINDOW_STATE);
+    expect(windowReducer(INITIAL_WINDOW_MANAGER_STATE, { type: 'cycle', step: 1 })).toBe(
+      INITIAL_WINDOW_MANAGER_STATE,
+    );
   });
 
   it('returns the same state when nothing changes', () => {

@@ -15,16 +15,22 @@ export interface HandbookDemo {
 }
 
 /** A step that advances time until the expectation is met, for at most `time`. */
-export const waitUntil = (expect: Expectation, time = '10m'): ScenarioStep => ({ within: { time, expect } });
+export const waitUntilStep = (expect: Expectation, time = '10m'): ScenarioStep => ({
+  within: { time, expect },
+});
 
 /** A step that checks that the expectation stays true for one minute. */
-export const staysTrue = (expect: Expectation): ScenarioStep => ({ always: { for: '1m', expect } });
+export const staysTrueStep = (expect: Expectation): ScenarioStep => ({ always: { for: '1m', expect } });
 
 /** A step that cuts the power to a node. */
-export const cutPower = (node: string): ScenarioStep => ({ fault: { kind: 'power', node } });
+export const cutPowerStep = (node: string): ScenarioStep => ({ fault: { kind: 'power', node } });
 
 /** An expectation that the group is online on `owner`. */
-export const onlineOn = (owner: string, group = 'EVS1'): Expectation => ({ group, owner, state: 'Online' });
+export const groupOnlineExpectation = (owner: string, group = 'EVS1'): Expectation => ({
+  group,
+  owner,
+  state: 'Online',
+});
 
 /** A two-node cluster in which node A owns the Exchange Virtual Server and the quorum. */
 export const activePassiveCluster: Given = { nodes: ['A', 'B'], evs: [{ name: 'EVS1', owner: 'A' }] };

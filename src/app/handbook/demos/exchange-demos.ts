@@ -1,11 +1,11 @@
 import {
   activeActiveCluster,
   activePassiveCluster,
-  cutPower,
+  cutPowerStep,
+  groupOnlineExpectation,
   type HandbookDemo,
-  onlineOn,
-  staysTrue,
-  waitUntil,
+  staysTrueStep,
+  waitUntilStep,
 } from './demo-definition.ts';
 
 const store = (mounted: boolean) => ({ store: { evs: 'EVS1' }, mounted });
@@ -20,18 +20,24 @@ const evsWithAntiAffinity = (name: string, owner: string) => ({
 export const exchangeDemos = {
   active: {
     given: activeActiveCluster,
-    holds: [onlineOn('A'), onlineOn('B', 'EVS2')],
-    acts: [[cutPower('B'), waitUntil(onlineOn('A', 'EVS2')), { expect: onlineOn('A') }]],
+    holds: [groupOnlineExpectation('A'), groupOnlineExpectation('B', 'EVS2')],
+    acts: [
+      [
+        cutPowerStep('B'),
+        waitUntilStep(groupOnlineExpectation('A', 'EVS2')),
+        { expect: groupOnlineExpectation('A') },
+      ],
+    ],
   },
   spare: {
     given: {
       nodes: ['A', 'B', 'C'],
       evs: [evsWithAntiAffinity('EVS1', 'A'), evsWithAntiAffinity('EVS2', 'B')],
     },
-    holds: [onlineOn('A'), onlineOn('B', 'EVS2')],
+    holds: [groupOnlineExpectation('A'), groupOnlineExpectation('B', 'EVS2')],
     acts: [
-      [cutPower('A'), waitUntil(onlineOn('C'))],
-      [cutPower('B'), { wait: '10m' }, staysTrue({ group: 'EVS2', stateNot: 'Online' })],
+      [cutPowerStep('A'), waitUntilStep(groupOnlineExpectation('C'))],
+      [cutPowerStep('B'), { wait: '10m' }, staysTrueStep({ group: 'EVS2', stateNot: 'Online' })],
     ],
   },
   setup: {
@@ -58,32 +64,32 @@ export const exchangeDemos = {
         { online: { resource: 'MSDTC' } },
         { wait: '30s' },
         { setup: 'A' },
-        waitUntil({ node: 'A', exchange: true }, '1h'),
+        waitUntilStep({ node: 'A', exchange: true }, '1h'),
       ],
     ],
   },
   directory: {
     given: activePassiveCluster,
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
-      [{ fault: { kind: 'domainController' } }, waitUntil({ event: 2102 }, '20m')],
+      [{ fault: { kind: 'domainController' } }, waitUntilStep({ event: 2102 }, '20m')],
       [
         { move: { group: 'EVS1', to: 'B' } },
         { wait: '5m' },
-        staysTrue({ group: 'EVS1', stateNot: 'Online' }),
+        staysTrueStep({ group: 'EVS1', stateNot: 'Online' }),
       ],
     ],
   },
   hang: {
     given: activePassiveCluster,
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
       [
         { fault: { kind: 'hangs', resource: 'IS (EVS1)' } },
-        staysTrue(onlineOn('A')),
+        staysTrueStep(groupOnlineExpectation('A')),
         { expect: { lostUserMinutes: { evs: 'EVS1' }, atLeast: 400 } },
       ],
-      [waitUntil({ event: 1069, since: 'start' }, '3m'), waitUntil(onlineOn('A'))],
+      [waitUntilStep({ event: 1069, since: 'start' }, '3m'), waitUntilStep(groupOnlineExpectation('A'))],
     ],
   },
   mta: {
@@ -96,7 +102,7 @@ export const exchangeDemos = {
     acts: [
       [
         { systemManager: { do: 'setMonitoring', server: 'EVS2', watchMta: false } },
-        waitUntil({ monitoring: { evs: 'EVS2' }, status: 'available' }),
+        waitUntilStep({ monitoring: { evs: 'EVS2' }, status: 'available' }),
       ],
     ],
   },
@@ -121,35 +127,40 @@ export const exchangeDemos = {
       ],
       [
         { systemManager: { do: 'dismountStore', server: 'EVS1' } },
-        waitUntil(store(false)),
-        staysTrue(onlineOn('A')),
+        waitUntilStep(store(false)),
+        staysTrueStep(groupOnlineExpectation('A')),
       ],
     ],
   },
   logDrive: {
     given: activePassiveCluster,
     before: [{ fault: { kind: 'logDriveFull', evs: 'EVS1' } }, { wait: '1m' }],
-    holds: [onlineOn('A'), store(false), { event: 428 }],
+    holds: [groupOnlineExpectation('A'), store(false), { event: 428 }],
     acts: [
-      [{ move: { group: 'EVS1', to: 'B' } }, { wait: '5m' }, staysTrue(store(false))],
-      [{ heal: { kind: 'logDriveFull', evs: 'EVS1' } }, waitUntil(store(true))],
+      [{ move: { group: 'EVS1', to: 'B' } }, { wait: '5m' }, staysTrueStep(store(false))],
+      [{ heal: { kind: 'logDriveFull', evs: 'EVS1' } }, waitUntilStep(store(true))],
     ],
   },
   upgrade: {
     given: { ...activePassiveCluster, profile: 'exchange2000' },
-    holds: [onlineOn('A'), { node: 'B', exchange: true }],
+    holds: [groupOnlineExpectation('A'), { node: 'B', exchange: true }],
     acts: [
-      [{ setup: 'B' }, { always: { for: '45m', expect: onlineOn('A') } }],
+      [{ setup: 'B' }, { always: { for: '45m', expect: groupOnlineExpectation('A') } }],
       [
         { offline: { resource: 'SA (EVS1)' } },
-        waitUntil({ resource: 'SA (EVS1)', state: 'Offline' }),
+        waitUntilStep({ resource: 'SA (EVS1)', state: 'Offline' }),
         { move: { group: 'EVS1', to: 'B' } },
         { wait: '1m' },
         { upgradeEvs: 'EVS1' },
         { online: { group: 'EVS1' } },
-        waitUntil(onlineOn('B')),
+        waitUntilStep(groupOnlineExpectation('B')),
       ],
-      [{ setup: 'A' }, { wait: '45m' }, { move: { group: 'EVS1', to: 'A' } }, waitUntil(onlineOn('A'))],
+      [
+        { setup: 'A' },
+        { wait: '45m' },
+        { move: { group: 'EVS1', to: 'A' } },
+        waitUntilStep(groupOnlineExpectation('A')),
+      ],
     ],
   },
   maintenance: {
@@ -158,15 +169,15 @@ export const exchangeDemos = {
       { install: { node: 'A', software: 'goexchange' } },
       { goexchange: { do: 'createJob', node: 'A', job: 'Monthly' } },
     ],
-    holds: [onlineOn('A'), onlineOn('B', 'EVS2')],
+    holds: [groupOnlineExpectation('A'), groupOnlineExpectation('B', 'EVS2')],
     acts: [
-      [cutPower('B'), waitUntil(onlineOn('A', 'EVS2'))],
+      [cutPowerStep('B'), waitUntilStep(groupOnlineExpectation('A', 'EVS2'))],
       [
         { goexchange: { do: 'run', node: 'A' } },
-        waitUntil(store(false)),
-        staysTrue({ store: { evs: 'EVS2' }, mounted: true }),
+        waitUntilStep(store(false)),
+        staysTrueStep({ store: { evs: 'EVS2' }, mounted: true }),
       ],
-      [waitUntil({ goexchange: { node: 'A' }, result: 'Completed' }, '9h'), waitUntil(store(true))],
+      [waitUntilStep({ goexchange: { node: 'A' }, result: 'Completed' }, '9h'), waitUntilStep(store(true))],
     ],
   },
   careless: {
@@ -174,16 +185,21 @@ export const exchangeDemos = {
       ...activePassiveCluster,
       evs: [{ name: 'EVS1', owner: 'A', preferredOwners: ['A'], failback: 'immediate' }],
     },
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
-      [cutPower('A'), waitUntil(onlineOn('B')), { powerOn: 'A' }, waitUntil(onlineOn('A'))],
+      [
+        cutPowerStep('A'),
+        waitUntilStep(groupOnlineExpectation('B')),
+        { powerOn: 'A' },
+        waitUntilStep(groupOnlineExpectation('A')),
+      ],
       [
         { set: { group: 'EVS1', failback: 'prevent' } },
-        cutPower('A'),
-        waitUntil(onlineOn('B')),
+        cutPowerStep('A'),
+        waitUntilStep(groupOnlineExpectation('B')),
         { powerOn: 'A' },
-        waitUntil({ node: 'A', state: 'Up' }),
-        staysTrue(onlineOn('B')),
+        waitUntilStep({ node: 'A', state: 'Up' }),
+        staysTrueStep(groupOnlineExpectation('B')),
       ],
     ],
   },

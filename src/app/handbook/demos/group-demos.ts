@@ -1,12 +1,12 @@
 import type { ScenarioStep } from '#scenarios';
 import {
   activePassiveCluster,
-  cutPower,
+  cutPowerStep,
+  groupOnlineExpectation,
   type HandbookDemo,
-  onlineOn,
   singleResourceGroup,
-  staysTrue,
-  waitUntil,
+  staysTrueStep,
+  waitUntilStep,
 } from './demo-definition.ts';
 
 const failResourceSteps: readonly ScenarioStep[] = [{ fail: 'R1' }, { wait: '30s' }];
@@ -15,22 +15,22 @@ const failResourceSteps: readonly ScenarioStep[] = [{ fail: 'R1' }, { wait: '30s
 export const groupDemos = {
   move: {
     given: activePassiveCluster,
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
       [
         { move: { group: 'EVS1', to: 'B' } },
-        waitUntil(onlineOn('B')),
+        waitUntilStep(groupOnlineExpectation('B')),
         { expect: { exchangeServers: ['EVS1'] } },
       ],
-      [cutPower('B'), waitUntil(onlineOn('A'))],
+      [cutPowerStep('B'), waitUntilStep(groupOnlineExpectation('A'))],
     ],
   },
   prompt: {
     given: activePassiveCluster,
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
-      [{ run: 'cluster group EVS1 /moveto:B' }, waitUntil(onlineOn('B'))],
-      [{ run: 'cluster node A /pause' }, waitUntil({ node: 'A', state: 'Paused' })],
+      [{ run: 'cluster group EVS1 /moveto:B' }, waitUntilStep(groupOnlineExpectation('B'))],
+      [{ run: 'cluster node A /pause' }, waitUntilStep({ node: 'A', state: 'Paused' })],
     ],
   },
   states: {
@@ -45,41 +45,45 @@ export const groupDemos = {
       { resource: 'R2', state: 'Offline' },
     ],
     acts: [
-      [{ online: { resource: 'R2' } }, waitUntil(onlineOn('A', 'G1'))],
+      [{ online: { resource: 'R2' } }, waitUntilStep(groupOnlineExpectation('A', 'G1'))],
       [
         { fail: 'R1' },
-        waitUntil({ group: 'G1', state: 'Failed' }),
-        staysTrue({ resource: 'R2', state: 'Online' }),
+        waitUntilStep({ group: 'G1', state: 'Failed' }),
+        staysTrueStep({ resource: 'R2', state: 'Online' }),
       ],
     ],
   },
   core: {
     given: activePassiveCluster,
-    holds: [onlineOn('A'), onlineOn('A', 'Cluster Group'), { resource: 'MSDTC', state: 'Online' }],
+    holds: [
+      groupOnlineExpectation('A'),
+      groupOnlineExpectation('A', 'Cluster Group'),
+      { resource: 'MSDTC', state: 'Online' },
+    ],
     acts: [
       [
         { move: { group: 'Cluster Group', to: 'B' } },
-        staysTrue(onlineOn('A')),
-        waitUntil({ resource: 'MSDTC', owner: 'B', state: 'Online' }),
+        staysTrueStep(groupOnlineExpectation('A')),
+        waitUntilStep({ resource: 'MSDTC', owner: 'B', state: 'Online' }),
         { expect: { quorum: {}, owner: 'B' } },
       ],
     ],
   },
   dependency: {
     given: activePassiveCluster,
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
       [
         { offline: { resource: 'IP (EVS1)' } },
-        waitUntil({ resource: 'IP (EVS1)', state: 'Offline' }),
+        waitUntilStep({ resource: 'IP (EVS1)', state: 'Offline' }),
         { expect: { resource: 'IS (EVS1)', state: 'Offline' } },
         { expect: { resource: 'Disk (EVS1)', state: 'Online' } },
       ],
       [
         { online: { resource: 'SA (EVS1)' } },
-        waitUntil({ resource: 'SA (EVS1)', state: 'Online' }),
+        waitUntilStep({ resource: 'SA (EVS1)', state: 'Online' }),
         { expect: { resource: 'Name (EVS1)', state: 'Online' } },
-        staysTrue({ resource: 'IS (EVS1)', state: 'Offline' }),
+        staysTrueStep({ resource: 'IS (EVS1)', state: 'Offline' }),
       ],
     ],
   },
@@ -94,8 +98,8 @@ export const groupDemos = {
         },
       ],
     },
-    holds: [onlineOn('A', 'G1')],
-    acts: [[cutPower('A'), waitUntil(onlineOn('C', 'G1'))]],
+    holds: [groupOnlineExpectation('A', 'G1')],
+    acts: [[cutPowerStep('A'), waitUntilStep(groupOnlineExpectation('C', 'G1'))]],
   },
   monitor: {
     given: {
@@ -110,11 +114,11 @@ export const groupDemos = {
         },
       ],
     },
-    holds: [onlineOn('A', 'G1')],
+    holds: [groupOnlineExpectation('A', 'G1')],
     acts: [
       [
         { fault: { kind: 'monitorCrash', node: 'A' } },
-        staysTrue({ resource: 'R2', state: 'Online' }),
+        staysTrueStep({ resource: 'R2', state: 'Online' }),
         { expect: { resource: 'R1', state: 'Failed' } },
       ],
     ],
@@ -133,33 +137,35 @@ export const groupDemos = {
       [
         { heal: { kind: 'duplicateAddress', resource: 'IP (EVS1)' } },
         { online: { group: 'EVS1' } },
-        waitUntil({ group: 'EVS1', state: 'Online' }),
+        waitUntilStep({ group: 'EVS1', state: 'Online' }),
       ],
     ],
   },
   seconds: {
     given: activePassiveCluster,
-    holds: [onlineOn('A'), { quorum: {}, owner: 'A' }],
+    holds: [groupOnlineExpectation('A'), { quorum: {}, owner: 'A' }],
     acts: [
-      [cutPower('A'), waitUntil({ event: 1123 }, '3s')],
-      [waitUntil({ event: 1135, since: 'start' }, '16s'), { expect: { quorum: {}, owner: 'B' } }],
-      [waitUntil({ resource: 'Name (EVS1)', owner: 'B', state: 'Online' }, '15s')],
-      [waitUntil(onlineOn('B'), '2m')],
+      [cutPowerStep('A'), waitUntilStep({ event: 1123 }, '3s')],
+      [waitUntilStep({ event: 1135, since: 'start' }, '16s'), { expect: { quorum: {}, owner: 'B' } }],
+      [waitUntilStep({ resource: 'Name (EVS1)', owner: 'B', state: 'Online' }, '15s')],
+      [waitUntilStep(groupOnlineExpectation('B'), '2m')],
     ],
   },
   logs: {
     given: activePassiveCluster,
-    before: [cutPower('A'), { wait: '3m' }],
-    holds: [onlineOn('B'), { event: 1123, on: 'B' }, { event: 1135, on: 'B' }],
-    acts: [[{ powerOn: 'A' }, waitUntil({ node: 'A', state: 'Up' }), { expect: { event: 6008, on: 'A' } }]],
+    before: [cutPowerStep('A'), { wait: '3m' }],
+    holds: [groupOnlineExpectation('B'), { event: 1123, on: 'B' }, { event: 1135, on: 'B' }],
+    acts: [
+      [{ powerOn: 'A' }, waitUntilStep({ node: 'A', state: 'Up' }), { expect: { event: 6008, on: 'A' } }],
+    ],
   },
   restart: {
     given: { nodes: ['A', 'B'], groups: [singleResourceGroup] },
     before: [...failResourceSteps, ...failResourceSteps],
-    holds: [onlineOn('A', 'G1'), { event: 1069, on: 'A', count: 2 }],
+    holds: [groupOnlineExpectation('A', 'G1'), { event: 1069, on: 'A', count: 2 }],
     acts: [
-      [...failResourceSteps, waitUntil(onlineOn('A', 'G1'))],
-      [...failResourceSteps, waitUntil(onlineOn('B', 'G1'))],
+      [...failResourceSteps, waitUntilStep(groupOnlineExpectation('A', 'G1'))],
+      [...failResourceSteps, waitUntilStep(groupOnlineExpectation('B', 'G1'))],
     ],
   },
   threshold: {
@@ -169,10 +175,10 @@ export const groupDemos = {
         { ...singleResourceGroup, failover: { threshold: 1 }, resources: [{ name: 'R1', threshold: 0 }] },
       ],
     },
-    holds: [onlineOn('A', 'G1')],
+    holds: [groupOnlineExpectation('A', 'G1')],
     acts: [
-      [...failResourceSteps, waitUntil(onlineOn('B', 'G1'))],
-      [...failResourceSteps, staysTrue({ group: 'G1', owner: 'B', state: 'Failed' })],
+      [...failResourceSteps, waitUntilStep(groupOnlineExpectation('B', 'G1'))],
+      [...failResourceSteps, staysTrueStep({ group: 'G1', owner: 'B', state: 'Failed' })],
     ],
   },
   failback: {
@@ -181,23 +187,27 @@ export const groupDemos = {
       startsAt: '21:00',
       evs: [{ name: 'EVS1', owner: 'A', preferredOwners: ['A'], failback: { from: 22, to: 4 } }],
     },
-    before: [cutPower('A'), { wait: '3m' }],
-    holds: [onlineOn('B'), { node: 'A', state: 'Down' }],
+    before: [cutPowerStep('A'), { wait: '3m' }],
+    holds: [groupOnlineExpectation('B'), { node: 'A', state: 'Down' }],
     acts: [
-      [{ powerOn: 'A' }, waitUntil({ node: 'A', state: 'Up' }), staysTrue(onlineOn('B'))],
-      [waitUntil(onlineOn('A'), '1h')],
+      [
+        { powerOn: 'A' },
+        waitUntilStep({ node: 'A', state: 'Up' }),
+        staysTrueStep(groupOnlineExpectation('B')),
+      ],
+      [waitUntilStep(groupOnlineExpectation('A'), '1h')],
     ],
   },
   ring: {
     given: { nodes: ['A', 'B', 'C'], groups: [{ ...singleResourceGroup, preferredOwners: ['A', 'B', 'C'] }] },
-    holds: [onlineOn('A', 'G1')],
+    holds: [groupOnlineExpectation('A', 'G1')],
     acts: [
-      [cutPower('A'), waitUntil(onlineOn('B', 'G1'))],
+      [cutPowerStep('A'), waitUntilStep(groupOnlineExpectation('B', 'G1'))],
       [
         { powerOn: 'A' },
-        waitUntil({ node: 'A', state: 'Up' }),
-        cutPower('B'),
-        waitUntil(onlineOn('C', 'G1')),
+        waitUntilStep({ node: 'A', state: 'Up' }),
+        cutPowerStep('B'),
+        waitUntilStep(groupOnlineExpectation('C', 'G1')),
       ],
     ],
   },

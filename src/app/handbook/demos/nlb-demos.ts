@@ -1,10 +1,10 @@
 import {
   activePassiveCluster,
-  cutPower,
+  cutPowerStep,
+  groupOnlineExpectation,
   type HandbookDemo,
-  onlineOn,
-  staysTrue,
-  waitUntil,
+  staysTrueStep,
+  waitUntilStep,
 } from './demo-definition.ts';
 
 const hosts = ['H1', 'H2'];
@@ -20,14 +20,16 @@ export const nlbDemos = {
     given: { nodes: [], nlb: { hosts } },
     holds: [receivesShare('H1', 0.5), receivesShare('H2', 0.5)],
     acts: [
-      [{ fault: { kind: 'webHang', node: 'H2' } }, staysTrue(receivesShare('H2', 0.5))],
-      [cutPower('H2'), waitUntil(receivesShare('H1', 1), '11s')],
+      [{ fault: { kind: 'webHang', node: 'H2' } }, staysTrueStep(receivesShare('H2', 0.5))],
+      [cutPowerStep('H2'), waitUntilStep(receivesShare('H1', 1), '11s')],
     ],
   },
   ports: {
     given: { nodes: [], nlb: { hosts, portRules: [{ port: 443 }] } },
     holds: [receivesShare('H2', 0.5), receivesShare('H1', 1, 25)],
-    acts: [[{ nlb: { do: 'control', host: 'H1', action: 'stop' } }, waitUntil(receivesShare('H2', 1, 25))]],
+    acts: [
+      [{ nlb: { do: 'control', host: 'H1', action: 'stop' } }, waitUntilStep(receivesShare('H2', 1, 25))],
+    ],
   },
   rules: {
     given: { nodes: [], nlb: { hosts } },
@@ -36,7 +38,7 @@ export const nlbDemos = {
     acts: [
       [
         { nlb: { do: 'setPortRules', portRules: [{ port: 443 }] } },
-        waitUntil({ nlbHost: 'H1', state: 'Converged' }, '10s'),
+        waitUntilStep({ nlbHost: 'H1', state: 'Converged' }, '10s'),
       ],
     ],
   },
@@ -46,15 +48,15 @@ export const nlbDemos = {
       clients: { owa: 1 },
       nlb: { hosts, affinity: 'single', portRules: [{ port: 80 }, { port: 443 }] },
     },
-    holds: [onlineOn('A'), receivesShare('H1', 0.5)],
+    holds: [groupOnlineExpectation('A'), receivesShare('H1', 0.5)],
     acts: [
       [
         { nlb: { do: 'control', host: 'H1', action: 'drainstop' } },
-        waitUntil(receivesShare('H2', 1)),
+        waitUntilStep(receivesShare('H2', 1)),
         { expect: { nlbHost: 'H1', state: 'Draining' } },
       ],
       [
-        waitUntil({ nlbHost: 'H1', state: 'Stopped' }, '1h'),
+        waitUntilStep({ nlbHost: 'H1', state: 'Stopped' }, '1h'),
         { expect: { lostUserMinutes: { evs: 'EVS1' }, atMost: 0 } },
       ],
     ],

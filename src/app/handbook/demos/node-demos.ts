@@ -1,12 +1,12 @@
 import type { ScenarioStep } from '#scenarios';
 import {
   activePassiveCluster,
-  cutPower,
+  cutPowerStep,
+  groupOnlineExpectation,
   type HandbookDemo,
-  onlineOn,
   singleResourceGroup,
-  staysTrue,
-  waitUntil,
+  staysTrueStep,
+  waitUntilStep,
 } from './demo-definition.ts';
 
 const up = (node: string) => ({ node, state: 'Up' as const });
@@ -19,39 +19,45 @@ export const nodeDemos = {
     given: { nodes: ['A', { name: 'B', state: 'paused' }, { name: 'C', state: 'serviceStopped' }] },
     holds: [up('A'), { node: 'B', state: 'Paused' }, { node: 'C', state: 'Down', screen: 'running' }],
     acts: [
-      [{ startService: 'C' }, waitUntil(up('C'))],
-      [{ reboot: 'B' }, waitUntil({ node: 'B', state: 'Down' }), waitUntil({ node: 'B', state: 'Paused' })],
-      [{ resume: 'B' }, waitUntil(up('B'))],
+      [{ startService: 'C' }, waitUntilStep(up('C'))],
+      [
+        { reboot: 'B' },
+        waitUntilStep({ node: 'B', state: 'Down' }),
+        waitUntilStep({ node: 'B', state: 'Paused' }),
+      ],
+      [{ resume: 'B' }, waitUntilStep(up('B'))],
     ],
   },
   service: {
     given: activePassiveCluster,
-    holds: [onlineOn('A'), up('B')],
+    holds: [groupOnlineExpectation('A'), up('B')],
     acts: [
       [
         { fault: { kind: 'serviceCrash', node: 'A' } },
-        waitUntil({ node: 'A', state: 'Down', screen: 'running' }),
+        waitUntilStep({ node: 'A', state: 'Down', screen: 'running' }),
       ],
-      [waitUntil(onlineOn('B')), waitUntil(up('A'))],
+      [waitUntilStep(groupOnlineExpectation('B')), waitUntilStep(up('A'))],
     ],
   },
   password: {
     given: activePassiveCluster,
     before: [{ fault: { kind: 'passwordChanged' } }, { wait: '1m' }],
     holds: [up('A'), up('B')],
-    acts: [[{ reboot: 'B' }, waitUntil({ event: 7000, on: 'B' }), staysTrue({ node: 'B', state: 'Down' })]],
+    acts: [
+      [{ reboot: 'B' }, waitUntilStep({ event: 7000, on: 'B' }), staysTrueStep({ node: 'B', state: 'Down' })],
+    ],
   },
   joining: {
     given: { nodes: ['A'], editions: { B: 'enterprise', C: 'standard' } },
     holds: [up('A')],
-    acts: [[{ add: 'B' }, waitUntil(up('B'))], [{ refused: { step: { add: 'C' } } }]],
+    acts: [[{ add: 'B' }, waitUntilStep(up('B'))], [{ refused: { step: { add: 'C' } } }]],
   },
   paths: {
     given: activePassiveCluster,
-    holds: [onlineOn('A')],
+    holds: [groupOnlineExpectation('A')],
     acts: [
-      [{ fault: { kind: 'path', node: 'A' } }, staysTrue(onlineOn('A'))],
-      [{ fault: { kind: 'hba', node: 'A' } }, waitUntil(onlineOn('B'))],
+      [{ fault: { kind: 'path', node: 'A' } }, staysTrueStep(groupOnlineExpectation('A'))],
+      [{ fault: { kind: 'hba', node: 'A' } }, waitUntilStep(groupOnlineExpectation('B'))],
     ],
   },
   dynamic: {
@@ -73,7 +79,7 @@ export const nodeDemos = {
         { wait: '2m' },
         { create: { resource: { name: 'Data', type: 'Physical Disk', disk: 'S' }, group: 'G1' } },
         { online: { resource: 'Data' } },
-        waitUntil({ resource: 'Data', state: 'Online' }),
+        waitUntilStep({ resource: 'Data', state: 'Online' }),
       ],
     ],
   },
@@ -81,8 +87,8 @@ export const nodeDemos = {
     given: activePassiveCluster,
     holds: [up('B'), { quorum: {}, owner: 'A' }],
     acts: [
-      [cut('private'), waitUntil({ event: 1123 }, '3s'), staysTrue(up('B'))],
-      [cut('public'), waitUntil(stopped('B'), '30s'), { expect: { quorum: {}, owner: 'A' } }],
+      [cut('private'), waitUntilStep({ event: 1123 }, '3s'), staysTrueStep(up('B'))],
+      [cut('public'), waitUntilStep(stopped('B'), '30s'), { expect: { quorum: {}, owner: 'A' } }],
     ],
   },
   roles: {
@@ -92,15 +98,19 @@ export const nodeDemos = {
     },
     holds: [up('A'), up('B')],
     acts: [
-      [cut('private'), waitUntil(stopped('B'), '30s')],
-      [{ wait: '10s' }, { set: { network: 'public', role: 'all' } }, waitUntil(up('B'))],
+      [cut('private'), waitUntilStep(stopped('B'), '30s')],
+      [{ wait: '10s' }, { set: { network: 'public', role: 'all' } }, waitUntilStep(up('B'))],
     ],
   },
   quorumDisk: {
     given: activePassiveCluster,
-    holds: [onlineOn('A'), { resource: 'Disk Q:', state: 'Online' }],
+    holds: [groupOnlineExpectation('A'), { resource: 'Disk Q:', state: 'Online' }],
     acts: [
-      [{ fault: { kind: 'disk', resource: 'Disk Q:' } }, waitUntil(stopped('A')), waitUntil(stopped('B'))],
+      [
+        { fault: { kind: 'disk', resource: 'Disk Q:' } },
+        waitUntilStep(stopped('A')),
+        waitUntilStep(stopped('B')),
+      ],
     ],
   },
   quorumLog: {
@@ -111,20 +121,23 @@ export const nodeDemos = {
       { wait: '3m' },
       { fault: { kind: 'quorumLogCorrupt' } },
       { startService: 'A' },
-      waitUntil({ event: 1148 }),
+      waitUntilStep({ event: 1148 }),
     ],
     holds: [stopped('A'), stopped('B'), { event: 1148, on: 'A' }],
     acts: [
-      [{ startService: { node: 'A', switches: '/resetquorumlog' } }, waitUntil(onlineOn('A'))],
-      [{ startService: 'B' }, waitUntil(up('B'))],
+      [
+        { startService: { node: 'A', switches: '/resetquorumlog' } },
+        waitUntilStep(groupOnlineExpectation('A')),
+      ],
+      [{ startService: 'B' }, waitUntilStep(up('B'))],
     ],
   },
   majority: {
     given: { nodes: ['A', 'B', 'C'], quorum: 'mns', groups: [singleResourceGroup] },
-    holds: [onlineOn('A', 'G1'), { resource: 'Majority Node Set', state: 'Online' }],
+    holds: [groupOnlineExpectation('A', 'G1'), { resource: 'Majority Node Set', state: 'Online' }],
     acts: [
-      [cutPower('C'), staysTrue(onlineOn('A', 'G1'))],
-      [cutPower('B'), waitUntil(stopped('A'))],
+      [cutPowerStep('C'), staysTrueStep(groupOnlineExpectation('A', 'G1'))],
+      [cutPowerStep('B'), waitUntilStep(stopped('A'))],
     ],
   },
   asr: {
@@ -142,8 +155,8 @@ export const nodeDemos = {
       { backup: { node: 'B', number: 1 }, holds: ['floppy', 'systemFiles'] },
     ],
     acts: [
-      [{ replaceDisk: 'B' }, waitUntil({ node: 'B', screen: 'noSystem' })],
-      [{ restore: 'B' }, waitUntil(up('B'), '2h')],
+      [{ replaceDisk: 'B' }, waitUntilStep({ node: 'B', screen: 'noSystem' })],
+      [{ restore: 'B' }, waitUntilStep(up('B'), '2h')],
     ],
   },
   backup: {
@@ -152,11 +165,11 @@ export const nodeDemos = {
     acts: [
       [
         { backUp: { node: 'A', kind: 'systemState', media: 'Tape' } },
-        waitUntil({ backup: { node: 'A', number: 1 }, holds: ['quorumLog'] }),
+        waitUntilStep({ backup: { node: 'A', number: 1 }, holds: ['quorumLog'] }),
       ],
       [
         { backUp: { node: 'B', kind: 'systemState', media: 'Tape' } },
-        waitUntil({ backup: { node: 'B', number: 1 }, holds: ['systemState'], without: ['quorumLog'] }),
+        waitUntilStep({ backup: { node: 'B', number: 1 }, holds: ['systemState'], without: ['quorumLog'] }),
       ],
     ],
   },

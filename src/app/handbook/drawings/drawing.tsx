@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { DrawingId } from '../pages.ts';
 import { topologyDrawings } from './layouts.ts';
 import { sequenceDrawings } from './sequences.ts';
-import { DRAWING_WIDTH, type LabeledShape, LINE_HEIGHT, type Line, type Shapes } from './shapes.ts';
+import { DRAWING_WIDTH, type LabeledShape, type LineShape, type Shapes, TEXT_LINE_HEIGHT } from './shapes.ts';
 import './drawing.css';
 
 const drawings: Readonly<Record<DrawingId, () => Shapes>> = { ...topologyDrawings, ...sequenceDrawings };
 
 /** A diagram with a caption that describes it. */
-export function Drawing({ id }: { readonly id: DrawingId }) {
+export function HandbookDiagram({ id }: { readonly id: DrawingId }) {
   const { t } = useTranslation('handbook');
   const elementId = useId();
   const shapes = drawings[id]();
@@ -37,7 +37,7 @@ export function Drawing({ id }: { readonly id: DrawingId }) {
           one.kind === 'line' ? (
             <Stroke key={`${one.from} ${one.to}`} line={one} head={`url(#${elementId})`} />
           ) : (
-            <LabeledShapeView key={`${one.x} ${one.y}`} thing={one} />
+            <LabeledShapeView key={`${one.x} ${one.y}`} shape={one} />
           ),
         )}
       </svg>
@@ -49,7 +49,13 @@ export function Drawing({ id }: { readonly id: DrawingId }) {
   );
 }
 
-function Stroke({ line: { from, to, heads, tone }, head }: { readonly line: Line; readonly head: string }) {
+function Stroke({
+  line: { from, to, heads, tone },
+  head,
+}: {
+  readonly line: LineShape;
+  readonly head: string;
+}) {
   return (
     <path
       className="drawing-line"
@@ -64,11 +70,11 @@ function Stroke({ line: { from, to, heads, tone }, head }: { readonly line: Line
 /** The vertical radius of the ellipse at the top of a disk symbol. */
 const DISK_CAP_RADIUS = 6;
 
-function LabeledShapeView({ thing }: { readonly thing: LabeledShape }) {
+function LabeledShapeView({ shape: thing }: { readonly shape: LabeledShape }) {
   const { t } = useTranslation('handbook');
   const { kind, x, y, width, height, lines, tone, anchor = 'middle' } = thing;
   const [rx, capY] = [width / 2, DISK_CAP_RADIUS - height / 2];
-  const firstY = (kind === 'disk' ? DISK_CAP_RADIUS - 1 : 0) - ((lines.length - 1) * LINE_HEIGHT) / 2;
+  const firstY = (kind === 'disk' ? DISK_CAP_RADIUS - 1 : 0) - ((lines.length - 1) * TEXT_LINE_HEIGHT) / 2;
   return (
     <g transform={`translate(${x} ${y})`} data-tone={tone}>
       {kind === 'box' && (
@@ -86,7 +92,7 @@ function LabeledShapeView({ thing }: { readonly thing: LabeledShape }) {
       {lines
         .map((label) => (typeof label === 'string' ? t(`label.${label}`) : label.name))
         .map((text, row) => (
-          <text key={text} y={firstY + row * LINE_HEIGHT} textAnchor={anchor}>
+          <text key={text} y={firstY + row * TEXT_LINE_HEIGHT} textAnchor={anchor}>
             {text}
           </text>
         ))}

@@ -2,10 +2,10 @@ import {
   arrow,
   box,
   disk,
-  type Label,
   type LabeledShape,
-  type Line,
+  type LineShape,
   note,
+  type ShapeLabel,
   type Shapes,
   type ShapeTone,
   server,
@@ -16,16 +16,16 @@ const evs1 = { name: 'EVS1' };
 const evs2 = { name: 'EVS2' };
 const serverRow = (y: number, names = ['A', 'B', 'C']) =>
   names.map((name, index) => server(48 + index * 102, y, name));
-const marked = (one: LabeledShape, tone: ShapeTone, word: Label) =>
+const marked = (one: LabeledShape, tone: ShapeTone, word: ShapeLabel) =>
   box(one.x, one.y, [...one.lines, word], tone);
-const left = (tone: ShapeTone, ...words: Label[]) => box(62, 38, [{ name: 'A' }, ...words], tone, 112);
-const right = (tone: ShapeTone, ...words: Label[]) => box(238, 38, [{ name: 'B' }, ...words], tone, 112);
+const left = (tone: ShapeTone, ...words: ShapeLabel[]) => box(62, 38, [{ name: 'A' }, ...words], tone, 112);
+const right = (tone: ShapeTone, ...words: ShapeLabel[]) => box(238, 38, [{ name: 'B' }, ...words], tone, 112);
 const withArrow = (from: LabeledShape, to: LabeledShape, heads: 1 | 2 = 1): Shapes => [
   from,
   to,
   arrow(from, to, heads),
 ];
-const split: Line = { kind: 'line', from: [99, 2], to: [99, 66], heads: 0, tone: 'bad' };
+const split: LineShape = { kind: 'line', from: [99, 2], to: [99, 66], heads: 0, tone: 'bad' };
 const square = [
   server(70, 22, 'A'),
   server(230, 22, 'B'),
@@ -39,7 +39,7 @@ function withLocalDisk(node: LabeledShape): Shapes {
 }
 
 /** Draws the nodes and a shared disk that the first node owns. */
-function withSharedDisk(nodes: readonly LabeledShape[], label: Label): Shapes {
+function withSharedDisk(nodes: readonly LabeledShape[], label: ShapeLabel): Shapes {
   const shared = disk(150, 112, label);
   return [...nodes.map((node, index) => wire(node, shared, index === 0 ? 'good' : 'idle')), ...nodes, shared];
 }
@@ -54,14 +54,14 @@ function fanOut(from: LabeledShape, to: readonly LabeledShape[]): Shapes {
   return [from, ...to, ...to.filter(({ tone }) => tone !== 'bad').map((one) => arrow(from, one))];
 }
 
-function requests(middle: readonly [ShapeTone, Label], outer: readonly [ShapeTone, Label]): Shapes {
+function requests(middle: readonly [ShapeTone, ShapeLabel], outer: readonly [ShapeTone, ShapeLabel]): Shapes {
   const hosts = serverRow(104, ['H1', 'H2', 'H3']).map((host, index) =>
     marked(host, ...(index === 1 ? middle : outer)),
   );
   return fanOut(box(150, 20, ['request']), hosts);
 }
 
-function maintains(node: LabeledShape, x: number, evs: Label): Shapes {
+function maintains(node: LabeledShape, x: number, evs: ShapeLabel): Shapes {
   return withArrow(node, box(x, 116, [evs, 'maintained'], 'good'));
 }
 

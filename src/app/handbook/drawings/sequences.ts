@@ -1,4 +1,4 @@
-import { arrow, box, disk, type Label, note, type Shapes, type ShapeTone } from './shapes.ts';
+import { arrow, box, disk, note, type ShapeLabel, type Shapes, type ShapeTone } from './shapes.ts';
 
 /**
  * The failover stages in the `seconds` demo, with their end times in seconds (W-6, Q-18; later stages are
@@ -27,7 +27,7 @@ const groups = [
   ['partly', 'online', 'offline'],
   ['offline', 'offline', 'offline'],
 ] as const;
-const state = (x: number, y: number, label: Label, tone: ShapeTone) => box(x, y, [label], tone, 118);
+const state = (x: number, y: number, label: ShapeLabel, tone: ShapeTone) => box(x, y, [label], tone, 118);
 
 /**
  * Diagrams of state transitions, timing and dependencies (N-14 to N-21, R-10 to R-17, G-1 to G-5, E-8 to

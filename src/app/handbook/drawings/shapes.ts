@@ -4,7 +4,7 @@ import type { Resources } from '#i18n';
 export const DRAWING_WIDTH = 300;
 
 /** A translation key, or a literal name that is not translated. */
-export type Label = keyof Resources['handbook']['label'] | { readonly name: string };
+export type ShapeLabel = keyof Resources['handbook']['label'] | { readonly name: string };
 
 /** A shape's status, shown by both its color and its outline style. */
 export type ShapeTone = 'plain' | 'good' | 'bad' | 'busy' | 'idle';
@@ -16,7 +16,7 @@ export interface LabeledShape {
   readonly y: number;
   readonly width: number;
   readonly height: number;
-  readonly lines: readonly Label[];
+  readonly lines: readonly ShapeLabel[];
   /** Makes the text start or end at `x` instead of being centered on it. */
   readonly anchor?: 'start' | 'end';
   readonly tone: ShapeTone;
@@ -25,7 +25,7 @@ export interface LabeledShape {
 type Point = readonly [x: number, y: number];
 
 /** A connector, arrow or divider. */
-export interface Line {
+export interface LineShape {
   readonly kind: 'line';
   readonly from: Point;
   readonly to: Point;
@@ -34,18 +34,18 @@ export interface Line {
 }
 
 /** Shapes in paint order. */
-export type Shapes = readonly (LabeledShape | Line)[];
+export type Shapes = readonly (LabeledShape | LineShape)[];
 
-export const LINE_HEIGHT = 16;
+export const TEXT_LINE_HEIGHT = 16;
 
 /** Creates a rectangle that is tall enough for its text. */
 export const box = (
   x: number,
   y: number,
-  lines: readonly Label[],
+  lines: readonly ShapeLabel[],
   tone: ShapeTone = 'plain',
   width = 88,
-): LabeledShape => ({ kind: 'box', x, y, width, height: 14 + lines.length * LINE_HEIGHT, lines, tone });
+): LabeledShape => ({ kind: 'box', x, y, width, height: 14 + lines.length * TEXT_LINE_HEIGHT, lines, tone });
 
 /** Creates a box with a server name and an optional status label. */
 export const server = (
@@ -53,25 +53,25 @@ export const server = (
   y: number,
   name: string,
   tone: ShapeTone = 'plain',
-  status?: Label,
+  status?: ShapeLabel,
 ): LabeledShape => box(x, y, status === undefined ? [{ name }] : [{ name }, status], tone);
 
 /** Creates a cylinder that represents a disk. */
-export const disk = (x: number, y: number, label: Label, tone: ShapeTone = 'plain'): LabeledShape => ({
+export const disk = (x: number, y: number, label: ShapeLabel, tone: ShapeTone = 'plain'): LabeledShape => ({
   ...box(x, y, [label], tone, 84),
   kind: 'disk',
   height: 42,
 });
 
 /** Creates a text label with no outline. */
-export const note = (x: number, y: number, label: Label): LabeledShape => ({
+export const note = (x: number, y: number, label: ShapeLabel): LabeledShape => ({
   ...box(x, y, [label]),
   kind: 'note',
-  height: LINE_HEIGHT,
+  height: TEXT_LINE_HEIGHT,
 });
 
 /** Creates a line between the edges of two shapes. */
-export const wire = (from: LabeledShape, to: LabeledShape, tone: ShapeTone = 'plain'): Line => ({
+export const wire = (from: LabeledShape, to: LabeledShape, tone: ShapeTone = 'plain'): LineShape => ({
   kind: 'line',
   from: edge(from, to, 0),
   to: edge(to, from, 0),
@@ -80,7 +80,7 @@ export const wire = (from: LabeledShape, to: LabeledShape, tone: ShapeTone = 'pl
 });
 
 /** Creates an arrow between two shapes, with a small gap at each end. */
-export const arrow = (from: LabeledShape, to: LabeledShape, heads: 1 | 2 = 1): Line => ({
+export const arrow = (from: LabeledShape, to: LabeledShape, heads: 1 | 2 = 1): LineShape => ({
   kind: 'line',
   from: edge(from, to, 3),
   to: edge(to, from, 3),

@@ -19,13 +19,13 @@ type Appeal = ExamSessionOverview['appeals'][number];
 const keyOf = ({ seat, task }: Appeal): string => `${seat} ${task}`;
 
 /** Lists the candidates' appeals, with unanswered ones first. */
-export function Appeals(props: {
+export function AppealList(props: {
   readonly classId: string;
-  readonly now: ExamSessionOverview;
+  readonly overview: ExamSessionOverview;
   readonly act: ReturnType<typeof useExamSession>['act'];
 }) {
   const { t } = useTranslation('class');
-  const { classId, now, act } = props;
+  const { classId, overview: now, act } = props;
   const [open, setOpen] = useState<string | null>(null);
   const nameOf = ({ seat }: Appeal) => now.candidates.find(({ id }) => id === seat)?.name ?? '';
   const isWithdrawn = ({ task }: Appeal) => now.withdrawn.some((one) => one.task === task);

@@ -5,15 +5,15 @@ import { formatClock } from '#i18n';
 
 /** Shows a candidate's status and the actions that the instructor can take. */
 export function CandidateTableRow(props: {
-  readonly one: CandidateRow;
+  readonly candidate: CandidateRow;
   /** The server's wall-clock time in ms. */
   readonly clock: number;
   readonly onLate: () => void;
-  readonly onExtra: () => void;
+  readonly onExtraTime: () => void;
   readonly onRemove: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { one, clock } = props;
+  const { candidate: one, clock } = props;
   const { now, name, done, tasks, points, isPassed } = one;
   const state = getCandidateState(one, clock);
   const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
@@ -48,7 +48,7 @@ export function CandidateTableRow(props: {
       <td>
         <div className="app-row">
           {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}
-          {!now.isOver && button(t('exam.giveExtra'), props.onExtra)}
+          {!now.isOver && button(t('exam.giveExtra'), props.onExtraTime)}
           {button(t('desk.remove'), props.onRemove, 'quiet')}
         </div>
       </td>

@@ -8,14 +8,14 @@ import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { Loading } from '../../shell/loading.tsx';
 import { AdmissionControls } from '../admission.tsx';
-import { ClassHeader } from '../class-header.tsx';
+import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { Appeals } from './appeals.tsx';
+import { AppealList } from './appeals.tsx';
 import { CandidateTableRow } from './candidate-table-row.tsx';
 import { downloadExamResults } from './exam-results.ts';
 import { ExtraTimeDialog } from './extra-time-dialog.tsx';
 import { ReleaseReviewButton } from './review-release.tsx';
-import { UnverifiedLabs } from './unverified-labs.tsx';
+import { UnverifiedLabPrompts } from './unverified-labs.tsx';
 import { useExamSession } from './use-exam-session.ts';
 
 const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] as const;
@@ -29,27 +29,27 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <ClassHeader title={now.facts.title} pin={now.pin} seats={now.candidates.length} />
+        <JoinDetailsHeader title={now.facts.title} pin={now.pin} seats={now.candidates.length} />
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
             {formatApiError(problem, t)}
           </p>
         )}
-        <SessionDetails now={now} />
+        <SessionDetails overview={now} />
         {now.isReviewHeld && (
-          <ReleaseReviewButton now={now} onRelease={() => act(`exams/${classId}/release`)} />
+          <ReleaseReviewButton overview={now} onRelease={() => act(`exams/${classId}/release`)} />
         )}
         <AdmissionControls classId={classId} isLocked={now.isLocked} seats={now.candidates} />
-        <UnverifiedLabs
+        <UnverifiedLabPrompts
           candidates={now.candidates}
           onDecide={(seat, body) => act(`candidates/${seat}/lab`, body)}
         />
         {now.candidates.length === 0 ? (
           <p className="app-card class-empty">{t('desk.empty')}</p>
         ) : (
-          <Candidates now={now} act={act} />
+          <Candidates overview={now} act={act} />
         )}
-        {now.appeals.length > 0 && <Appeals classId={classId} now={now} act={act} />}
+        {now.appeals.length > 0 && <AppealList classId={classId} overview={now} act={act} />}
         <p className="class-quiet">
           <a href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>{t('desk.back')}</a>
         </p>
@@ -59,7 +59,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
 }
 
 /** Shows the session's settings and the Export CSV button. */
-function SessionDetails({ now }: { readonly now: ExamSessionOverview }) {
+function SessionDetails({ overview: now }: { readonly overview: ExamSessionOverview }) {
   const { t, i18n } = useTranslation('class');
   const { exam, from, until, password } = now.facts;
   const format = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
@@ -90,10 +90,10 @@ function SessionDetails({ now }: { readonly now: ExamSessionOverview }) {
 }
 
 function Candidates({
-  now,
+  overview: now,
   act,
 }: {
-  readonly now: ExamSessionOverview;
+  readonly overview: ExamSessionOverview;
   readonly act: ReturnType<typeof useExamSession>['act'];
 }) {
   const { t } = useTranslation('class');
@@ -118,10 +118,10 @@ function Candidates({
           {sortCandidatesByUrgency(now.candidates, now.clock).map((one) => (
             <CandidateTableRow
               key={one.id}
-              one={one}
+              candidate={one}
               clock={now.clock}
               onLate={() => act(`candidates/${one.id}/late`)}
-              onExtra={() => setDialog({ what: 'extra', of: one })}
+              onExtraTime={() => setDialog({ what: 'extra', of: one })}
               onRemove={() => setDialog({ what: 'remove', of: one })}
             />
           ))}
@@ -129,9 +129,9 @@ function Candidates({
       </table>
       {dialog?.what === 'extra' && (
         <ExtraTimeDialog
-          one={dialog.of}
+          candidate={dialog.of}
           onClose={close}
-          onGive={(minutes) => {
+          onGrant={(minutes) => {
             close();
             act(`candidates/${dialog.of.id}/extra`, { minutes });
           }}

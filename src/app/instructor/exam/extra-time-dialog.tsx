@@ -5,13 +5,13 @@ import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Prompts for a candidate's extra time in minutes. */
 export function ExtraTimeDialog(props: {
-  readonly one: CandidateRow;
-  readonly onGive: (minutes: number) => void;
+  readonly candidate: CandidateRow;
+  readonly onGrant: (minutes: number) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
   const id = useId();
-  const { one, onGive, onClose } = props;
+  const { candidate: one, onGrant: onGive, onClose } = props;
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     onGive(Number(new FormData(event.currentTarget).get('minutes')));

@@ -5,10 +5,10 @@ import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Releases a withheld review before the exam session closes. */
 export function ReleaseReviewButton({
-  now,
+  overview: now,
   onRelease,
 }: {
-  readonly now: ExamSessionOverview;
+  readonly overview: ExamSessionOverview;
   readonly onRelease: () => void;
 }) {
   const { t } = useTranslation('class');

@@ -1,13 +1,16 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CandidateRow, LabDecision } from '#exam';
+import type { CandidateRow, UnverifiedLabDecision } from '#exam';
 import { selectTranslation } from '#i18n';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Asks the instructor how to grade each lab that the server could not verify. */
-export function UnverifiedLabs(props: {
+export function UnverifiedLabPrompts(props: {
   readonly candidates: readonly CandidateRow[];
-  readonly onDecide: (seat: string, body: { readonly task: string; readonly decision: LabDecision }) => void;
+  readonly onDecide: (
+    seat: string,
+    body: { readonly task: string; readonly decision: UnverifiedLabDecision },
+  ) => void;
 }) {
   const { i18n } = useTranslation();
   return props.candidates.flatMap(({ id, name, unverified }) =>
@@ -25,11 +28,11 @@ export function UnverifiedLabs(props: {
 function LabNotice(props: {
   readonly name: string;
   readonly lab: string;
-  readonly onDecide: (decision: LabDecision) => void;
+  readonly onDecide: (decision: UnverifiedLabDecision) => void;
 }) {
   const { t } = useTranslation('class');
   const { name, lab } = props;
-  const [choice, setChoice] = useState<LabDecision | null>(null);
+  const [choice, setChoice] = useState<UnverifiedLabDecision | null>(null);
   return (
     <div className="app-notice class-tools" data-kind="error">
       <span role="alert">{t('unverified.notice', { name, lab })}</span>

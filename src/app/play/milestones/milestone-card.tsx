@@ -22,7 +22,7 @@ export function MilestoneCard({ session }: { readonly session: Session }) {
         : { title: t('room:moment.firstMail'), body: t('room:moment.firstMailBody', moment) };
   return (
     <div className="moment-card" data-kind={moment.kind} aria-hidden="true">
-      <Picture moment={moment} />
+      <Picture milestone={moment} />
       <p className="moment-title">{text.title}</p>
       <p>{text.body}</p>
     </div>
@@ -58,7 +58,7 @@ function useMilestone(session: Session): Milestone | null {
   return moment;
 }
 
-function Picture({ moment }: { readonly moment: Milestone }) {
+function Picture({ milestone: moment }: { readonly milestone: Milestone }) {
   return (
     <svg
       viewBox="0 0 64 48"

@@ -10,13 +10,13 @@ export function ObjectiveChecklist(props: {
   readonly names: Readonly<Record<string, string>> | undefined;
 }) {
   const { view, names } = props;
-  if (view.steps.length === 0) return <RequiredItems need={view.need} progress={view.progress} />;
+  if (view.steps.length === 0) return <RequiredItems condition={view.need} progress={view.progress} />;
   return (
     <ul className="steps">
       {view.steps.map(({ id, isDone, need, progress }) => (
         <ChecklistItem
           key={id}
-          isThere={isDone}
+          isComplete={isDone}
           name={names?.[id] ?? id}
           detail={isDone ? '' : formatProgress(need, progress, translate)}
         />
@@ -26,10 +26,10 @@ export function ObjectiveChecklist(props: {
 }
 
 function RequiredItems({
-  need,
+  condition: need,
   progress,
 }: {
-  readonly need: StepCondition;
+  readonly condition: StepCondition;
   readonly progress: ConditionProgress;
 }) {
   const { t } = useTranslation('room');
@@ -47,7 +47,7 @@ function RequiredItems({
           {parts.map(({ name, isThere }) => (
             <ChecklistItem
               key={name}
-              isThere={isThere}
+              isComplete={isThere}
               name={formatRequirementItem(need, name, translate)}
               detail=""
             />
@@ -58,9 +58,13 @@ function RequiredItems({
   );
 }
 
-function ChecklistItem(props: { readonly isThere: boolean; readonly name: string; readonly detail: string }) {
+function ChecklistItem(props: {
+  readonly isComplete: boolean;
+  readonly name: string;
+  readonly detail: string;
+}) {
   const { t } = useTranslation('room');
-  const { isThere, name, detail } = props;
+  const { isComplete: isThere, name, detail } = props;
   return (
     <li className="step" data-done={isThere}>
       <span aria-hidden="true" className="step-sign">

@@ -25,9 +25,9 @@ export function ExpansionCardItem(props: ItemProps) {
   return (
     <ShelfEntry
       name={localizeEnumValue('card', part.card, translate)}
-      facts={t(`parts.cardFacts.${part.portKind}`)}
-      listing={part.listing}
-      left={part.left}
+      specs={t(`parts.cardFacts.${part.portKind}`)}
+      certification={part.listing}
+      remainingCount={part.left}
       isChosen={isChosen}
       onChoose={onChoose}
     >

@@ -2,20 +2,20 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Command, Device, Verdict, World } from '#domain';
-import { portalsOf, rows, scsiSetting } from '#domain/selectors';
+import { getScsiPortStatus, portalsOf, rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { IscsiPorts } from './iscsi-ports.tsx';
-import { LunMasks } from './lun-masks.tsx';
-import { ScsiSettings } from './scsi-settings.tsx';
+import { IscsiPortEditor } from './iscsi-ports.tsx';
+import { LunMaskEditor } from './lun-masks.tsx';
+import { ScsiSettingsEditor } from './scsi-settings.tsx';
 import { SlotList } from './slot-list.tsx';
 import { ZoneEditor } from './zone-editor.tsx';
 import './parts.css';
 
 const sectionsOf = (world: World, device: Device) => ({
   slots: (device.slots ?? 0) > 0,
-  scsi: device.ports.some((port) => scsiSetting(world, port) !== null),
+  scsi: device.ports.some((port) => getScsiPortStatus(world, port) !== null),
   iscsi: portalsOf(world, device.id).length > 0,
   zones: device.deviceKind === 'fcSwitch',
   disks: rows(world, 'disk').some(({ array }) => array === device.id),
@@ -28,7 +28,7 @@ export function hasDeviceSettings(world: World, device: Device): boolean {
 }
 
 /** Edits a device's hardware settings: cards, SCSI, iSCSI ports, zones and LUN masks. */
-export function DeviceDialog(props: {
+export function DeviceSettingsDialog(props: {
   readonly session: Session;
   readonly world: World;
   readonly device: Device;
@@ -48,10 +48,10 @@ export function DeviceDialog(props: {
     <ModalDialog title={t('room:parts.settingsOf', { device: device.name })} size="wide" onClose={onClose}>
       <div className="parts-scroll">
         {has.slots && <SlotList {...section} />}
-        {has.scsi && <ScsiSettings {...section} />}
-        {has.iscsi && <IscsiPorts {...section} />}
+        {has.scsi && <ScsiSettingsEditor {...section} />}
+        {has.iscsi && <IscsiPortEditor {...section} />}
         {has.zones && <ZoneEditor {...section} />}
-        {has.disks && <LunMasks {...section} />}
+        {has.disks && <LunMaskEditor {...section} />}
       </div>
       <p className="parts-reason" role="status" data-ok={lastVerdict?.ok}>
         {lastVerdict !== null &&

@@ -2,10 +2,10 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type IscsiPortal, portalsOf } from '#domain/selectors';
 import { formatPortName } from '../../rack-room/port-text.ts';
-import type { SectionProps } from './section-props.ts';
+import type { DeviceSectionProps } from './section-props.ts';
 
 /** Edits the addresses of an array's iSCSI ports, to which initiators connect (T-18). */
-export function IscsiPorts(props: SectionProps) {
+export function IscsiPortEditor(props: DeviceSectionProps) {
   const { t } = useTranslation('room');
   return (
     <section className="parts-section" aria-labelledby="iscsi-title">
@@ -18,7 +18,7 @@ export function IscsiPorts(props: SectionProps) {
   );
 }
 
-function IscsiPort({ world, onSet, portal }: SectionProps & { readonly portal: IscsiPortal }) {
+function IscsiPort({ world, onSet, portal }: DeviceSectionProps & { readonly portal: IscsiPortal }) {
   const { t } = useTranslation('room');
   const id = useId();
   const [address, setAddress] = useState(portal.address);

@@ -2,10 +2,10 @@ import { useTranslation } from 'react-i18next';
 import type { Disk } from '#domain';
 import { diskUnreachableReason, rows } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import type { SectionProps } from './section-props.ts';
+import type { DeviceSectionProps } from './section-props.ts';
 
 /** Edits which servers each disk is presented to (T-17), and shows why a server cannot access a disk. */
-export function LunMasks(props: SectionProps) {
+export function LunMaskEditor(props: DeviceSectionProps) {
   const { t } = useTranslation('room');
   const disks = rows(props.world, 'disk').filter(({ array }) => array === props.device.id);
   return (
@@ -18,7 +18,7 @@ export function LunMasks(props: SectionProps) {
   );
 }
 
-function LunMask({ world, session, onSet, disk }: SectionProps & { readonly disk: Disk }) {
+function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { readonly disk: Disk }) {
   const { t } = useTranslation('room');
   const { number, presentedTo } = disk;
   const nodes = rows(world, 'node');

@@ -1,15 +1,15 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ScsiSetting, scsiSetting } from '#domain/selectors';
+import { getScsiPortStatus, type ScsiPortStatus } from '#domain/selectors';
 import { formatPortName } from '../../rack-room/port-text.ts';
-import type { SectionProps } from './section-props.ts';
+import type { DeviceSectionProps } from './section-props.ts';
 
 const ids = Array.from({ length: 16 }, (_, id) => id);
 
 /** Edits the SCSI ID and termination of each controller in a server or array (T-15). */
-export function ScsiSettings(props: SectionProps) {
+export function ScsiSettingsEditor(props: DeviceSectionProps) {
   const { t } = useTranslation('room');
-  const settings = props.device.ports.flatMap((port) => scsiSetting(props.world, port) ?? []);
+  const settings = props.device.ports.flatMap((port) => getScsiPortStatus(props.world, port) ?? []);
   return (
     <section className="parts-section" aria-labelledby="scsi-title">
       <h3 id="scsi-title">{t('parts.scsiTitle')}</h3>
@@ -21,7 +21,7 @@ export function ScsiSettings(props: SectionProps) {
   );
 }
 
-function ScsiFieldset({ world, onSet, setting }: SectionProps & { readonly setting: ScsiSetting }) {
+function ScsiFieldset({ world, onSet, setting }: DeviceSectionProps & { readonly setting: ScsiPortStatus }) {
   const { t } = useTranslation('room');
   const field = useId();
   const { port, id, terminated, problem } = setting;

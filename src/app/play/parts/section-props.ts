@@ -2,7 +2,7 @@ import type { Command, Device, World } from '#domain';
 import type { Session } from '#session';
 
 /** Shared by all sections of the device dialog. `onSet` submits a command and displays its result. */
-export interface SectionProps {
+export interface DeviceSectionProps {
   readonly world: World;
   readonly device: Device;
   readonly session: Session;

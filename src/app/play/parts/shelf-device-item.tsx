@@ -27,9 +27,9 @@ export function ShelfDeviceItem(props: ItemProps) {
   return (
     <ShelfEntry
       name={localizeEnumValue('model', part.model, translate)}
-      facts={formatPartSpecs(part, t)}
-      listing={part.listing}
-      left={part.left}
+      specs={formatPartSpecs(part, t)}
+      certification={part.listing}
+      remainingCount={part.left}
       picture={renderDeviceSvg(part.model)}
       isChosen={isChosen}
       onChoose={onChoose}

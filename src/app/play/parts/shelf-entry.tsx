@@ -7,16 +7,16 @@ import { PartPicture } from './part-picture.tsx';
 /** An expandable parts shelf entry with the part's picture, specifications, support status and stock. */
 export function ShelfEntry(props: {
   readonly name: string;
-  readonly facts: string;
-  readonly listing: HardwareCertification;
-  readonly left: number | null;
+  readonly specs: string;
+  readonly certification: HardwareCertification;
+  readonly remainingCount: number | null;
   readonly picture?: string | undefined;
   readonly isChosen: boolean;
   readonly onChoose: () => void;
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation('room');
-  const { name, facts, listing, left, picture, isChosen } = props;
+  const { name, specs: facts, certification: listing, remainingCount: left, picture, isChosen } = props;
   const button = useRef<HTMLButtonElement>(null);
   const wasChosen = useRef(isChosen);
   useEffect(() => {

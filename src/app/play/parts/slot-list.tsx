@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
 import { translate } from '#i18n';
-import type { SectionProps } from './section-props.ts';
+import type { DeviceSectionProps } from './section-props.ts';
 
 /** Lists a server's expansion slots and the cards installed in them. */
-export function SlotList({ device, onSet }: SectionProps) {
+export function SlotList({ device, onSet }: DeviceSectionProps) {
   const { t } = useTranslation('room');
   const slots = Array.from({ length: device.slots ?? 0 }, (_, index) => index + 1);
   return (

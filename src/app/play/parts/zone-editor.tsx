@@ -1,15 +1,15 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Device, PortId, World, Zone } from '#domain';
-import { portsOf } from '#domain/selectors';
+import { listDevicePorts } from '#domain/selectors';
 import { findConnectedPort } from '../../rack-room/hardware-commands.ts';
 import { formatPortName } from '../../rack-room/port-text.ts';
-import type { SectionProps } from './section-props.ts';
+import type { DeviceSectionProps } from './section-props.ts';
 
 const localPortName = (port: PortId): string => port.slice(port.indexOf('/') + 1);
 
 /** Edits a Fibre Channel switch's zones (T-17). Changes take effect only when they are activated. */
-export function ZoneEditor({ world, device, onSet }: SectionProps) {
+export function ZoneEditor({ world, device, onSet }: DeviceSectionProps) {
   const { t } = useTranslation('room');
   const [zones, setZones] = useState<readonly Zone[]>(device.zones ?? []);
   const activate = () =>
@@ -63,7 +63,7 @@ function ZoneFieldset(props: {
 }) {
   const { t } = useTranslation('room');
   const { world, device, number, zone, onChange } = props;
-  const ports = portsOf(world, device).filter(({ portKind }) => portKind === 'fc');
+  const ports = listDevicePorts(world, device).filter(({ portKind }) => portKind === 'fc');
   const toggle = (port: string) =>
     onChange({
       ...zone,

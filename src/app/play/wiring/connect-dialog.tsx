@@ -9,7 +9,7 @@ import { formatPortName } from '../../rack-room/port-text.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 
 /** Lets the user connect a cable from `port` to one of the compatible ports. */
-export function ConnectDialog(props: {
+export function ConnectCableDialog(props: {
   readonly session: Session;
   readonly world: World;
   readonly port: PortId;

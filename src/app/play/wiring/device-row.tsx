@@ -2,7 +2,11 @@ import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Device, DeviceId, World } from '#domain';
 import { deviceStatus, findComputerByDevice } from '#domain/selectors';
 import type { Session } from '#session';
-import { pressPower, replaceDisk, submitWithFeedback } from '../../rack-room/hardware-commands.ts';
+import {
+  pressPower,
+  submitSystemDiskReplacement,
+  submitWithFeedback,
+} from '../../rack-room/hardware-commands.ts';
 import { hasDeviceSettings } from '../parts/device-dialog.tsx';
 import { HoldPowerButton } from './hold-button.tsx';
 
@@ -126,7 +130,7 @@ function DiskButton({
   return (
     <CellButton
       label={t('wiring.replaceDiskNamed', { device })}
-      onPress={() => replaceDisk(session, node, device)}
+      onPress={() => submitSystemDiskReplacement(session, node, device)}
       text={t('wiring.replaceDisk')}
     />
   );

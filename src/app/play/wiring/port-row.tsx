@@ -3,7 +3,7 @@ import type { Port, PortId, World } from '#domain';
 import { cableStatusAtPort } from '#domain/selectors';
 import type { Session } from '#session';
 import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
-import { connectionName, formatPortName, getLinkStateKeys } from '../../rack-room/port-text.ts';
+import { formatPortName, getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
 
 /** A port's row in the wiring list, with its cable destination, link state and actions. */
 export function PortRow(props: {
@@ -17,7 +17,7 @@ export function PortRow(props: {
   const { session, world, port, onShow } = props;
   const other = findConnectedPort(world, port.id);
   const name = formatPortName(world, port.id);
-  const connection = connectionName(world, port.id);
+  const connection = getWindowsConnectionName(world, port.id);
   const isPower = port.portKind === 'inlet' || port.portKind === 'outlet';
   const link = cableStatusAtPort(world, port.id);
   return (
@@ -37,7 +37,7 @@ export function PortRow(props: {
         )}
       </td>
       <td tabIndex={-1} data-cell="" className="wiring-link" data-link={link}>
-        {t(`wiring.${getLinkStateKeys(isPower)[link]}`)}
+        {t(`wiring.${getLinkStateTextKeys(isPower)[link]}`)}
       </td>
       <td>
         <button

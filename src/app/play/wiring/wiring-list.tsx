@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeviceId, PortId, World } from '#domain';
-import { portsOf, rows } from '#domain/selectors';
+import { listDevicePorts, rows } from '#domain/selectors';
 import type { Session } from '#session';
-import { DeviceDialog } from '../parts/device-dialog.tsx';
-import { ConnectDialog } from './connect-dialog.tsx';
+import { DeviceSettingsDialog } from '../parts/device-dialog.tsx';
+import { ConnectCableDialog } from './connect-dialog.tsx';
 import { DeviceRow } from './device-row.tsx';
 import { PortRow } from './port-row.tsx';
 import { useGridKeyboardNavigation } from './use-grid-keys.ts';
@@ -53,7 +53,7 @@ export function WiringList(props: {
                 onOpenScreen={props.onOpenScreen}
                 onSettings={setSetting}
               />
-              {portsOf(world, device).map((port) => (
+              {listDevicePorts(world, device).map((port) => (
                 <PortRow
                   key={port.id}
                   session={session}
@@ -68,10 +68,15 @@ export function WiringList(props: {
         </table>
       </div>
       {device !== undefined && (
-        <DeviceDialog session={session} world={world} device={device} onClose={() => setSetting(null)} />
+        <DeviceSettingsDialog
+          session={session}
+          world={world}
+          device={device}
+          onClose={() => setSetting(null)}
+        />
       )}
       {connecting !== null && (
-        <ConnectDialog
+        <ConnectCableDialog
           session={session}
           world={world}
           port={connecting}

@@ -14,7 +14,7 @@ import {
 } from './console-driver.ts';
 import { createHotAreaSession } from './hot-area-session.ts';
 
-const ServerDesktop = lazyView(async () => (await loadConsoles()).ServerDesktop);
+const ServerDesktop = lazyView(async () => (await loadConsoles()).KvmSwitch);
 
 /** The bounds of the control that represents an answer option. */
 export interface Hotspot extends PixelBounds {

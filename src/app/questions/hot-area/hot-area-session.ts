@@ -1,7 +1,7 @@
 import type { HotAreaScreenSpec } from '#exam';
 import type { ConsoleId } from '#levels';
 import { buildScenarioLab, createStepRunner, type LabDefinition } from '#scenarios';
-import { createSessionTarget, type Session } from '#session';
+import { type Session, sessionToScriptTarget } from '#session';
 import { loadConsoles } from '../../play/load-consoles.ts';
 import { createSandboxSession } from '../sandbox-session.ts';
 
@@ -18,7 +18,7 @@ export async function createHotAreaSession({
   const built = buildScenarioLab(room);
   if (!built.ok) throw new Error(built.error);
   const session = createSandboxSession('screen', built.value, {}, null);
-  const runStep = createStepRunner({ ...built.value, stage: createSessionTarget(session) });
+  const runStep = createStepRunner({ ...built.value, stage: sessionToScriptTarget(session) });
   for (const step of room.steps) runStep(step);
   openOnDesktop(session, node, console as ConsoleId);
   return session;

@@ -5,7 +5,7 @@ import { selectTranslation } from '#i18n';
 import { ConsolePicture, type Hotspot } from './console-picture.tsx';
 import './hot-area.css';
 
-interface HotAreaProps {
+interface HotAreaQuestionViewProps {
   readonly item: ExamQuestion;
   readonly answer: Answer;
   /** If undefined, the answer is read-only. */
@@ -14,7 +14,7 @@ interface HotAreaProps {
 }
 
 /** A question whose options are controls in a console. During review, the explanations appear below it. */
-export function HotArea({ item, answer, onAnswer, isExplained }: HotAreaProps) {
+export function HotAreaQuestionView({ item, answer, onAnswer, isExplained }: HotAreaQuestionViewProps) {
   const { t, i18n } = useTranslation('practice');
   const frame = useRef<HTMLDivElement>(null);
   const width = useSettledWidth(frame);

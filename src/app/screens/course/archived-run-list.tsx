@@ -16,7 +16,7 @@ export function ArchivedRunList({
   readonly onChange: () => void;
 }) {
   const { t, i18n } = useTranslation('app');
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const [runToDelete, setRunToDelete] = useState<ArchivedRun | null>(null);
   if (runs.length === 0) return null;
   const nameOf = ({ at, run }: ArchivedRun) => {
@@ -34,7 +34,7 @@ export function ArchivedRunList({
         {runs.map((archived) => (
           <ArchivedRunItem
             key={archived.key}
-            aside={archived}
+            archivedRun={archived}
             name={nameOf(archived)}
             onDelete={() => setRunToDelete(archived)}
           />
@@ -48,7 +48,7 @@ export function ArchivedRunList({
           onCancel={() => setRunToDelete(null)}
           onConfirm={() => {
             setRunToDelete(null);
-            void keeper.remove(runToDelete.key).then(() => {
+            void storage.remove(runToDelete.key).then(() => {
               announce(t('aside.deleted'));
               onChange();
             });
@@ -60,19 +60,19 @@ export function ArchivedRunList({
 }
 
 function ArchivedRunItem(props: {
-  readonly aside: ArchivedRun;
+  readonly archivedRun: ArchivedRun;
   readonly name: string;
   readonly onDelete: () => void;
 }) {
   const { t } = useTranslation('app');
   const services = useServices();
-  const { key, run } = props.aside;
+  const { key, run } = props.archivedRun;
   const { levelId } = run;
   const open = async () => {
     // Swap the level's current run with the archived one.
     const { closeAndArchiveRun } = await import('../../game/active-game.ts');
     await closeAndArchiveRun(services, levelId);
-    await restoreArchivedRun(services.keeper, props.aside);
+    await restoreArchivedRun(services.storage, props.archivedRun);
     const isRunning = run.outcome === 'running';
     navigate(isRunning ? { screen: 'play', levelId, seed: null } : { screen: 'debrief', levelId });
   };

@@ -76,12 +76,12 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
                   key={chapter.id}
                   id={chapter.id}
                   levels={chapter.levels}
-                  onAsideChange={reloadArchive}
+                  onArchiveChange={reloadArchive}
                 />
               ),
           )}
           <p className="course-more">{t('course.more')}</p>
-          <CustomLevelsSection runs={runs} asideRuns={archivedRuns} onAsideChange={reloadArchive} />
+          <CustomLevelsSection runs={runs} archivedRuns={archivedRuns} onArchiveChange={reloadArchive} />
           <FooterLinks />
         </div>
         <FloorPlan
@@ -146,11 +146,11 @@ function scrollToHeading(headingId: string): void {
 function Chapter({
   id,
   levels,
-  onAsideChange,
+  onArchiveChange: onAsideChange,
 }: {
   readonly id: ChapterId;
   readonly levels: readonly CourseLevel[];
-  readonly onAsideChange: () => void;
+  readonly onArchiveChange: () => void;
 }) {
   const { t } = useTranslation('app');
   const titleId = chapterHeadingId(id);

@@ -15,7 +15,7 @@ export function CreateLevelForm() {
   const id = useId();
   const [from, setFrom] = useState('');
   const create = async () => {
-    const { createLevel } = await import('../../custom-levels/create-level.ts');
+    const { createCustomLevel: createLevel } = await import('../../custom-levels/create-level.ts');
     navigate({ screen: 'editor', levelId: await createLevel(services, from === '' ? null : from) });
   };
   return (

@@ -1,6 +1,6 @@
 import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { exportLevel } from '../../custom-levels/export-level.ts';
+import { downloadLevelZip } from '../../custom-levels/export-level.ts';
 import { LazyValidationPanel } from '../../custom-levels/lazy-validation-panel.tsx';
 import { deleteCustomLevel } from '../../custom-levels/level-store.ts';
 import { hrefOf } from '../../routes/route.ts';
@@ -49,7 +49,7 @@ export function CustomLevelActions({ levelId }: { readonly levelId: string }) {
           className="app-button"
           data-size="small"
           aria-describedby={titleId}
-          onClick={() => void exportLevel(services.keeper, levelId)}
+          onClick={() => void downloadLevelZip(services.storage, levelId)}
         >
           {t('own.export')}
         </button>

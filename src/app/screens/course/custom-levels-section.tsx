@@ -13,8 +13,8 @@ import './custom-levels.css';
 /** Lists the custom levels, with controls to import or create more. */
 export function CustomLevelsSection(props: {
   readonly runs: readonly RunRecord[] | null;
-  readonly asideRuns: readonly ArchivedRun[];
-  readonly onAsideChange: () => void;
+  readonly archivedRuns: readonly ArchivedRun[];
+  readonly onArchiveChange: () => void;
 }) {
   const { t } = useTranslation('app');
   const services = useServices();
@@ -37,8 +37,8 @@ export function CustomLevelsSection(props: {
                 run={props.runs?.find((run) => run.levelId === levelId) ?? null}
               >
                 <ArchivedRunList
-                  runs={props.asideRuns.filter(({ run }) => run.levelId === levelId)}
-                  onChange={props.onAsideChange}
+                  runs={props.archivedRuns.filter(({ run }) => run.levelId === levelId)}
+                  onChange={props.onArchiveChange}
                 />
                 <CustomLevelActions levelId={levelId} />
               </LevelCard>

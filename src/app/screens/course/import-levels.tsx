@@ -1,8 +1,8 @@
 import { type DragEvent, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ChosenFile, getSelectedFiles, readDroppedFiles } from '../../custom-levels/chosen-files.ts';
-import type { LevelImport } from '../../custom-levels/import-levels.ts';
-import { LevelProblems } from '../../custom-levels/level-problems.tsx';
+import type { LevelImportResult } from '../../custom-levels/import-levels.ts';
+import { LevelErrorList } from '../../custom-levels/level-problems.tsx';
 import { useServices } from '../../services/services.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
@@ -10,16 +10,16 @@ import { useLevelTitleLookup } from '../../shell/level-title.ts';
 /** The state of the current import. */
 type State =
   | { readonly kind: 'idle' | 'reading' }
-  | { readonly kind: 'done'; readonly found: LevelImport }
+  | { readonly kind: 'done'; readonly found: LevelImportResult }
   /** Waiting for confirmation to replace the existing levels listed in `known`. */
-  | { readonly kind: 'asking'; readonly found: LevelImport; readonly known: readonly string[] };
+  | { readonly kind: 'asking'; readonly found: LevelImportResult; readonly known: readonly string[] };
 
 /** Parses and stores the selected levels, confirming before it replaces any. Loads the parser on demand. */
 function useLevelImport() {
   const services = useServices();
   const [state, setState] = useState<State>({ kind: 'idle' });
   const isKnown = (levelId: string) => services.ownLevels.get()[levelId] !== undefined;
-  const keep = async (found: LevelImport) => {
+  const keep = async (found: LevelImportResult) => {
     const { saveImportedLevels: keepLevels } = await import('../../custom-levels/import-levels.ts');
     await keepLevels(services, found.levels);
     setState({ kind: 'done', found });
@@ -77,7 +77,7 @@ export function LevelImportPanel() {
         )}
       </div>
       {state.kind === 'done' && state.found.problems.length > 0 && (
-        <LevelProblems
+        <LevelErrorList
           title={t('own.wrong', { count: state.found.problems.length })}
           problems={state.found.problems}
         />

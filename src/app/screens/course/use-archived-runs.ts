@@ -4,9 +4,9 @@ import { type ArchivedRun, readArchivedRuns } from '../../store/runs.ts';
 
 /** Returns the archived runs and a function that reloads them. */
 export function useArchivedRuns(): readonly [readonly ArchivedRun[], () => void] {
-  const { keeper } = useServices();
+  const { storage } = useServices();
   const [runs, setRuns] = useState<readonly ArchivedRun[]>([]);
-  const read = useCallback(() => void readArchivedRuns(keeper).then(setRuns), [keeper]);
+  const read = useCallback(() => void readArchivedRuns(storage).then(setRuns), [storage]);
   useEffect(read, [read]);
   return [runs, read];
 }

@@ -114,7 +114,7 @@ function SoundSettings() {
 function StorageSettings() {
   const { t } = useTranslation('app');
   const services = useServices();
-  const isPersistent = useStore(services.keeper.isLasting);
+  const isPersistent = useStore(services.storage.isPersistent);
   const [isConfirming, setIsConfirming] = useState(false);
   return (
     <section className="app-card settings-card" aria-labelledby="settings-keeping">

@@ -4,7 +4,7 @@ import { useSettings } from '../../services/services.ts';
 import { formatKeyName } from '../../shell/key-text.ts';
 import {
   defaultShortcuts,
-  isShortcutKey,
+  isBindableKey,
   remapShortcut,
   type ShortcutAction,
   shortcutActions,
@@ -21,7 +21,7 @@ export function ShortcutSettings() {
       setWaitingFor(null);
       return;
     }
-    if (!isShortcutKey(event.key) || event.ctrlKey || event.altKey || event.metaKey) return;
+    if (!isBindableKey(event.key) || event.ctrlKey || event.altKey || event.metaKey) return;
     event.preventDefault();
     change({ shortcuts: remapShortcut(settings.shortcuts, action, event.key) });
     setWaitingFor(null);

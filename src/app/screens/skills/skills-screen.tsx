@@ -14,8 +14,8 @@ import './skills.css';
 
 /** Shows progress by skill, the reviews that are due, and today's recommended level. */
 export function SkillsScreen() {
-  const { keeper } = useServices();
-  const practice = usePromise(() => openCrossTabStore(keeper, 'practice', parseReviewSchedule), 'practice');
+  const { storage } = useServices();
+  const practice = usePromise(() => openCrossTabStore(storage, 'practice', parseReviewSchedule), 'practice');
   return practice === null ? <Loading /> : <Skills store={practice} />;
 }
 
@@ -52,7 +52,7 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
         </div>
         <ul className="skills">
           {listSkillProgress(levelIndex, progress, practice, now).map((standing) => (
-            <Row key={standing.skill} standing={standing} nameOf={(id) => textsOf(id).title} />
+            <Row key={standing.skill} progress={standing} nameOf={(id) => textsOf(id).title} />
           ))}
         </ul>
       </main>
@@ -60,9 +60,9 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
   );
 }
 
-function Row(props: { readonly standing: SkillProgress; readonly nameOf: (levelId: string) => string }) {
+function Row(props: { readonly progress: SkillProgress; readonly nameOf: (levelId: string) => string }) {
   const { t } = useTranslation(['practice', 'app']);
-  const { skill, won, levels, due, next } = props.standing;
+  const { skill, won, levels, due, next } = props.progress;
   const name = t(`app:course.skill.${skill}`);
   return (
     <li className="app-card skills-row">

@@ -9,7 +9,7 @@ export interface AddNodesFields {
 }
 
 /** The wizard's pages, in order. */
-export const addNodesPages = [
+export const addNodesPageIds = [
   'welcome',
   'computers',
   'analyzing',
@@ -19,9 +19,9 @@ export const addNodesPages = [
   'completing',
 ] as const;
 
-export type AddNodesPage = (typeof addNodesPages)[number];
+export type AddNodesPageId = (typeof addNodesPageIds)[number];
 
-const pageByReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
+const pageByReason: Partial<Readonly<Record<ReasonCode, AddNodesPageId>>> = {
   'node.unknown': 'computers',
   'node.notRunning': 'computers',
   'node.editionCannotCluster': 'computers',
@@ -46,7 +46,7 @@ const pageByReason: Partial<Readonly<Record<ReasonCode, AddNodesPage>>> = {
 export const initialAddNodesFields: AddNodesFields = { typed: '', nodes: [], password: '' };
 
 /** Builds the command for one selected computer. The wizard adds the computers one at a time. */
-export function addNodeCommand(fields: AddNodesFields, node: string): CommandOf<'addNode'> {
+export function buildAddNodeCommand(fields: AddNodesFields, node: string): CommandOf<'addNode'> {
   return { type: 'addNode', node, password: fields.password };
 }
 
@@ -64,7 +64,7 @@ export function validateTypedComputer(
 
 /** Returns why Next is disabled on a page, or null if it is enabled. */
 export function validateAddNodesPage(
-  page: AddNodesPage,
+  page: AddNodesPageId,
   fields: AddNodesFields,
   query: (command: Command) => Verdict,
 ): Reason | null {
@@ -83,16 +83,16 @@ export function removeSelectedComputer(fields: AddNodesFields, node: string): Ad
 }
 
 function findRejectionUpToPage(
-  page: AddNodesPage,
+  page: AddNodesPageId,
   fields: AddNodesFields,
   nodes: readonly string[],
   query: (command: Command) => Verdict,
 ): Reason | null {
-  const pageIndex = addNodesPages.indexOf(page);
+  const pageIndex = addNodesPageIds.indexOf(page);
   for (const node of nodes) {
-    const verdict = query(addNodeCommand(fields, node));
+    const verdict = query(buildAddNodeCommand(fields, node));
     if (verdict.ok) continue;
-    const at = addNodesPages.indexOf(pageByReason[verdict.reason] ?? 'proposed');
+    const at = addNodesPageIds.indexOf(pageByReason[verdict.reason] ?? 'proposed');
     if (at <= pageIndex) return { reason: verdict.reason, params: verdict.params };
   }
   return null;

@@ -6,10 +6,10 @@ import type {
   ReasonParams,
   VirtualServerResourceFields,
 } from '#domain';
-import { requireNames, type WizardSpec } from '../../shared/wizard-machine.ts';
+import { validateRequiredNames, type WizardSpec } from '../../shared/wizard-machine.ts';
 import {
   type ApplicationWizardFields,
-  type ApplicationWizardPage,
+  type ApplicationWizardPageId,
   getExistingGroupName,
   getOriginalGroupDraft,
   getSelectedGroupDraft,
@@ -21,12 +21,12 @@ import {
 import {
   buildCreateResourceCommand,
   isResourceNameError,
-  type NewResourcePage,
+  type NewResourcePageId,
   newResourceWizardSpec,
 } from './new-resource.ts';
 
 /** Defines the Cluster Application wizard, which submits `configureApplication`. */
-export const applicationWizardSpec: WizardSpec<ApplicationWizardFields, ApplicationWizardPage> = {
+export const applicationWizardSpec: WizardSpec<ApplicationWizardFields, ApplicationWizardPageId> = {
   getPages: listApplicationWizardPages,
   buildCommand: (fields) => buildConfigureApplicationCommand(withPlaceholderName(fields)),
   findErrorPage: findPageForRejection,
@@ -105,22 +105,22 @@ function changedPolicy(fields: ApplicationWizardFields): NewVirtualServerFields[
   };
 }
 
-function missingFields(page: ApplicationWizardPage, fields: ApplicationWizardFields): Reason | null {
+function missingFields(page: ApplicationWizardPageId, fields: ApplicationWizardFields): Reason | null {
   switch (page) {
     case 'server':
-      return fields.server === 'existing' ? requireNames(fields.existingServer) : null;
+      return fields.server === 'existing' ? validateRequiredNames(fields.existingServer) : null;
     case 'resourceGroup':
-      return fields.groupChoice === 'existing' ? requireNames(fields.existingGroup) : null;
+      return fields.groupChoice === 'existing' ? validateRequiredNames(fields.existingGroup) : null;
     case 'groupName':
-      return requireNames(getSelectedGroupDraft(fields).name);
+      return validateRequiredNames(getSelectedGroupDraft(fields).name);
     case 'access':
-      return requireNames(fields.networkName) ?? missingAddress(fields.address);
+      return validateRequiredNames(fields.networkName) ?? missingAddress(fields.address);
     case 'advanced': {
       const names = getVirtualServerResourceNames(fields);
-      return requireNames(names.ip, names.name);
+      return validateRequiredNames(names.ip, names.name);
     }
     case 'resourceName':
-      return requireNames(fields.application.resource);
+      return validateRequiredNames(fields.application.resource);
     case 'networkName':
     case 'disk':
     case 'dataDirectory':
@@ -143,7 +143,7 @@ function findPageForRejection(
   reason: ReasonCode,
   fields: ApplicationWizardFields,
   params: ReasonParams,
-): ApplicationWizardPage | null {
+): ApplicationWizardPageId | null {
   if (reason === 'application.nothingToDo') return 'application';
   switch (params['part']) {
     case 'group':
@@ -169,10 +169,10 @@ function findPageForRejection(
 }
 
 /** A missing group must be selected again. Preferred owners are fixed in the advanced properties. */
-const ownerPage = (reason: ReasonCode): ApplicationWizardPage =>
+const ownerPage = (reason: ReasonCode): ApplicationWizardPageId =>
   reason === 'group.unknown' ? 'resourceGroup' : 'advanced';
 
-const equivalentPages: Partial<Readonly<Record<NewResourcePage, ApplicationWizardPage>>> = {
+const equivalentPages: Partial<Readonly<Record<NewResourcePageId, ApplicationWizardPageId>>> = {
   resource: 'type',
   owners: 'dependencies',
 };
@@ -181,7 +181,7 @@ function findApplicationResourcePage(
   reason: ReasonCode,
   fields: ApplicationWizardFields,
   params: ReasonParams,
-): ApplicationWizardPage | null {
+): ApplicationWizardPageId | null {
   const { resource, resourceType } = withPlaceholderName(fields).application;
   if (reason.startsWith('name.')) {
     const isNetworkName = resourceType === 'Network Name' && !isResourceNameError(resource.trim(), params);
@@ -189,5 +189,5 @@ function findApplicationResourcePage(
   }
   const page = newResourceWizardSpec.findErrorPage(reason, fields.application, params);
   if (page === null || page === 'summary') return null;
-  return equivalentPages[page] ?? (page as ApplicationWizardPage);
+  return equivalentPages[page] ?? (page as ApplicationWizardPageId);
 }

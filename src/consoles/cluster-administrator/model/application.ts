@@ -1,17 +1,21 @@
 import type { World } from '#domain';
 import {
-  clientNetworkOf,
   defaultFailoverPolicy,
+  findClientNetworkForAddress,
   findGroupByName,
   findNetworkByName,
   isVirtualServer,
-  members,
-  resourcesOf,
-  virtualServers,
+  listClusterNodes,
+  listGroupResources,
+  listVirtualServerGroups,
 } from '#domain/selectors';
 import type { WizardState } from '../../shared/wizard-machine.ts';
 import { createGroupDraft, type GroupDraft } from './group-draft.ts';
-import { initialResourceWizardState, type NewResourceFields, newResourcePages } from './new-resource.ts';
+import {
+  initialResourceWizardState,
+  listNewResourcePageIds,
+  type NewResourceFields,
+} from './new-resource.ts';
 
 type GroupDrafts = Readonly<Record<string, GroupDraft>>;
 
@@ -50,12 +54,12 @@ export interface ApplicationWizardFields {
 }
 
 /** The type-specific pages that follow Dependencies in the New Resource wizard. */
-export type TypeSpecificPage = Exclude<
-  ReturnType<typeof newResourcePages>[number],
+export type TypeSpecificPageId = Exclude<
+  ReturnType<typeof listNewResourcePageIds>[number],
   'resource' | 'owners' | 'dependencies' | 'summary'
 >;
 
-export type ApplicationWizardPage =
+export type ApplicationWizardPageId =
   | 'welcome'
   | 'server'
   | 'resourceGroup'
@@ -66,19 +70,19 @@ export type ApplicationWizardPage =
   | 'type'
   | 'resourceName'
   | 'dependencies'
-  | TypeSpecificPage
+  | TypeSpecificPageId
   | 'completing';
 
-const serverPages: readonly ApplicationWizardPage[] = ['resourceGroup', 'groupName', 'access', 'advanced'];
+const serverPages: readonly ApplicationWizardPageId[] = ['resourceGroup', 'groupName', 'access', 'advanced'];
 
-function isTypePage(page: ReturnType<typeof newResourcePages>[number]): page is TypeSpecificPage {
+function isTypePage(page: ReturnType<typeof listNewResourcePageIds>[number]): page is TypeSpecificPageId {
   return page !== 'resource' && page !== 'owners' && page !== 'dependencies' && page !== 'summary';
 }
 
 /** Returns the wizard's pages for the current selections. */
 export function listApplicationWizardPages(
   fields: ApplicationWizardFields,
-): readonly ApplicationWizardPage[] {
+): readonly ApplicationWizardPageId[] {
   return [
     'welcome',
     'server',
@@ -89,7 +93,7 @@ export function listApplicationWizardPages(
           'type',
           'resourceName',
           'dependencies',
-          ...newResourcePages(fields.application).filter(isTypePage),
+          ...listNewResourcePageIds(fields.application).filter(isTypePage),
         ] as const)
       : []),
     'completing',
@@ -108,7 +112,7 @@ export function getOriginalGroupDraft(fields: ApplicationWizardFields): GroupDra
 }
 
 /** Returns a field update that applies `part` to the selected group's settings. */
-export function updateGroupDraft(
+export function buildGroupDraftPatch(
   fields: ApplicationWizardFields,
   part: Partial<GroupDraft>,
 ): Partial<ApplicationWizardFields> {
@@ -123,7 +127,7 @@ export function withMatchingNetwork(
 ): Partial<ApplicationWizardFields> {
   const network =
     change.network === undefined
-      ? clientNetworkOf(world, change.address ?? '')
+      ? findClientNetworkForAddress(world, change.address ?? '')
       : findNetworkByName(world, change.network);
   return network === undefined ? change : { network: network.name, mask: network.mask, ...change };
 }
@@ -152,7 +156,8 @@ export function listApplicationDependencyOptions(
 ): readonly string[] {
   const used = fields.server === 'existing' ? fields.existingServer : getExistingGroupName(fields);
   const group = findGroupByName(world, used);
-  const existing = group === undefined ? [] : resourcesOf(world, group).map((resource) => resource.name);
+  const existing =
+    group === undefined ? [] : listGroupResources(world, group).map((resource) => resource.name);
   if (fields.server === 'existing') return existing;
   const { ip, name } = getVirtualServerResourceNames(fields);
   return [...existing, ip, name];
@@ -175,10 +180,10 @@ const newGroupDraft: GroupDraft = {
 export function initialApplicationWizardState(
   world: World,
   group: string,
-): WizardState<ApplicationWizardFields, ApplicationWizardPage> {
+): WizardState<ApplicationWizardFields, ApplicationWizardPageId> {
   const found = findGroupByName(world, group);
   const isServer = found !== undefined && isVirtualServer(world, found);
-  const owners = members(world).map((node) => node.name);
+  const owners = listClusterNodes(world).map((node) => node.name);
   const part: VirtualServerResourceDraft = { resource: null, description: '', possibleOwners: owners };
   const { fields } = initialResourceWizardState(world, group);
   const drafts = Object.values(world.entities.group).map(
@@ -188,7 +193,7 @@ export function initialApplicationWizardState(
     page: 'welcome',
     fields: {
       server: isServer ? 'existing' : 'new',
-      existingServer: isServer ? group : (virtualServers(world)[0]?.name ?? ''),
+      existingServer: isServer ? group : (listVirtualServerGroups(world)[0]?.name ?? ''),
       groupChoice: found === undefined || isServer ? 'new' : 'existing',
       existingGroup: found === undefined || isServer ? '' : group,
       groups: Object.fromEntries(drafts),

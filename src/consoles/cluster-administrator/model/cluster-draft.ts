@@ -44,7 +44,10 @@ export function clusterDraftToCommands(world: World, draft: ClusterDraft): reado
 }
 
 /** Lists the resources whose type can hold the quorum, even if they are currently offline. */
-export function quorumCandidates(world: World, query: (command: Command) => Verdict): readonly Resource[] {
+export function listQuorumCapableResources(
+  world: World,
+  query: (command: Command) => Verdict,
+): readonly Resource[] {
   return rows(world, 'resource').filter((resource) => {
     const verdict = query({ type: 'setQuorum', resource: resource.name });
     return verdict.ok || verdict.reason !== 'quorum.typeCannot';
@@ -52,7 +55,7 @@ export function quorumCandidates(world: World, query: (command: Command) => Verd
 }
 
 /** Lists the names of the networks that carry internal cluster traffic, in the draft's order (W-38). */
-export function internalNetworks(world: World, draft: ClusterDraft): readonly string[] {
+export function listInternalNetworkNames(world: World, draft: ClusterDraft): readonly string[] {
   const internal = rows(world, 'network').filter(({ role }) => role === 'internal' || role === 'all');
   return draft.networks.filter((name) => internal.some((network) => network.name === name));
 }

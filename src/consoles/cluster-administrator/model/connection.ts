@@ -5,14 +5,14 @@ import {
   findNodeByName,
   isClusterServiceActive,
   isWindowsRunning,
-  members,
+  listClusterNodes,
   nicsOf,
   nicsReachEachOther,
   resourceState,
 } from '#domain/selectors';
 
 /** The target of Cluster Administrator's connection. */
-export type Connection =
+export type ClusterConnectionTarget =
   /** A specific node. The connection is lost when its Cluster service stops. */
   | { readonly kind: 'node'; readonly node: NodeId }
   /** The cluster name. The connection follows the group that contains the Network Name resource. */
@@ -22,7 +22,7 @@ export type Connection =
 export type ConnectionProblem = 'noSuchCluster' | 'notAMember' | 'serviceNotRunning' | 'unreachable';
 
 export type ConnectionResult =
-  | { readonly ok: true; readonly connection: Connection }
+  | { readonly ok: true; readonly connection: ClusterConnectionTarget }
   | { readonly ok: false; readonly problem: ConnectionProblem };
 
 /** Connects by node name or cluster name. `.` means the local computer (U-20). */
@@ -39,7 +39,7 @@ export function connectToCluster(world: World, from: ComputerNode, typed: string
 export function findConnectionProblem(
   world: World,
   from: ComputerNode,
-  connection: Connection,
+  connection: ClusterConnectionTarget,
 ): ConnectionProblem | null {
   const node =
     connection.kind === 'node' ? world.entities.node[connection.node] : findClusterNameOwner(world);
@@ -53,16 +53,20 @@ export function findConnectionProblem(
 export function listConnectionTargets(world: World): readonly string[] {
   const cluster = clusterNetworkName(world);
   if (cluster === null) return ['.'];
-  return ['.', cluster, ...members(world).map((node) => node.name)];
+  return ['.', cluster, ...listClusterNodes(world).map((node) => node.name)];
 }
 
 /** Lists the clusters for the Browse dialog, which are those reachable by name from this computer. */
-export function clustersInDomain(world: World, from: ComputerNode): readonly string[] {
+export function listReachableClusterNames(world: World, from: ComputerNode): readonly string[] {
   const name = clusterNetworkName(world);
   return name !== null && connectToCluster(world, from, name).ok ? [name] : [];
 }
 
-function attemptConnection(world: World, from: ComputerNode, connection: Connection): ConnectionResult {
+function attemptConnection(
+  world: World,
+  from: ComputerNode,
+  connection: ClusterConnectionTarget,
+): ConnectionResult {
   const problem = findConnectionProblem(world, from, connection);
   return problem === null ? { ok: true, connection } : { ok: false, problem };
 }

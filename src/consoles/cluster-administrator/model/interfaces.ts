@@ -1,5 +1,5 @@
 import type { ClusterNetwork, ComputerNode, Nic, World } from '#domain';
-import { findNicOnNetwork, members, rows } from '#domain/selectors';
+import { findNicOnNetwork, listClusterNodes, rows } from '#domain/selectors';
 
 /** The adapter that connects a node to a cluster network. */
 export interface ClusterInterface {
@@ -11,7 +11,7 @@ export interface ClusterInterface {
 /** Lists the cluster's network interfaces. Only a node's first adapter on each network counts (W-44). */
 export function clusterInterfaces(world: World): readonly ClusterInterface[] {
   return rows(world, 'network').flatMap((network) =>
-    members(world).flatMap((node) => {
+    listClusterNodes(world).flatMap((node) => {
       const nic = findNicOnNetwork(world, node.id, network);
       return nic === undefined ? [] : [{ node, network, nic }];
     }),

@@ -31,7 +31,7 @@ export type ColumnId =
   | 'description';
 
 /** The content of a list cell: literal text or a value to translate. */
-export type Cell =
+export type DetailsListCell =
   | ObjectLabel
   | { readonly state: DisplayState['key'] }
   | { readonly type: string }
@@ -42,7 +42,7 @@ export interface ListRow {
   readonly key: string;
   readonly object: ClusterObject;
   readonly badge: StatusBadge | null;
-  readonly cells: Partial<Readonly<Record<ColumnId, Cell>>>;
+  readonly cells: Partial<Readonly<Record<ColumnId, DetailsListCell>>>;
 }
 
 /** The contents of the details pane for the selected tree item. */

@@ -1,9 +1,9 @@
 import type { Command, Group, NodeId, Resource, Verdict, World } from '#domain';
-import { members, nodeState, resourceState, resourcesOf, rows } from '#domain/selectors';
+import { listClusterNodes, listGroupResources, nodeState, resourceState, rows } from '#domain/selectors';
 import type { ClusterObject } from './cluster-object.ts';
 
 /** The translation keys of the menu items (U-8 to U-15). */
-export type MenuKey =
+export type MenuLabelKey =
   | 'openConnection'
   | 'new'
   | 'newGroup'
@@ -67,7 +67,7 @@ export type MenuItemModel =
   | {
       readonly kind: 'action';
       readonly id: string;
-      readonly label: { readonly key: MenuKey } | { readonly text: string };
+      readonly label: { readonly key: MenuLabelKey } | { readonly text: string };
       readonly verdict: Verdict;
       readonly action: MenuAction;
       readonly isDefault?: boolean;
@@ -75,12 +75,12 @@ export type MenuItemModel =
   | {
       readonly kind: 'submenu';
       readonly id: string;
-      readonly label: { readonly key: MenuKey };
+      readonly label: { readonly key: MenuLabelKey };
       readonly items: readonly MenuItemModel[];
     };
 
 /** Checks whether the engine would accept a command, without running it. */
-export type QueryCommand = (command: Command) => Verdict;
+export type CommandValidator = (command: Command) => Verdict;
 
 const accepted: Verdict = { ok: true, warnings: [] };
 const separator: MenuItemModel = { kind: 'line' };
@@ -89,7 +89,7 @@ const separator: MenuItemModel = { kind: 'line' };
 export function buildContextMenu(
   world: World,
   object: ClusterObject,
-  query: QueryCommand,
+  query: CommandValidator,
 ): readonly MenuItemModel[] {
   switch (object.kind) {
     case 'cluster':
@@ -133,7 +133,7 @@ export function buildContextMenu(
 export function buildFileMenu(
   world: World,
   object: ClusterObject,
-  query: QueryCommand,
+  query: CommandValidator,
 ): readonly MenuItemModel[] {
   const objectItems = buildContextMenu(world, object, query).filter(
     (item) => item.kind === 'line' || !isFixedFileItem(item.id),
@@ -152,12 +152,12 @@ function isUsefulSeparator(items: readonly MenuItemModel[], at: number): boolean
   return at > 0 && items[at - 1]?.kind !== 'line' && items.slice(at).some(({ kind }) => kind !== 'line');
 }
 
-function groupMenu(world: World, group: Group, query: QueryCommand): readonly MenuItemModel[] {
+function groupMenu(world: World, group: Group, query: CommandValidator): readonly MenuItemModel[] {
   const object: ClusterObject = { kind: 'group', id: group.id };
   const name = group.name;
-  const move = (to: string, label: { key: MenuKey } | { text: string }): MenuItemModel =>
+  const move = (to: string, label: { key: MenuLabelKey } | { text: string }): MenuItemModel =>
     command(`move:${to}`, label, { type: 'moveGroup', group: name, to }, query);
-  const targets = members(world).filter((node) => node.id !== group.owner);
+  const targets = listClusterNodes(world).filter((node) => node.id !== group.owner);
   return [
     command('bringOnline', { key: 'bringOnline' }, { type: 'onlineGroup', group: name }, query),
     command('takeOffline', { key: 'takeOffline' }, { type: 'offlineGroup', group: name }, query),
@@ -186,10 +186,10 @@ function groupMenu(world: World, group: Group, query: QueryCommand): readonly Me
   ];
 }
 
-function resourceMenu(world: World, resource: Resource, query: QueryCommand): readonly MenuItemModel[] {
+function resourceMenu(world: World, resource: Resource, query: CommandValidator): readonly MenuItemModel[] {
   const object: ClusterObject = { kind: 'resource', id: resource.id };
   const name = resource.name;
-  const dependents = dependentsOf(world, resource);
+  const dependents = listTransitiveDependents(world, resource);
   const onlineDependents = dependents.filter((other) => resourceState(world, other.id).startsWith('Online'));
   const others = (list: readonly Resource[]) => list.map((other) => other.name);
   const groups = rows(world, 'group').filter((group) => group.id !== resource.group);
@@ -236,7 +236,7 @@ function nodeMenu(
   world: World,
   name: string,
   object: ClusterObject,
-  query: QueryCommand,
+  query: CommandValidator,
 ): readonly MenuItemModel[] {
   const owned = rows(world, 'group').filter((group) => world.entities.node[group.owner]?.name === name);
   const isActiveOwner = object.kind === 'node' && nodeState(world, object.id) !== 'Down' && owned.length > 0;
@@ -264,11 +264,11 @@ function nodeMenu(
 }
 
 /** Returns all resources that depend on this one, directly or indirectly (R-23, R-27). */
-export function dependentsOf(world: World, resource: Resource): readonly Resource[] {
+export function listTransitiveDependents(world: World, resource: Resource): readonly Resource[] {
   const group = world.entities.group[resource.group];
   if (group === undefined) return [];
   const found = new Set<string>([resource.id]);
-  const inGroup = resourcesOf(world, group);
+  const inGroup = listGroupResources(world, group);
   for (let before = 0; before !== found.size; ) {
     before = found.size;
     for (const other of inGroup) if (other.dependsOn.some((id) => found.has(id))) found.add(other.id);
@@ -336,7 +336,7 @@ function configureApplication(group = ''): MenuItemModel {
 function exchangeItems(
   { name, resourceType }: Resource,
   others: readonly string[],
-  query: QueryCommand,
+  query: CommandValidator,
 ): readonly MenuItemModel[] {
   if (resourceType !== 'Microsoft Exchange System Attendant') return [];
   const remove = { type: 'removeVirtualServer', resource: name } as const;
@@ -352,7 +352,7 @@ function exchangeItems(
   ];
 }
 
-function dialogItem(key: MenuKey, action: MenuAction): MenuItemModel {
+function dialogItem(key: MenuLabelKey, action: MenuAction): MenuItemModel {
   return { kind: 'action', id: key, label: { key }, verdict: accepted, action };
 }
 
@@ -369,9 +369,9 @@ function properties(object: ClusterObject): MenuItemModel {
 
 function command(
   id: string,
-  label: { readonly key: MenuKey } | { readonly text: string },
+  label: { readonly key: MenuLabelKey } | { readonly text: string },
   engineCommand: Command,
-  query: QueryCommand,
+  query: CommandValidator,
   question: Confirmation | null = null,
 ): MenuItemModel {
   return {

@@ -1,5 +1,5 @@
 import type { CommandOf, ReasonCode, World } from '#domain';
-import { requireNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
+import { validateRequiredNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
 
 /** The input fields of the New Server Cluster wizard (U-21). */
 export interface NewClusterFields {
@@ -16,7 +16,7 @@ export interface NewClusterFields {
 }
 
 /** The wizard's pages, in order. */
-export const newClusterPages = [
+export const newClusterPageIds = [
   'welcome',
   'name',
   'computer',
@@ -28,9 +28,9 @@ export const newClusterPages = [
   'completing',
 ] as const;
 
-export type NewClusterPage = (typeof newClusterPages)[number];
+export type NewClusterPageId = (typeof newClusterPageIds)[number];
 
-const pageByReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
+const pageByReason: Partial<Readonly<Record<ReasonCode, NewClusterPageId>>> = {
   'name.empty': 'name',
   'name.tooLong': 'name',
   'name.invalidCharacters': 'name',
@@ -62,14 +62,14 @@ const pageByReason: Partial<Readonly<Record<ReasonCode, NewClusterPage>>> = {
 };
 
 /** Defines the New Server Cluster wizard, which submits `createCluster`. */
-export const newClusterWizardSpec: WizardSpec<NewClusterFields, NewClusterPage> = {
-  getPages: () => newClusterPages,
+export const newClusterWizardSpec: WizardSpec<NewClusterFields, NewClusterPageId> = {
+  getPages: () => newClusterPageIds,
   buildCommand: buildCreateClusterCommand,
   findErrorPage: (reason) => pageByReason[reason] ?? null,
   findMissingInput: (page, fields) => {
-    if (page === 'name') return requireNames(fields.cluster, fields.domain);
-    if (page === 'computer') return requireNames(fields.node);
-    if (page === 'account') return requireNames(fields.account);
+    if (page === 'name') return validateRequiredNames(fields.cluster, fields.domain);
+    if (page === 'computer') return validateRequiredNames(fields.node);
+    if (page === 'account') return validateRequiredNames(fields.account);
     return null;
   },
 };
@@ -78,7 +78,7 @@ export const newClusterWizardSpec: WizardSpec<NewClusterFields, NewClusterPage> 
 export function initialClusterWizardState(
   world: World,
   node: string,
-): WizardState<NewClusterFields, NewClusterPage> {
+): WizardState<NewClusterFields, NewClusterPageId> {
   return {
     page: 'welcome',
     fields: {

@@ -1,5 +1,5 @@
 import type { CommandOf } from '#domain';
-import { requireNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
+import { validateRequiredNames, type WizardSpec, type WizardState } from '../../shared/wizard-machine.ts';
 
 /** The input fields of the New Group wizard (U-23). */
 export interface NewGroupFields {
@@ -9,17 +9,17 @@ export interface NewGroupFields {
   readonly preferredOwners: readonly string[];
 }
 
-export type NewGroupPage = 'group' | 'owners';
+export type NewGroupPageId = 'group' | 'owners';
 
 /** Defines the New Group wizard, which submits `createGroup`. */
-export const newGroupWizardSpec: WizardSpec<NewGroupFields, NewGroupPage> = {
+export const newGroupWizardSpec: WizardSpec<NewGroupFields, NewGroupPageId> = {
   getPages: () => ['group', 'owners'],
   buildCommand: buildCreateGroupCommand,
   findErrorPage: (reason) => (reason.startsWith('name.') ? 'group' : 'owners'),
-  findMissingInput: (page, fields) => (page === 'group' ? requireNames(fields.group) : null),
+  findMissingInput: (page, fields) => (page === 'group' ? validateRequiredNames(fields.group) : null),
 };
 
-export const initialGroupWizardState: WizardState<NewGroupFields, NewGroupPage> = {
+export const initialGroupWizardState: WizardState<NewGroupFields, NewGroupPageId> = {
   page: 'group',
   fields: { group: '', description: '', preferredOwners: [] },
 };

@@ -10,14 +10,14 @@ import {
   canCreateResourceOfType,
   findGroupByName,
   findResourceByName,
-  members,
-  resourcesOf,
+  listClusterNodes,
+  listGroupResources,
   rows,
-  volumeName,
+  volumeDisplayName,
 } from '#domain/selectors';
 import {
-  requireNames,
-  requireParameter,
+  validateRequiredNames,
+  validateRequiredParameter,
   type WizardSpec,
   type WizardState,
 } from '../../shared/wizard-machine.ts';
@@ -51,7 +51,7 @@ export interface NewResourceFields {
   readonly checkpoints: readonly string[];
 }
 
-export type NewResourcePage =
+export type NewResourcePageId =
   | 'resource'
   | 'owners'
   | 'dependencies'
@@ -65,14 +65,14 @@ export type NewResourcePage =
   | ParameterPageId
   | 'registryReplication';
 
-const typePages: Partial<Readonly<Record<ResourceTypeName, readonly NewResourcePage[]>>> = {
+const typePages: Partial<Readonly<Record<ResourceTypeName, readonly NewResourcePageId[]>>> = {
   'IP Address': ['tcpip'],
   'Network Name': ['networkName'],
   'Physical Disk': ['disk'],
   'Microsoft Exchange System Attendant': ['adminGroup', 'routingGroup', 'dataDirectory', 'summary'],
 };
 
-const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePage>>> = {
+const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePageId>>> = {
   'resource.typeUnknown': 'resource',
   'resource.tooManyOfType': 'resource',
   'group.unknown': 'resource',
@@ -115,7 +115,7 @@ const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePage>>> = {
 };
 
 /** Returns the wizard's pages for the selected resource type. */
-export function newResourcePages({ resourceType }: NewResourceFields): readonly NewResourcePage[] {
+export function listNewResourcePageIds({ resourceType }: NewResourceFields): readonly NewResourcePageId[] {
   const program = findParameterPage(resourceType);
   return [
     'resource',
@@ -128,8 +128,8 @@ export function newResourcePages({ resourceType }: NewResourceFields): readonly 
 }
 
 /** Defines the New Resource wizard, which submits `createResource`. */
-export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePage> = {
-  getPages: newResourcePages,
+export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePageId> = {
+  getPages: listNewResourcePageIds,
   buildCommand: buildCreateResourceCommand,
   findErrorPage: (reason, fields, params) => {
     if (params['parameter'] !== undefined) return findParameterPage(fields.resourceType) ?? null;
@@ -137,10 +137,10 @@ export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePag
     return pageByReason[reason] ?? null;
   },
   findMissingInput: (page, fields) => {
-    if (page === 'resource') return requireNames(fields.resource, fields.group);
-    if (page === 'networkName') return requireNames(fields.networkName);
-    if (page === 'disk') return requireParameter('disk', fields.disk);
-    if (page === 'dataDirectory') return requireParameter('dataDirectory', fields.dataDirectory);
+    if (page === 'resource') return validateRequiredNames(fields.resource, fields.group);
+    if (page === 'networkName') return validateRequiredNames(fields.networkName);
+    if (page === 'disk') return validateRequiredParameter('disk', fields.disk);
+    if (page === 'dataDirectory') return validateRequiredParameter('dataDirectory', fields.dataDirectory);
     return null;
   },
 };
@@ -152,7 +152,7 @@ export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePag
 export function initialResourceWizardState(
   world: World,
   group: string,
-): WizardState<NewResourceFields, NewResourcePage> {
+): WizardState<NewResourceFields, NewResourcePageId> {
   return {
     page: 'resource',
     fields: {
@@ -161,11 +161,11 @@ export function initialResourceWizardState(
       resourceType: firstType(world),
       group: group || (rows(world, 'group')[0]?.name ?? ''),
       separateMonitor: false,
-      possibleOwners: members(world).map((node) => node.name),
+      possibleOwners: listClusterNodes(world).map((node) => node.name),
       dependsOn: [],
       address: '',
-      mask: maskOf(world, clientNetworks(world)[0] ?? '') ?? '',
-      network: clientNetworks(world)[0] ?? '',
+      mask: maskOf(world, listClientNetworkNames(world)[0] ?? '') ?? '',
+      network: listClientNetworkNames(world)[0] ?? '',
       enableNetbios: true,
       networkName: '',
       requireDns: false,
@@ -189,9 +189,9 @@ function firstType(world: World): ResourceTypeName {
 }
 
 /** Lists the names of the group's resources, because dependencies cannot cross groups (R-21). */
-export function availableDependencies(world: World, group: string): readonly string[] {
+export function listDependencyOptions(world: World, group: string): readonly string[] {
   const found = findGroupByName(world, group);
-  return found === undefined ? [] : resourcesOf(world, found).map((resource) => resource.name);
+  return found === undefined ? [] : listGroupResources(world, found).map((resource) => resource.name);
 }
 
 /**
@@ -222,7 +222,7 @@ export function withDependentFields(
 function proposedDirectory(world: World, dependsOn: readonly string[]): string {
   const disks = dependsOn.flatMap((name) => findResourceByName(world, name)?.parameters.disk ?? []);
   const disk = disks[0] === undefined ? undefined : world.entities.disk[disks[0]];
-  const volume = disk === undefined ? '' : volumeName(world, disk);
+  const volume = disk === undefined ? '' : volumeDisplayName(world, disk);
   return volume === '' ? '' : `${volume}\\Exchsrvr`;
 }
 
@@ -231,7 +231,7 @@ function maskOf(world: World, network: string): string | undefined {
 }
 
 /** Lists the networks enabled for client access, which IP Address resources require (W-2, W-3). */
-export function clientNetworks(world: World): readonly string[] {
+export function listClientNetworkNames(world: World): readonly string[] {
   return rows(world, 'network')
     .filter((network) => network.role === 'client' || network.role === 'all')
     .map((network) => network.name);

@@ -1,5 +1,9 @@
 import type { ResourceTypeName, World } from '#domain';
-import { members, type RegisteredResourceType, resourceTypesOf } from '#domain/selectors';
+import {
+  listClusterNodes,
+  listRegisteredResourceTypes,
+  type RegisteredResourceType,
+} from '#domain/selectors';
 
 /** Maps each resource type to its translation key in `consoles-cluadmin`. */
 export const resourceTypeLabelKeys = {
@@ -47,7 +51,7 @@ const windowsTypes: readonly ResourceTypeName[] = [
 
 /** Lists the Windows resource types, plus the Exchange types if Exchange is installed on any node. */
 export function listBuiltInResourceTypes(world: World): readonly ResourceTypeName[] {
-  const hasExchange = members(world).some((node) => node.exchange !== null);
+  const hasExchange = listClusterNodes(world).some((node) => node.exchange !== null);
   const all = Object.keys(resourceTypeLabelKeys) as ResourceTypeName[];
   const exchange = hasExchange ? all.filter((name) => name.startsWith('Microsoft ')) : [];
   return [...windowsTypes, ...exchange.toSorted((a, b) => (a < b ? -1 : 1))];
@@ -55,7 +59,7 @@ export function listBuiltInResourceTypes(world: World): readonly ResourceTypeNam
 
 /** Lists the contents of the Resource Types folder: built-in types in wizard order, then custom types. */
 export function listAllResourceTypes(world: World): readonly RegisteredResourceType[] {
-  const all = resourceTypesOf(world);
+  const all = listRegisteredResourceTypes(world);
   const builtIn = listBuiltInResourceTypes(world).flatMap(
     (name) => all.find((type) => type.name === name) ?? [],
   );

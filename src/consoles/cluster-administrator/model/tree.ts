@@ -1,5 +1,5 @@
 import type { ComputerNode, World } from '#domain';
-import { members, rows } from '#domain/selectors';
+import { listClusterNodes, rows } from '#domain/selectors';
 import { type ClusterObject, type ObjectLabel, objectKey } from './cluster-object.ts';
 import { type DisplayState, groupDisplayState, networkDisplayState, nodeDisplayState } from './states.ts';
 
@@ -48,7 +48,7 @@ export function buildClusterTree(world: World): TreeRow | null {
           folder('interfaces'),
         ],
       },
-      ...members(world).map((node) => nodeRow(world, node)),
+      ...listClusterNodes(world).map((node) => nodeRow(world, node)),
     ],
   };
 }

@@ -7,8 +7,8 @@ import { getRejectionMessage } from '../../shared/reason-text.ts';
 import type { CommandRunner } from '../../shared/use-commands.tsx';
 import {
   type ClusterDraft,
-  internalNetworks,
-  quorumCandidates,
+  listInternalNetworkNames,
+  listQuorumCapableResources,
   shiftNetworkPriority,
 } from '../model/cluster-draft.ts';
 import { ReadOnlyProperties } from './read-only-properties.tsx';
@@ -37,7 +37,10 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
     <>
       <Select
         label={t('field.quorumResource')}
-        options={quorumCandidates(world, commands.query).map(({ name }) => ({ id: name, label: name }))}
+        options={listQuorumCapableResources(world, commands.query).map(({ name }) => ({
+          id: name,
+          label: name,
+        }))}
         value={draft.quorum === '' ? null : draft.quorum}
         onChange={(quorum) => change({ quorum })}
         error={problem === '' ? undefined : problem}
@@ -65,7 +68,7 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
 export function NetworkPriorityPage({ world, draft, change }: ClusterSheetPageProps): ReactNode {
   const { t } = useTranslation(['consoles-cluadmin', 'ui']);
   const [selected, setSelected] = useState<string | null>(null);
-  const listed = internalNetworks(world, draft);
+  const listed = listInternalNetworkNames(world, draft);
   const at = selected === null ? -1 : listed.indexOf(selected);
   const button = (step: -1 | 1) => {
     const isDisabled = at < 0 || listed[at + step] === undefined;

@@ -9,7 +9,7 @@ import { ReadOnlyProperties } from './read-only-properties.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
 /** The cluster's property sheet, with General, Quorum, Network Priority and Security tabs (U-30). */
-export function ClusterSheet(props: ClusterDialogProps): ReactNode {
+export function ServerClusterSheet(props: ClusterDialogProps): ReactNode {
   const { cluster } = props.world;
   const draft = createClusterDraft(props.world);
   return cluster === null || draft === null ? null : (

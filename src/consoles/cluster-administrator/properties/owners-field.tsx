@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { members } from '#domain/selectors';
+import { listClusterNodes } from '#domain/selectors';
 import { Button, Dialog, DualListBox, TextField } from '#ui';
 
 export interface OwnersFieldProps {
@@ -75,7 +75,7 @@ function OwnersDialog({
       <DualListBox
         availableLabel={t('field.availableNodes')}
         chosenLabel={t(`field.${kind}Owners`)}
-        options={members(world).map((node) => ({ id: node.name, label: node.name }))}
+        options={listClusterNodes(world).map((node) => ({ id: node.name, label: node.name }))}
         chosenIds={chosen}
         onChange={setChosen}
         isOrdered={kind === 'preferred'}

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { findResourceTypeByName } from '#domain/selectors';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import type { ClusterObject } from '../model/cluster-object.ts';
-import { ClusterSheet } from './cluster-sheet.tsx';
+import { ServerClusterSheet } from './cluster-sheet.tsx';
 import { GroupSheet } from './group-sheet.tsx';
 import { NetworkSheet } from './network-sheet.tsx';
 import { InterfaceSheet, NodeSheet } from './read-only-sheets.tsx';
@@ -33,7 +33,7 @@ export function PropertiesDialog({
       return node === undefined ? null : <NodeSheet {...props} computer={node} />;
     }
     case 'cluster':
-      return <ClusterSheet {...props} />;
+      return <ServerClusterSheet {...props} />;
     case 'interface':
       return <InterfaceSheet {...props} nodeId={object.node} networkId={object.network} />;
     case 'resourceType': {

@@ -3,5 +3,5 @@ import { type LabelValuePairs, PropertyList } from '../../shared/property-list.t
 
 /** A read-only list of labels and values on a property page. */
 export function ReadOnlyProperties({ lines }: { readonly lines: LabelValuePairs }): ReactNode {
-  return <PropertyList className="wizard-facts" facts={lines} />;
+  return <PropertyList className="wizard-facts" entries={lines} />;
 }

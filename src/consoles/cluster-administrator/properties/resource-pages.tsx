@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Resource, ResourceParameterFields, World } from '#domain';
 import { CheckBox, DualListBox, IpAddressField, Select, TextField } from '#ui';
-import { availableDependencies, clientNetworks } from '../model/new-resource.ts';
+import { listClientNetworkNames, listDependencyOptions } from '../model/new-resource.ts';
 import { findParameterPage } from '../model/parameter-pages.ts';
 import type { ResourceDraft } from '../model/resource-draft.ts';
 import { resourceTypeLabelKeys } from '../model/resource-types.ts';
@@ -56,7 +56,7 @@ export function GeneralPage({ world, resource, draft, change }: ResourceSheetPag
 export function DependenciesPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const group = world.entities.group[resource.group]?.name ?? '';
-  const others = availableDependencies(world, group).filter((name) => name !== resource.name);
+  const others = listDependencyOptions(world, group).filter((name) => name !== resource.name);
   return (
     <DualListBox
       availableLabel={t('field.availableResources')}
@@ -128,7 +128,7 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
           onChange={(network) => set({ network })}
           options={[
             ...(parameters.network === undefined ? [{ id: '', label: '' }] : []), // Network deleted (I-3).
-            ...clientNetworks(world).map((name) => ({ id: name, label: name })),
+            ...listClientNetworkNames(world).map((name) => ({ id: name, label: name })),
           ]}
         />
       )}

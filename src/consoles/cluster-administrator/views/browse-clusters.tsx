@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { Button, Dialog, Icon, ListBox } from '#ui';
-import { clustersInDomain } from '../model/connection.ts';
+import { listReachableClusterNames } from '../model/connection.ts';
 
 export interface BrowseClustersDialogProps {
   readonly world: World;
@@ -17,7 +17,7 @@ export interface BrowseClustersDialogProps {
 export function BrowseClustersDialog({ world, node, onOk, onClose }: BrowseClustersDialogProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const from = findNodeByName(world, node);
-  const clusters = from === undefined ? [] : clustersInDomain(world, from);
+  const clusters = from === undefined ? [] : listReachableClusterNames(world, from);
   const [chosen, setChosen] = useState(clusters[0]);
   return (
     <Dialog

@@ -15,10 +15,10 @@ export interface ClusterSelection {
   readonly listKey: string | null;
   readonly expanded: readonly string[] | null;
   /** The active pane. Menu commands apply to its selection. */
-  readonly pane: ClusterPane;
+  readonly pane: ClusterPaneId;
 }
 
-export type ClusterPane = 'tree' | 'list';
+export type ClusterPaneId = 'tree' | 'list';
 
 /** The root is selected when the console opens. */
 export const initialSelection: ClusterSelection = {
@@ -93,7 +93,7 @@ export function countListedObjects(world: World, selection: ClusterSelection): n
 }
 
 /** Returns the pane that contains an element, or null. */
-export function findContainingPane(target: EventTarget): ClusterPane | null {
+export function findContainingPane(target: EventTarget): ClusterPaneId | null {
   if (!(target instanceof Element)) return null;
   if (target.closest('.c-tree-box') !== null) return 'tree';
   return target.closest('.c-list-box') === null ? null : 'list';
@@ -103,7 +103,7 @@ export function findContainingPane(target: EventTarget): ClusterPane | null {
 export function selectedObject(
   world: World,
   selection: ClusterSelection,
-  pane: ClusterPane,
+  pane: ClusterPaneId,
 ): ClusterObject | null {
   const root = buildClusterTree(world);
   if (root === null) return null;

@@ -5,7 +5,7 @@ import { findNodeByName } from '#domain/selectors';
 import { Button, ComboBox, Dialog, MessageBox, Select } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
-  type Connection,
+  type ClusterConnectionTarget,
   type ConnectionProblem,
   connectToCluster,
   listConnectionTargets,
@@ -24,7 +24,7 @@ export function OpenConnectionDialog({
   onConnected,
   onWizard,
 }: ClusterDialogProps & {
-  onConnected: (connection: Connection) => void;
+  onConnected: (connection: ClusterConnectionTarget) => void;
   onWizard: (kind: 'newCluster' | 'addNodes') => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');

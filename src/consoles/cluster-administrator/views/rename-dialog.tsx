@@ -4,7 +4,7 @@ import { Button, Dialog, TextField } from '#ui';
 import { getRejectionMessage } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import type { ClusterObject } from '../model/cluster-object.ts';
-import { renamableName, renameCommand } from '../model/rename.ts';
+import { buildRenameCommand, getNameIfRenamable } from '../model/rename.ts';
 
 /** Asks for the new name of the cluster, a group, a resource or a network. */
 export function RenameDialog({
@@ -14,9 +14,9 @@ export function RenameDialog({
   onClose,
 }: ClusterDialogProps & { object: ClusterObject }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const [before] = useState(() => renamableName(world, object) ?? '');
+  const [before] = useState(() => getNameIfRenamable(world, object) ?? '');
   const [name, setName] = useState(before);
-  const command = renameCommand(world, object, name.trim());
+  const command = buildRenameCommand(world, object, name.trim());
   const isSame = name.trim() === before;
   const verdict = command === null || isSame ? null : commands.query(command);
   const rejection = verdict === null ? '' : getRejectionMessage(verdict);

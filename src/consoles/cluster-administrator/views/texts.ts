@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { IconName } from '#ui';
 import type { ClusterObject, ObjectLabel } from '../model/cluster-object.ts';
-import type { Cell } from '../model/list.ts';
+import type { DetailsListCell } from '../model/list.ts';
 import { isBuiltInType, resourceTypeLabelKeys } from '../model/resource-types.ts';
 
 /** The translation function for Cluster Administrator's namespace. */
@@ -12,7 +12,7 @@ export function formatObjectLabel(t: ClusterAdminTranslator, label: ObjectLabel)
   return 'text' in label ? label.text : t(label.key);
 }
 
-export function formatListCell(t: ClusterAdminTranslator, cell: Cell | undefined): string {
+export function formatListCell(t: ClusterAdminTranslator, cell: DetailsListCell | undefined): string {
   if (cell === undefined) return '';
   if ('state' in cell) return t(`state.${cell.state}`);
   if ('type' in cell) return resourceTypeLabel(t, cell.type);

@@ -10,7 +10,7 @@ interface Drag {
 }
 
 /** The pointer handler for the container of both panes, and the current drag state. */
-export interface GroupDrag {
+export interface RowDragAndDrop {
   readonly onPointerDown: (event: PointerEvent) => void;
   readonly drag: Drag | null;
 }
@@ -21,11 +21,11 @@ const DRAG_THRESHOLD_PX = 6;
  * Lets the user drag a tree or list row onto another row. The menus provide the keyboard equivalent. All
  * callbacks receive row keys, and `onDrop` is called only for a valid target.
  */
-export function useGroupDrag(options: {
+export function useRowDragAndDrop(options: {
   readonly canDrag: (key: string) => boolean;
   readonly canDrop: (from: string, to: string) => boolean;
   readonly onDrop: (from: string, to: string) => void;
-}): GroupDrag {
+}): RowDragAndDrop {
   const [drag, setDrag] = useState<Drag | null>(null);
   const latest = useRef(options);
   useEffect(() => {
@@ -44,7 +44,7 @@ function trackDrag(
   startX: number,
   startY: number,
   fromKey: string,
-  latest: { readonly current: Parameters<typeof useGroupDrag>[0] },
+  latest: { readonly current: Parameters<typeof useRowDragAndDrop>[0] },
   setDrag: (drag: Drag | null) => void,
 ): void {
   let isDragging = false;

@@ -16,10 +16,10 @@ import { translateReason } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   type AddNodesFields,
-  type AddNodesPage,
-  addNodeCommand,
-  addNodesPages,
+  type AddNodesPageId,
+  addNodesPageIds,
   addTypedComputer,
+  buildAddNodeCommand,
   initialAddNodesFields,
   removeSelectedComputer,
   validateAddNodesPage,
@@ -27,17 +27,17 @@ import {
 } from '../model/add-nodes.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
-import { analysisLog } from './analysis-text.ts';
-import { ProgressPage } from './progress-page.tsx';
+import { formatAnalysisLogLines } from './analysis-text.ts';
+import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
-import { type NodeJobs, useNodeJobs } from './use-node-jobs.ts';
+import { type NodeJobsProgress, useSequentialNodeJobs } from './use-node-jobs.ts';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 /** The Add Nodes wizard (U-22). It submits an `addNode` command for each selected computer in turn. */
 export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
   const { session, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
-  const [page, setPage] = useState<AddNodesPage>('welcome');
+  const [page, setPage] = useState<AddNodesPageId>('welcome');
   const [fields, setFields] = useState(initialAddNodesFields);
   const change = (part: Partial<AddNodesFields>) => setFields((before) => ({ ...before, ...part }));
   const cluster = world.cluster;
@@ -50,14 +50,14 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
       quorumDisk: '',
     }),
   );
-  const jobs = useNodeJobs(session, world, page === 'adding', fields.nodes, (node) =>
-    addNodeCommand(fields, node),
+  const jobs = useSequentialNodeJobs(session, world, page === 'adding', fields.nodes, (node) =>
+    buildAddNodeCommand(fields, node),
   );
   const rejection =
     page === 'adding' || page === 'completing' ? null : validateAddNodesPage(page, fields, commands.query);
   const reason = rejection === null ? undefined : translateReason(rejection);
-  const log = analysisLog(analysis.tasks);
-  const text = (id: Exclude<AddNodesPage, 'welcome' | 'completing'>) => ({
+  const log = formatAnalysisLogLines(analysis.tasks);
+  const text = (id: Exclude<AddNodesPageId, 'welcome' | 'completing'>) => ({
     id,
     title: t(`addNodes.page.${id}.title`),
     subtitle: t(`addNodes.page.${id}.subtitle`),
@@ -98,7 +98,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
       title={t('addNodes.title')}
       pages={pages}
       pageId={page}
-      onPageChange={(id) => setPage(addNodesPages.find((each) => each === id) ?? 'welcome')}
+      onPageChange={(id) => setPage(addNodesPageIds.find((each) => each === id) ?? 'welcome')}
       onCancel={onClose}
       onFinish={onFinished}
     />
@@ -215,7 +215,7 @@ function Proposed({
 function progressPages(
   t: ClusterAdminTranslator,
   text: { readonly id: string; readonly title: string; readonly subtitle: string },
-  jobs: NodeJobs,
+  jobs: NodeJobsProgress,
   log: readonly string[],
 ): readonly WizardPage[] {
   return [
@@ -225,7 +225,7 @@ function progressPages(
       canCancel: false,
       canNext: jobs.isOver,
       nextDisabledReason: jobs.isOver ? undefined : t('progress.notDone'),
-      content: <ProgressPage parts={jobs.parts} isOver={jobs.isOver} log={log} />,
+      content: <NodeJobsProgressPage parts={jobs.parts} isFinished={jobs.isOver} log={log} />,
     },
     {
       id: 'completing',

@@ -3,7 +3,13 @@ import { useTranslation } from 'react-i18next';
 import type { AnalysisTask } from '#domain/selectors';
 import { Button, Dialog, Icon, isMotionReduced, ProgressBar, TaskList, TextField } from '#ui';
 import { countFindings, getWorstStatus, revealAnalysisTasks } from '../model/analysis-tasks.ts';
-import { analysisLabel, analysisLog, analysisTaskList, findTask, getFindingAdvice } from './analysis-text.ts';
+import {
+  analysisLabel,
+  findTask,
+  formatAnalysisLogLines,
+  getFindingAdvice,
+  toTaskListItems,
+} from './analysis-text.ts';
 
 const STEP_MS = 140;
 const resultIcons = { ok: 'ok', warning: 'event-warning', error: 'event-error' } as const;
@@ -58,7 +64,7 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
     <div className="wizard-analysis">
       <TaskList
         label={t('analysis.tasks')}
-        tasks={analysisTaskList(t, revealAnalysisTasks(tasks, done))}
+        tasks={toTaskListItems(t, revealAnalysisTasks(tasks, done))}
         selectedId={selected}
         onSelect={setSelected}
         onOpen={(id) => {
@@ -90,7 +96,9 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
           {t('button.reanalyze')}
         </Button>
       </div>
-      {shown === 'log' ? <LogDialog lines={analysisLog(tasks)} onClose={() => setShown(null)} /> : null}
+      {shown === 'log' ? (
+        <LogDialog lines={formatAnalysisLogLines(tasks)} onClose={() => setShown(null)} />
+      ) : null}
       {shown === 'details' && task !== null ? (
         <Dialog
           title={t('analysis.detailsTitle')}

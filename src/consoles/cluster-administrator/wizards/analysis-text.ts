@@ -1,7 +1,7 @@
 import { analysisMessageKey } from '#content';
 import type { AnalysisCode, AnalysisTask } from '#domain/selectors';
 import { translate } from '#i18n';
-import type { Task } from '#ui';
+import type { TaskListItem } from '#ui';
 import type { DisplayedAnalysisTask } from '../model/analysis-tasks.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
 
@@ -76,11 +76,11 @@ export function getFindingAdvice(t: ClusterAdminTranslator, { code, params }: Ta
 }
 
 /** Converts analysis tasks to items for `TaskList`. */
-export function analysisTaskList(
+export function toTaskListItems(
   t: ClusterAdminTranslator,
   tasks: readonly DisplayedAnalysisTask[],
-): readonly Task[] {
-  return tasks.map((task): Task => {
+): readonly TaskListItem[] {
+  return tasks.map((task): TaskListItem => {
     const needsHelp = task.status === 'warning' || task.status === 'error';
     const detail = needsHelp ? getFindingAdvice(t, task) : null;
     return {
@@ -88,18 +88,18 @@ export function analysisTaskList(
       label: analysisLabel(task),
       status: task.status,
       ...(detail === null ? {} : { detail }),
-      ...(task.children.length === 0 ? {} : { children: analysisTaskList(t, task.children) }),
+      ...(task.children.length === 0 ? {} : { children: toTaskListItems(t, task.children) }),
     };
   });
 }
 
 /** The setup log: one line for each task, indented by depth. */
-export function analysisLog(tasks: readonly AnalysisTask[], depth = 0): readonly string[] {
+export function formatAnalysisLogLines(tasks: readonly AnalysisTask[], depth = 0): readonly string[] {
   return tasks.flatMap((task) => {
     const mark = { ok: 'INFO', warning: 'WARN', error: 'ERR ' }[task.status];
     return [
       `[${mark}] ${'  '.repeat(depth)}${analysisLabel(task)}`,
-      ...analysisLog(task.children, depth + 1),
+      ...formatAnalysisLogLines(task.children, depth + 1),
     ];
   });
 }

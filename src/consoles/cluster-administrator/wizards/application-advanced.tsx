@@ -4,9 +4,9 @@ import type { World } from '#domain';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import {
   type ApplicationWizardFields,
+  buildGroupDraftPatch,
   getSelectedGroupDraft,
   getVirtualServerResourceNames,
-  updateGroupDraft,
   type VirtualServerResourceDraft,
   withMatchingNetwork,
 } from '../model/application.ts';
@@ -24,7 +24,7 @@ const categories = ['group', 'ipAddress', 'networkName'] as const;
 type Category = (typeof categories)[number];
 
 /** The Advanced Properties page, which opens a sheet for the group, the IP address or the network name. */
-export function AdvancedPage(props: ApplicationPageProps): ReactNode {
+export function ApplicationAdvancedPage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [category, setCategory] = useState<Category>('group');
   const [isOpen, setOpen] = useState(false);
@@ -79,7 +79,7 @@ type Text = ReturnType<typeof useTranslation<'consoles-cluadmin'>>['t'];
 function groupTabs(t: Text, { world, fields, change }: ApplicationPageProps) {
   const policy = {
     draft: getSelectedGroupDraft(fields),
-    change: (part: Parameters<typeof updateGroupDraft>[1]) => change(updateGroupDraft(fields, part)),
+    change: (part: Parameters<typeof buildGroupDraftPatch>[1]) => change(buildGroupDraftPatch(fields, part)),
   };
   const owners = (
     <OwnersField

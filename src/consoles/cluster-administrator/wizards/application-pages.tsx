@@ -1,15 +1,15 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { rows, virtualServers } from '#domain/selectors';
+import { listVirtualServerGroups, rows } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, RadioGroup, Select, TextField } from '#ui';
 import {
   type ApplicationWizardFields,
+  buildGroupDraftPatch,
   getExistingGroupName,
   getSelectedGroupDraft,
   getVirtualServerGroupName,
   getVirtualServerResourceNames,
   listApplicationDependencyOptions,
-  updateGroupDraft,
   withMatchingNetwork,
 } from '../model/application.ts';
 import { withDependentFields } from '../model/new-resource.ts';
@@ -35,7 +35,7 @@ export function VirtualServerPage({ world, fields, change }: ApplicationPageProp
         label={t('application.server')}
         value={fields.existingServer === '' ? null : fields.existingServer}
         onChange={(existingServer) => change({ existingServer })}
-        options={virtualServers(world).map(({ name }) => ({ id: name, label: name }))}
+        options={listVirtualServerGroups(world).map(({ name }) => ({ id: name, label: name }))}
         isDisabled={fields.server === 'new'}
       />
     </>
@@ -77,13 +77,13 @@ export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNo
       <TextField
         label={t('field.name')}
         value={group.name}
-        onChange={(name) => change(updateGroupDraft(fields, { name }))}
+        onChange={(name) => change(buildGroupDraftPatch(fields, { name }))}
         shouldFocus
       />
       <TextField
         label={t('field.description')}
         value={group.description}
-        onChange={(description) => change(updateGroupDraft(fields, { description }))}
+        onChange={(description) => change(buildGroupDraftPatch(fields, { description }))}
       />
     </>
   );
@@ -179,7 +179,7 @@ export function ResourceNamePage(props: ApplicationPageProps): ReactNode {
 }
 
 /** The Dependencies page. It also offers the resources that the wizard is about to create. */
-export function DependenciesPage(props: ApplicationPageProps): ReactNode {
+export function ApplicationDependenciesPage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <DualListBox

@@ -6,18 +6,18 @@ import { useWizardMachine, type WizardMachine } from '../../shared/use-wizard-ma
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   type ApplicationWizardFields,
-  type ApplicationWizardPage,
+  type ApplicationWizardPageId,
   getVirtualServerGroupName,
   initialApplicationWizardState,
   listApplicationWizardPages,
-  type TypeSpecificPage as TypePageId,
+  type TypeSpecificPageId as TypePageId,
 } from '../model/application.ts';
 import { applicationWizardSpec, buildConfigureApplicationCommand } from '../model/application-spec.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
-import { AdvancedPage, type ApplicationPageProps } from './application-advanced.tsx';
+import { ApplicationAdvancedPage, type ApplicationPageProps } from './application-advanced.tsx';
 import {
+  ApplicationDependenciesPage,
   CreateApplicationResourcePage,
-  DependenciesPage,
   GroupNamePage,
   NetworkNameAndAddressPage,
   ResourceGroupPage,
@@ -27,24 +27,24 @@ import {
   updateApplicationFields,
   VirtualServerPage,
 } from './application-pages.tsx';
-import { resourcePages } from './resource-pages.tsx';
+import { resourcePageComponents } from './resource-pages.tsx';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
-type OwnPage = Exclude<ApplicationWizardPage, TypePageId | 'welcome' | 'completing'>;
+type OwnPage = Exclude<ApplicationWizardPageId, TypePageId | 'welcome' | 'completing'>;
 
 const ownPages: Readonly<Record<OwnPage, ComponentType<ApplicationPageProps>>> = {
   server: VirtualServerPage,
   resourceGroup: ResourceGroupPage,
   groupName: GroupNamePage,
   access: NetworkNameAndAddressPage,
-  advanced: AdvancedPage,
+  advanced: ApplicationAdvancedPage,
   application: CreateApplicationResourcePage,
   type: ResourceTypePage,
   resourceName: ResourceNamePage,
-  dependencies: DependenciesPage,
+  dependencies: ApplicationDependenciesPage,
 };
 
-const isOwnPage = (page: ApplicationWizardPage): page is OwnPage => page in ownPages;
+const isOwnPage = (page: ApplicationWizardPageId): page is OwnPage => page in ownPages;
 
 /** The Cluster Application wizard (U-25). It submits a single `configureApplication` command. */
 export function ApplicationWizard({
@@ -55,7 +55,7 @@ export function ApplicationWizard({
   onCreated,
 }: ClusterDialogProps & { group: string; onCreated: (name: string) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const wizard = useWizardMachine<ApplicationWizardFields, ApplicationWizardPage>(
+  const wizard = useWizardMachine<ApplicationWizardFields, ApplicationWizardPageId>(
     applicationWizardSpec,
     () => initialApplicationWizardState(world, group),
     () => 'completing',
@@ -79,9 +79,9 @@ export function ApplicationWizard({
 }
 
 function pageFor(
-  id: ApplicationWizardPage,
+  id: ApplicationWizardPageId,
   world: World,
-  wizard: WizardMachine<ApplicationWizardFields, ApplicationWizardPage>,
+  wizard: WizardMachine<ApplicationWizardFields, ApplicationWizardPageId>,
   t: ClusterAdminTranslator,
 ): WizardPage {
   const { fields, change } = wizard;
@@ -124,7 +124,7 @@ function OwnContent({ id, ...props }: ApplicationPageProps & { id: OwnPage }): R
 
 /** Reuses a type-specific page from the New Resource wizard for the application resource. */
 function TypeContent({ id, ...props }: ApplicationPageProps & { id: TypePageId }): ReactNode {
-  const Page = resourcePages[id];
+  const Page = resourcePageComponents[id];
   return (
     <Page
       world={props.world}

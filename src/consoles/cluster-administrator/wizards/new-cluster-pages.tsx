@@ -119,7 +119,7 @@ export function AddressPage({ fields, change }: PageProps): ReactNode {
 }
 
 /** The Cluster Service Account page. */
-export function AccountPage({ world, fields, change }: PageProps): ReactNode {
+export function ServiceAccountPage({ world, fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { domain } = world.directory;
   return (

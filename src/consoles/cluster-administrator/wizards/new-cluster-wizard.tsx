@@ -10,15 +10,15 @@ import {
   buildCreateClusterCommand,
   initialClusterWizardState,
   type NewClusterFields,
-  type NewClusterPage,
-  newClusterPages,
+  type NewClusterPageId,
+  newClusterPageIds,
   newClusterWizardSpec,
 } from '../model/new-cluster.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
-import { analysisLog } from './analysis-text.ts';
-import { AccountPage, AddressPage, ComputerPage, NamePage } from './new-cluster-pages.tsx';
-import { ProgressPage } from './progress-page.tsx';
+import { formatAnalysisLogLines } from './analysis-text.ts';
+import { AddressPage, ComputerPage, NamePage, ServiceAccountPage } from './new-cluster-pages.tsx';
+import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
@@ -44,8 +44,8 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
     setJobId(findLatestJobId(session.frame().world, 'createCluster', command.node));
     return true;
   };
-  const log = analysisLog(analysis.tasks);
-  const text = (id: Exclude<NewClusterPage, 'welcome' | 'completing'>) => ({
+  const log = formatAnalysisLogLines(analysis.tasks);
+  const text = (id: Exclude<NewClusterPageId, 'welcome' | 'completing'>) => ({
     id,
     title: t(`newCluster.page.${id}.title`),
     subtitle: t(`newCluster.page.${id}.subtitle`),
@@ -71,7 +71,11 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
       <AnalysisPage run={analysis} />,
     ),
     inputPage(wizard, text('address'), <AddressPage world={world} fields={fields} change={wizard.change} />),
-    inputPage(wizard, text('account'), <AccountPage world={world} fields={fields} change={wizard.change} />),
+    inputPage(
+      wizard,
+      text('account'),
+      <ServiceAccountPage world={world} fields={fields} change={wizard.change} />,
+    ),
     {
       ...inputPage(wizard, text('proposed'), <Proposed world={world} wizard={wizard} log={log} />),
       onNext: create,
@@ -83,16 +87,16 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
       title={t('newCluster.title')}
       pages={pages}
       pageId={page}
-      onPageChange={(id) => wizard.goTo(newClusterPages.find((each) => each === id) ?? 'welcome')}
+      onPageChange={(id) => wizard.goTo(newClusterPageIds.find((each) => each === id) ?? 'welcome')}
       onCancel={onClose}
       onFinish={onFinished}
     />
   );
 }
 
-type Machine = WizardMachine<NewClusterFields, NewClusterPage>;
+type Machine = WizardMachine<NewClusterFields, NewClusterPageId>;
 type PageText = {
-  readonly id: Exclude<NewClusterPage, 'welcome' | 'completing'>;
+  readonly id: Exclude<NewClusterPageId, 'welcome' | 'completing'>;
   readonly title: string;
   readonly subtitle: string;
 };
@@ -170,7 +174,11 @@ function progressPages(
       canNext: isDone,
       nextDisabledReason: isDone ? undefined : t('progress.notDone'),
       content: (
-        <ProgressPage parts={[{ node: fields.node, progress, problem: null }]} isOver={isDone} log={log} />
+        <NodeJobsProgressPage
+          parts={[{ node: fields.node, progress, problem: null }]}
+          isFinished={isDone}
+          log={log}
+        />
       ),
     },
     {

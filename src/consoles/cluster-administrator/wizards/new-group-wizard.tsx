@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { members } from '#domain/selectors';
+import { listClusterNodes } from '#domain/selectors';
 import { DualListBox, TextField, Wizard, WizardError } from '#ui';
 import { useWizardMachine } from '../../shared/use-wizard-machine.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
@@ -67,7 +67,7 @@ export function NewGroupWizard({
               <DualListBox
                 availableLabel={t('field.availableNodes')}
                 chosenLabel={t('field.preferredOwners')}
-                options={members(world).map((node) => ({ id: node.name, label: node.name }))}
+                options={listClusterNodes(world).map((node) => ({ id: node.name, label: node.name }))}
                 chosenIds={fields.preferredOwners}
                 onChange={(preferredOwners) => change({ preferredOwners })}
                 isOrdered

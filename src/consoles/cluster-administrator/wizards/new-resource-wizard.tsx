@@ -6,13 +6,13 @@ import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   buildCreateResourceCommand,
   initialResourceWizardState,
+  listNewResourcePageIds,
   type NewResourceFields,
-  type NewResourcePage,
-  newResourcePages,
+  type NewResourcePageId,
   newResourceWizardSpec,
   withDependentFields,
 } from '../model/new-resource.ts';
-import { resourcePages } from './resource-pages.tsx';
+import { resourcePageComponents } from './resource-pages.tsx';
 
 /** The New Resource wizard (U-24), including the System Attendant pages (U-26, E-26 to E-30). */
 export function NewResourceWizard({
@@ -23,7 +23,7 @@ export function NewResourceWizard({
   onCreated,
 }: ClusterDialogProps & { group: string; onCreated: (name: string) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const wizard = useWizardMachine<NewResourceFields, NewResourcePage>(
+  const wizard = useWizardMachine<NewResourceFields, NewResourcePageId>(
     newResourceWizardSpec,
     () => initialResourceWizardState(world, group),
     lastPage,
@@ -32,7 +32,7 @@ export function NewResourceWizard({
   const { fields } = wizard;
   const change = (part: Partial<NewResourceFields>) =>
     wizard.change(withDependentFields(world, fields, part));
-  const pages = newResourcePages(fields);
+  const pages = listNewResourcePageIds(fields);
   const gate = wizard.gate(wizard.page);
   return (
     <Wizard
@@ -45,7 +45,7 @@ export function NewResourceWizard({
         if (commands.submit(command).ok) onCreated(command.resource);
       }}
       pages={pages.map((id) => {
-        const Page = resourcePages[id];
+        const Page = resourcePageComponents[id];
         const isShown = id === wizard.page;
         return {
           id,
@@ -64,6 +64,6 @@ export function NewResourceWizard({
   );
 }
 
-function lastPage(fields: NewResourceFields): NewResourcePage {
-  return newResourcePages(fields).at(-1) ?? 'dependencies';
+function lastPage(fields: NewResourceFields): NewResourcePageId {
+  return listNewResourcePageIds(fields).at(-1) ?? 'dependencies';
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, ProgressBar, type Task, TaskList, worstStatus } from '#ui';
+import { Button, ProgressBar, TaskList, type TaskListItem, worstStatus } from '#ui';
 import type { JobProgress } from '../model/job-progress.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
@@ -15,13 +15,13 @@ export interface NodeProgress {
 }
 
 /** The Creating the Cluster or Adding Nodes page, which shows each node's job steps. */
-export function ProgressPage({
+export function NodeJobsProgressPage({
   parts,
-  isOver,
+  isFinished: isOver,
   log,
 }: {
   parts: readonly NodeProgress[];
-  isOver: boolean;
+  isFinished: boolean;
   log: readonly string[];
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
@@ -46,7 +46,7 @@ function getFractionComplete(part: NodeProgress): number {
   return part.problem === null ? (part.progress?.share ?? 0) : 1;
 }
 
-function partTask(t: ClusterAdminTranslator, part: NodeProgress): Task {
+function partTask(t: ClusterAdminTranslator, part: NodeProgress): TaskListItem {
   const label = t('progress.node', { node: part.node });
   if (part.problem !== null) return { id: part.node, label, status: 'error', detail: part.problem };
   const children = (part.progress?.steps ?? []).map((step, index) => ({

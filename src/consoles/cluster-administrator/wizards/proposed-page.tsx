@@ -1,9 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { detectNetworks, proposedQuorum, suitableQuorumDisks } from '#domain/selectors';
+import { detectNetworks, resolveQuorumChoice, suitableQuorumDisks } from '#domain/selectors';
 import { Button, Dialog, Select } from '#ui';
-import { diskLabel } from '../views/disk-label.ts';
+import { formatSharedDiskLabel } from '../views/disk-label.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
 
@@ -27,7 +27,7 @@ export function ProposedConfigurationPage(props: ProposedConfigurationPageProps)
   const { t } = useTranslation('consoles-cluadmin');
   const [shown, setShown] = useState<'log' | 'quorum' | null>(null);
   const { world, nodes, onQuorum } = props;
-  const quorum = proposedQuorum(world, props);
+  const quorum = resolveQuorumChoice(world, props);
   const facts = [
     [t('field.clusterName'), `${props.cluster} (${props.domain})`],
     [t('field.nodes'), nodes.join(', ')],
@@ -136,7 +136,7 @@ function QuorumDialog({
         options={[
           ...disks.map(({ disk, volume }) => ({
             id: volume.letter,
-            label: diskLabel(t, world, disk, volume),
+            label: formatSharedDiskLabel(t, world, disk, volume),
           })),
           ...Object.keys(disklessQuorumKeys).map((id) => ({ id, label: quorumText(t, id) })),
         ]}

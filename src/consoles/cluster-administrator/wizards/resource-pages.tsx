@@ -1,20 +1,20 @@
 import type { ComponentType, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { diskLetterOrMountPath, members, rows } from '#domain/selectors';
+import { diskLetterOrMountPath, listClusterNodes, rows } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, ListBox, Select, TextField } from '#ui';
 import {
-  availableDependencies,
-  clientNetworks,
+  listClientNetworkNames,
+  listDependencyOptions,
   type NewResourceFields,
-  type NewResourcePage,
+  type NewResourcePageId,
 } from '../model/new-resource.ts';
 import { findParameterPage, getPageParameters } from '../model/parameter-pages.ts';
 import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
 import { ReadOnlyProperties } from '../properties/read-only-properties.tsx';
 import { RegistryReplicationPage } from '../properties/registry-replication-page.tsx';
 import { ResourceParameterForm } from '../properties/resource-parameter-form.tsx';
-import { diskLabel } from '../views/disk-label.ts';
+import { formatSharedDiskLabel } from '../views/disk-label.ts';
 
 export interface ResourcePageProps {
   readonly world: World;
@@ -30,7 +30,7 @@ interface FieldSubsetProps<K extends keyof NewResourceFields> {
 }
 
 /** The component for each page of the New Resource wizard. */
-export const resourcePages: Readonly<Record<NewResourcePage, ComponentType<ResourcePageProps>>> = {
+export const resourcePageComponents: Readonly<Record<NewResourcePageId, ComponentType<ResourcePageProps>>> = {
   resource: ResourcePage,
   owners: OwnersPage,
   dependencies: DependenciesPage,
@@ -93,7 +93,7 @@ function OwnersPage({ world, fields, change }: ResourcePageProps): ReactNode {
     <DualListBox
       availableLabel={t('field.availableNodes')}
       chosenLabel={t('field.possibleOwners')}
-      options={members(world).map((node) => ({ id: node.name, label: node.name }))}
+      options={listClusterNodes(world).map((node) => ({ id: node.name, label: node.name }))}
       chosenIds={fields.possibleOwners}
       onChange={(possibleOwners) => change({ possibleOwners })}
     />
@@ -106,7 +106,7 @@ function DependenciesPage({ world, fields, change }: ResourcePageProps): ReactNo
     <DualListBox
       availableLabel={t('field.availableResources')}
       chosenLabel={t('field.dependencies')}
-      options={availableDependencies(world, fields.group).map((name) => ({ id: name, label: name }))}
+      options={listDependencyOptions(world, fields.group).map((name) => ({ id: name, label: name }))}
       chosenIds={fields.dependsOn}
       onChange={(dependsOn) => change({ dependsOn })}
     />
@@ -132,7 +132,7 @@ export function TcpipPage({
         label={t('field.network')}
         value={fields.network === '' ? null : fields.network}
         onChange={(network) => change({ network })}
-        options={clientNetworks(world).map((name) => ({ id: name, label: name }))}
+        options={listClientNetworkNames(world).map((name) => ({ id: name, label: name }))}
       />
       <CheckBox isChecked={fields.enableNetbios} onChange={(enableNetbios) => change({ enableNetbios })}>
         {t('field.enableNetbios')}
@@ -177,7 +177,7 @@ function DiskPage({ world, fields, change }: ResourcePageProps): ReactNode {
       label={t('field.disk')}
       options={disks.map(({ disk, volume }) => ({
         id: diskLetterOrMountPath(world, disk.id),
-        label: diskLabel(t, world, disk, volume),
+        label: formatSharedDiskLabel(t, world, disk, volume),
       }))}
       selectedIds={fields.disk === '' ? [] : [fields.disk]}
       onSelect={([disk]) => disk !== undefined && change({ disk })}

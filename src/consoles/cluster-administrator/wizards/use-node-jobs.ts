@@ -12,20 +12,20 @@ interface StartedJob {
 }
 
 /** The progress of jobs that run on several computers in sequence. */
-export interface NodeJobs {
+export interface NodeJobsProgress {
   readonly parts: readonly NodeProgress[];
   readonly isOver: boolean;
   readonly hasFailed: boolean;
 }
 
 /** Submits one command per computer, waiting for each job to finish before starting the next. */
-export function useNodeJobs(
+export function useSequentialNodeJobs(
   session: Session,
   world: World,
   isActive: boolean,
   nodes: readonly string[],
   commandFor: (node: string) => Command,
-): NodeJobs {
+): NodeJobsProgress {
   const [started, setStarted] = useState<readonly StartedJob[]>([]);
   // React can run an effect twice, so count the submitted commands to avoid duplicates.
   const sent = useRef(0);

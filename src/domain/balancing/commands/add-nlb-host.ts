@@ -3,8 +3,8 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { NlbHostFields } from './nlb-support.ts';
 import {
+  buildNlbHostRecord,
   checkNewNlbHost,
-  createNlbHost,
   getNlbCluster,
   MAX_NLB_HOSTS,
   nlbHostSchemaFields,
@@ -30,7 +30,7 @@ export const addNlbHost: CommandSpec<AddNlbHost> = {
     ]),
   execute(tx, command) {
     const nlb = getNlbCluster(tx.world);
-    const host = createNlbHost(tx.world, command);
+    const host = buildNlbHostRecord(tx.world, command);
     tx.setNlb({ ...nlb, hosts: [...nlb.hosts, host] });
     tx.emit('nlb.hostAdded', host.node, { nlb: nlb.name, node: command.node });
   },

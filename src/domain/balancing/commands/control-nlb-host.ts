@@ -2,18 +2,18 @@ import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
-import { setHostState } from '../convergence.ts';
-import { findNlbHostByName, nlbActions } from '../hosts.ts';
-import type { NlbAction, NlbHostState } from '../world.ts';
+import { setNlbHostState } from '../convergence.ts';
+import { findNlbHostByName, nlbHostActions } from '../hosts.ts';
+import type { NlbHostAction, NlbHostState } from '../world.ts';
 import { checkNlbHostExists } from './nlb-support.ts';
 
 export interface ControlNlbHost {
   readonly type: 'controlNlbHost';
   readonly node: string;
-  readonly action: NlbAction;
+  readonly action: NlbHostAction;
 }
 
-const stateAfterAction: Readonly<Record<NlbAction, NlbHostState>> = {
+const stateAfterAction: Readonly<Record<NlbHostAction, NlbHostState>> = {
   start: 'started',
   stop: 'stopped',
   drainstop: 'draining',
@@ -25,7 +25,7 @@ const stateAfterAction: Readonly<Record<NlbAction, NlbHostState>> = {
 /** Starts, stops, drains, suspends or resumes an NLB host. A suspended host accepts only Resume (B-25). */
 export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   type: 'controlNlbHost',
-  schema: () => z.strictObject({ node: z.string(), action: z.enum(nlbActions) }),
+  schema: () => z.strictObject({ node: z.string(), action: z.enum(nlbHostActions) }),
   place: 'Network Load Balancing Manager ▸ host ▸ Control Host',
   prompt: 'nlb start|stop|drainstop|suspend|resume',
   query(world, { node, action }) {
@@ -42,7 +42,7 @@ export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   },
   execute(tx, { node, action }) {
     const host = assertDefined(findNlbHostByName(tx.world, node));
-    setHostState(tx, host.node, stateAfterAction[action]);
+    setNlbHostState(tx, host.node, stateAfterAction[action]);
     tx.emit('nlb.hostControlled', host.node, { node, action });
   },
 };

@@ -6,11 +6,11 @@ import type { BoundAddress } from '../../windows/world.ts';
 import type { NlbMode, NlbPortRule } from '../world.ts';
 import type { NlbHostFields } from './nlb-support.ts';
 import {
+  buildNlbHostRecord,
   checkAdditionalNlbAddresses,
   checkNewNlbHost,
   checkNlbClusterAddress,
   checkPortRules,
-  createNlbHost,
   nlbHostSchemaFields,
   portRulesSchema,
 } from './nlb-support.ts';
@@ -55,7 +55,7 @@ export const createNlbCluster: CommandSpec<CreateNlbCluster> = {
     ]),
   execute(tx, command) {
     const { name, address, mask, mode, rules, moreAddresses = [] } = command;
-    const host = createNlbHost(tx.world, command);
+    const host = buildNlbHostRecord(tx.world, command);
     const more = moreAddresses.length === 0 ? {} : { moreAddresses };
     const convergence = { map: [], aim: [], phase: 'converged' as const };
     tx.setNlb({ name, address, mask, ...more, mode, rules, hosts: [host], ...convergence });

@@ -1,4 +1,4 @@
-import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNlbHostByName } from '../hosts.ts';
 import { checkNlbHostExists, getNlbCluster } from './nlb-support.ts';
@@ -11,7 +11,7 @@ export interface DeleteNlbHost {
 /** Unbinds NLB from a host. Removing the last host deletes the cluster. */
 export const deleteNlbHost: CommandSpec<DeleteNlbHost> = {
   type: 'deleteNlbHost',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Network Load Balancing Manager ▸ host ▸ Delete Host',
   query: (world, { node }) =>
     runChecks([() => rejectIf(world.nlb === undefined, 'nlb.none'), () => checkNlbHostExists(world, node)]),

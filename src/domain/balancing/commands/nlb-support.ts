@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
-import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { nicId, portId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -62,7 +62,7 @@ export function checkNewNlbHost(
   settings: NlbHostFields,
   address: string,
   mask: string,
-): Rejection {
+): CheckResult {
   const { node, adapter, priority } = settings;
   const nic = findNlbAdapter(world, settings);
   const taken = world.nlb?.hosts.find((host) => host.priority === priority);
@@ -82,7 +82,7 @@ export function checkNewNlbHost(
 }
 
 /** Checks that an NLB cluster IP address is valid and unused (L-58). */
-export function checkNlbClusterAddress(world: World, address: string, mask: string): Rejection {
+export function checkNlbClusterAddress(world: World, address: string, mask: string): CheckResult {
   return (
     rejectIf(!isValidAddress(address), 'address.invalid', { address }) ??
     rejectIf(!isValidMask(mask), 'mask.invalid', { mask }) ??
@@ -98,7 +98,7 @@ export function checkAdditionalNlbAddresses(
   world: World,
   first: string,
   moreAddresses: readonly BoundAddress[],
-): Rejection {
+): CheckResult {
   for (const { address, mask } of moreAddresses) {
     const rejection = checkNlbClusterAddress(world, address, mask);
     if (rejection !== null) return rejection;
@@ -107,7 +107,7 @@ export function checkAdditionalNlbAddresses(
 }
 
 /** Rejects invalid or overlapping port ranges, and affinity None for load-balanced UDP (B-13, B-16). */
-export function checkPortRules(rules: readonly NlbPortRule[]): Rejection {
+export function checkPortRules(rules: readonly NlbPortRule[]): CheckResult {
   const overlap = rules.some((rule, index) =>
     rules.slice(index + 1).some((other) => rule.from <= other.to && other.from <= rule.to),
   );
@@ -124,17 +124,17 @@ export function checkPortRules(rules: readonly NlbPortRule[]): Rejection {
 }
 
 /** Checks that the computer is a host in the NLB cluster. */
-export function checkNlbHostExists(world: World, node: string): Rejection {
+export function checkNlbHostExists(world: World, node: string): CheckResult {
   return rejectIf(findNlbHostByName(world, node) === undefined, 'nlb.noHost', { node });
 }
 
 /** Checks that a port rule covers the port (B-12). */
-export function checkPortHasRule(world: World, port: number): Rejection {
+export function checkPortHasRule(world: World, port: number): CheckResult {
   return rejectIf(ruleForPort(getNlbCluster(world), port) === undefined, 'nlb.noRule', { port });
 }
 
 /** Builds a host record in its configured initial state. */
-export function createNlbHost(world: World, settings: NlbHostFields): NlbHost {
+export function buildNlbHostRecord(world: World, settings: NlbHostFields): NlbHost {
   const nic = findNlbAdapter(world, settings);
   const { priority, initialState, retainSuspended } = settings;
   if (nic === undefined) throw new Error('Adapter not found. Validate the command first.');

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { updateHostPortSettings } from '../convergence.ts';
@@ -19,7 +19,7 @@ export interface SetNlbHostPort {
 const MAX_LOAD_WEIGHT = 100;
 
 /** Checks that no other host has this handling priority, as single-host filtering requires (B-14). */
-function checkPriorityAvailable(world: World, node: string, port: number, priority: number): Rejection {
+function checkPriorityAvailable(world: World, node: string, port: number, priority: number): CheckResult {
   const nlb = getNlbCluster(world);
   const rule = assertDefined(ruleForPort(nlb, port));
   const targetHost = findNlbHostByName(world, node);

@@ -5,10 +5,10 @@ import { analyzeConnectivity, analyzeExistingCluster, analyzeNodeFeasibility } f
 import { analyzeHardware } from './hardware.ts';
 import { analyzeNetworks } from './networks.ts';
 import { analyzeStorage } from './storage.ts';
-import { type AnalysisRequest, type AnalysisTask, assignTaskPaths } from './task.ts';
+import { type AnalysisRequest, type AnalysisTask, assignAnalysisTaskIds } from './task.ts';
 
 export { type DetectedNetwork, detectNetworks } from './networks.ts';
-export { defaultQuorumDisk, proposedQuorum, suitableQuorumDisks } from './storage.ts';
+export { defaultQuorumDisk, resolveQuorumChoice, suitableQuorumDisks } from './storage.ts';
 export {
   type AnalysisCode,
   type AnalysisParams,
@@ -37,7 +37,7 @@ export function analyzeConfiguration(world: World, request: AnalysisRequest): re
       analyzeStorage(world, request, runningNodes),
     );
   }
-  return assignTaskPaths(tasks);
+  return assignAnalysisTaskIds(tasks);
 }
 
 /** Whether any check reported an error, which disables the wizard's Next button. */

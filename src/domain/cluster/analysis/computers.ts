@@ -5,16 +5,21 @@ import { isWindowsRunning, nicsOf } from '../../windows/computers.ts';
 import { supportsClustering } from '../../windows/editions.ts';
 import { canReachDomainController, nicsReachEachOther, usesDomainDns } from '../../windows/network.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { isClusterServiceActive } from '../states.ts';
-import { type AnalysisRequest, type AnalysisTask, createFinding, createHeading } from './task.ts';
+import {
+  type AnalysisRequest,
+  type AnalysisTask,
+  createAnalysisFinding,
+  createParentAnalysisTask,
+} from './task.ts';
 
 /** L-3, L-4. */
 const maxNodes = 8;
 
 /** Returns the nodes whose Cluster service is running and that can therefore sponsor a joining node. */
 export function listSponsorNodes(world: World): readonly ComputerNode[] {
-  return members(world).filter((node) => isClusterServiceActive(world, node.id));
+  return listClusterNodes(world).filter((node) => isClusterServiceActive(world, node.id));
 }
 
 /** Whether the two computers can communicate over any network. */
@@ -28,25 +33,28 @@ function clusterNameTask(world: World, request: AnalysisRequest): AnalysisTask {
   const { cluster } = world;
   if (request.kind === 'create') {
     if (findNodeByName(world, request.cluster) !== undefined) {
-      return createFinding('cluster.nameIsComputer', 'error', { cluster: request.cluster });
+      return createAnalysisFinding('cluster.nameIsComputer', 'error', { cluster: request.cluster });
     }
     const taken = cluster !== null && sameName(cluster.name, request.cluster);
     return taken
-      ? createFinding('cluster.nameInUse', 'error', { cluster: request.cluster })
-      : createFinding('cluster.nameFree', 'ok', { cluster: request.cluster });
+      ? createAnalysisFinding('cluster.nameInUse', 'error', { cluster: request.cluster })
+      : createAnalysisFinding('cluster.nameFree', 'ok', { cluster: request.cluster });
   }
   if (cluster === null || !sameName(cluster.name, request.cluster)) {
-    return createFinding('cluster.notFound', 'error', { cluster: request.cluster });
+    return createAnalysisFinding('cluster.notFound', 'error', { cluster: request.cluster });
   }
   return listSponsorNodes(world).length === 0
-    ? createFinding('cluster.notRunning', 'error', { cluster: cluster.name })
-    : createFinding('cluster.answers', 'ok', { cluster: cluster.name });
+    ? createAnalysisFinding('cluster.notRunning', 'error', { cluster: cluster.name })
+    : createAnalysisFinding('cluster.answers', 'ok', { cluster: cluster.name });
 }
 
 function membershipTask(world: World, name: string): AnalysisTask {
   const member = findNodeByName(world, name)?.clusterMember ?? false;
-  if (!member) return createFinding('membership.none', 'ok', { node: name });
-  return createFinding('membership.already', 'error', { node: name, cluster: world.cluster?.name ?? '' });
+  if (!member) return createAnalysisFinding('membership.none', 'ok', { node: name });
+  return createAnalysisFinding('membership.already', 'error', {
+    node: name,
+    cluster: world.cluster?.name ?? '',
+  });
 }
 
 /** Checks that a new cluster's name is available, or that the existing cluster can accept the nodes. */
@@ -55,59 +63,62 @@ export function analyzeExistingCluster(world: World, request: AnalysisRequest): 
     clusterNameTask(world, request),
     ...request.nodes.map((name) => membershipTask(world, name)),
   ];
-  if (request.kind === 'add' && members(world).length + request.nodes.length > maxNodes) {
-    children.push(createFinding('membership.full', 'error', { max: maxNodes }));
+  if (request.kind === 'add' && listClusterNodes(world).length + request.nodes.length > maxNodes) {
+    children.push(createAnalysisFinding('membership.full', 'error', { max: maxNodes }));
   }
-  return createHeading('existingCluster', {}, children);
+  return createParentAnalysisTask('existingCluster', {}, children);
 }
 
 function directoryTask(world: World, node: ComputerNode): AnalysisTask {
   const params = { node: node.name, domain: world.directory.domain };
   if (canReachDomainController(world, node.id))
     return exceedsKerberosSkew(node)
-      ? createFinding('directory.clockSkewed', 'error', { ...clockSkewErrorParams(node) })
-      : createFinding('directory.answers', 'ok', params);
+      ? createAnalysisFinding('directory.clockSkewed', 'error', { ...clockSkewErrorParams(node) })
+      : createAnalysisFinding('directory.answers', 'ok', params);
   const code = usesDomainDns(world, node.id) ? 'directory.unreachable' : 'directory.noDns';
-  return createFinding(code, 'error', params);
+  return createAnalysisFinding(code, 'error', params);
 }
 
 function connectionTasks(world: World, request: AnalysisRequest, name: string): readonly AnalysisTask[] {
   const node = findNodeByName(world, name);
-  if (node === undefined) return [createFinding('computer.notFound', 'error', { node: name })];
+  if (node === undefined) return [createAnalysisFinding('computer.notFound', 'error', { node: name })];
   if (!isWindowsRunning(world, node.id))
-    return [createFinding('computer.notRunning', 'error', { node: node.name })];
+    return [createAnalysisFinding('computer.notRunning', 'error', { node: node.name })];
   const others = listSponsorNodes(world).filter((other) => other.id !== node.id);
   const cutOff =
     request.kind === 'add' &&
     others.length > 0 &&
     !others.some((other) => canCommunicate(world, other, node));
   const reached = cutOff
-    ? createFinding('computer.unreachable', 'error', { node: node.name })
-    : createFinding('computer.answers', 'ok', { node: node.name });
+    ? createAnalysisFinding('computer.unreachable', 'error', { node: node.name })
+    : createAnalysisFinding('computer.answers', 'ok', { node: node.name });
   return [reached, directoryTask(world, node)];
 }
 
 /** Checks that each computer exists and is reachable. */
 export function analyzeConnectivity(world: World, request: AnalysisRequest): AnalysisTask {
   const children = request.nodes.map((name) =>
-    createHeading('node', { node: name }, connectionTasks(world, request, name)),
+    createParentAnalysisTask('node', { node: name }, connectionTasks(world, request, name)),
   );
-  return createHeading('establish', {}, children);
+  return createParentAnalysisTask('establish', {}, children);
 }
 
 function editionTask(world: World, node: ComputerNode): AnalysisTask {
   const params = { node: node.name, edition: node.edition };
-  if (!supportsClustering(node.edition)) return createFinding('edition.cannotCluster', 'error', params);
-  const differs = members(world).some((other) => other.id !== node.id && other.edition !== node.edition);
+  if (!supportsClustering(node.edition))
+    return createAnalysisFinding('edition.cannotCluster', 'error', params);
+  const differs = listClusterNodes(world).some(
+    (other) => other.id !== node.id && other.edition !== node.edition,
+  );
   return differs
-    ? createFinding('edition.differs', 'error', params)
-    : createFinding('edition.fits', 'ok', params);
+    ? createAnalysisFinding('edition.differs', 'error', params)
+    : createAnalysisFinding('edition.fits', 'ok', params);
 }
 
 /** All nodes should have the same service pack (F-30). The check is skipped if none has one. */
 function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const own = node.servicePack ?? 0;
-  const others = members(world).filter((other) => other.id !== node.id);
+  const others = listClusterNodes(world).filter((other) => other.id !== node.id);
   const differs = others.find(({ servicePack = 0 }) => servicePack !== own);
   if (differs === undefined && own === 0) return [];
   const params = {
@@ -117,7 +128,7 @@ function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTas
     otherPack: differs?.servicePack ?? 0,
   };
   return [
-    createFinding(
+    createAnalysisFinding(
       differs === undefined ? 'servicePack.same' : 'servicePack.differs',
       differs === undefined ? 'ok' : 'warning',
       params,
@@ -128,13 +139,15 @@ function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTas
 function domainTask(node: ComputerNode, domain: string, netbiosName: string): AnalysisTask {
   const own = node.domain ?? '';
   if (node.domainAfterRestart !== undefined)
-    return createFinding('domain.afterRestart', 'error', {
+    return createAnalysisFinding('domain.afterRestart', 'error', {
       node: node.name,
       domain: node.domainAfterRestart,
     });
   const params = { node: node.name, domain: own };
   const fits = own !== '' && (sameName(own, domain) || sameName(netbiosName, domain));
-  return fits ? createFinding('domain.same', 'ok', params) : createFinding('domain.differs', 'error', params);
+  return fits
+    ? createAnalysisFinding('domain.same', 'ok', params)
+    : createAnalysisFinding('domain.differs', 'error', params);
 }
 
 /** Checks the edition, service pack and domain of each running computer. */
@@ -144,11 +157,11 @@ export function analyzeNodeFeasibility(
   nodes: readonly ComputerNode[],
 ): AnalysisTask {
   const children = nodes.map((node) =>
-    createHeading('node', { node: node.name }, [
+    createParentAnalysisTask('node', { node: node.name }, [
       editionTask(world, node),
       ...servicePackTask(world, node),
       domainTask(node, request.domain, world.directory.netbiosName),
     ]),
   );
-  return createHeading('feasibility', {}, children);
+  return createParentAnalysisTask('feasibility', {}, children);
 }

@@ -4,7 +4,12 @@ import type { Device } from '../../hardware/world.ts';
 import { storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listSponsorNodes } from './computers.ts';
-import { type AnalysisRequest, type AnalysisTask, createFinding, createHeading } from './task.ts';
+import {
+  type AnalysisRequest,
+  type AnalysisTask,
+  createAnalysisFinding,
+  createParentAnalysisTask,
+} from './task.ts';
 
 const deviceOf = (world: World, node: ComputerNode): Device | undefined => world.entities.device[node.device];
 
@@ -17,7 +22,7 @@ function arraysOf(world: World, node: ComputerNode): readonly Device[] {
 function listingTask(node: string, { name: device, listing }: Device): readonly AnalysisTask[] {
   if (listing === undefined) return [];
   const code = listing === 'alone' ? 'hardware.listedAlone' : 'hardware.notListed';
-  return [createFinding(code, 'warning', { node, device })];
+  return [createAnalysisFinding(code, 'warning', { node, device })];
 }
 
 /** Returns a string that is equal for devices with the same model and the same card type in each slot. */
@@ -38,7 +43,7 @@ function mismatchTasks(
   });
   return mismatched === undefined
     ? []
-    : [createFinding('hardware.differs', 'warning', { node: node.name, other: mismatched.name })];
+    : [createAnalysisFinding('hardware.differs', 'warning', { node: node.name, other: mismatched.name })];
 }
 
 /** Returns the hardware compatibility warnings (L-49, L-53), or null if there are none. */
@@ -58,7 +63,7 @@ export function analyzeHardware(
       ...(own?.cards ?? []).flatMap(({ slot, listing }) =>
         listing === 'cluster'
           ? []
-          : [createFinding('hardware.cardNotListed', 'warning', { node: node.name, slot })],
+          : [createAnalysisFinding('hardware.cardNotListed', 'warning', { node: node.name, slot })],
       ),
       ...mismatchTasks(
         world,
@@ -67,5 +72,5 @@ export function analyzeHardware(
       ),
     ];
   });
-  return children.length === 0 ? null : createHeading('hardware', {}, children);
+  return children.length === 0 ? null : createParentAnalysisTask('hardware', {}, children);
 }

@@ -10,11 +10,11 @@ import {
   nicHasLink,
   nicsReachEachOther,
 } from '../../windows/network.ts';
-import { nicSegment } from '../../windows/nic-teams.ts';
+import { getNicSegmentId } from '../../windows/nic-teams.ts';
 import type { ComputerNode, Nic } from '../../windows/world.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { listSponsorNodes } from './computers.ts';
-import { type AnalysisTask, createFinding, createHeading } from './task.ts';
+import { type AnalysisTask, createAnalysisFinding, createParentAnalysisTask } from './task.ts';
 
 /**
  * A network that the wizards propose. It is named after its first connection and enabled for all
@@ -65,41 +65,41 @@ function privateWarnings(nic: Nic): readonly AnalysisTask[] {
   const params = { connection: nic.name };
   const found: AnalysisTask[] = [];
   if (nic.gateway !== '')
-    found.push(createFinding('private.gateway', 'warning', { ...params, gateway: nic.gateway }));
+    found.push(createAnalysisFinding('private.gateway', 'warning', { ...params, gateway: nic.gateway }));
   if (nic.dns.some((server) => server !== '127.0.0.1'))
-    found.push(createFinding('private.dns', 'warning', params));
-  if (nic.registerInDns) found.push(createFinding('private.registersInDns', 'warning', params));
-  if (nic.team !== undefined) found.push(createFinding('private.teamed', 'warning', params));
-  if (nic.netbios) found.push(createFinding('private.netbios', 'warning', params));
+    found.push(createAnalysisFinding('private.dns', 'warning', params));
+  if (nic.registerInDns) found.push(createAnalysisFinding('private.registersInDns', 'warning', params));
+  if (nic.team !== undefined) found.push(createAnalysisFinding('private.teamed', 'warning', params));
+  if (nic.netbios) found.push(createAnalysisFinding('private.netbios', 'warning', params));
   return found;
 }
 
 function publicWarnings(nic: Nic): readonly AnalysisTask[] {
   const params = { connection: nic.name };
   const found: AnalysisTask[] = [];
-  if (nic.gateway === '') found.push(createFinding('public.noGateway', 'warning', params));
-  if (nic.dns.length === 0) found.push(createFinding('public.noDns', 'warning', params));
+  if (nic.gateway === '') found.push(createAnalysisFinding('public.noGateway', 'warning', params));
+  if (nic.dns.length === 0) found.push(createAnalysisFinding('public.noDns', 'warning', params));
   return found;
 }
 
 function connectionTask(world: World, node: ComputerNode, nic: Nic): AnalysisTask {
   const params = { node: node.name, connection: nic.name };
   const found: AnalysisTask[] = [];
-  if (!nicHasLink(world, nic)) found.push(createFinding('connection.noLink', 'warning', params));
-  if (!isStatic(nic)) found.push(createFinding('address.notStatic', 'warning', params));
+  if (!nicHasLink(world, nic)) found.push(createAnalysisFinding('connection.noLink', 'warning', params));
+  if (!isStatic(nic)) found.push(createAnalysisFinding('address.notStatic', 'warning', params));
   else {
     const other = findConflictingNic(world, nic);
     const owner = other === null ? undefined : world.entities.node[other.node]?.name;
     if (owner !== undefined) {
       found.push(
-        createFinding('address.conflict', 'error', { ...params, address: nic.address, other: owner }),
+        createAnalysisFinding('address.conflict', 'error', { ...params, address: nic.address, other: owner }),
       );
     }
     found.push(...(isPublic(world, nic) ? publicWarnings(nic) : privateWarnings(nic)));
   }
   if (found.length === 0)
-    found.push(createFinding('connection.fits', 'ok', { ...params, address: nic.address }));
-  return createHeading('connection', params, found);
+    found.push(createAnalysisFinding('connection.fits', 'ok', { ...params, address: nic.address }));
+  return createParentAnalysisTask('connection', params, found);
 }
 
 /**
@@ -111,21 +111,24 @@ function bindingTasks(world: World, node: ComputerNode): readonly AnalysisTask[]
   const publicNic = others.find((nic) => isPublic(world, nic));
   if (first === undefined || publicNic === undefined || isPublic(world, first)) return [];
   const params = { node: node.name, connection: first.name, public: publicNic.name };
-  return [createFinding('adapters.bindingOrder', 'warning', params)];
+  return [createAnalysisFinding('adapters.bindingOrder', 'warning', params)];
 }
 
 /** Checks a computer's connections, adapter count (L-51), subnets (W-44) and binding order (W-37). */
 function adapterTask(world: World, node: ComputerNode): AnalysisTask {
   const nics = nicsOf(world, node);
   const children: AnalysisTask[] = nics.map((nic) => connectionTask(world, node, nic));
-  if (nics.length < 2) children.push(createFinding('adapters.single', 'warning', { node: node.name }));
+  if (nics.length < 2)
+    children.push(createAnalysisFinding('adapters.single', 'warning', { node: node.name }));
   const subnets = nics.filter(isStatic).map((nic) => networkAddress(nic.address, nic.mask));
   const duplicate = subnets.find((subnet, index) => subnets.indexOf(subnet) !== index);
   if (duplicate !== undefined) {
-    children.push(createFinding('adapters.sameSubnet', 'warning', { node: node.name, subnet: duplicate }));
+    children.push(
+      createAnalysisFinding('adapters.sameSubnet', 'warning', { node: node.name, subnet: duplicate }),
+    );
   }
   children.push(...bindingTasks(world, node));
-  return createHeading('node', { node: node.name }, children);
+  return createParentAnalysisTask('node', { node: node.name }, children);
 }
 
 /**
@@ -134,10 +137,10 @@ function adapterTask(world: World, node: ComputerNode): AnalysisTask {
  */
 function countTask(world: World, { name: node }: ComputerNode): AnalysisTask {
   const networks = detectNetworks(world, [node]);
-  if (networks.length === 0) return createFinding('networks.none', 'error', { node });
+  if (networks.length === 0) return createAnalysisFinding('networks.none', 'error', { node });
   if (networks.length === 1)
-    return createFinding('networks.single', 'warning', { node, network: networks[0]?.name ?? '' });
-  return createFinding('networks.enough', 'ok', { node, count: networks.length });
+    return createAnalysisFinding('networks.single', 'warning', { node, network: networks[0]?.name ?? '' });
+  return createAnalysisFinding('networks.enough', 'ok', { node, count: networks.length });
 }
 
 /** Warns about connections that belong to different networks but share a physical segment (W-42). */
@@ -147,10 +150,10 @@ function independenceTasks(world: World, node: ComputerNode): readonly AnalysisT
   linked.forEach((one, index) => {
     for (const other of linked.slice(index + 1)) {
       const sameNetwork = sameSubnet(one.address, other.address, one.mask);
-      const sameWire = nicSegment(world, one) === nicSegment(world, other);
+      const sameWire = getNicSegmentId(world, one) === getNicSegmentId(world, other);
       if (sameNetwork || !sameWire) continue;
       found.push(
-        createFinding('networks.notIndependent', 'warning', {
+        createAnalysisFinding('networks.notIndependent', 'warning', {
           node: node.name,
           first: one.name,
           second: other.name,
@@ -165,14 +168,14 @@ function independenceTasks(world: World, node: ComputerNode): readonly AnalysisT
 function joinTask(world: World, node: ComputerNode, network: ClusterNetwork): AnalysisTask {
   const params = { node: node.name, network: network.name };
   const own = nicsOf(world, node).filter((nic) => isOnNetwork(nic, network));
-  if (own.length === 0) return createFinding('network.noConnection', 'warning', params);
+  if (own.length === 0) return createAnalysisFinding('network.noConnection', 'warning', params);
   const theirs = listSponsorNodes(world).flatMap((other) =>
     nicsOf(world, other).filter((nic) => isOnNetwork(nic, network)),
   );
   const isReachable = own.some((nic) => theirs.some((other) => nicsReachEachOther(world, nic, other)));
   return isReachable
-    ? createFinding('network.heard', 'ok', params)
-    : createFinding('network.notHeard', 'warning', params);
+    ? createAnalysisFinding('network.heard', 'ok', params)
+    : createAnalysisFinding('network.notHeard', 'warning', params);
 }
 
 /** Checks the adapters and networks (L-51, W-28 to W-44). */
@@ -188,5 +191,5 @@ export function analyzeNetworks(
       for (const network of rows(world, 'network')) children.push(joinTask(world, node, network));
     }
   }
-  return createHeading('networks', {}, children);
+  return createParentAnalysisTask('networks', {}, children);
 }

@@ -9,10 +9,15 @@ import {
   isDiskVisible,
   visibleDisks,
 } from '../../windows/storage.ts';
-import { volumeName } from '../../windows/volumes.ts';
+import { volumeDisplayName } from '../../windows/volumes.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
-import { type AnalysisRequest, type AnalysisTask, createFinding, createHeading } from './task.ts';
+import {
+  type AnalysisRequest,
+  type AnalysisTask,
+  createAnalysisFinding,
+  createParentAnalysisTask,
+} from './task.ts';
 
 /** */
 const minimumQuorumMb = 50;
@@ -48,7 +53,7 @@ export function defaultQuorumDisk(world: World, nodeNames: readonly string[]): D
  * Returns the user's quorum choice, or else the default disk's drive letter (Q-7). Falls back to a local
  * quorum if no disk is suitable or storage analysis is skipped (Q-1).
  */
-export function proposedQuorum(
+export function resolveQuorumChoice(
   world: World,
   { nodes, quorumDisk, minimum }: Pick<AnalysisRequest, 'nodes' | 'quorumDisk' | 'minimum'>,
 ): string {
@@ -59,21 +64,21 @@ export function proposedQuorum(
 
 function diskTask(world: World, node: ComputerNode, disk: Disk): AnalysisTask {
   const params = { node: node.name, disk: disk.number };
-  if (!disk.initialised) return createFinding('disk.notInitialised', 'warning', params);
-  if (disk.dynamic === true) return createFinding('disk.dynamic', 'warning', params);
-  if (disk.gpt === true) return createFinding('disk.gpt', 'warning', params); // L-33
-  if (disk.volume === null) return createFinding('disk.notFormatted', 'warning', params);
+  if (!disk.initialised) return createAnalysisFinding('disk.notInitialised', 'warning', params);
+  if (disk.dynamic === true) return createAnalysisFinding('disk.dynamic', 'warning', params);
+  if (disk.gpt === true) return createAnalysisFinding('disk.gpt', 'warning', params); // L-33
+  if (disk.volume === null) return createAnalysisFinding('disk.notFormatted', 'warning', params);
   const { fileSystem } = disk.volume;
-  const volume = volumeName(world, disk);
+  const volume = volumeDisplayName(world, disk);
   if (fileSystem !== 'NTFS')
-    return createFinding('disk.notNtfs', 'warning', { ...params, volume, fileSystem });
+    return createAnalysisFinding('disk.notNtfs', 'warning', { ...params, volume, fileSystem });
   const other = rows(world, 'node').find(
     (row) => row.id !== node.id && isWindowsRunning(world, row.id) && isDiskVisible(world, row.id, disk.id),
   );
   const unguarded = findDiskResource(world, disk.id) === undefined;
   return other !== undefined && unguarded
-    ? createFinding('disk.exposed', 'warning', { ...params, volume, other: other.name })
-    : createFinding('disk.fits', 'ok', { ...params, volume });
+    ? createAnalysisFinding('disk.exposed', 'warning', { ...params, volume, other: other.name })
+    : createAnalysisFinding('disk.fits', 'ok', { ...params, volume });
 }
 
 /**
@@ -87,11 +92,11 @@ function hiddenDiskTasks(world: World, node: ComputerNode): readonly AnalysisTas
     const device = world.entities.device[array]?.name ?? '';
     if (reason === null || reason === 'noPath') continue;
     const task = {
-      scsiId: () => createFinding('scsi.idConflict', 'warning', { node: node.name }),
-      termination: () => createFinding('scsi.termination', 'warning', { node: node.name }),
-      zoned: () => createFinding('array.zonedOff', 'warning', { node: node.name, device }),
-      notLoggedOn: () => createFinding('iscsi.notLoggedOn', 'warning', { node: node.name, device }),
-      masked: () => createFinding('disk.masked', 'warning', { node: node.name, disk: number }),
+      scsiId: () => createAnalysisFinding('scsi.idConflict', 'warning', { node: node.name }),
+      termination: () => createAnalysisFinding('scsi.termination', 'warning', { node: node.name }),
+      zoned: () => createAnalysisFinding('array.zonedOff', 'warning', { node: node.name, device }),
+      notLoggedOn: () => createAnalysisFinding('iscsi.notLoggedOn', 'warning', { node: node.name, device }),
+      masked: () => createAnalysisFinding('disk.masked', 'warning', { node: node.name, disk: number }),
     }[reason]();
     found.set(JSON.stringify([task.code, task.params]), task);
   }
@@ -108,7 +113,7 @@ function loopTasks(world: World, nodes: readonly ComputerNode[]): readonly Analy
     const servers = serversOnLoop(world, id);
     const isAffected = nodes.some(({ device }) => servers.includes(device));
     return isAffected && servers.length > MAX_SERVERS_ON_LOOP
-      ? [createFinding('loop.tooManyNodes', 'warning', { device: name, count: servers.length })]
+      ? [createAnalysisFinding('loop.tooManyNodes', 'warning', { device: name, count: servers.length })]
       : [];
   });
 }
@@ -117,26 +122,26 @@ function nodeDisksTask(world: World, node: ComputerNode): AnalysisTask {
   const disks = visibleDisks(world, node.id);
   const children = disks.map((disk) => diskTask(world, node, disk));
   if (children.length === 0)
-    children.push(createFinding('storage.noneFound', 'warning', { node: node.name }));
+    children.push(createAnalysisFinding('storage.noneFound', 'warning', { node: node.name }));
   children.push(...hiddenDiskTasks(world, node));
-  return createHeading('node', { node: node.name }, children);
+  return createParentAnalysisTask('node', { node: node.name }, children);
 }
 
 function quorumTask(world: World, request: AnalysisRequest): AnalysisTask {
   if (parseDisklessQuorumType(request.quorumDisk) !== null)
-    return createFinding('quorum.withoutDisk', 'ok', {});
+    return createAnalysisFinding('quorum.withoutDisk', 'ok', {});
   const letter = request.quorumDisk.replace(/:$/, '').toUpperCase();
   const suitable = suitableQuorumDisks(world, request.nodes);
   if (letter !== '') {
     const fits = suitable.some((disk) => disk.volume?.letter.toUpperCase() === letter);
     return fits
-      ? createFinding('quorum.found', 'ok', { letter })
-      : createFinding('quorum.unsuitable', 'error', { letter });
+      ? createAnalysisFinding('quorum.found', 'ok', { letter })
+      : createAnalysisFinding('quorum.unsuitable', 'error', { letter });
   }
   const disk = defaultQuorumDisk(world, request.nodes);
   return disk === null
-    ? createFinding('quorum.noSharedDisk', 'warning')
-    : createFinding('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
+    ? createAnalysisFinding('quorum.noSharedDisk', 'warning')
+    : createAnalysisFinding('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
 }
 
 /** Checks that a joining computer can see the quorum disk and the other cluster disks (L-55). */
@@ -151,10 +156,10 @@ function clusterDiskTasks(world: World, node: ComputerNode): readonly AnalysisTa
     if (isQuorum) {
       found.push(
         sees
-          ? createFinding('quorum.found', 'ok', params)
-          : createFinding('quorum.notVisible', 'error', params),
+          ? createAnalysisFinding('quorum.found', 'ok', params)
+          : createAnalysisFinding('quorum.notVisible', 'error', params),
       );
-    } else if (!sees) found.push(createFinding('disk.notVisible', 'warning', params));
+    } else if (!sees) found.push(createAnalysisFinding('disk.notVisible', 'warning', params));
   }
   return found;
 }
@@ -166,10 +171,10 @@ export function analyzeStorage(
   nodes: readonly ComputerNode[],
 ): AnalysisTask {
   if (request.minimum === true && request.quorumDisk === '')
-    return createHeading('storage', {}, [createFinding('storage.notChecked', 'ok')]);
+    return createParentAnalysisTask('storage', {}, [createAnalysisFinding('storage.notChecked', 'ok')]);
   const children: AnalysisTask[] = nodes.map((node) => nodeDisksTask(world, node));
   if (request.kind === 'create') children.push(quorumTask(world, request));
   else for (const node of nodes) children.push(...clusterDiskTasks(world, node));
   children.push(...loopTasks(world, nodes));
-  return createHeading('storage', {}, children);
+  return createParentAnalysisTask('storage', {}, children);
 }

@@ -203,7 +203,7 @@ export interface AnalysisRequest {
 }
 
 /** Creates a task that has no children. */
-export function createFinding(
+export function createAnalysisFinding(
   code: AnalysisCode,
   status: AnalysisStatus,
   params: AnalysisParams = {},
@@ -212,7 +212,7 @@ export function createFinding(
 }
 
 /** Creates a task that groups `children` and takes their worst status. */
-export function createHeading(
+export function createParentAnalysisTask(
   code: AnalysisCode,
   params: AnalysisParams,
   children: readonly AnalysisTask[],
@@ -223,12 +223,15 @@ export function createHeading(
 }
 
 /** Sets each task's ID to its path in the tree, and numbers siblings that would have the same ID. */
-export function assignTaskPaths(tasks: readonly AnalysisTask[], parentPath = ''): readonly AnalysisTask[] {
+export function assignAnalysisTaskIds(
+  tasks: readonly AnalysisTask[],
+  parentPath = '',
+): readonly AnalysisTask[] {
   const seen = new Map<string, number>();
   return tasks.map((task) => {
     const count = seen.get(task.id) ?? 0;
     seen.set(task.id, count + 1);
     const id = `${parentPath}${task.id}${count === 0 ? '' : ` ${count + 1}`}`;
-    return { ...task, id, children: assignTaskPaths(task.children, `${id}/`) };
+    return { ...task, id, children: assignAnalysisTaskIds(task.children, `${id}/`) };
   });
 }

@@ -11,19 +11,19 @@ import {
   checkNoRunningJob,
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
-import type { CommandOrigin } from '../../windows/commands/directory-support.ts';
-import { commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
+import type { SourceComputerFields } from '../../windows/commands/directory-support.ts';
+import { sourceComputerSchemaFields } from '../../windows/commands/directory-support.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { analyzeConfiguration, hasAnalysisErrors } from '../analysis/analysis.ts';
-import { addDetectedNetworks, enrollNode, startInterfaceMonitoring } from '../cluster-setup.ts';
+import { addDetectedNetworks, markNodeAsMember, startInterfaceMonitoring } from '../cluster-setup.ts';
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
 import { checkClusterSetupPermission, checkServiceAccountCredentials } from './service-account.ts';
 
-export interface AddNode extends CommandOrigin {
+export interface AddNode extends SourceComputerFields {
   readonly type: 'addNode';
   readonly node: string;
   readonly password: string;
@@ -76,7 +76,7 @@ export function finishAddNode(tx: Tx, job: JobOf<'addNode'>): string | null {
   const before = rows(tx.world, 'node')
     .filter((row) => row.clusterMember)
     .map((row) => row.id);
-  enrollNode(tx, id);
+  markNodeAsMember(tx, id);
   addDetectedNetworks(tx, [name]);
   startInterfaceMonitoring(tx);
   for (const resource of rows(tx.world, 'resource')) {
@@ -97,7 +97,7 @@ export const addNode: CommandSpec<AddNode> = {
     z.strictObject({
       node: z.string(),
       password: z.string(),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Add nodes to cluster',
   prompt: 'cluster /addnodes:<node> /pass:<password>',

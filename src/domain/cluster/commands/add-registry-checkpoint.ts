@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { addCheckpoint, validateRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
+import { addCheckpoint, checkNewRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 /** `key` is relative to HKEY_LOCAL_MACHINE, for example `Software\Vendor\App` (R-59). */
@@ -30,7 +30,7 @@ export const addRegistryCheckpoint: CommandSpec<AddRegistryCheckpoint> = {
         const owner = assertDefined(
           world.entities.node[assertDefined(world.entities.group[row.group]).owner],
         );
-        return validateRegistryCheckpoint(world, { resource, owner, key, others: row.checkpoints ?? [] });
+        return checkNewRegistryCheckpoint(world, { resource, owner, key, others: row.checkpoints ?? [] });
       },
     ]),
   execute(tx, { resource, key }) {

@@ -1,4 +1,4 @@
-import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -21,7 +21,7 @@ function runningBackup(world: World, name: string): Job | undefined {
 /** Cancels a running backup and discards the data written so far. */
 export const cancelBackup: CommandSpec<CancelBackup> = {
   type: 'cancelBackup',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Backup ▸ Backup Progress ▸ Cancel',
   query: (world, { node }) =>
     runChecks([

@@ -3,7 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
-import { dependentsOf } from '../resources/resources.ts';
+import { listDirectDependents } from '../resources/resources.ts';
 import { isGroupBusy, resourceState } from '../states.ts';
 import {
   checkClusterReachable,
@@ -28,7 +28,7 @@ export function listDependencyTree(world: World, id: ResourceId): readonly Resou
   for (const next of linked) {
     const neighbors = [
       ...(world.entities.resource[next]?.dependsOn ?? []),
-      ...dependentsOf(world, next).map((row) => row.id),
+      ...listDirectDependents(world, next).map((row) => row.id),
     ];
     linked.push(...neighbors.filter((other) => !linked.includes(other)));
   }

@@ -3,7 +3,7 @@ import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { rows } from '../../core/tables.ts';
 import { updateAccount } from '../../windows/commands/directory-support.ts';
-import { serviceAccount } from '../members.ts';
+import { findClusterServiceAccount } from '../members.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
 
 /** Changes the Cluster service account password (F-25). */
@@ -22,11 +22,11 @@ export const changeServicePassword: CommandSpec<ChangeServicePassword> = {
   query: (world, { password, oldPassword }) =>
     runChecks([
       () => checkClusterReachable(world),
-      () => rejectIf(serviceAccount(world)?.password !== oldPassword, 'account.wrongPassword'),
+      () => rejectIf(findClusterServiceAccount(world)?.password !== oldPassword, 'account.wrongPassword'),
       () => rejectIf(password.length < 7, 'password.tooShort', { shortest: 7 }),
     ]),
   execute(tx, { password }) {
-    updateAccount(tx, assertDefined(serviceAccount(tx.world)), { password });
+    updateAccount(tx, assertDefined(findClusterServiceAccount(tx.world)), { password });
     for (const node of rows(tx.world, 'node').filter((row) => row.servicePasswordStale))
       tx.patch('node', node.id, { servicePasswordStale: false });
   },

@@ -1,4 +1,4 @@
-import { type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -15,7 +15,7 @@ export interface CleanUpNode {
  * A member can be cleaned up only if it is the last node and is down. This is the way to remove a cluster
  * that can no longer form and therefore cannot evict the node.
  */
-function checkMemberCleanup(world: World, name: string): Rejection {
+function checkMemberCleanup(world: World, name: string): CheckResult {
   const { id } = getNodeByName(world, name);
   return (
     rejectIf(!isSingleNodeCluster(world), 'cluster.stillHasNodes', { node: name }) ??
@@ -29,7 +29,7 @@ function checkMemberCleanup(world: World, name: string): Rejection {
  */
 export const cleanUpNode: CommandSpec<CleanUpNode> = {
   type: 'cleanUpNode',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Command Prompt',
   prompt: 'cluster node <node> /forcecleanup',
   query(world, { node }) {

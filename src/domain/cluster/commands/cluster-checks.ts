@@ -1,22 +1,22 @@
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
 import { findGroupByName, findNodeByName, findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeExists } from '../../windows/commands/computer-checks.ts';
-import { listOperationalMembers } from '../connectivity.ts';
+import { listOperationalMemberIds } from '../connectivity.ts';
 import { findResourceTypeByName } from '../resources/resource-types.ts';
 import { nodeState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 
 /** Rejects the command unless a cluster exists and at least one member responds. */
-export function checkClusterReachable(world: World): Rejection {
+export function checkClusterReachable(world: World): CheckResult {
   return (
     rejectIf(world.cluster === null, 'cluster.none') ??
-    rejectIf(listOperationalMembers(world).length === 0, 'cluster.unreachable')
+    rejectIf(listOperationalMemberIds(world).length === 0, 'cluster.unreachable')
   );
 }
 
-export function checkNodeIsMember(world: World, name: string): Rejection {
+export function checkNodeIsMember(world: World, name: string): CheckResult {
   return (
     checkNodeExists(world, name) ??
     rejectIf(findNodeByName(world, name)?.clusterMember !== true, 'node.notMember', { node: name })
@@ -29,27 +29,27 @@ export function checkNodeState(
   name: string,
   states: readonly string[],
   reason: ReasonCode,
-): Rejection {
+): CheckResult {
   const node = findNodeByName(world, name);
   return rejectIf(node === undefined || !states.includes(nodeState(world, node.id)), reason, { node: name });
 }
 
 /** Requires the group's owner to be up. A paused node cannot bring resources online (N-8). */
-export function checkOwnerIsUp(world: World, group: Group): Rejection {
+export function checkOwnerIsUp(world: World, group: Group): CheckResult {
   const { name, id } = assertDefined(world.entities.node[group.owner]);
   const isPaused = nodeState(world, id) === 'Paused';
   return checkNodeState(world, name, ['Up'], isPaused ? 'node.pausedCannotOnline' : 'node.notUp');
 }
 
-export function checkGroupExists(world: World, name: string): Rejection {
+export function checkGroupExists(world: World, name: string): CheckResult {
   return rejectIf(findGroupByName(world, name) === undefined, 'group.unknown', { group: name });
 }
 
-export function checkResourceExists(world: World, name: string): Rejection {
+export function checkResourceExists(world: World, name: string): CheckResult {
   return rejectIf(findResourceByName(world, name) === undefined, 'resource.unknown', { resource: name });
 }
 
-export function checkResourceTypeExists(world: World, resourceType: string): Rejection {
+export function checkResourceTypeExists(world: World, resourceType: string): CheckResult {
   const known = findResourceTypeByName(world, resourceType) !== undefined;
   return rejectIf(!known, 'resource.typeUnknown', { resourceType });
 }

@@ -4,19 +4,19 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
 import { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { CommandOrigin } from '../../windows/commands/directory-support.ts';
-import { commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
+import type { SourceComputerFields } from '../../windows/commands/directory-support.ts';
+import { sourceComputerSchemaFields } from '../../windows/commands/directory-support.ts';
 import { resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { isVirtualServer } from '../virtual-servers.ts';
 import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 import type { CreateGroup } from './create-group.ts';
 import { createGroup } from './create-group.ts';
 import type { CreateResource } from './create-resource.ts';
-import { createResource, newResourceFields } from './create-resource.ts';
+import { createResource, newResourceSchemaFields } from './create-resource.ts';
 import type { RenameGroup } from './rename-group.ts';
 import { renameGroup } from './rename-group.ts';
 import type { SetGroupProperties } from './set-group-properties.ts';
-import { groupPolicyFields, setGroupProperties } from './set-group-properties.ts';
+import { groupPolicySchemaFields, setGroupProperties } from './set-group-properties.ts';
 
 /** The settings for a new virtual server: its group, IP Address resource and Network Name resource. */
 export interface NewVirtualServerFields {
@@ -39,7 +39,7 @@ export type VirtualServerResourceFields = Pick<
 >;
 
 /** The Cluster Application wizard (U-25) creates a virtual server (G-23) and an application resource. */
-export interface ConfigureApplication extends CommandOrigin {
+export interface ConfigureApplication extends SourceComputerFields {
   readonly type: 'configureApplication';
   /** The virtual server's group. For a new virtual server, the group is given this name. */
   readonly group: string;
@@ -86,7 +86,7 @@ function groupSteps(group: string, { existingGroup, description, policy }: NewVi
 const newPart = (group: string, fields: VirtualServerResourceFields) =>
   ({ type: 'createResource', group, separateMonitor: false, ...fields }) as const;
 
-const from = ({ from: computer }: CommandOrigin): CommandOrigin =>
+const from = ({ from: computer }: SourceComputerFields): SourceComputerFields =>
   computer === undefined ? {} : { from: computer };
 
 /** Expands the wizard command into an equivalent command sequence (E-25 to E-27, E-30). */
@@ -153,13 +153,13 @@ export const configureApplication: CommandSpec<ConfigureApplication> = {
         z.strictObject({
           existingGroup: z.string(),
           description: z.string(),
-          policy: z.strictObject(groupPolicyFields),
+          policy: z.strictObject(groupPolicySchemaFields),
           ipAddress: partSchema,
           networkName: partSchema,
         }),
       ),
-      application: z.nullable(z.strictObject(newResourceFields)),
-      ...commandOriginSchemaFields,
+      application: z.nullable(z.strictObject(newResourceSchemaFields)),
+      ...sourceComputerSchemaFields,
     }),
   place: 'Cluster Administrator ▸ File ▸ Configure Application',
   query,

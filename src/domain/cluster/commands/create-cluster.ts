@@ -17,7 +17,10 @@ import {
   checkNoRunningJob,
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
-import { type CommandOrigin, commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
+import {
+  type SourceComputerFields,
+  sourceComputerSchemaFields,
+} from '../../windows/commands/directory-support.ts';
 import { nicsOf } from '../../windows/computers.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController, isValidAddress, networkAddress } from '../../windows/network.ts';
@@ -25,26 +28,26 @@ import type { JobOf, Nic } from '../../windows/world.ts';
 import {
   analyzeConfiguration,
   hasAnalysisErrors,
-  proposedQuorum,
+  resolveQuorumChoice,
   suitableQuorumDisks,
 } from '../analysis/analysis.ts';
 import {
   addDetectedNetworks,
-  diskResourceName,
-  enrollNode,
+  defaultDiskResourceName,
+  markNodeAsMember,
   requestGroupOnline,
   startInterfaceMonitoring,
 } from '../cluster-setup.ts';
 import { membershipMachineSpec } from '../membership/membership-actions.ts';
 import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
-import { addResource, type NewResource } from '../resources/add-resource.ts';
+import { addResource, type NewResourceSettings } from '../resources/add-resource.ts';
 import { resourceChartId } from '../states.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { addGroup } from './create-group.ts';
 import { checkClusterSetupPermission, checkServiceAccountCredentials } from './service-account.ts';
 
-export interface CreateCluster extends CommandOrigin {
+export interface CreateCluster extends SourceComputerFields {
   readonly type: 'createCluster';
   readonly node: string;
   readonly cluster: string;
@@ -66,7 +69,7 @@ export interface CreateCluster extends CommandOrigin {
 
 /** Returns the selected quorum disk, or null if the quorum uses no disk or the disk is unsuitable. */
 function quorumDisk(world: World, { node, ...command }: CommandPayload<CreateCluster>): Disk | null {
-  const choice = proposedQuorum(world, { ...command, nodes: [node] });
+  const choice = resolveQuorumChoice(world, { ...command, nodes: [node] });
   if (parseDisklessQuorumType(choice) !== null) return null;
   return (
     suitableQuorumDisks(world, [node]).find((disk) => disk.volume?.letter === choice.toUpperCase()) ?? null
@@ -146,10 +149,10 @@ function quorumResourceFields(
   tx: Tx,
   { quorumDisk: choice }: CommandPayload<CreateCluster>,
   disk: Disk | null,
-): Pick<NewResource, 'name' | 'resourceType' | 'parameters'> {
+): Pick<NewResourceSettings, 'name' | 'resourceType' | 'parameters'> {
   if (disk !== null)
     return {
-      name: diskResourceName(tx, disk.id),
+      name: defaultDiskResourceName(tx, disk.id),
       resourceType: 'Physical Disk',
       parameters: { disk: disk.id },
     };
@@ -210,7 +213,7 @@ function buildDiskGroups(
   for (const [index, disk] of others.entries()) {
     const group = addGroup(tx, `Disk Group ${index + 1}`, '', node);
     addResource(tx, {
-      name: diskResourceName(tx, disk.id),
+      name: defaultDiskResourceName(tx, disk.id),
       resourceType: 'Physical Disk',
       group,
       dependsOn: [],
@@ -244,7 +247,7 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
     startMode: 'normal',
     forcedNodes: [],
   });
-  enrollNode(tx, node.id);
+  markNodeAsMember(tx, node.id);
   addDetectedNetworks(tx, [node.name]);
   startInterfaceMonitoring(tx);
   spawnStatechart(tx, 'membership', membershipMachineSpec, { members: [node.id] });
@@ -269,7 +272,7 @@ export const createCluster: CommandSpec<CreateCluster> = {
       password: z.string(),
       quorumDisk: z.string(),
       minimum: z.optional(z.boolean()),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Cluster Administrator ▸ Open Connection to Cluster ▸ Create new cluster',
   prompt: 'cluster /create /ipaddr:<address> /user:<account> /pass:<password>',

@@ -6,7 +6,7 @@ import type { GroupId, NodeId } from '../../core/ids.ts';
 import { findGroupByName, nextSerial, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { listOperationalMembers } from '../connectivity.ts';
+import { listOperationalMemberIds } from '../connectivity.ts';
 import { groupMachineSpec } from '../groups/group-actions.ts';
 import { defaultFailoverPolicy } from '../groups/group-policy.ts';
 import { checkClusterReachable, checkNodeIsMember } from './cluster-checks.ts';
@@ -64,7 +64,7 @@ export const createGroup: CommandSpec<CreateGroup> = {
     ]),
   execute(tx, { group, description, preferredOwners }) {
     const preferred = preferredOwners.map((node) => getNodeByName(tx.world, node).id);
-    const serving = listOperationalMembers(tx.world);
+    const serving = listOperationalMemberIds(tx.world);
     const owner = assertDefined(preferred.find((node) => serving.includes(node)) ?? serving[0]);
     addGroup(tx, group, description, owner, preferred);
   },

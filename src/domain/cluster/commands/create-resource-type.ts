@@ -3,7 +3,7 @@ import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { resourceTypeNames } from '../resources/resource-type-rules.ts';
+import { builtInResourceTypeNames } from '../resources/resource-type-rules.ts';
 import { findResourceTypeByName } from '../resources/resource-types.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
 
@@ -17,7 +17,7 @@ export interface CreateResourceType {
 /** Exchange resource type names are reserved even before Exchange Setup has run. */
 const isTaken = (world: World, name: string): boolean =>
   findResourceTypeByName(world, name) !== undefined ||
-  resourceTypeNames.some((known) => sameName(known, name));
+  builtInResourceTypeNames.some((known) => sameName(known, name));
 
 /**
  * Registers a resource type in the cluster database (C-5). No node has its DLL, so resources of this type

@@ -1,21 +1,24 @@
 import { z } from 'zod/mini';
-import { assertDefined, checkNameValid, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
 import { findEvsByName, findResourceByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { findSystemAttendant } from '../../exchange/exchange-resources.ts';
-import { buildVirtualServer } from '../../exchange/virtual-server-building.ts';
+import { provisionEvs } from '../../exchange/virtual-server-building.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { type CommandOrigin, commandOriginSchemaFields } from '../../windows/commands/directory-support.ts';
+import {
+  type SourceComputerFields,
+  sourceComputerSchemaFields,
+} from '../../windows/commands/directory-support.ts';
 import { checkExchangeFullAdmin } from '../../windows/commands/permission-checks.ts';
 import { addResource } from '../resources/add-resource.ts';
 import { findMissingRequirement } from '../resources/completeness.ts';
 import { type ResourceParameterFields, resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
-import { addCheckpoint, validateRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
-import { resourceTypeRules } from '../resources/resource-type-rules.ts';
+import { addCheckpoint, checkNewRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
+import { requirementsByResourceType } from '../resources/resource-type-rules.ts';
 import { isResourceTypeAtLimit, SYSTEM_ATTENDANT_TYPE } from '../resources/resource-types.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import {
@@ -27,7 +30,7 @@ import {
   getResourceByName,
 } from './cluster-checks.ts';
 
-export interface CreateResource extends CommandOrigin {
+export interface CreateResource extends SourceComputerFields {
   readonly type: 'createResource';
   readonly resource: string;
   readonly description: string;
@@ -48,10 +51,10 @@ export interface CreateResource extends CommandOrigin {
 }
 
 /** The schema fields for a new resource, shared with other wizards that create resources. */
-export const newResourceFields = {
+export const newResourceSchemaFields = {
   resource: z.string(),
   description: z.string(),
-  resourceType: z.enum(Object.keys(resourceTypeRules) as [ResourceTypeName, ...ResourceTypeName[]]),
+  resourceType: z.enum(Object.keys(requirementsByResourceType) as [ResourceTypeName, ...ResourceTypeName[]]),
   separateMonitor: z.boolean(),
   possibleOwners: z.array(z.string()),
   dependsOn: z.array(z.string()),
@@ -63,7 +66,7 @@ function dependenciesOf(world: World, command: CreateResource): readonly Resourc
   return command.dependsOn.map((name) => assertDefined(findResourceByName(world, name)));
 }
 
-function checkDependencies(world: World, command: CreateResource): Rejection {
+function checkDependencies(world: World, command: CreateResource): CheckResult {
   const group = getGroupByName(world, command.group);
   const depends = dependenciesOf(world, command);
   const outsideGroup = depends.find((row) => row.group !== group.id);
@@ -87,14 +90,14 @@ function checkDependencies(world: World, command: CreateResource): Rejection {
 function checkComplete(
   { resourceType, parameters, incomplete }: CreateResource,
   dependsOn: readonly Resource[],
-): Rejection {
+): CheckResult {
   const missing = findMissingRequirement({ resourceType, dependsOn, parameters });
   if (missing === null || (incomplete === true && resourceType !== SYSTEM_ATTENDANT_TYPE)) return null;
   return rejectIf(true, missing.reason, missing.params);
 }
 
-function checkTypeCreatable(world: World, resourceType: ResourceTypeName): Rejection {
-  const { automatic } = resourceTypeRules[resourceType];
+function checkTypeCreatable(world: World, resourceType: ResourceTypeName): CheckResult {
+  const { automatic } = requirementsByResourceType[resourceType];
   return (
     rejectIf(automatic, 'exchange.automaticType', { resourceType }) ??
     rejectIf(isResourceTypeAtLimit(world, resourceType), 'resource.tooManyOfType', { resourceType })
@@ -105,7 +108,7 @@ function checkTypeCreatable(world: World, resourceType: ResourceTypeName): Rejec
  * Rejects a name that a virtual server in another group is using. An orphaned server object does not block
  * the name (A-17, E-70).
  */
-function checkServerNameAvailable(world: World, command: CreateResource): Rejection {
+function checkServerNameAvailable(world: World, command: CreateResource): CheckResult {
   if (command.resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
   const names = dependenciesOf(world, command).flatMap(({ parameters }) => parameters.networkName ?? []);
   const taken = names.find((name) => {
@@ -115,11 +118,11 @@ function checkServerNameAvailable(world: World, command: CreateResource): Reject
   return rejectIf(taken !== undefined, 'name.taken', { name: taken ?? '' });
 }
 
-function checkRegistryKeys(world: World, command: CreateResource): Rejection {
+function checkRegistryKeys(world: World, command: CreateResource): CheckResult {
   const { resource, group, checkpoints = [] } = command;
   const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]);
   for (const [index, key] of checkpoints.entries()) {
-    const rejection = validateRegistryCheckpoint(world, {
+    const rejection = checkNewRegistryCheckpoint(world, {
       resource,
       owner,
       key,
@@ -134,7 +137,7 @@ function checkRegistryKeys(world: World, command: CreateResource): Rejection {
  * Creating a System Attendant adds a virtual server to the organization, which requires Exchange permissions
  * (E-29, E-35).
  */
-function checkAttendantPermissions(world: World, { resourceType, group, from }: CreateResource): Rejection {
+function checkAttendantPermissions(world: World, { resourceType, group, from }: CreateResource): CheckResult {
   if (resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
   const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]).name;
   return checkExchangeFullAdmin(world, from ?? owner);
@@ -142,7 +145,7 @@ function checkAttendantPermissions(world: World, { resourceType, group, from }: 
 
 function query(world: World, command: CreateResource): Verdict {
   const { resource, group, resourceType, parameters } = command;
-  if (resourceTypeRules[resourceType] === undefined)
+  if (requirementsByResourceType[resourceType] === undefined)
     return rejectedVerdict('resource.typeUnknown', { resourceType });
   return runChecks([
     () => checkClusterReachable(world),
@@ -177,10 +180,10 @@ export const createResource: CommandSpec<CreateResource> = {
   writesDatabase: true,
   schema: () =>
     z.strictObject({
-      ...newResourceFields,
+      ...newResourceSchemaFields,
       group: z.string(),
       incomplete: z.optional(z.boolean()),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Cluster Administrator ▸ File ▸ New ▸ Resource',
   prompt: 'cluster res <resource> /create /group:<group> /type:"<type>"',
@@ -203,6 +206,6 @@ export const createResource: CommandSpec<CreateResource> = {
     const name = dependsOn
       .map((dependency) => tx.get('resource', dependency).parameters.networkName)
       .find((value) => value !== undefined);
-    buildVirtualServer(tx, tx.get('resource', id), group, assertDefined(name));
+    provisionEvs(tx, tx.get('resource', id), group, assertDefined(name));
   },
 };

@@ -1,6 +1,6 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { resourcesOf } from '../resources/resources.ts';
+import { listGroupResources } from '../resources/resources.ts';
 import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 
 export interface DeleteGroup {
@@ -12,7 +12,7 @@ export interface DeleteGroup {
 export const deleteGroup: CommandSpec<DeleteGroup> = {
   type: 'deleteGroup',
   writesDatabase: true,
-  schema: () => singleNameSchema('group'),
+  schema: () => singleNameCommandSchema('group'),
   place: 'Cluster Administrator ▸ group ▸ Delete',
   prompt: 'cluster group <group> /delete',
   query: (world, { group }) =>
@@ -21,7 +21,9 @@ export const deleteGroup: CommandSpec<DeleteGroup> = {
       () => checkGroupExists(world, group),
       () => rejectIf(getGroupByName(world, group).name === 'Cluster Group', 'group.isClusterGroup'),
       () =>
-        rejectIf(resourcesOf(world, getGroupByName(world, group)).length > 0, 'group.notEmpty', { group }),
+        rejectIf(listGroupResources(world, getGroupByName(world, group)).length > 0, 'group.notEmpty', {
+          group,
+        }),
     ]),
   execute(tx, { group }) {
     const { id, name } = getGroupByName(tx.world, group);

@@ -1,4 +1,4 @@
-import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findResourceTypeByName } from '../resources/resource-types.ts';
 import { checkClusterReachable, checkResourceTypeExists } from './cluster-checks.ts';
@@ -12,7 +12,7 @@ export interface DeleteResourceType {
 export const deleteResourceType: CommandSpec<DeleteResourceType> = {
   type: 'deleteResourceType',
   writesDatabase: true,
-  schema: () => singleNameSchema('resourceType'),
+  schema: () => singleNameCommandSchema('resourceType'),
   place: 'Command Prompt',
   prompt: 'cluster restype "<type>" /delete',
   query: (world, { resourceType }) =>

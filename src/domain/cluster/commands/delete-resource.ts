@@ -1,4 +1,4 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isCoreResource } from '../resources/core-resources.ts';
 import { findResourceBlockingDeletion, removeWithDependents } from '../resources/resource-removal.ts';
@@ -16,7 +16,7 @@ export interface DeleteResource {
 export const deleteResource: CommandSpec<DeleteResource> = {
   type: 'deleteResource',
   writesDatabase: true,
-  schema: () => singleNameSchema('resource'),
+  schema: () => singleNameCommandSchema('resource'),
   place: 'Cluster Administrator ▸ resource ▸ Delete',
   prompt: 'cluster res <resource> /delete',
   query: (world, { resource }) =>

@@ -1,4 +1,4 @@
-import { runChecks, singleNameSchema } from '../../core/checks.ts';
+import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
@@ -6,8 +6,8 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
-import { canExchangeHeartbeats, listOperationalMembers } from '../connectivity.ts';
-import { orphanedGroups, takeOverGroup } from '../groups/failover.ts';
+import { canExchangeHeartbeats, listOperationalMemberIds } from '../connectivity.ts';
+import { failOverOrphanedGroup, orphanedGroups } from '../groups/failover.ts';
 import { interfaceChartId } from '../states.ts';
 import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 import { isSingleNodeCluster, nodeRemovalWarnings, removeLastNodeAndCluster } from './node-removal.ts';
@@ -27,14 +27,16 @@ function removeNodeReferences(tx: Tx, id: NodeId): void {
   for (const group of rows(tx.world, 'group')) {
     tx.patch('group', group.id, { preferredOwners: group.preferredOwners.filter((owner) => owner !== id) });
   }
-  for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group); // G-7
+  for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group); // G-7
 }
 
 /** Whether the node can be notified of its eviction and cleaned up immediately (N-28). */
 function canBeNotified(world: World, id: NodeId): boolean {
   return (
     isWindowsRunning(world, id) &&
-    listOperationalMembers(world).some((member) => member === id || canExchangeHeartbeats(world, member, id))
+    listOperationalMemberIds(world).some(
+      (member) => member === id || canExchangeHeartbeats(world, member, id),
+    )
   );
 }
 
@@ -45,7 +47,7 @@ function canBeNotified(world: World, id: NodeId): boolean {
 export const evictNode: CommandSpec<EvictNode> = {
   type: 'evictNode',
   writesDatabase: true,
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Evict Node',
   prompt: 'cluster node <node> /evict',
   query(world, { node }) {
@@ -59,7 +61,7 @@ export const evictNode: CommandSpec<EvictNode> = {
   execute(tx, { node }) {
     const { id, name, lacksConfiguration } = getNodeByName(tx.world, node);
     const lacks = lacksConfiguration === true;
-    const last = isSingleNodeCluster(tx.world) && listOperationalMembers(tx.world).includes(id);
+    const last = isSingleNodeCluster(tx.world) && listOperationalMemberIds(tx.world).includes(id);
     tx.patch('node', id, {
       clusterMember: false,
       nodeNumber: null,

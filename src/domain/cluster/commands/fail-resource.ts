@@ -1,4 +1,4 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
@@ -11,7 +11,7 @@ export interface FailResource {
 /** The Initiate Failure command. The cluster treats it as a real failure. */
 export const failResource: CommandSpec<FailResource> = {
   type: 'failResource',
-  schema: () => singleNameSchema('resource'),
+  schema: () => singleNameCommandSchema('resource'),
   place: 'Cluster Administrator ▸ resource ▸ Initiate Failure',
   prompt: 'cluster res <resource> /fail',
   query: (world, { resource }) =>

@@ -4,7 +4,7 @@ import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { listFailoverTargets, pickFailoverTarget } from '../groups/failover.ts';
-import { possibleOwnersOf } from '../resources/resources.ts';
+import { listGroupPossibleOwners } from '../resources/resources.ts';
 import {
   checkClusterReachable,
   checkGroupExists,
@@ -64,7 +64,9 @@ export const moveGroup: CommandSpec<MoveGroup> = {
       () =>
         rejectIf(
           to !== '' &&
-            !possibleOwnersOf(world, getGroupByName(world, group)).includes(getNodeByName(world, to).id),
+            !listGroupPossibleOwners(world, getGroupByName(world, group)).includes(
+              getNodeByName(world, to).id,
+            ),
           'owner.notPossible',
           {
             group,

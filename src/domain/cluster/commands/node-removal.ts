@@ -4,11 +4,11 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { destroyCluster } from '../cluster-setup.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 
 /** Whether only one node remains. Removing it deletes the cluster (N-32). */
 export function isSingleNodeCluster(world: World): boolean {
-  return members(world).length === 1;
+  return listClusterNodes(world).length === 1;
 }
 
 /**

@@ -1,8 +1,8 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isQuorumGroup } from '../groups/failover.ts';
 import { persistentStatePatch } from '../groups/persistent-state.ts';
-import { resourcesOf } from '../resources/resources.ts';
+import { listGroupResources } from '../resources/resources.ts';
 import { groupState } from '../states.ts';
 import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 
@@ -14,7 +14,7 @@ export interface OfflineGroup {
 /** Takes the group's resources offline, dependents first, and persists that state (R-13, R-20, G-12). */
 export const offlineGroup: CommandSpec<OfflineGroup> = {
   type: 'offlineGroup',
-  schema: () => singleNameSchema('group'),
+  schema: () => singleNameCommandSchema('group'),
   place: 'Cluster Administrator ▸ group ▸ Take Offline',
   prompt: 'cluster group <group> /offline',
   query: (world, { group }) =>
@@ -29,7 +29,7 @@ export const offlineGroup: CommandSpec<OfflineGroup> = {
     ]),
   execute(tx, { group }) {
     const row = getGroupByName(tx.world, group);
-    for (const resource of resourcesOf(tx.world, row))
+    for (const resource of listGroupResources(tx.world, row))
       tx.patch('resource', resource.id, { wantOnline: false });
     tx.patch('group', row.id, persistentStatePatch(row, false));
     tx.ask(`group:${row.id}`, { type: 'OFFLINE' });

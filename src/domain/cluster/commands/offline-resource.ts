@@ -1,7 +1,7 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
-import { dependentsOf } from '../resources/resources.ts';
+import { listDirectDependents } from '../resources/resources.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
@@ -14,13 +14,13 @@ export interface OfflineResource {
 /** Sets the persistent state of the resource and its dependents to offline (R-23, G-12). */
 function persistOffline(tx: Tx, resource: Resource): void {
   tx.patch('resource', resource.id, { wantOnline: false });
-  for (const other of dependentsOf(tx.world, resource.id)) persistOffline(tx, other);
+  for (const other of listDirectDependents(tx.world, resource.id)) persistOffline(tx, other);
 }
 
 /** Takes a resource offline, its dependents first. */
 export const offlineResource: CommandSpec<OfflineResource> = {
   type: 'offlineResource',
-  schema: () => singleNameSchema('resource'),
+  schema: () => singleNameCommandSchema('resource'),
   place: 'Cluster Administrator ▸ resource ▸ Take Offline',
   prompt: 'cluster res <resource> /offline',
   query: (world, { resource }) =>

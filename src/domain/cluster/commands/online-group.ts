@@ -1,7 +1,7 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { persistentStatePatch } from '../groups/persistent-state.ts';
-import { resourcesOf } from '../resources/resources.ts';
+import { listGroupResources } from '../resources/resources.ts';
 import { groupState, isGroupBusy } from '../states.ts';
 import { checkClusterReachable, checkGroupExists, checkOwnerIsUp, getGroupByName } from './cluster-checks.ts';
 
@@ -13,7 +13,7 @@ export interface OnlineGroup {
 /** Brings every resource of the group online, dependencies first (R-20, U-16). */
 export const onlineGroup: CommandSpec<OnlineGroup> = {
   type: 'onlineGroup',
-  schema: () => singleNameSchema('group'),
+  schema: () => singleNameCommandSchema('group'),
   place: 'Cluster Administrator ▸ group ▸ Bring Online',
   prompt: 'cluster group <group> /online',
   query: (world, { group }) =>
@@ -33,7 +33,7 @@ export const onlineGroup: CommandSpec<OnlineGroup> = {
     ]),
   execute(tx, { group }) {
     const row = getGroupByName(tx.world, group);
-    for (const resource of resourcesOf(tx.world, row))
+    for (const resource of listGroupResources(tx.world, row))
       tx.patch('resource', resource.id, { wantOnline: true });
     tx.patch('group', row.id, persistentStatePatch(row, true));
     tx.ask(`group:${row.id}`, { type: 'ONLINE' });

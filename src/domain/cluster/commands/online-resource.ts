@@ -1,4 +1,4 @@
-import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -33,7 +33,7 @@ function stillStopping(world: World, resource: Resource): boolean {
 /** Brings a resource online, its dependencies first (R-10, R-24, U-16). */
 export const onlineResource: CommandSpec<OnlineResource> = {
   type: 'onlineResource',
-  schema: () => singleNameSchema('resource'),
+  schema: () => singleNameCommandSchema('resource'),
   place: 'Cluster Administrator ▸ resource ▸ Bring Online',
   prompt: 'cluster res <resource> /online',
   query: (world, { resource }) =>

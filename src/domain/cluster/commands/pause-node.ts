@@ -1,4 +1,4 @@
-import { runChecks, singleNameSchema } from '../../core/checks.ts';
+import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
@@ -11,7 +11,7 @@ export interface PauseNode {
 /** Pauses a node. It remains a member, but groups cannot move to it (N-3, N-6 to N-9). */
 export const pauseNode: CommandSpec<PauseNode> = {
   type: 'pauseNode',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Pause Node',
   prompt: 'cluster node <node> /pause',
   query: (world, { node }) =>

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
-import { dropCheckpoints } from '../resources/registry-checkpoints.ts';
+import { deleteCheckpointCopies } from '../resources/registry-checkpoints.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface RemoveRegistryCheckpoint {
@@ -32,7 +32,7 @@ export const removeRegistryCheckpoint: CommandSpec<RemoveRegistryCheckpoint> = {
     const before = row.checkpoints ?? [];
     const removedKey = assertDefined(before.find((one) => sameName(one, key)));
     tx.patch('resource', row.id, { checkpoints: before.filter((one) => one !== removedKey) });
-    dropCheckpoints(tx, row, removedKey);
+    deleteCheckpointCopies(tx, row, removedKey);
     tx.emit('checkpoint.removed', row.id, { resource: row.name, key: removedKey });
   },
 };

@@ -1,10 +1,10 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
-import { clusterNameResource, networkNameOf } from '../network-names.ts';
+import { clusterNameResource, getActiveNetworkName } from '../network-names.ts';
 import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
@@ -25,7 +25,7 @@ function registeredName(world: World): Resource | undefined {
 function withWarning(world: World, verdict: Verdict): Verdict {
   const resource = registeredName(world);
   if (!verdict.ok || resource === undefined) return verdict;
-  const params = { resource: resource.name, name: networkNameOf(resource) ?? '' };
+  const params = { resource: resource.name, name: getActiveNetworkName(resource) ?? '' };
   return { ...verdict, warnings: [{ reason: 'resource.nameTakenLater', params }] };
 }
 
@@ -33,7 +33,7 @@ function withWarning(world: World, verdict: Verdict): Verdict {
 export const renameCluster: CommandSpec<RenameCluster> = {
   type: 'renameCluster',
   writesDatabase: true,
-  schema: () => singleNameSchema('name'),
+  schema: () => singleNameCommandSchema('name'),
   place: 'Cluster Administrator ▸ cluster ▸ Rename',
   prompt: 'cluster /rename:<name>',
   query: (world, { name }) =>
@@ -57,7 +57,7 @@ export const renameCluster: CommandSpec<RenameCluster> = {
     const registered = registeredName(tx.world);
     tx.patchCluster({ name });
     if (resource === undefined) return;
-    const before = registered === undefined ? undefined : networkNameOf(registered);
+    const before = registered === undefined ? undefined : getActiveNetworkName(registered);
     tx.patch('resource', resource.id, {
       parameters: { ...resource.parameters, networkName: name },
       ...(before === undefined ? {} : { nameOnNetwork: before === name ? null : before }),

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -22,7 +22,7 @@ export interface RestoreNode {
 function checkRecoveryMedia(
   world: World,
   { node: name, floppy, media }: CommandPayload<RestoreNode>,
-): Rejection {
+): CheckResult {
   const node = getNodeByName(world, name);
   const disk = findBackupByNumber(node, floppy);
   const set = findBackupByNumber(node, media);

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -24,7 +24,7 @@ export interface RestoreSystemState {
 function checkRestorable(
   world: World,
   { node: name, backup }: CommandPayload<RestoreSystemState>,
-): Rejection {
+): CheckResult {
   const node = getNodeByName(world, name);
   const set = findBackupByNumber(node, backup);
   return (

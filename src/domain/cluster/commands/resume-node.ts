@@ -1,4 +1,4 @@
-import { runChecks, singleNameSchema } from '../../core/checks.ts';
+import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
@@ -11,7 +11,7 @@ export interface ResumeNode {
 /** Lets a paused node own groups again (N-9, N-13). */
 export const resumeNode: CommandSpec<ResumeNode> = {
   type: 'resumeNode',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Resume Node',
   prompt: 'cluster node <node> /resume',
   query: (world, { node }) =>

@@ -1,11 +1,11 @@
-import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { World } from '../../core/world.ts';
 import { findAccountByName } from '../../windows/accounts.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
 
 /** Checks that the account exists and that its password is correct and does not have to be changed (L-47). */
-export function checkServiceAccountCredentials(world: World, name: string, password: string): Rejection {
+export function checkServiceAccountCredentials(world: World, name: string, password: string): CheckResult {
   const account = findAccountByName(world, name);
   return (
     rejectIf(account === undefined, 'account.unknown', { account: name }) ??
@@ -19,6 +19,6 @@ export function checkServiceAccountCredentials(world: World, name: string, passw
  * Requires the user to be an administrator of the node (L-47). Workgroup computers pass this check, because
  * the configuration analysis rejects them (L-46).
  */
-export function checkClusterSetupPermission(world: World, from: string, node: string): Rejection {
+export function checkClusterSetupPermission(world: World, from: string, node: string): CheckResult {
   return getNodeByName(world, node).domain === null ? null : checkLocalAdmin(world, from, node);
 }

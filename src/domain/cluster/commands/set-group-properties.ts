@@ -35,7 +35,7 @@ const failback = z.discriminatedUnion('kind', [
  * The schema fields for preferred owners, failover and failback (P-1 to P-5), shared with the Cluster
  * Application wizard.
  */
-export const groupPolicyFields = {
+export const groupPolicySchemaFields = {
   preferredOwners: z.optional(z.array(z.string())),
   failoverThreshold: z.optional(z.int().check(z.nonnegative())),
   failoverPeriodHours: z.optional(z.int().check(z.nonnegative())),
@@ -53,7 +53,7 @@ export const setGroupProperties: CommandSpec<SetGroupProperties> = {
     z.strictObject({
       group: z.string(),
       description: z.optional(z.string()),
-      ...groupPolicyFields,
+      ...groupPolicySchemaFields,
       antiAffinityClasses: z.optional(z.array(z.string().check(z.minLength(1)))),
       persistentState: z.optional(z.nullable(z.boolean())),
     }),

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { spawnStatechart } from '../../core/chart-runner.ts';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { resourceQuorumKind } from '../membership/quorum-kind.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
@@ -36,7 +36,8 @@ export const setQuorum: CommandSpec<SetQuorum> = {
         }),
       () =>
         rejectIf(
-          resourceQuorumKind(getResourceByName(world, resource)) === 'local' && members(world).length > 1,
+          resourceQuorumKind(getResourceByName(world, resource)) === 'local' &&
+            listClusterNodes(world).length > 1,
           'quorum.localNeedsOneNode',
         ),
       () => rejectIf(getResourceByName(world, resource).dependsOn.length > 0, 'quorum.noDependencies'),

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { Verdict } from '../../core/reasons.ts';
@@ -7,7 +7,7 @@ import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { diskLetterOrMountPath } from '../../windows/volumes.ts';
 import { clusterNameResource } from '../network-names.ts';
-import { getResourceConfig, missingDependency } from '../resources/completeness.ts';
+import { findMissingDependencyType, getResourceConfig } from '../resources/completeness.ts';
 import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
 import { resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
@@ -54,12 +54,12 @@ function dependsTransitively(world: World, from: ResourceId, to: ResourceId): bo
   );
 }
 
-function checkDependencies(world: World, row: Resource, names: readonly string[]): Rejection {
+function checkDependencies(world: World, row: Resource, names: readonly string[]): CheckResult {
   const depends = names.map((name) => getResourceByName(world, name));
   // An incomplete resource may stay incomplete (C-4), but a complete one must keep its required dependencies.
   const missing =
-    missingDependency(getResourceConfig(world, row)) === undefined
-      ? missingDependency({ ...getResourceConfig(world, row), dependsOn: depends })
+    findMissingDependencyType(getResourceConfig(world, row)) === undefined
+      ? findMissingDependencyType({ ...getResourceConfig(world, row), dependsOn: depends })
       : undefined;
   const outsideGroup = depends.find((other) => other.group !== row.group);
   return (
@@ -88,7 +88,7 @@ function currentFields(world: World, row: Resource): ResourceParameterFields {
 /** Private properties that may be set at any time; they are read when the resource next comes online (E-42, Q-37). */
 const deferredParameters: readonly string[] = ['isAliveTimeoutMs', 'mnsFileShare'];
 
-function checkParameterChange(world: World, row: Resource, parameters: ResourceParameterFields): Rejection {
+function checkParameterChange(world: World, row: Resource, parameters: ResourceParameterFields): CheckResult {
   const requiresOffline = Object.keys(parameters).some((key) => !deferredParameters.includes(key));
   if (!requiresOffline) return null;
   return (
@@ -104,7 +104,7 @@ function checkParameterChange(world: World, row: Resource, parameters: ResourceP
 }
 
 /** Maintenance mode is available only for online disks (C-4). */
-function checkMaintenanceMode(world: World, row: Resource): Rejection {
+function checkMaintenanceMode(world: World, row: Resource): CheckResult {
   const isSupported = row.resourceType === 'Physical Disk' && resourceState(world, row.id) === 'Online';
   return rejectIf(!isSupported, 'resource.noMaintenance', { resource: row.name });
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { chartStatePath } from '../../core/charts.ts';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -16,7 +16,7 @@ export interface StartClusterService {
   readonly switches?: string;
 }
 
-function checkSwitches(world: World, text: string): Rejection {
+function checkSwitches(world: World, text: string): CheckResult {
   const switches = parseStartSwitches(text);
   if (switches === null) return rejectIf(true, 'switch.unknown', { switches: text });
   const nonMember = switches.forcedNodes.find((name) => findNodeByName(world, name)?.clusterMember !== true);

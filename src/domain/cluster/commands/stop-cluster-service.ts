@@ -1,5 +1,5 @@
 import { chartStatePath } from '../../core/charts.ts';
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkNodeIsMember } from './cluster-checks.ts';
@@ -12,7 +12,7 @@ export interface StopClusterService {
 /** Stops the Cluster service cleanly after moving the node's groups (N-20). */
 export const stopClusterService: CommandSpec<StopClusterService> = {
   type: 'stopClusterService',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Cluster Administrator ▸ node ▸ Stop Cluster Service',
   prompt: 'net stop clussvc',
   query: (world, { node }) =>

@@ -1,4 +1,4 @@
-import { assertDefined, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { backupsOf, findLatestAsrSet } from '../../windows/backups.ts';
 import {
@@ -18,7 +18,7 @@ export interface WriteRecoveryFloppy {
  */
 export const writeRecoveryFloppy: CommandSpec<WriteRecoveryFloppy> = {
   type: 'writeRecoveryFloppy',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Backup ▸ Automated System Recovery Wizard ▸ insert a floppy',
   query: (world, { node }) =>
     runChecks([

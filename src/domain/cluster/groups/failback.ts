@@ -13,7 +13,7 @@ const hourMs = 3_600_000;
  * Returns the milliseconds until the failback window opens, 0 if it is open, or null if failback is prevented
  * (P-26 to P-28).
  */
-export function msUntilFailback(world: World, failback: FailbackPolicy): number | null {
+export function msUntilFailbackWindow(world: World, failback: FailbackPolicy): number | null {
   if (failback.kind === 'prevent') return null;
   if (failback.kind === 'immediate') return 0;
   const timeOfDay = (world.startsAtMs + world.now) % dayMs;
@@ -39,7 +39,7 @@ function failbackTarget(world: World, group: Group): NodeId | null {
  */
 export function scheduleFailbackChecks(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group')) {
-    const wait = msUntilFailback(tx.world, group.failback);
+    const wait = msUntilFailbackWindow(tx.world, group.failback);
     if (wait !== null && group.preferredOwners.includes(node))
       tx.schedule('failback', { type: 'CHECK', group: group.id }, wait, group.id);
   }
@@ -48,7 +48,7 @@ export function scheduleFailbackChecks(tx: Tx, node: NodeId): void {
 /** Fails a group back if it is idle, its window is open and a preferred owner is still available. */
 export function failBackIfEligible(tx: Tx, groupId: Group['id']): void {
   const group = tx.find('group', groupId);
-  if (group === undefined || msUntilFailback(tx.world, group.failback) !== 0) return;
+  if (group === undefined || msUntilFailbackWindow(tx.world, group.failback) !== 0) return;
   const target = failbackTarget(tx.world, group);
   if (target === null || chartStatePath(tx.world, `group:${group.id}`) !== 'idle') return;
   tx.ask(`group:${group.id}`, { type: 'MOVE', target, reason: 'failback' });

@@ -4,9 +4,14 @@ import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { agreedMembers, listOperationalMembers, partitionOf, quorumOwner } from '../connectivity.ts';
-import { members, quorumResource } from '../members.ts';
-import { possibleOwnersOf, resourcesOf } from '../resources/resources.ts';
+import {
+  listAgreedMemberIds,
+  listNodeIdsInSamePartition,
+  listOperationalMemberIds,
+  quorumOwner,
+} from '../connectivity.ts';
+import { listClusterNodes, quorumResource } from '../members.ts';
+import { listGroupPossibleOwners, listGroupResources } from '../resources/resources.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Group } from '../world.ts';
 import { type FailoverTrigger, selectTargetNodes } from './target-choice.ts';
@@ -21,15 +26,17 @@ export function isQuorumGroup(world: World, group: Group): boolean {
  * the current owner has failed (W-26).
  */
 function voters(world: World, group: Group): readonly NodeId[] {
-  const serving = listOperationalMembers(world);
+  const serving = listOperationalMemberIds(world);
   const coordinator = serving.includes(group.owner) ? group.owner : quorumOwner(world);
-  return coordinator === null || !serving.includes(coordinator) ? serving : partitionOf(world, coordinator);
+  return coordinator === null || !serving.includes(coordinator)
+    ? serving
+    : listNodeIdsInSamePartition(world, coordinator);
 }
 
 /** Returns the possible owners that are up and reachable, excluding the current owner (P-20). */
 export function listFailoverTargets(world: World, group: Group): readonly NodeId[] {
   const reachable = voters(world, group);
-  return possibleOwnersOf(world, group).filter(
+  return listGroupPossibleOwners(world, group).filter(
     (node) =>
       node !== group.owner && reachable.includes(node) && chartStatePath(world, `clussvc:${node}`) === 'up',
   );
@@ -54,12 +61,12 @@ export function pickFailoverTarget(tx: Tx, group: Group, situation: FailoverTrig
   const available = listFailoverTargets(world, group);
   const owner = quorumOwner(world);
   if (situation === 'nodeFailure' && isQuorumGroup(world, group))
-    return owner !== null && listOperationalMembers(world).includes(owner) ? owner : null; // P-19, N-12: even to a paused node
+    return owner !== null && listOperationalMemberIds(world).includes(owner) ? owner : null; // P-19, N-12: even to a paused node
   const choice = selectTargetNodes({
     situation,
     current: group.owner,
     preferred: group.preferredOwners,
-    nodes: members(world).map((node) => node.id),
+    nodes: listClusterNodes(world).map((node) => node.id),
     available,
     repelling: antiAffinityNodes(world, group),
   });
@@ -78,7 +85,7 @@ export function countRecentFailovers(world: World, group: Group): number {
 
 /** Resets the failure counts, because the restart threshold applies separately on each node (P-12). */
 function resetFailureCounts(tx: Tx, group: Group): void {
-  for (const { id, failures } of resourcesOf(tx.world, group))
+  for (const { id, failures } of listGroupResources(tx.world, group))
     if (failures.length > 0) tx.patch('resource', id, { failures: [] });
 }
 
@@ -86,7 +93,7 @@ function resetFailureCounts(tx: Tx, group: Group): void {
  * Changes a group's owner. If it contains the quorum, the old owner releases the device and the new owner
  * reserves it (Q-13).
  */
-export function transferGroup(tx: Tx, group: Group, target: NodeId): void {
+export function changeGroupOwner(tx: Tx, group: Group, target: NodeId): void {
   const from = group.owner;
   tx.patch('group', group.id, { owner: target });
   resetFailureCounts(tx, group);
@@ -96,7 +103,7 @@ export function transferGroup(tx: Tx, group: Group, target: NodeId): void {
 
 /** Marks the group's resources as lost, without stopping them cleanly. */
 export function markResourcesLost(tx: Tx, group: Group): void {
-  for (const { id } of resourcesOf(tx.world, group))
+  for (const { id } of listGroupResources(tx.world, group))
     if (resourceState(tx.world, id) !== 'Offline') tx.ask(resourceChartId(id), { type: 'LOST' });
 }
 
@@ -105,18 +112,18 @@ export function markResourcesLost(tx: Tx, group: Group): void {
  * offline with its current owner (P-22, N-7). If that owner was evicted, the group is assigned to a remaining
  * member instead (G-7).
  */
-export function takeOverGroup(tx: Tx, group: Group): void {
+export function failOverOrphanedGroup(tx: Tx, group: Group): void {
   markResourcesLost(tx, group);
   const target = pickFailoverTarget(tx, group, 'nodeFailure');
   if (target === null && tx.get('node', group.owner).clusterMember) {
     tx.ask(`group:${group.id}`, { type: 'LOST' });
     return;
   }
-  const [owner = null] = target === null ? listOperationalMembers(tx.world) : [target];
+  const [owner = null] = target === null ? listOperationalMemberIds(tx.world) : [target];
   if (owner === null) return;
   const names = tx.world.entities.node;
   const data = { group: group.name, from: names[group.owner]?.name ?? '', to: names[owner]?.name ?? '' };
-  if (target !== null && resourcesOf(tx.world, group).length > 0)
+  if (target !== null && listGroupResources(tx.world, group).length > 0)
     tx.emit('group.failingOver', group.id, data, 'warning');
   tx.patch('group', group.id, { owner });
   resetFailureCounts(tx, group);
@@ -127,13 +134,13 @@ export function takeOverGroup(tx: Tx, group: Group): void {
 
 /** Returns the groups whose owner is no longer in the agreed membership. */
 export function orphanedGroups(world: World): readonly Group[] {
-  const agreed = agreedMembers(world);
+  const agreed = listAgreedMemberIds(world);
   return rows(world, 'group').filter((group) => !agreed.includes(group.owner));
 }
 
 /** Whether any resource in the group is online or pending. */
 export function hasActiveResources(world: World, group: Group): boolean {
-  return resourcesOf(world, group).some(
+  return listGroupResources(world, group).some(
     (resource) => !['Offline', 'Failed'].includes(resourceState(world, resource.id)),
   );
 }

@@ -3,17 +3,17 @@ import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { agreedMembers } from '../connectivity.ts';
-import { resourcesOf } from '../resources/resources.ts';
+import { listAgreedMemberIds } from '../connectivity.ts';
+import { listGroupResources } from '../resources/resources.ts';
 import { groupState, isClusterServiceActive, resourceChartId, resourceState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 import {
+  changeGroupOwner,
   countRecentFailovers,
   hasActiveResources,
   listFailoverTargets,
   pickFailoverTarget,
   recordFailover,
-  transferGroup,
 } from './failover.ts';
 import { type GroupFacts, groupMachine } from './group-machine.ts';
 import { shouldBeOnline } from './persistent-state.ts';
@@ -39,11 +39,11 @@ function hasQueuedOnlineEvent({ queue, now }: World, resources: readonly Resourc
 
 function facts(world: World, chartId: string): GroupFacts & Record<string, unknown> {
   const group = rowOf(world, chartId);
-  const resources = resourcesOf(world, group);
+  const resources = listGroupResources(world, group);
   const states = resources.map((resource) => resourceState(world, resource.id));
   // If the owner's failure has not been detected yet, the move waits for the regroup to reassign the group.
   const ownerFailureUndetected =
-    agreedMembers(world).includes(group.owner) && !isClusterServiceActive(world, group.owner);
+    listAgreedMemberIds(world).includes(group.owner) && !isClusterServiceActive(world, group.owner);
   return {
     settled: !states.some((state) => state.endsWith('Pending')) && !hasQueuedOnlineEvent(world, resources),
     allStopped: !ownerFailureUndetected && states.every((state) => state === 'Offline' || state === 'Failed'),
@@ -58,7 +58,7 @@ function onlineResources(tx: Tx, chartId: string): void {
   const comesUp = group.keptOffline !== true; // G-11
   if (comesUp)
     tx.emit('group.bringingOnline', group.id, { group: group.name, node: nameOf(tx.world, group.owner) });
-  for (const resource of comesUp ? resourcesOf(tx.world, group) : []) {
+  for (const resource of comesUp ? listGroupResources(tx.world, group) : []) {
     if (shouldBeOnline(tx.world, resource) && resourceState(tx.world, resource.id) !== 'Online')
       tx.ask(resourceChartId(resource.id), { type: 'ONLINE' });
   }
@@ -66,7 +66,7 @@ function onlineResources(tx: Tx, chartId: string): void {
 }
 
 function offlineResources(tx: Tx, chartId: string, except: readonly ResourceId[] = []): void {
-  for (const { id } of resourcesOf(tx.world, rowOf(tx.world, chartId)))
+  for (const { id } of listGroupResources(tx.world, rowOf(tx.world, chartId)))
     if (!except.includes(id)) tx.ask(resourceChartId(id), { type: 'OFFLINE' });
   tx.ask(chartId, { type: 'RESOURCES' });
 }
@@ -76,7 +76,7 @@ function offlineResources(tx: Tx, chartId: string, except: readonly ResourceId[]
  * failure stays visible (P-7), and the quorum resource, which the cluster needs (Q-46).
  */
 function stopOthers(tx: Tx, chartId: string): void {
-  const excluded = resourcesOf(tx.world, rowOf(tx.world, chartId))
+  const excluded = listGroupResources(tx.world, rowOf(tx.world, chartId))
     .map(({ id }) => id)
     .filter((id) => resourceState(tx.world, id) === 'Failed' || id === tx.world.cluster?.quorumResource);
   offlineResources(tx, chartId, excluded);
@@ -110,14 +110,14 @@ function failOver(tx: Tx, chartId: string): void {
 function transfer(tx: Tx, group: Group, wanted: NodeId): void {
   const isAvailable = listFailoverTargets(tx.world, group).includes(wanted);
   const target = isAvailable ? wanted : pickFailoverTarget(tx, group, 'bestPossible');
-  if (target !== null) transferGroup(tx, group, target);
+  if (target !== null) changeGroupOwner(tx, group, target);
 }
 
 function report(tx: Tx, chartId: string): void {
   const group = rowOf(tx.world, chartId);
   const data = { group: group.name, node: nameOf(tx.world, group.owner) };
   const state = groupState(tx.world, group);
-  if (resourcesOf(tx.world, group).length === 0) return; // G-9: an empty group has no state change to log
+  if (listGroupResources(tx.world, group).length === 0) return; // G-9: an empty group has no state change to log
   if (state === 'Online') tx.emit('group.online', group.id, data);
   else if (state === 'Failed') tx.emit('group.failed', group.id, data, 'error');
   else if (state === 'Offline') tx.emit('group.offline', group.id, data);

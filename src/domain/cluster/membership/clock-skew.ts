@@ -1,7 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import { clockOffset, MAX_KERBEROS_SKEW_MS } from '../../windows/clock.ts';
-import { listOperationalMembers } from '../connectivity.ts';
+import { listOperationalMemberIds } from '../connectivity.ts';
 
 /**
  * Whether the computer's clock differs so much from an operational member's that Kerberos authentication
@@ -10,7 +10,7 @@ import { listOperationalMembers } from '../connectivity.ts';
 export function clockSkewPreventsJoin(world: World, id: NodeId): boolean {
   const own = world.entities.node[id];
   if (own === undefined) return false;
-  return listOperationalMembers(world).some((other) => {
+  return listOperationalMemberIds(world).some((other) => {
     const node = world.entities.node[other];
     return (
       other !== id &&

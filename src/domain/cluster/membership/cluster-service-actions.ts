@@ -9,21 +9,26 @@ import { canReachDomainController, isWindowsResponsive } from '../../windows/net
 import { isServiceAccountLocalAdmin, missingServiceRights } from '../../windows/security.ts';
 import type { ComputerNode, StartMode } from '../../windows/world.ts';
 import {
-  agreedMembers,
   canExchangeHeartbeats,
   findNicOnNetwork,
-  listOperationalMembers,
-  partitionOf,
+  listAgreedMemberIds,
+  listNodeIdsInSamePartition,
+  listOperationalMemberIds,
   quorumOwner,
 } from '../connectivity.ts';
 import { scheduleFailbackChecks } from '../groups/failback.ts';
-import { hasActiveResources, orphanedGroups, pickFailoverTarget, takeOverGroup } from '../groups/failover.ts';
+import {
+  failOverOrphanedGroup,
+  hasActiveResources,
+  orphanedGroups,
+  pickFailoverTarget,
+} from '../groups/failover.ts';
 import { shouldBeOnline, staysOfflineOnClusterStart } from '../groups/persistent-state.ts';
-import { quorumResource, serviceAccount } from '../members.ts';
-import { coreResources, isFixQuorumMode } from '../resources/core-resources.ts';
+import { findClusterServiceAccount, quorumResource } from '../members.ts';
+import { isFixQuorumMode, listClusterIpAndNameResources } from '../resources/core-resources.ts';
 import { logResourceFailure } from '../resources/failure-events.ts';
 import { findOnlineBlocker } from '../resources/health.ts';
-import { resourcesOf } from '../resources/resources.ts';
+import { listGroupResources } from '../resources/resources.ts';
 import {
   groupState,
   isClusterServiceActive,
@@ -46,7 +51,7 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
     computerRunning: isWindowsRunning(world, id),
     hasConfiguration: hasConfiguration(world, node),
     automatic: node?.serviceAutomatic ?? false,
-    sponsorFound: agreedMembers(world).some(
+    sponsorFound: listAgreedMemberIds(world).some(
       (other) =>
         other !== id && isClusterServiceActive(world, other) && canExchangeHeartbeats(world, id, other),
     ),
@@ -86,7 +91,7 @@ function hasOtherActiveNode(world: World, id: NodeId): boolean {
 
 /** Whether logon fails because the stored password is out of date or must be changed (F-25, L-47). */
 function isLogonRejected(world: World, node: ComputerNode): boolean {
-  return node.servicePasswordStale || serviceAccount(world)?.mustChangePassword === true;
+  return node.servicePasswordStale || findClusterServiceAccount(world)?.mustChangePassword === true;
 }
 
 /**
@@ -150,7 +155,7 @@ function hasLostSubnet(world: World, { resourceType, parameters }: Resource, nod
 
 /** Lists the problems that prevent the cluster IP address and name from coming online on a node (N-25). */
 function listCoreProblems(world: World, node: NodeId): readonly { resource: Resource; problem: string }[] {
-  return coreResources(world).flatMap((resource) => {
+  return listClusterIpAndNameResources(world).flatMap((resource) => {
     const problem = findOnlineBlocker(world, resource, node);
     return problem === null || hasLostSubnet(world, resource, node) ? [] : [{ resource, problem }];
   });
@@ -204,7 +209,7 @@ function logonFailed(tx: Tx, chartId: string): void {
 
 function couldNotStart(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
-  const others = listOperationalMembers(tx.world).length > 0;
+  const others = listOperationalMemberIds(tx.world).length > 0;
   const data = { node: nameOf(tx.world, node) };
   const row = tx.get('node', node);
   if (others && clockSkewPreventsJoin(tx.world, node))
@@ -221,9 +226,9 @@ function setMembers(tx: Tx, members: readonly NodeId[]): void {
 
 /** Handles the loss of a node's resources. Any remaining members detect the loss later, through a regroup. */
 function loseNode(tx: Tx, node: NodeId): void {
-  const noMembersLeft = listOperationalMembers(tx.world).length === 0;
+  const noMembersLeft = listOperationalMemberIds(tx.world).length === 0;
   for (const group of rows(tx.world, 'group').filter((row) => noMembersLeft || row.owner === node)) {
-    for (const resource of resourcesOf(tx.world, group)) {
+    for (const resource of listGroupResources(tx.world, group)) {
       const pending = resourceState(tx.world, resource.id).endsWith('Pending');
       if (noMembersLeft || pending) tx.ask(resourceChartId(resource.id), { type: 'LOST' });
     }
@@ -276,7 +281,7 @@ export function handleNodeUp(tx: Tx, node: NodeId): void {
     bringUpCoreOnly(tx, node);
     return;
   }
-  for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group);
+  for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
   for (const group of ownedBy(tx.world, node)) {
     if (groupState(tx.world, group) !== 'Failed') tx.ask(`group:${group.id}`, { type: 'ONLINE' });
     else startUnblockedResources(tx, group);
@@ -289,7 +294,7 @@ function startUnblockedResources(tx: Tx, group: Group): void {
   const blocked = ({ id, dependsOn }: Resource): boolean =>
     resourceState(tx.world, id) === 'Failed' || dependsOn.some((other) => blocked(tx.get('resource', other)));
   if (group.keptOffline === true) return; // G-11
-  for (const resource of resourcesOf(tx.world, group))
+  for (const resource of listGroupResources(tx.world, group))
     if (
       shouldBeOnline(tx.world, resource) &&
       resourceState(tx.world, resource.id) === 'Offline' &&
@@ -304,7 +309,8 @@ function startUnblockedResources(tx: Tx, group: Group): void {
 function bringUpCoreOnly(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group'))
     if (group.owner !== node) tx.patch('group', group.id, { owner: node });
-  for (const { id } of coreResources(tx.world)) tx.ask(resourceChartId(id), { type: 'ONLINE' });
+  for (const { id } of listClusterIpAndNameResources(tx.world))
+    tx.ask(resourceChartId(id), { type: 'ONLINE' });
 }
 
 const ownedBy = (world: World, node: NodeId): readonly Group[] =>
@@ -329,8 +335,8 @@ function moveReturnedGroupsAway(tx: Tx, chartId: string): void {
 /** Returns the members notified that the node is leaving. If it has just shut down, all are notified. */
 function notifiedMembers(world: World, node: NodeId): readonly NodeId[] {
   const reachable = isWindowsResponsive(world, node)
-    ? partitionOf(world, node)
-    : listOperationalMembers(world);
+    ? listNodeIdsInSamePartition(world, node)
+    : listOperationalMemberIds(world);
   return reachable.filter((other) => other !== node);
 }
 
@@ -344,7 +350,7 @@ function leave(tx: Tx, chartId: string): void {
   tx.emit('service.stopped', node, { node: nameOf(tx.world, node), orderly: true });
   clearStartSwitches(tx, node);
   loseNode(tx, node);
-  if (successor === undefined && listOperationalMembers(tx.world).some((other) => other !== node)) return;
+  if (successor === undefined && listOperationalMemberIds(tx.world).some((other) => other !== node)) return;
   tx.ask('membership', { type: 'REMOVE_MEMBER', node });
   if (quorumOwner(tx.world) === node)
     tx.ask('quorum', successor === undefined ? { type: 'RELEASE' } : { type: 'HANDOVER', owner: successor });

@@ -2,7 +2,7 @@ import type { NetworkId, NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { diagnoseInterface, listOperationalMembers, networkState } from '../connectivity.ts';
+import { diagnoseInterface, listOperationalMemberIds, networkState } from '../connectivity.ts';
 import { interfaceMachine } from './interface-machine.ts';
 
 /** Extracts the node and network IDs from an interface's statechart ID. */
@@ -22,7 +22,7 @@ function names(world: World, chartId: string): { node: string; network: string }
 /** Calls `emit` with each operational member's name. Skips the interface's node if `othersOnly` is set. */
 function forEachMember(tx: Tx, chartId: string, othersOnly: boolean, emit: (on: string) => void): void {
   const { node } = parseInterfaceChartId(chartId);
-  for (const member of listOperationalMembers(tx.world)) {
+  for (const member of listOperationalMemberIds(tx.world)) {
     if (!othersOnly || member !== node) emit(tx.world.entities.node[member]?.name ?? '');
   }
 }

@@ -5,15 +5,15 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { nicHasLink } from '../../windows/network.ts';
 import {
-  agreedMembers,
   findNicOnNetwork,
   hasUnreachableMembers,
+  listAgreedMemberIds,
   listClusterPartitions,
-  listOperationalMembers,
-  partitionOf,
+  listNodeIdsInSamePartition,
+  listOperationalMemberIds,
   quorumOwner,
 } from '../connectivity.ts';
-import { markResourcesLost, orphanedGroups, takeOverGroup } from '../groups/failover.ts';
+import { failOverOrphanedGroup, markResourcesLost, orphanedGroups } from '../groups/failover.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { isClusterServiceActive } from '../states.ts';
 import { membershipMachine } from './membership-machine.ts';
@@ -41,7 +41,7 @@ function majorityPartition(world: World): readonly NodeId[] {
 /** In a majority node set, terminates the Cluster service outside the majority partition (Q-36, W-26). */
 function terminateMinority(tx: Tx): void {
   const winners = majorityPartition(tx.world);
-  for (const node of listOperationalMembers(tx.world))
+  for (const node of listOperationalMemberIds(tx.world))
     if (!winners.includes(node)) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
 }
 
@@ -74,9 +74,11 @@ function arbitrateSplit(tx: Tx): void {
 /** Returns the members of the partition that has the quorum device or the majority (Q-4). */
 function survivorsOf(world: World): readonly NodeId[] {
   if (quorumKind(world) === 'mns') return majorityPartition(world);
-  if (isFixQuorumMode(world)) return listOperationalMembers(world);
+  if (isFixQuorumMode(world)) return listOperationalMemberIds(world);
   const owner = quorumOwner(world);
-  return owner !== null && isClusterServiceActive(world, owner) ? partitionOf(world, owner) : [];
+  return owner !== null && isClusterServiceActive(world, owner)
+    ? listNodeIdsInSamePartition(world, owner)
+    : [];
 }
 
 /** Removes every node outside the surviving partition from the membership (W-25, V-38). */
@@ -92,7 +94,7 @@ function removeLost(tx: Tx): void {
   )
     tx.ask('quorum', { type: 'HANDOVER', owner: successor });
   const name = (node: NodeId): string => world.entities.node[node]?.name ?? node;
-  for (const lost of agreedMembers(world).filter((node) => !survivors.includes(node))) {
+  for (const lost of listAgreedMemberIds(world).filter((node) => !survivors.includes(node))) {
     for (const on of survivors) tx.emit('node.removed', lost, { node: name(lost), on: name(on) }, 'error');
     if (isClusterServiceActive(world, lost)) {
       tx.emit('node.poisoned', lost, { node: name(lost) }, 'error'); // W-25
@@ -111,7 +113,7 @@ export const membershipMachineSpec: MachineSpec = {
     split: hasUnreachableMembers(world),
     quorumContested:
       ['contested', 'mounting'].includes(String(world.charts.quorum?.value)) &&
-      listOperationalMembers(world).length > 0,
+      listOperationalMemberIds(world).length > 0,
   }),
   effects: {
     arbitrateSplit,
@@ -119,7 +121,7 @@ export const membershipMachineSpec: MachineSpec = {
       tx.emit('regroup.stage', 'membership', { stage: String(params.stage) }, 'debug'),
     removeLost,
     takeOverGroups: (tx) => {
-      for (const group of orphanedGroups(tx.world)) takeOverGroup(tx, group);
+      for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
     },
     recheck: (tx) => tx.ask('membership', { type: 'CONNECTIVITY' }),
   },

@@ -5,7 +5,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsResponsive } from '../../windows/network.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
-import { partitionOf, quorumOwner } from '../connectivity.ts';
+import { listNodeIdsInSamePartition, quorumOwner } from '../connectivity.ts';
 import { quorumResource } from '../members.ts';
 import { isClusterServiceActive } from '../states.ts';
 import { quorumKind } from './quorum-kind.ts';
@@ -24,7 +24,7 @@ export function canAccessQuorum(world: World, node: NodeId): boolean {
 
 /** Returns the node's partition. A node that has not joined yet is in a partition of its own. */
 function effectivePartition(world: World, node: NodeId): readonly NodeId[] {
-  return isClusterServiceActive(world, node) ? partitionOf(world, node) : [node];
+  return isClusterServiceActive(world, node) ? listNodeIdsInSamePartition(world, node) : [node];
 }
 
 /** Whether the owner renews its reservation (Q-14). */
@@ -61,7 +61,8 @@ function stopChallenger(tx: Tx, challenger: NodeId): void {
   if (chartStatePath(tx.world, `clussvc:${challenger}`) === 'arbitrating')
     tx.ask(`clussvc:${challenger}`, { type: 'QUORUM_REFUSED' });
   else if (isClusterServiceActive(tx.world, challenger)) {
-    for (const node of partitionOf(tx.world, challenger)) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
+    for (const node of listNodeIdsInSamePartition(tx.world, challenger))
+      tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
   }
 }
 

@@ -3,14 +3,14 @@ import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsResponsive, nicReachesDomainController } from '../../windows/network.ts';
 import { canReachOverNetwork } from '../connectivity.ts';
-import { members, quorumResource } from '../members.ts';
+import { listClusterNodes, quorumResource } from '../members.ts';
 
 /** Returns the voting nodes: all configured nodes, or those listed in a forced quorum. */
 function votingNodes(world: World): readonly NodeId[] {
   const { startMode, forcedNodes } = world.cluster ?? { startMode: 'normal', forcedNodes: [] };
   const forced =
-    startMode === 'forceQuorum' || members(world).some((node) => node.startMode === 'forceQuorum');
-  return forced && forcedNodes.length > 0 ? forcedNodes : members(world).map((node) => node.id);
+    startMode === 'forceQuorum' || listClusterNodes(world).some((node) => node.startMode === 'forceQuorum');
+  return forced && forcedNodes.length > 0 ? forcedNodes : listClusterNodes(world).map((node) => node.id);
 }
 
 /**
@@ -36,7 +36,7 @@ function canReachWitness(world: World, from: NodeId): boolean {
  * Returns how many votes the partition has beyond the required floor(N/2) + 1. The result is negative if it
  * lacks a majority (Q-31 to Q-33, Q-35, Q-37).
  */
-export function spareVotes(world: World, partition: readonly NodeId[]): number {
+export function countVotesAboveMajority(world: World, partition: readonly NodeId[]): number {
   const nodes = votingNodes(world);
   const resource = quorumResource(world);
   const hasWitness = nodes.length === 2 && (resource?.parameters.mnsFileShare ?? '') !== '';
@@ -47,5 +47,5 @@ export function spareVotes(world: World, partition: readonly NodeId[]): number {
 
 /** Whether the partition can reach a majority of the votes. */
 export function hasVoteMajority(world: World, partition: readonly NodeId[]): boolean {
-  return spareVotes(world, partition) >= 0;
+  return countVotesAboveMajority(world, partition) >= 0;
 }

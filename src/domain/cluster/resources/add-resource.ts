@@ -2,13 +2,13 @@ import { spawnStatechart } from '../../core/chart-runner.ts';
 import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import { nextSerial, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { resourceChartId } from '../states.ts';
 import type { ResourceParameters, ResourceTypeName } from '../world.ts';
 import { resourceMachineSpec } from './resource-actions.ts';
 
 /** The settings for a new resource. All others use the Windows Server 2003 defaults. */
-export interface NewResource {
+export interface NewResourceSettings {
   readonly name: string;
   readonly description?: string;
   readonly resourceType: ResourceTypeName;
@@ -21,7 +21,7 @@ export interface NewResource {
 }
 
 /** Adds a resource, offline, with the default policy (R-39 to R-44). */
-export function addResource(tx: Tx, input: NewResource): ResourceId {
+export function addResource(tx: Tx, input: NewResourceSettings): ResourceId {
   const id: ResourceId = `res:${tx.nextNumber()}`;
   const owners = input.possibleOwners ?? [];
   const sameType = rows(tx.world, 'resource').filter((row) => row.resourceType === input.resourceType);
@@ -33,7 +33,7 @@ export function addResource(tx: Tx, input: NewResource): ResourceId {
     resourceType: input.resourceType,
     group: input.group,
     dependsOn: input.dependsOn,
-    possibleOwners: owners.length > 0 ? owners : members(tx.world).map((node) => node.id),
+    possibleOwners: owners.length > 0 ? owners : listClusterNodes(tx.world).map((node) => node.id),
     restartAction: 'restartAffectGroup', // R-39
     restartThreshold: 3, // R-40
     restartPeriodMs: 900_000, // R-41

@@ -3,7 +3,7 @@ import type { World } from '../../core/world.ts';
 import { isExchange2000Resource } from '../../exchange/exchange-upgrade.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
 import type { ResourceParameterFields } from './parameter-fields.ts';
-import { resourceTypeRules } from './resource-type-rules.ts';
+import { requirementsByResourceType } from './resource-type-rules.ts';
 
 /** The type, dependencies and parameters of an existing or proposed resource. */
 export interface ResourceConfig {
@@ -15,21 +15,21 @@ export interface ResourceConfig {
 }
 
 /** Returns the first required dependency type that is missing. */
-export function missingDependency({
+export function findMissingDependencyType({
   resourceType,
   dependsOn,
   isOld = false,
 }: Pick<ResourceConfig, 'resourceType' | 'dependsOn' | 'isOld'>): ResourceTypeName | undefined {
-  const { needs, needsIn2000 = needs } = resourceTypeRules[resourceType];
+  const { needs, needsIn2000 = needs } = requirementsByResourceType[resourceType];
   return (isOld ? needsIn2000 : needs).find((type) => !dependsOn.some((row) => row.resourceType === type));
 }
 
 /** Returns the first required parameter that has no value. */
-export function missingParameter({
+export function findMissingParameterName({
   resourceType,
   parameters,
 }: Pick<ResourceConfig, 'resourceType' | 'parameters'>): keyof ResourceParameterFields | undefined {
-  return resourceTypeRules[resourceType].parameters.find((key) => (parameters[key] ?? '') === '');
+  return requirementsByResourceType[resourceType].parameters.find((key) => (parameters[key] ?? '') === '');
 }
 
 /**
@@ -37,9 +37,9 @@ export function missingParameter({
  * create incomplete resources (C-4).
  */
 export function findMissingRequirement(config: ResourceConfig): Reason | null {
-  const resourceType = missingDependency(config);
+  const resourceType = findMissingDependencyType(config);
   if (resourceType !== undefined) return { reason: 'resource.dependencyMissing', params: { resourceType } };
-  const parameter = missingParameter(config);
+  const parameter = findMissingParameterName(config);
   return parameter === undefined ? null : { reason: 'parameter.missing', params: { parameter } };
 }
 

@@ -12,7 +12,7 @@ export function isFixQuorumMode(world: World): boolean {
  * Returns the cluster's IP Address and Network Name resources, even if they have been renamed. Only these
  * start automatically with `/fixquorum` (Q-41).
  */
-export function coreResources(world: World): readonly Resource[] {
+export function listClusterIpAndNameResources(world: World): readonly Resource[] {
   const name = clusterNameResource(world);
   if (name === undefined) return [];
   const isAddress = (row: Resource) => row.resourceType === 'IP Address' && name.dependsOn.includes(row.id);
@@ -24,6 +24,7 @@ export function coreResources(world: World): readonly Resource[] {
  */
 export function isCoreResource(world: World, resource: Resource): boolean {
   return (
-    resource.id === world.cluster?.quorumResource || coreResources(world).some(({ id }) => id === resource.id)
+    resource.id === world.cluster?.quorumResource ||
+    listClusterIpAndNameResources(world).some(({ id }) => id === resource.id)
   );
 }

@@ -1,4 +1,4 @@
-import { after, ms, type SimTime } from '#kernel';
+import { addDelay, ms, type SimTime } from '#kernel';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -11,7 +11,7 @@ import { canReachDomainController, isValidAddress, isValidMask, nicHasLink } fro
 import { portsOfNic } from '../../windows/nic-teams.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
@@ -87,7 +87,7 @@ function listenerProblem(world: World, resource: Resource, owner: NodeId): Probl
 
 function attendantProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const hostsAnotherEvs =
-    members(world).length >= 3 &&
+    listClusterNodes(world).length >= 3 &&
     rows(world, 'resource').some((other) => {
       const group = world.entities.group[other.group];
       return (
@@ -134,7 +134,7 @@ export function findOnlineBlocker(world: World, resource: Resource, owner: NodeI
 }
 
 /** A problem with an online resource and the time at which the cluster will detect it. */
-export interface PendingHealthFailure {
+export interface PredictedHealthFailure {
   readonly problem: string;
   readonly noticedAt: SimTime;
 }
@@ -163,7 +163,7 @@ function pollIntervalsOf(world: World, { resourceType, looksAliveMs, isAliveMs }
 function nextPoll(world: World, resource: Resource, everyMs: number): SimTime {
   const since =
     world.now - Number(world.charts[resourceChartId(resource.id)]?.context.onlineSince ?? world.now);
-  return after(world.now, ms(since === 0 ? everyMs : (everyMs - (since % everyMs)) % everyMs));
+  return addDelay(world.now, ms(since === 0 ? everyMs : (everyMs - (since % everyMs)) % everyMs));
 }
 
 /**
@@ -198,11 +198,11 @@ export function predictHealthFailure(
   world: World,
   resource: Resource,
   owner: NodeId,
-): PendingHealthFailure | null {
+): PredictedHealthFailure | null {
   if (!canFailHealthCheck(resource)) return null;
   const { timing } = world;
   const { ailment } = resource;
-  const found: PendingHealthFailure[] = [];
+  const found: PredictedHealthFailure[] = [];
   // Maintenance mode suspends a disk's health checks (C-4), but its reservation is still renewed.
   if (ailment !== null && resource.maintenance !== true) {
     const noticedAt = faultDetectionTime(world, resource, ailment);

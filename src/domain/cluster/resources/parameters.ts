@@ -1,5 +1,5 @@
 import { sameSubnet } from '../../core/addresses.ts';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import { allowedVerdict, type Verdict } from '../../core/reasons.ts';
 import { findDiskByLetter, findNetworkByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -7,7 +7,7 @@ import type { Disk } from '../../hardware/world.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { isValidAddress, isValidMask, networkAddress } from '../../windows/network.ts';
 import { findDiskByLetterOrMountPath, findDiskContainingPath } from '../../windows/volumes.ts';
-import { networkNameOf } from '../network-names.ts';
+import { getActiveNetworkName } from '../network-names.ts';
 import { resourceState } from '../states.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
 import { findMountPointProblem } from './mount-points.ts';
@@ -60,7 +60,8 @@ function nameChecks(world: World, { parameters, self }: ParameterValidationInput
         rows(world, 'node').some((node) => same(node.name)) ||
           rows(world, 'resource').some(
             (other) =>
-              other.id !== self?.id && (same(other.parameters.networkName) || same(networkNameOf(other))),
+              other.id !== self?.id &&
+              (same(other.parameters.networkName) || same(getActiveNetworkName(other))),
           ),
         'name.taken',
         { name },
@@ -161,7 +162,7 @@ const checks: { readonly [K in ResourceTypeName]?: Check } = {
 };
 
 /** Returns a rejection if the parameters are invalid, or null otherwise. */
-export function checkResourceParameters(world: World, input: ParameterValidationInput): Rejection {
+export function checkResourceParameters(world: World, input: ParameterValidationInput): CheckResult {
   const verdict = checks[input.resourceType]?.(world, input);
   return verdict === undefined || verdict.ok ? null : verdict;
 }

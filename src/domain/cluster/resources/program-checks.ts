@@ -3,12 +3,12 @@ import type { NodeId } from '../../core/ids.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { nodesMountingDisk } from '../../windows/storage.ts';
+import { listNodesWithDiskMounted } from '../../windows/storage.ts';
 import { findDiskContainingPath } from '../../windows/volumes.ts';
 import { resourceState } from '../states.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import type { ParameterValidationInput } from './parameter-fields.ts';
-import { resourceTypeRules } from './resource-type-rules.ts';
+import { requirementsByResourceType } from './resource-type-rules.ts';
 
 type PathParameter = 'sharePath' | 'currentDirectory' | 'scriptFilePath' | 'spoolDirectory';
 
@@ -34,7 +34,7 @@ export function validateProgramParameters(
   const key = pathOfType[resourceType];
   const path = key === undefined ? '' : (parameters[key] ?? '');
   const share = parameters.shareName ?? '';
-  const emptied = resourceTypeRules[resourceType].parameters.find((one) => parameters[one] === '');
+  const emptied = requirementsByResourceType[resourceType].parameters.find((one) => parameters[one] === '');
   return runChecks([
     () => rejectIf(emptied !== undefined, 'parameter.missing', { parameter: emptied ?? '' }),
     () =>
@@ -55,7 +55,7 @@ export function validateProgramParameters(
 function isPathAvailable(world: World, node: NodeId, path: string): boolean {
   if (sameName(path.slice(0, 1), 'C')) return true;
   const disk = findDiskContainingPath(world, path);
-  return disk !== undefined && nodesMountingDisk(world, disk.id).includes(node);
+  return disk !== undefined && listNodesWithDiskMounted(world, disk.id).includes(node);
 }
 
 /**

@@ -1,10 +1,10 @@
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { checkRegistryKeyPath } from '../../windows/commands/computer-checks.ts';
-import { findCanonicalRegistryKey, isKeyOrSubkey, registryOf } from '../../windows/registry.ts';
+import { findCanonicalRegistryKey, isKeyOrSubkey, listAllRegistryValues } from '../../windows/registry.ts';
 import type { CheckpointCopy, RegistryValue } from '../../windows/registry-values.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { isClusterServiceActive, resourceState } from '../states.ts';
@@ -52,7 +52,7 @@ export interface RegistryCheckpointInput {
 }
 
 /** Returns a rejection if the key cannot be checkpointed, or null otherwise (R-59). */
-export function validateRegistryCheckpoint(world: World, input: RegistryCheckpointInput): Rejection {
+export function checkNewRegistryCheckpoint(world: World, input: RegistryCheckpointInput): CheckResult {
   const { resource, owner, key, others } = input;
   const node = owner.name;
   return (
@@ -68,7 +68,7 @@ export function validateRegistryCheckpoint(world: World, input: RegistryCheckpoi
   );
 }
 
-/** Adds a checkpoint and saves it immediately. The key must have passed `validateRegistryCheckpoint`. */
+/** Adds a checkpoint and saves it immediately. The key must have passed `checkNewRegistryCheckpoint`. */
 export function addCheckpoint(tx: Tx, id: ResourceId, key: string): void {
   const row = tx.get('resource', id);
   const canonical = assertDefined(findCanonicalRegistryKey(ownerOf(tx, row), key) ?? undefined);
@@ -81,7 +81,7 @@ export function addCheckpoint(tx: Tx, id: ResourceId, key: string): void {
 export function saveCheckpoint(tx: Tx, resource: Resource, key: string): void {
   if (!canSaveCheckpoints(tx.world)) return;
   const node = ownerOf(tx, resource);
-  const copy = { resource: resource.id, key, values: subtree(registryOf(node), key), lost: false };
+  const copy = { resource: resource.id, key, values: subtree(listAllRegistryValues(node), key), lost: false };
   putCopies(tx, [...copiesIn(tx.world).filter((one) => !isCopyOf(one, resource.id, key)), copy]);
   tx.emit('checkpoint.saved', resource.id, { resource: resource.name, key, node: node.name }, 'debug');
 }
@@ -90,7 +90,7 @@ const isCopyOf = (copy: CheckpointCopy, resource: ResourceId, key: string): bool
   copy.resource === resource && sameName(copy.key, key);
 
 /** Deletes the saved copy of a key, or of all the resource's keys if `key` is null (R-27). */
-export function dropCheckpoints(tx: Tx, resource: Resource, key: string | null): void {
+export function deleteCheckpointCopies(tx: Tx, resource: Resource, key: string | null): void {
   const shouldDrop = (copy: CheckpointCopy): boolean =>
     copy.resource === resource.id && (key === null || sameName(copy.key, key));
   const before = copiesIn(tx.world);
@@ -113,7 +113,7 @@ export function setCheckpointsLost(tx: Tx, lost: boolean): void {
 
 /** Replaces a computer's registry and saves the checkpointed keys of resources that are online on it (R-59). */
 function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryValue[]): void {
-  const before = registryOf(node);
+  const before = listAllRegistryValues(node);
   tx.patch('node', node.id, { registry: values });
   for (const resource of rows(tx.world, 'resource')) {
     if (resource.checkpoints === undefined || resourceState(tx.world, resource.id) !== 'Online') continue;
@@ -125,7 +125,7 @@ function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryVa
 
 /** Sets a registry value. An existing value keeps the case of its key and name. */
 export function writeRegistryValue(tx: Tx, node: ComputerNode, value: RegistryValue): void {
-  const before = registryOf(node);
+  const before = listAllRegistryValues(node);
   const existing = before.find((one) => sortKeyOf(one) === sortKeyOf(value));
   const canonical = existing === undefined ? value : { ...value, key: existing.key, name: existing.name };
   replaceRegistry(tx, node, sortValues([...before.filter((one) => one !== existing), canonical]));
@@ -144,9 +144,9 @@ export function restoreCheckpoints(tx: Tx, resource: Resource): void {
       tx.emit('checkpoint.notRestored', resource.id, data, 'error');
       continue;
     }
-    const others = registryOf(node).filter((value) => !isKeyOrSubkey(value.key, key));
+    const others = listAllRegistryValues(node).filter((value) => !isKeyOrSubkey(value.key, key));
     const values = sortValues([...others, ...copy.values]);
-    if (!sameValues(registryOf(node), values)) replaceRegistry(tx, node, values);
+    if (!sameValues(listAllRegistryValues(node), values)) replaceRegistry(tx, node, values);
     tx.emit('checkpoint.restored', resource.id, data, 'debug');
   }
 }

@@ -30,7 +30,7 @@ import {
   sampleStartDurationMs,
   sampleStopDurationMs,
 } from './resource-times.ts';
-import { dependentsOf, possibleOwnersOf } from './resources.ts';
+import { listDirectDependents, listGroupPossibleOwners } from './resources.ts';
 import { decideFailureResponse } from './restart-policy.ts';
 
 function rowOf(world: World, chartId: string): { resource: Resource; group: Group } {
@@ -63,7 +63,7 @@ function facts(world: World, chartId: string): ResourceFacts & Record<string, un
     ownerAble,
     mayStart: ownerAble && resource.possibleOwners.includes(group.owner) && !isGroupStopping(world, group.id),
     dependencies: dependenciesOf(world, resource),
-    dependentsOffline: dependentsOf(world, resource.id).every((other) => stopped(world, other.id)),
+    dependentsOffline: listDirectDependents(world, resource.id).every((other) => stopped(world, other.id)),
     onlineProblem: ownerUp ? findOnlineBlocker(world, resource, group.owner) : 'ownerDown',
     healthProblem: ownerUp ? problemNow(world, resource, group) : null,
     afterFailure:
@@ -72,7 +72,7 @@ function facts(world: World, chartId: string): ResourceFacts & Record<string, un
         : decideFailureResponse(
             world,
             resource,
-            ownerAble && possibleOwnersOf(world, group).includes(group.owner),
+            ownerAble && listGroupPossibleOwners(world, group).includes(group.owner),
           ),
   };
 }
@@ -91,7 +91,7 @@ function onlineDependencies(tx: Tx, chartId: string): void {
 }
 
 function offlineDependents(tx: Tx, chartId: string): void {
-  for (const other of dependentsOf(tx.world, resourceIdFromChartId(chartId))) {
+  for (const other of listDirectDependents(tx.world, resourceIdFromChartId(chartId))) {
     if (!stopped(tx.world, other.id)) tx.ask(resourceChartId(other.id), { type: 'OFFLINE' });
   }
   tx.ask(chartId, { type: 'DEPENDENTS' });
@@ -143,7 +143,7 @@ function cameOnline(tx: Tx, chartId: string): void {
     // F-23
     tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');
   const core = isFixQuorumMode(tx.world); // only core resources start automatically
-  for (const other of dependentsOf(tx.world, resourceIdFromChartId(chartId))) {
+  for (const other of listDirectDependents(tx.world, resourceIdFromChartId(chartId))) {
     if (core && !isCoreResource(tx.world, other)) continue;
     if (shouldBeOnline(tx.world, other) && resourceState(tx.world, other.id) === 'Offline')
       tx.ask(resourceChartId(other.id), { type: 'ONLINE' });
@@ -176,7 +176,7 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
       'debug',
     );
   }
-  for (const other of dependentsOf(tx.world, resource.id)) {
+  for (const other of listDirectDependents(tx.world, resource.id)) {
     if (chartStatePath(tx.world, resourceChartId(other.id)) === 'onlinePending.waiting')
       tx.ask(resourceChartId(other.id), { type: 'DEPENDENCIES' });
   }

@@ -48,7 +48,7 @@ export const resourceMachine = setup({
     timeOut() {},
     cameOnline() {},
     moveGroup() {},
-    beginAnew: assign({ retried: false }),
+    resetRetry: assign({ retried: false }),
   },
   guards: {
     mayStart: ({ event }) => event.facts.mayStart,
@@ -78,7 +78,10 @@ export const resourceMachine = setup({
   },
   states: {
     offline: {
-      on: { ONLINE: { guard: 'mayStart', target: 'onlinePending', actions: 'beginAnew' }, MOUNTED: 'online' },
+      on: {
+        ONLINE: { guard: 'mayStart', target: 'onlinePending', actions: 'resetRetry' },
+        MOUNTED: 'online',
+      },
     },
     onlinePending: {
       initial: 'waiting',
@@ -176,7 +179,7 @@ export const resourceMachine = setup({
             },
           },
           on: {
-            ONLINE: { guard: 'mayStart', target: '#resource.onlinePending', actions: 'beginAnew' },
+            ONLINE: { guard: 'mayStart', target: '#resource.onlinePending', actions: 'resetRetry' },
             OFFLINE: '#resource.offline',
           },
         },

@@ -3,13 +3,13 @@ import type { World } from '../../core/world.ts';
 import { orphanEvsDirectoryObject } from '../../exchange/virtual-server-building.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
-import { dropCheckpoints } from './registry-checkpoints.ts';
-import { dependentsOf } from './resources.ts';
+import { deleteCheckpointCopies } from './registry-checkpoints.ts';
+import { listDirectDependents } from './resources.ts';
 
 /** Returns all direct and indirect dependents, followed by the resource itself. */
 export function listResourceAndDependents(world: World, resource: Resource): readonly Resource[] {
   return [
-    ...dependentsOf(world, resource.id).flatMap((other) => listResourceAndDependents(world, other)),
+    ...listDirectDependents(world, resource.id).flatMap((other) => listResourceAndDependents(world, other)),
     resource,
   ];
 }
@@ -28,7 +28,7 @@ export function removeWithDependents(tx: Tx, resource: Resource): void {
 
 function removeOne(tx: Tx, resource: Resource): void {
   if (tx.find('resource', resource.id) === undefined) return;
-  dropCheckpoints(tx, resource, null);
+  deleteCheckpointCopies(tx, resource, null);
   tx.remove('resource', resource.id);
   tx.setChart(resourceChartId(resource.id), null);
   orphanEvsDirectoryObject(tx, resource);

@@ -2,7 +2,7 @@ import type { ResourceTypeName } from '../world.ts';
 import type { ResourceParameterFields } from './parameter-fields.ts';
 
 /** A resource type's requirements (R-55, E-8 to E-17). */
-export interface ResourceTypeRule {
+export interface ResourceTypeRequirements {
   /** The resource must depend on at least one resource of each of these types. */
   readonly needs: readonly ResourceTypeName[];
   /** Overrides `needs` in an Exchange 2000 virtual server (Z-7). */
@@ -18,7 +18,7 @@ export interface ResourceTypeRule {
 const attendant = 'Microsoft Exchange System Attendant';
 const underStore = { needsIn2000: ['Microsoft Exchange Information Store'] } as const;
 
-const automatic: ResourceTypeRule = {
+const automatic: ResourceTypeRequirements = {
   needs: [attendant],
   parameters: [],
   single: false,
@@ -27,11 +27,11 @@ const automatic: ResourceTypeRule = {
 
 const manualRule = (
   needs: readonly ResourceTypeName[] = [],
-  parameters: ResourceTypeRule['parameters'] = [],
-): ResourceTypeRule => ({ needs, parameters, single: false, automatic: false });
+  parameters: ResourceTypeRequirements['parameters'] = [],
+): ResourceTypeRequirements => ({ needs, parameters, single: false, automatic: false });
 
 /** The requirements for each built-in resource type. */
-export const resourceTypeRules: Readonly<Record<ResourceTypeName, ResourceTypeRule>> = {
+export const requirementsByResourceType: Readonly<Record<ResourceTypeName, ResourceTypeRequirements>> = {
   'IP Address': manualRule([], ['address', 'mask', 'network']),
   'Network Name': manualRule(['IP Address'], ['networkName']),
   'Physical Disk': manualRule([], ['disk']),
@@ -61,4 +61,4 @@ export const resourceTypeRules: Readonly<Record<ResourceTypeName, ResourceTypeRu
 };
 
 /** The built-in resource type names, spelled as in Cluster Administrator. */
-export const resourceTypeNames: readonly string[] = Object.keys(resourceTypeRules);
+export const builtInResourceTypeNames: readonly string[] = Object.keys(requirementsByResourceType);

@@ -1,8 +1,8 @@
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
-import { resourceTypeNames, resourceTypeRules } from './resource-type-rules.ts';
+import { builtInResourceTypeNames, requirementsByResourceType } from './resource-type-rules.ts';
 
 /** A resource type that is registered in the cluster database (C-5). */
 export interface RegisteredResourceType {
@@ -33,33 +33,33 @@ export function getTypePollIntervals(
 }
 
 /** Lists the registered types: Windows types, Exchange types if any node has Exchange, then custom types. */
-export function resourceTypesOf(world: World): readonly RegisteredResourceType[] {
-  const hasExchange = members(world).some(({ exchange }) => exchange !== null);
-  const builtIn = resourceTypeNames.filter((name) => hasExchange || !isExchangeType(name));
+export function listRegisteredResourceTypes(world: World): readonly RegisteredResourceType[] {
+  const hasExchange = listClusterNodes(world).some(({ exchange }) => exchange !== null);
+  const builtIn = builtInResourceTypeNames.filter((name) => hasExchange || !isExchangeType(name));
   const named = Object.entries(world.cluster?.resourceTypes ?? {}).filter(([, { dll }]) => dll !== undefined);
   return [...builtIn, ...named.map(([name]) => name)].map((name) => knownType(world, name));
 }
 
 /** Finds a resource type by name, ignoring case. */
 export function findResourceTypeByName(world: World, name: string): RegisteredResourceType | undefined {
-  return resourceTypesOf(world).find((type) => sameName(type.name, name));
+  return listRegisteredResourceTypes(world).find((type) => sameName(type.name, name));
 }
 
 /** Whether the type is limited to one resource per cluster and that resource exists (R-57, E-13). */
 export function isResourceTypeAtLimit(world: World, resourceType: ResourceTypeName): boolean {
   const exists = rows(world, 'resource').some((row) => row.resourceType === resourceType);
-  return resourceTypeRules[resourceType].single && exists;
+  return requirementsByResourceType[resourceType].single && exists;
 }
 
 /** Whether an administrator can create a resource of this type. Does not check dependencies or parameters. */
 export function canCreateResourceOfType(world: World, resourceType: ResourceTypeName): boolean {
-  return !resourceTypeRules[resourceType].automatic && !isResourceTypeAtLimit(world, resourceType);
+  return !requirementsByResourceType[resourceType].automatic && !isResourceTypeAtLimit(world, resourceType);
 }
 
 function knownType(world: World, name: string): RegisteredResourceType {
   const entry = world.cluster?.resourceTypes?.[name];
-  const isBuiltIn = resourceTypeNames.includes(name);
-  const has = members(world).filter(({ exchange }) => !isExchangeType(name) || exchange !== null);
+  const isBuiltIn = builtInResourceTypeNames.includes(name);
+  const has = listClusterNodes(world).filter(({ exchange }) => !isExchangeType(name) || exchange !== null);
   return {
     name,
     dll: entry?.dll ?? builtInDll(name),
@@ -71,7 +71,7 @@ function knownType(world: World, name: string): RegisteredResourceType {
 }
 
 function isExchangeType(name: string): boolean {
-  return resourceTypeNames.includes(name) && name.startsWith('Microsoft ');
+  return builtInResourceTypeNames.includes(name) && name.startsWith('Microsoft ');
 }
 
 function builtInDll(name: string): string {

@@ -1,7 +1,7 @@
 import type { NodeId, ResourceId } from '../../core/ids.ts';
 import { memoizeByIdentity } from '../../core/tables.ts';
 import type { Entities, World } from '../../core/world.ts';
-import { members } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import type { Group, Resource } from '../world.ts';
 
 const byGroup = memoizeByIdentity((table: Entities['resource']): ReadonlyMap<string, readonly Resource[]> => {
@@ -15,7 +15,7 @@ const byGroup = memoizeByIdentity((table: Entities['resource']): ReadonlyMap<str
 });
 
 /** Returns a group's resources in creation order. */
-export function resourcesOf(world: World, group: Group): readonly Resource[] {
+export function listGroupResources(world: World, group: Group): readonly Resource[] {
   return byGroup(world.entities.resource).get(group.id) ?? [];
 }
 
@@ -29,14 +29,14 @@ const byDependency = memoizeByIdentity(
 );
 
 /** Returns a resource's direct dependents in creation order. */
-export function dependentsOf(world: World, id: ResourceId): readonly Resource[] {
+export function listDirectDependents(world: World, id: ResourceId): readonly Resource[] {
   return byDependency(world.entities.resource).get(id) ?? [];
 }
 
 /** Returns the nodes that are possible owners of every resource in the group. */
-export function possibleOwnersOf(world: World, group: Group): readonly NodeId[] {
-  const resources = resourcesOf(world, group);
-  return members(world)
+export function listGroupPossibleOwners(world: World, group: Group): readonly NodeId[] {
+  const resources = listGroupResources(world, group);
+  return listClusterNodes(world)
     .map((node) => node.id)
     .filter((node) => resources.every((resource) => resource.possibleOwners.includes(node)));
 }

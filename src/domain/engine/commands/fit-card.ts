@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
 import { findDeviceByName } from '../../core/tables.ts';
@@ -14,7 +14,7 @@ import {
   getPartsShelf,
 } from '../../hardware/commands/shelf-support.ts';
 import type { Device } from '../../hardware/world.ts';
-import { addCardPort, startMissingCharts } from '../hardware-lifecycle.ts';
+import { addCardPort, startMissingStatecharts } from '../hardware-lifecycle.ts';
 
 /** Slot numbers start at 1. */
 export interface FitCard {
@@ -25,7 +25,7 @@ export interface FitCard {
 }
 
 /** Rejects a slot number that the device does not have. */
-export function checkSlotExists({ name, slots = 0 }: Device, slot: number): Rejection {
+export function checkSlotExists({ name, slots = 0 }: Device, slot: number): CheckResult {
   return (
     rejectIf(slots === 0, 'device.noSlots', { device: name }) ??
     rejectIf(slot < 1 || slot > slots, 'slot.unknown', { device: name, slot })
@@ -71,7 +71,7 @@ export const fitCard: CommandSpec<FitCard> = {
     const id = addCardPort(tx, device.id, { name: port, portKind, label: port.toUpperCase() });
     const cards = [...(device.cards ?? []), { slot, card, port: id, listing }];
     tx.patch('device', device.id, { cards: cards.toSorted((a, b) => a.slot - b.slot) });
-    startMissingCharts(tx);
+    startMissingStatecharts(tx);
     const shelf = getPartsShelf(tx.world);
     tx.setShelf({ ...shelf, cards: adjustPartQuantity(shelf.cards, (part) => part.card === card, -1) });
     tx.emit('card.fitted', device.id, { device: device.name, slot, card });

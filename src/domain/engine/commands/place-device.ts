@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { DeviceId } from '../../core/ids.ts';
 import { findDeviceByName, findNodeByName, rows } from '../../core/tables.ts';
@@ -15,7 +15,7 @@ import {
 import { addDevice, addDisk } from '../../hardware/device-setup.ts';
 import { addComputer } from '../../windows/clean-install.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
-import { startMissingCharts } from '../hardware-lifecycle.ts';
+import { startMissingStatecharts } from '../hardware-lifecycle.ts';
 
 /** `unit` is the lowest rack unit that the device occupies. The device starts powered off and uncabled. */
 export interface PlaceDevice {
@@ -27,7 +27,7 @@ export interface PlaceDevice {
 }
 
 /** Checks that the rack exists and that the device fits at the requested position. */
-function checkRackSpace(world: World, { model, rack, unit }: PlaceDevice): Rejection {
+function checkRackSpace(world: World, { model, rack, unit }: PlaceDevice): CheckResult {
   const { heightUnits } = assertDefined(findShelfDevice(world, model));
   const devices = rows(world, 'device').filter((device) => device.rack === rack);
   const top = unit + heightUnits - 1;
@@ -42,7 +42,7 @@ function checkRackSpace(world: World, { model, rack, unit }: PlaceDevice): Rejec
   );
 }
 
-function checkDeviceName(world: World, name: string): Rejection {
+function checkDeviceName(world: World, name: string): CheckResult {
   const isTaken = findDeviceByName(world, name) !== undefined || findNodeByName(world, name) !== undefined;
   return checkNetbiosName(name) ?? rejectIf(isTaken, 'name.taken', { name });
 }
@@ -96,7 +96,7 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
     if (deviceKind === 'server')
       addComputer(tx, { name, device: name, edition, windowsComponents, domain: null });
     addDisks(tx, id, part.disksMb);
-    startMissingCharts(tx);
+    startMissingStatecharts(tx);
     const shelf = getPartsShelf(tx.world);
     tx.setShelf({ ...shelf, devices: adjustPartQuantity(shelf.devices, (each) => each.model === model, -1) });
     tx.emit('device.placed', id, { device: name, model, rack, unit });

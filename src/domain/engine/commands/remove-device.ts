@@ -1,4 +1,10 @@
-import { assertDefined, type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import {
+  assertDefined,
+  type CheckResult,
+  rejectIf,
+  runChecks,
+  singleNameCommandSchema,
+} from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findDeviceByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -25,7 +31,7 @@ export interface RemoveDevice {
 /**
  * Rejects the removal if the cluster, Exchange or a running job still uses the server or the array's disks.
  */
-function checkDeviceUnused(world: World, device: Device): Rejection {
+function checkDeviceUnused(world: World, device: Device): CheckResult {
   const node = findComputerByDevice(world, device.id);
   const isNode =
     node !== undefined && (node.clusterMember || node.staleConfiguration || node.exchange !== null);
@@ -38,14 +44,14 @@ function checkDeviceUnused(world: World, device: Device): Rejection {
       'device.stillNeeded',
       { device: device.name },
     ) ??
-    disks.reduce<Rejection>((found, { number }) => found ?? checkNotBeingFormatted(world, number), null)
+    disks.reduce<CheckResult>((found, { number }) => found ?? checkNotBeingFormatted(world, number), null)
   );
 }
 
 /** Returns a device and its cards to the parts shelf. The device must have come from the shelf. */
 export const removeDevice: CommandSpec<RemoveDevice> = {
   type: 'removeDevice',
-  schema: () => singleNameSchema('device'),
+  schema: () => singleNameCommandSchema('device'),
   place: 'Rack room ▸ Parts shelf or wiring list ▸ device ▸ Remove from rack',
   query(world, { device: name }) {
     const device = (): Device => assertDefined(findDeviceByName(world, name));

@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { checkNameValid, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { addStore } from '../store-updates.ts';
-import { findStoreByName, storesOf, storesPerGroupLimit, storesPerServerLimit } from '../stores.ts';
-import type { StoreFields } from './exchange-support.ts';
+import { findStoreByName, MAX_STORES_PER_SERVER, MAX_STORES_PER_STORAGE_GROUP, storesOf } from '../stores.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkDatabasePath,
   checkServerManageable,
@@ -12,10 +12,10 @@ import {
   getEvsByName,
   getStorageGroupByName,
   logPlacementWarnings,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface CreateMailboxStore extends StoreFields {
+export interface CreateMailboxStore extends StoreRefFields {
   readonly type: 'createMailboxStore';
   readonly database: string;
 }
@@ -26,13 +26,13 @@ function checkStoreLimits(world: World, { server, storageGroup }: NewStore) {
   const inGroup = getStorageGroupByName(world, server, storageGroup).stores.length;
   const onServer = storesOf(getEvsByName(world, server)).length;
   return (
-    rejectIf(inGroup >= storesPerGroupLimit, 'store.tooManyInGroup', {
+    rejectIf(inGroup >= MAX_STORES_PER_STORAGE_GROUP, 'store.tooManyInGroup', {
       storageGroup,
-      limit: storesPerGroupLimit,
+      limit: MAX_STORES_PER_STORAGE_GROUP,
     }) ??
-    rejectIf(onServer >= storesPerServerLimit, 'store.tooManyOnServer', {
+    rejectIf(onServer >= MAX_STORES_PER_SERVER, 'store.tooManyOnServer', {
       server,
-      limit: storesPerServerLimit,
+      limit: MAX_STORES_PER_SERVER,
     })
   );
 }
@@ -41,7 +41,7 @@ function checkStoreLimits(world: World, { server, storageGroup }: NewStore) {
  * Checks the storage group, store limits, name and database path for a new mailbox or public folder store.
  * The server must exist (L-7, E-4).
  */
-export function checkNewStore(world: World, command: NewStore): Rejection {
+export function checkNewStore(world: World, command: NewStore): CheckResult {
   const { server, storageGroup, store, database } = command;
   const isTaken = (): boolean =>
     findStoreByName(getEvsByName(world, server), storageGroup, store) !== undefined;
@@ -57,7 +57,7 @@ export function checkNewStore(world: World, command: NewStore): Rejection {
 /** Creates a mailbox store in a storage group. The store starts dismounted (L-7, E-4). */
 export const createMailboxStore: CommandSpec<CreateMailboxStore> = {
   type: 'createMailboxStore',
-  schema: () => z.strictObject({ ...storeSchemaFields, database: z.string() }),
+  schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
   place: 'Exchange System Manager ▸ storage group ▸ New ▸ Mailbox Store',
   query(world, command) {
     const { node, server, storageGroup, database } = command;

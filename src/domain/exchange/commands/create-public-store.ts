@@ -4,16 +4,16 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { publicStoreOf } from '../server-roles.ts';
 import { addStore } from '../store-updates.ts';
 import { checkNewStore } from './create-mailbox-store.ts';
-import type { StoreFields } from './exchange-support.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   getEvsByName,
   getStorageGroupByName,
   logPlacementWarnings,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface CreatePublicStore extends StoreFields {
+export interface CreatePublicStore extends StoreRefFields {
   readonly type: 'createPublicStore';
   readonly database: string;
 }
@@ -21,7 +21,7 @@ export interface CreatePublicStore extends StoreFields {
 /** Creates a public folder store, which starts dismounted. A server can have only one (E-68, L-7). */
 export const createPublicStore: CommandSpec<CreatePublicStore> = {
   type: 'createPublicStore',
-  schema: () => z.strictObject({ ...storeSchemaFields, database: z.string() }),
+  schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
   place: 'Exchange System Manager ▸ storage group ▸ New ▸ Public Store',
   query(world, command) {
     const { node, server, storageGroup, database } = command;

@@ -5,16 +5,16 @@ import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { canMountAnotherStorageGroup } from '../storage-groups.ts';
 import { putStorageGroups } from '../store-updates.ts';
-import { countStorageGroupsAfterFailover, findStorageGroupByName, storageGroupLimit } from '../stores.ts';
-import type { StorageGroupFields } from './exchange-support.ts';
+import { countStorageGroupsAfterFailover, findStorageGroupByName, MAX_STORAGE_GROUPS } from '../stores.ts';
+import type { StorageGroupRefFields } from './exchange-support.ts';
 import {
   checkDataPath,
   checkServerManageable,
   getEvsByName,
-  storageGroupSchemaFields,
+  storageGroupRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface CreateStorageGroup extends StorageGroupFields {
+export interface CreateStorageGroup extends StorageGroupRefFields {
   readonly type: 'createStorageGroup';
   readonly logPath: string;
   readonly systemPath: string;
@@ -23,25 +23,26 @@ export interface CreateStorageGroup extends StorageGroupFields {
 /** Warns if a failover could put more storage groups on one node than the node can mount (L-5, L-6). */
 function warningsOf(world: World, server: string): readonly Reason[] {
   const count = countStorageGroupsAfterFailover(world, getEvsByName(world, server)) + 1;
-  if (count <= storageGroupLimit) return [];
-  return [{ reason: 'storageGroup.manyTogether', params: { count, limit: storageGroupLimit } }];
+  if (count <= MAX_STORAGE_GROUPS) return [];
+  return [{ reason: 'storageGroup.manyTogether', params: { count, limit: MAX_STORAGE_GROUPS } }];
 }
 
 /** Creates an empty storage group with its own set of transaction logs (L-5, E-4, A-37). */
 export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
   type: 'createStorageGroup',
-  schema: () => z.strictObject({ ...storageGroupSchemaFields, logPath: z.string(), systemPath: z.string() }),
+  schema: () =>
+    z.strictObject({ ...storageGroupRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
   place: 'Exchange System Manager ▸ server ▸ New ▸ Storage Group',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
     const verdict = runChecks([
       () => checkServerManageable(world, node, server),
       () =>
         rejectIf(
-          getEvsByName(world, server).storageGroups.length >= storageGroupLimit,
+          getEvsByName(world, server).storageGroups.length >= MAX_STORAGE_GROUPS,
           'storageGroup.tooMany',
           {
             server,
-            limit: storageGroupLimit,
+            limit: MAX_STORAGE_GROUPS,
           },
         ),
       () => checkNameValid(storageGroup, 64),

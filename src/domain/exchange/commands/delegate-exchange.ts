@@ -3,10 +3,10 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import type { CommandOrigin } from '../../windows/commands/directory-support.ts';
+import type { SourceComputerFields } from '../../windows/commands/directory-support.ts';
 import {
   checkDomainControllerOn,
-  commandOriginSchemaFields,
+  sourceComputerSchemaFields,
 } from '../../windows/commands/directory-support.ts';
 import { checkExchangeFullAdmin } from '../../windows/commands/permission-checks.ts';
 import type { ExchangeRole } from '../../windows/principals.ts';
@@ -16,7 +16,7 @@ import { exchangeDelegations, isPrincipal, normalizePrincipalName } from '../../
 /**
  * The input of the Exchange Administration Delegation Wizard (E-35). The role `none` revokes a delegation.
  */
-export interface DelegateExchange extends CommandOrigin {
+export interface DelegateExchange extends SourceComputerFields {
   readonly type: 'delegateExchange';
   readonly account: string;
   readonly role: ExchangeRole | 'none';
@@ -42,7 +42,7 @@ export const delegateExchange: CommandSpec<DelegateExchange> = {
     z.strictObject({
       account: z.string(),
       role: z.enum([...exchangeRoles, 'none']),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Exchange Administration Delegation Wizard',
   query(world, command) {

@@ -2,23 +2,23 @@ import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { putStorageGroups } from '../store-updates.ts';
-import type { StorageGroupFields } from './exchange-support.ts';
+import type { StorageGroupRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   checkStorageGroupExists,
   getEvsByName,
   getStorageGroupByName,
-  storageGroupSchemaFields,
+  storageGroupRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface DeleteStorageGroup extends StorageGroupFields {
+export interface DeleteStorageGroup extends StorageGroupRefFields {
   readonly type: 'deleteStorageGroup';
 }
 
 /** Deletes an empty storage group. Its log files remain on disk [GK]. */
 export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   type: 'deleteStorageGroup',
-  schema: () => z.strictObject(storageGroupSchemaFields),
+  schema: () => z.strictObject(storageGroupRefSchemaFields),
   place: 'Exchange System Manager ▸ storage group ▸ Delete',
   query(world, { node, server, storageGroup }) {
     const verdict = runChecks([

@@ -1,21 +1,21 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { hasRole, isLastPublicStore, listStoresUsingPublicStore } from '../server-roles.ts';
+import { hasServerRole, isLastPublicStore, listStoresUsingPublicStore } from '../server-roles.ts';
 import { patchStorageGroup } from '../store-updates.ts';
 import { getDismountReason } from '../stores.ts';
-import type { StoreFields } from './exchange-support.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   checkStoreExists,
   checkStoresNotInMaintenance,
   getEvsByName,
   getStoreByName,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface DeleteStore extends StoreFields {
+export interface DeleteStore extends StoreRefFields {
   readonly type: 'deleteStore';
 }
 
@@ -23,13 +23,13 @@ export interface DeleteStore extends StoreFields {
  * A public folder store can be deleted only if it is empty, is not a default public store, and is not the
  * last one in its administrative group (E-68).
  */
-function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore): Rejection {
+function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore): CheckResult {
   const evs = getEvsByName(world, server);
   const users = listStoresUsingPublicStore(world, evs);
   const { administrativeGroup } = evs;
   return (
     rejectIf(isLastPublicStore(world, evs), 'store.lastPublic', { store, administrativeGroup }) ??
-    rejectIf(hasRole(world, evs, 'publicFolders'), 'store.holdsFolders', { store }) ??
+    rejectIf(hasServerRole(world, evs, 'publicFolders'), 'store.holdsFolders', { store }) ??
     rejectIf(users.length > 0, 'store.isDefaultPublic', {
       store,
       stores: users.map(({ placed }) => placed.store.name).join(', '),
@@ -43,7 +43,7 @@ function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore)
  */
 export const deleteStore: CommandSpec<DeleteStore> = {
   type: 'deleteStore',
-  schema: () => z.strictObject(storeSchemaFields),
+  schema: () => z.strictObject(storeRefSchemaFields),
   place: 'Exchange System Manager ▸ store ▸ Delete',
   query(world, command) {
     const { node, server, storageGroup, store } = command;

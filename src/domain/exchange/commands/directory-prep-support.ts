@@ -1,4 +1,4 @@
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason, Verdict } from '../../core/reasons.ts';
 import { rows } from '../../core/tables.ts';
@@ -26,7 +26,7 @@ export interface DirectoryPrepConfig {
   readonly duration: keyof Pick<TimingProfile, 'prepareForestMs' | 'prepareDomainMs'>;
   readonly steps: readonly JobStep[];
   /** An extra precondition. The computer must also be a domain member that can reach a domain controller. */
-  readonly first: (world: World) => Rejection;
+  readonly first: (world: World) => CheckResult;
   /** The domain groups that the logged-on user must belong to. */
   readonly groups: readonly DomainGroup[];
   /** Applies any additional changes on success. */
@@ -41,7 +41,7 @@ export interface DirectoryPrepCommand {
 }
 
 /** Only one computer at a time can prepare Active Directory. */
-function checkNoConcurrentPrep(world: World, nodeName: string): Rejection {
+function checkNoConcurrentPrep(world: World, nodeName: string): CheckResult {
   const other = rows(world, 'job').find(
     ({ jobKind, state, node }) =>
       state === 'running' &&
@@ -56,7 +56,7 @@ function checkNoConcurrentPrep(world: World, nodeName: string): Rejection {
  * Checks the account named as the first Exchange administrator. It is ignored if ForestPrep has already run
  * (E-35).
  */
-function checkAdministratorAccount(world: World, administrator: string | undefined): Rejection {
+function checkAdministratorAccount(world: World, administrator: string | undefined): CheckResult {
   if (administrator === undefined || world.directory.forestPrepared) return null;
   const account = normalizePrincipalName(world, administrator);
   return rejectIf(!isPrincipal(world, account), 'account.unknown', { account });

@@ -3,17 +3,17 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { patchStore } from '../store-updates.ts';
 import { getDismountReason } from '../stores.ts';
-import type { StoreFields } from './exchange-support.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   checkStoreExists,
   checkStoresNotInMaintenance,
   getEvsByName,
   getStoreByName,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface DismountStore extends StoreFields {
+export interface DismountStore extends StoreRefFields {
   readonly type: 'dismountStore';
 }
 
@@ -22,7 +22,7 @@ export interface DismountStore extends StoreFields {
  */
 export const dismountStore: CommandSpec<DismountStore> = {
   type: 'dismountStore',
-  schema: () => z.strictObject(storeSchemaFields),
+  schema: () => z.strictObject(storeRefSchemaFields),
   place: 'Exchange System Manager ▸ store ▸ Dismount Store',
   query(world, { node, server, storageGroup, store }) {
     const known = runChecks([

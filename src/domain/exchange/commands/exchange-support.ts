@@ -1,55 +1,59 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { type Reason, rejectedVerdict } from '../../core/reasons.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { canReachDomainController } from '../../windows/network.ts';
-import { exchangeServers, hasSystemManager } from '../exchange-servers.ts';
+import { hasSystemManager, listExchangeVirtualServers } from '../exchange-servers.ts';
 import {
   driveLetterOfPath,
   findStorageGroupByName,
   findStoreByName,
   listDataDriveLetters,
-  type StoreWithGroup,
+  type StoreWithStorageGroup,
   storesOf,
 } from '../stores.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 
 /** Identifies a storage group in a command. `node` is the computer that runs Exchange System Manager. */
-export interface StorageGroupFields {
+export interface StorageGroupRefFields {
   readonly node: string;
   readonly server: string;
   readonly storageGroup: string;
 }
 
 /** Identifies a store in a command. */
-export interface StoreFields extends StorageGroupFields {
+export interface StoreRefFields extends StorageGroupRefFields {
   readonly store: string;
 }
 
 const nonEmptyString = z.string().check(z.minLength(1));
 
-/** The schema shape for `StorageGroupFields`. */
-export const storageGroupSchemaFields = {
+/** The schema shape for `StorageGroupRefFields`. */
+export const storageGroupRefSchemaFields = {
   node: nonEmptyString,
   server: nonEmptyString,
   storageGroup: nonEmptyString,
 };
-/** The schema shape for `StoreFields`. */
-export const storeSchemaFields = { ...storageGroupSchemaFields, store: nonEmptyString };
+/** The schema shape for `StoreRefFields`. */
+export const storeRefSchemaFields = { ...storageGroupRefSchemaFields, store: nonEmptyString };
 
 /**
  * Checks that `node` can run Exchange System Manager and reach Active Directory, and that `server` exists.
  */
-export function checkServerManageable(world: World, node: string, server: string): Rejection {
+export function checkServerManageable(world: World, node: string, server: string): CheckResult {
   const rejection = checkNodeRunning(world, node);
   if (rejection !== null) return rejection;
   const computer = getNodeByName(world, node);
   return (
     rejectIf(!hasSystemManager(computer), 'exchange.noSystemManager', { node }) ??
     rejectIf(!canReachDomainController(world, computer.id), 'directory.unreachable') ??
-    rejectIf(!exchangeServers(world).some(({ name }) => sameName(name, server)), 'server.unknown', { server })
+    rejectIf(
+      !listExchangeVirtualServers(world).some(({ name }) => sameName(name, server)),
+      'server.unknown',
+      { server },
+    )
   );
 }
 
@@ -57,7 +61,7 @@ export function checkServerManageable(world: World, node: string, server: string
 export const getEvsByName = (world: World, name: string): ExchangeVirtualServer =>
   assertDefined(findEvsByName(world, name));
 
-export function checkStorageGroupExists(world: World, server: string, storageGroup: string): Rejection {
+export function checkStorageGroupExists(world: World, server: string, storageGroup: string): CheckResult {
   const found = findStorageGroupByName(getEvsByName(world, server), storageGroup);
   return rejectIf(found === undefined, 'storageGroup.unknown', { server, storageGroup });
 }
@@ -72,7 +76,7 @@ export function checkStoreExists(
   server: string,
   storageGroup: string,
   store: string,
-): Rejection {
+): CheckResult {
   return (
     checkStorageGroupExists(world, server, storageGroup) ??
     rejectIf(
@@ -92,15 +96,15 @@ export const getStoreByName = (
   server: string,
   storageGroup: string,
   store: string,
-): StoreWithGroup => assertDefined(findStoreByName(getEvsByName(world, server), storageGroup, store));
+): StoreWithStorageGroup => assertDefined(findStoreByName(getEvsByName(world, server), storageGroup, store));
 
 /**
  * Checks that a data path is absolute and is on a disk that the server's System Attendant depends on (E-4,
  * E-32). This also prevents two servers from sharing a disk (E-2).
  */
-export function checkDataPath(world: World, server: string, path: string): Rejection {
+export function checkDataPath(world: World, server: string, path: string): CheckResult {
   const isAbsolute = /^[A-Za-z]:\\[^"*?<>|/:]+$/.test(path) && !path.endsWith('\\');
-  if (!isAbsolute) return rejectedVerdict('path.invalid', { path }) as Rejection;
+  if (!isAbsolute) return rejectedVerdict('path.invalid', { path }) as CheckResult;
   const letters = listDataDriveLetters(world, getEvsByName(world, server));
   return rejectIf(!letters.includes(driveLetterOfPath(path)), 'path.notOnServersDisk', {
     path,
@@ -129,8 +133,8 @@ export function checkDatabasePath(
   world: World,
   server: string,
   database: string,
-  self: StoreWithGroup['store'] | null,
-): Rejection {
+  self: StoreWithStorageGroup['store'] | null,
+): CheckResult {
   const other = storesOf(getEvsByName(world, server)).find(
     ({ store }) => store !== self && sameName(store.database, database),
   );
@@ -142,7 +146,7 @@ export function checkDatabasePath(
 }
 
 /** Rejects the command if GOexchange is maintaining any of these stores (GX-28). */
-export function checkStoresNotInMaintenance(stores: readonly StoreWithGroup['store'][]): Rejection {
+export function checkStoresNotInMaintenance(stores: readonly StoreWithStorageGroup['store'][]): CheckResult {
   const locked = stores.find(({ maintainedBy }) => maintainedBy !== undefined);
   return rejectIf(locked !== undefined, 'store.inMaintenance', { store: locked?.name ?? '' });
 }

@@ -1,4 +1,4 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { canReachDomainController } from '../../windows/network.ts';
@@ -15,7 +15,7 @@ export interface InstallCertificate {
  */
 export const installCertificate: CommandSpec<InstallCertificate> = {
   type: 'installCertificate',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Exchange System Manager ▸ HTTP virtual server ▸ Properties ▸ Access',
   query: (world, { node }) =>
     runChecks([

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
 import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import { isClusterServiceActive, resourceState } from '../../cluster/states.ts';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { rows, sameName } from '../../core/tables.ts';
@@ -34,7 +34,7 @@ export interface InstallExchange {
 }
 
 /** Rejects the installation and lists every required Windows component that is missing (E-33). */
-function checkWindowsComponents(node: ComputerNode): Rejection {
+function checkWindowsComponents(node: ComputerNode): CheckResult {
   const missing = missingExchangePrerequisites(node);
   return rejectIf(missing.length > 0, 'exchange.noPrerequisites', {
     node: node.name,
@@ -43,21 +43,24 @@ function checkWindowsComponents(node: ComputerNode): Rejection {
 }
 
 /** Rejects an existing installation, unless this is an upgrade from Exchange 2000 to Exchange 2003 (E-77). */
-function checkExistingInstallation({ exchange, name }: ComputerNode, version: '2000' | undefined): Rejection {
+function checkExistingInstallation(
+  { exchange, name }: ComputerNode,
+  version: '2000' | undefined,
+): CheckResult {
   const isUpgrade = exchange?.version === '2000' && version === undefined;
   return rejectIf(exchange !== null && !isUpgrade, 'exchange.alreadyInstalled', { node: name });
 }
 
 /** The computer's fully qualified name must not match an SMTP domain in a recipient policy (E-36). */
-function checkSmtpDomainConflict({ directory }: World, { name, domain }: ComputerNode): Rejection {
+function checkSmtpDomainConflict({ directory }: World, { name, domain }: ComputerNode): CheckResult {
   const fqdn = `${name}.${domain ?? ''}`;
   const isTaken = (directory.smtpDomains ?? []).some((other) => sameName(other, fqdn));
   return rejectIf(isTaken, 'exchange.nameIsSmtpDomain', { name: fqdn.toLowerCase() });
 }
 
 /** A cluster with three or more nodes must keep at least one passive node (E-38, E-61). */
-function checkEvsCount(world: World): Rejection {
-  const nodes = members(world).length;
+function checkEvsCount(world: World): CheckResult {
+  const nodes = listClusterNodes(world).length;
   return rejectIf(nodes >= 3 && listEvssWithResources(world).length > nodes - 1, 'exchange.tooManyEvs');
 }
 

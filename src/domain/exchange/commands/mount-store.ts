@@ -6,18 +6,18 @@ import type { World } from '../../core/world.ts';
 import { canMountAnotherStorageGroup } from '../storage-groups.ts';
 import { findUnresolvedStorePath } from '../store-paths.ts';
 import { patchStorageGroup } from '../store-updates.ts';
-import { getDismountReason, storageGroupLimit } from '../stores.ts';
-import type { StoreFields } from './exchange-support.ts';
+import { getDismountReason, MAX_STORAGE_GROUPS } from '../stores.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   checkStoreExists,
   checkStoresNotInMaintenance,
   getEvsByName,
   getStoreByName,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface MountStore extends StoreFields {
+export interface MountStore extends StoreRefFields {
   readonly type: 'mountStore';
 }
 
@@ -41,7 +41,7 @@ function query(world: World, command: MountStore): Verdict {
     () => checkStoresNotInMaintenance([placed.store]),
     () => rejectIf(problem === 'damaged', 'store.damaged', { store }),
     () => rejectIf(path !== null, 'store.pathLost', { store, path: path ?? '' }),
-    () => rejectIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: storageGroupLimit }), // L-6
+    () => rejectIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: MAX_STORAGE_GROUPS }), // L-6
   ]);
   const isEmpty = placed.store.filesMissing === true;
   if (!verdict.ok || !isEmpty) return verdict;
@@ -54,7 +54,7 @@ function query(world: World, command: MountStore): Verdict {
  */
 export const mountStore: CommandSpec<MountStore> = {
   type: 'mountStore',
-  schema: () => z.strictObject(storeSchemaFields),
+  schema: () => z.strictObject(storeRefSchemaFields),
   place: 'Exchange System Manager ▸ store ▸ Mount Store',
   query,
   execute(tx, { server, storageGroup, store }) {

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { hours } from '#kernel';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
@@ -8,16 +8,16 @@ import { checkTimeOfDay, msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { World } from '../../core/world.ts';
 import { beginMailboxMove } from '../mailbox-moves.ts';
 import { findMailboxMoveFromStore, getDismountReason } from '../stores.ts';
-import type { StoreFields } from './exchange-support.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   checkStoreExists,
   getEvsByName,
   getStoreByName,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface MoveMailboxes extends StoreFields {
+export interface MoveMailboxes extends StoreRefFields {
   readonly type: 'moveMailboxes';
   readonly toServer: string;
   readonly toStorageGroup: string;
@@ -49,7 +49,7 @@ function checkMailboxStoreMounted(
   server: string,
   storageGroup: string,
   store: string,
-): Rejection {
+): CheckResult {
   const placed = getStoreByName(world, server, storageGroup, store);
   const problem = getDismountReason(world, getEvsByName(world, server), placed);
   return (
@@ -62,7 +62,7 @@ function checkMailboxStoreMounted(
 function checkMailboxCount(
   world: World,
   { server, storageGroup, store, mailboxes }: MoveMailboxes,
-): Rejection {
+): CheckResult {
   const available = getStoreByName(world, server, storageGroup, store).store.mailboxes;
   return (
     rejectIf(available === 0, 'mailboxes.none', { store }) ??
@@ -107,7 +107,7 @@ export const moveMailboxes: CommandSpec<MoveMailboxes> = {
   type: 'moveMailboxes',
   schema: () =>
     z.strictObject({
-      ...storeSchemaFields,
+      ...storeRefSchemaFields,
       toServer: z.string(),
       toStorageGroup: z.string(),
       toStore: z.string(),

@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { beginMoveReplicas, isPublicStoreMounted, moveReplicasMs } from '../role-changes.ts';
-import { hasRole, publicStoreOf } from '../server-roles.ts';
+import { hasServerRole, publicStoreOf } from '../server-roles.ts';
 import { checkServerManageable, getEvsByName } from './exchange-support.ts';
 
 /** `server` hosts the source public folder store. */
@@ -16,7 +16,7 @@ export interface MoveReplicas {
 }
 
 /** Checks that the server has a public folder store and that the store is mounted. */
-function checkPublicStoreMounted(world: World, server: string): Rejection {
+function checkPublicStoreMounted(world: World, server: string): CheckResult {
   const evs = getEvsByName(world, server);
   const placed = publicStoreOf(evs);
   return (
@@ -38,7 +38,7 @@ export const moveReplicas: CommandSpec<MoveReplicas> = {
       () => checkServerManageable(world, node, server),
       () => checkPublicStoreMounted(world, server),
       () =>
-        rejectIf(!hasRole(world, getEvsByName(world, server), 'publicFolders'), 'publicFolders.none', {
+        rejectIf(!hasServerRole(world, getEvsByName(world, server), 'publicFolders'), 'publicFolders.none', {
           server,
         }),
       () => rejectIf(isMoveRunning(world), 'publicFolders.alreadyMoving'),

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -16,7 +16,7 @@ export interface RecordSetup {
 }
 
 /** The answer file must be in the root of drive C or in its Windows folder. */
-function checkAnswerFilePath(file: string): Rejection {
+function checkAnswerFilePath(file: string): CheckResult {
   return rejectIf(!/^c:\\(windows\\)?[^\\/:*?"<>|]+$/i.test(file), 'exchange.fileInvalid', { file });
 }
 

@@ -1,6 +1,6 @@
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import { isClusterServiceActive } from '../../cluster/states.ts';
-import { type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -24,14 +24,14 @@ export interface RemoveExchange {
 
 /** Whether no other cluster node has Exchange installed. */
 function isLastExchangeNode(world: World, { id }: ComputerNode): boolean {
-  return members(world).every((node) => node.id === id || node.exchange === null);
+  return listClusterNodes(world).every((node) => node.id === id || node.exchange === null);
 }
 
 /**
  * Uninstalling from the last node unregisters the Exchange resource types, so every EVS must be removed
  * first.
  */
-function checkNoEvsRemains(world: World, node: ComputerNode): Rejection {
+function checkNoEvsRemains(world: World, node: ComputerNode): CheckResult {
   const [remaining] = listEvssWithResources(world);
   const isBlocked = remaining !== undefined && node.clusterMember && isLastExchangeNode(world, node);
   return rejectIf(isBlocked, 'exchange.evsStillThere', { evs: remaining?.name ?? '', node: node.name });
@@ -78,7 +78,7 @@ export function finishRemoveExchange(tx: Tx, { payload }: JobOf<'removeExchange'
 /** Uninstalls Exchange from a node that does not currently host an EVS (E-71). */
 export const removeExchange: CommandSpec<RemoveExchange> = {
   type: 'removeExchange',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Exchange Setup on the node ▸ Remove',
   query(world, { node }) {
     const verdict = checkNoRunningJob(world, node) ?? validateRemoval(world, node);

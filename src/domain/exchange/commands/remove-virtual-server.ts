@@ -1,6 +1,6 @@
 import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
 import { removeWithDependents } from '../../cluster/resources/resource-removal.ts';
-import { type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
@@ -10,14 +10,14 @@ import type { ServerRole } from '../../windows/directory-roles.ts';
 import { listEvssWithResources, ownsMta } from '../exchange-resources.ts';
 import { clearServerRoles } from '../role-changes.ts';
 import {
-  hasRole,
+  hasServerRole,
   isLastPublicStore,
-  listRoleSuccessors,
+  listRoleTransferCandidates,
   listStoresUsingPublicStore,
   publicStoreOf,
 } from '../server-roles.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { getEvsByAttendant, systemAttendantChecks } from './virtual-server-support.ts';
+import { evsRemovalOrUpgradeChecks, getEvsByAttendant } from './virtual-server-support.ts';
 
 /** `resource` names the System Attendant, whose context menu offers this command (E-69). */
 export interface RemoveVirtualServer {
@@ -26,7 +26,7 @@ export interface RemoveVirtualServer {
 }
 
 /** The EVS that hosts the cluster's only MTA must be removed last (E-67). */
-function checkMtaRemovedLast(world: World, evs: ExchangeVirtualServer): Rejection {
+function checkMtaRemovedLast(world: World, evs: ExchangeVirtualServer): CheckResult {
   const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
   const isNeeded = ownsMta(world, evs) && others.length > 0;
   return rejectIf(isNeeded, 'exchange.mtaLast', {
@@ -51,7 +51,7 @@ const roleReasons = [
  * Checks that no other EVS depends on this server's roles or public folder store. The last EVS is exempt
  * (E-68).
  */
-function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): Rejection {
+function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): CheckResult {
   const names = (list: readonly ExchangeVirtualServer[]): string => list.map(({ name }) => name).join(', ');
   const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
   if (others.length === 0) return null;
@@ -59,8 +59,8 @@ function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): Reject
   const isLast = peers.length > 0 && publicStoreOf(evs) !== undefined && isLastPublicStore(world, evs);
   if (isLast) return rejectIf(true, 'exchange.lastPublicStore', { evs: evs.name, others: names(peers) });
   for (const [role, reason] of roleReasons) {
-    const successors = listRoleSuccessors(world, evs, role);
-    if (successors.length > 0 && hasRole(world, evs, role))
+    const successors = listRoleTransferCandidates(world, evs, role);
+    if (successors.length > 0 && hasServerRole(world, evs, role))
       return rejectIf(true, reason, { evs: evs.name, others: names(successors) });
   }
   const users = listStoresUsingPublicStore(world, evs).filter(({ server }) => server.id !== evs.id);
@@ -76,11 +76,11 @@ function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): Reject
  */
 export const removeVirtualServer: CommandSpec<RemoveVirtualServer> = {
   type: 'removeVirtualServer',
-  schema: () => singleNameSchema('resource'),
+  schema: () => singleNameCommandSchema('resource'),
   place: 'Cluster Administrator ▸ System Attendant ▸ Remove Exchange Virtual Server',
   query: (world, { resource }) =>
     runChecks([
-      ...systemAttendantChecks(world, resource),
+      ...evsRemovalOrUpgradeChecks(world, resource),
       () => checkMtaRemovedLast(world, getEvsByAttendant(world, resource)),
       () => {
         const { name: evs, users } = getEvsByAttendant(world, resource);

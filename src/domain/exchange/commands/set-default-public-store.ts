@@ -1,19 +1,19 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { findDefaultPublicServer, publicStoreOf } from '../server-roles.ts';
+import { findDefaultPublicStoreServer, publicStoreOf } from '../server-roles.ts';
 import { patchStore } from '../store-updates.ts';
-import type { StoreFields } from './exchange-support.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
   checkStoreExists,
   getEvsByName,
   getStoreByName,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
 /** `publicServer` hosts the public folder store that becomes the default. */
-export interface SetDefaultPublicStore extends StoreFields {
+export interface SetDefaultPublicStore extends StoreRefFields {
   readonly type: 'setDefaultPublicStore';
   readonly publicServer: string;
 }
@@ -21,7 +21,7 @@ export interface SetDefaultPublicStore extends StoreFields {
 /** Sets the default public folder store for the users of a mailbox store (E-68). */
 export const setDefaultPublicStore: CommandSpec<SetDefaultPublicStore> = {
   type: 'setDefaultPublicStore',
-  schema: () => z.strictObject({ ...storeSchemaFields, publicServer: z.string() }),
+  schema: () => z.strictObject({ ...storeRefSchemaFields, publicServer: z.string() }),
   place: 'Exchange System Manager ▸ mailbox store ▸ Properties ▸ General',
   query: (world, { node, server, storageGroup, store, publicServer }) =>
     runChecks([
@@ -35,7 +35,8 @@ export const setDefaultPublicStore: CommandSpec<SetDefaultPublicStore> = {
       () => {
         const target = getEvsByName(world, publicServer);
         const { store: row } = getStoreByName(world, server, storageGroup, store);
-        const isSame = findDefaultPublicServer(world, getEvsByName(world, server), row)?.id === target.id;
+        const isSame =
+          findDefaultPublicStoreServer(world, getEvsByName(world, server), row)?.id === target.id;
         return (
           rejectIf(publicStoreOf(target) === undefined, 'publicFolders.noStore', { server: publicServer }) ??
           rejectIf(isSame, 'publicFolders.alreadyDefault', { server: publicServer, store })

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { rejectedVerdict } from '../../core/reasons.ts';
@@ -28,11 +28,11 @@ export interface SetProtocolProperties {
 function checkLogDirectory(
   world: World,
   { server, protocol, logDirectory }: SetProtocolProperties,
-): Rejection {
+): CheckResult {
   if (typeof logDirectory !== 'string') return null;
-  if (protocol !== 'smtp') return rejectedVerdict('protocol.noLog', { protocol }) as Rejection;
+  if (protocol !== 'smtp') return rejectedVerdict('protocol.noLog', { protocol }) as CheckResult;
   if (!/^[A-Za-z]:\\[^"*?<>|/:]+$/.test(logDirectory))
-    return rejectedVerdict('path.invalid', { path: logDirectory }) as Rejection;
+    return rejectedVerdict('path.invalid', { path: logDirectory }) as CheckResult;
   return isOnSharedDisk(world, logDirectory) ? checkDataPath(world, server, logDirectory) : null;
 }
 

@@ -3,7 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { beginMoveDatabase, databaseMoveWarnings } from '../database-moves.ts';
 import { isStorageGroupBeingMoved } from '../stores.ts';
-import type { StorageGroupFields } from './exchange-support.ts';
+import type { StorageGroupRefFields } from './exchange-support.ts';
 import {
   checkDataPath,
   checkServerManageable,
@@ -12,10 +12,10 @@ import {
   getEvsByName,
   getStorageGroupByName,
   logPlacementWarnings,
-  storageGroupSchemaFields,
+  storageGroupRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface SetStorageGroupPaths extends StorageGroupFields {
+export interface SetStorageGroupPaths extends StorageGroupRefFields {
   readonly type: 'setStorageGroupPaths';
   readonly logPath: string;
   readonly systemPath: string;
@@ -27,7 +27,8 @@ export interface SetStorageGroupPaths extends StorageGroupFields {
  */
 export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
   type: 'setStorageGroupPaths',
-  schema: () => z.strictObject({ ...storageGroupSchemaFields, logPath: z.string(), systemPath: z.string() }),
+  schema: () =>
+    z.strictObject({ ...storageGroupRefSchemaFields, logPath: z.string(), systemPath: z.string() }),
   place: 'Exchange System Manager ▸ storage group ▸ Properties ▸ General',
   query(world, { node, server, storageGroup, logPath, systemPath }) {
     const verdict = runChecks([

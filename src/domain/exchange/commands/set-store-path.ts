@@ -3,7 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { beginMoveDatabase, databaseMoveMs, databaseMoveWarnings } from '../database-moves.ts';
 import { isStorageGroupBeingMoved } from '../stores.ts';
-import type { StoreFields } from './exchange-support.ts';
+import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkDatabasePath,
   checkServerManageable,
@@ -13,10 +13,10 @@ import {
   getStorageGroupByName,
   getStoreByName,
   logPlacementWarnings,
-  storeSchemaFields,
+  storeRefSchemaFields,
 } from './exchange-support.ts';
 
-export interface SetStorePath extends StoreFields {
+export interface SetStorePath extends StoreRefFields {
   readonly type: 'setStorePath';
   readonly database: string;
 }
@@ -24,7 +24,7 @@ export interface SetStorePath extends StoreFields {
 /** Moves a store's database files. The store is dismounted during the move (E-4, A-37). */
 export const setStorePath: CommandSpec<SetStorePath> = {
   type: 'setStorePath',
-  schema: () => z.strictObject({ ...storeSchemaFields, database: z.string() }),
+  schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.string() }),
   place: 'Exchange System Manager ▸ store ▸ Properties ▸ Database',
   query(world, { node, server, storageGroup, store, database }) {
     const verdict = runChecks([

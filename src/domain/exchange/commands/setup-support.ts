@@ -1,11 +1,11 @@
-import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findDiskByLetter, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { ComputerNode, ExchangeComponent } from '../../windows/world.ts';
 import { findSystemAttendant } from '../exchange-resources.ts';
 
 /** Setup can install or remove Exchange on only one cluster node at a time (E-39a). */
-export function checkNoConcurrentSetup(world: World, { id }: ComputerNode): Rejection {
+export function checkNoConcurrentSetup(world: World, { id }: ComputerNode): CheckResult {
   const isBusy = rows(world, 'job').some(
     ({ jobKind, state, node }) =>
       (jobKind === 'installExchange' || jobKind === 'removeExchange') && state === 'running' && node !== id,
@@ -14,7 +14,7 @@ export function checkNoConcurrentSetup(world: World, { id }: ComputerNode): Reje
 }
 
 /** Setup cannot replace or remove program files while the node hosts an EVS (E-71, E-76). */
-export function checkNoEvsOnNode(world: World, { id, name }: ComputerNode): Rejection {
+export function checkNoEvsOnNode(world: World, { id, name }: ComputerNode): CheckResult {
   const evs = rows(world, 'evs').find(
     (row) => findSystemAttendant(world, row) !== undefined && world.entities.group[row.group]?.owner === id,
   );
@@ -25,7 +25,7 @@ export function checkNoEvsOnNode(world: World, { id, name }: ComputerNode): Reje
 export function checkSetupOptions(
   world: World,
   { components, path }: { readonly components: readonly ExchangeComponent[]; readonly path: string },
-): Rejection {
+): CheckResult {
   const isComplete = components.includes('messaging') && components.includes('systemManagement');
   const isLocal =
     /^[A-Za-z]:\\[^"*?<>|]+$/.test(path) && findDiskByLetter(world, path.slice(0, 1)) === undefined;

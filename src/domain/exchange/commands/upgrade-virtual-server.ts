@@ -1,9 +1,15 @@
 import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
-import { assertDefined, type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import {
+  assertDefined,
+  type CheckResult,
+  rejectIf,
+  runChecks,
+  singleNameCommandSchema,
+} from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { upgradeEvsTo2003 } from '../exchange-upgrade.ts';
-import { getEvsByAttendant, systemAttendantChecks } from './virtual-server-support.ts';
+import { evsRemovalOrUpgradeChecks, getEvsByAttendant } from './virtual-server-support.ts';
 
 /** `resource` names the System Attendant of the EVS to upgrade (E-77). */
 export interface UpgradeVirtualServer {
@@ -12,7 +18,7 @@ export interface UpgradeVirtualServer {
 }
 
 /** The node that hosts the EVS must be upgraded first. */
-function checkOwnerUpgraded(world: World, resource: string): Rejection {
+function checkOwnerUpgraded(world: World, resource: string): CheckResult {
   const group = assertDefined(world.entities.group[getResourceByName(world, resource).group]);
   const owner = assertDefined(world.entities.node[group.owner]);
   return rejectIf(owner.exchange?.version === '2000', 'exchange.nodeOld', { node: owner.name });
@@ -21,11 +27,11 @@ function checkOwnerUpgraded(world: World, resource: string): Rejection {
 /** Upgrades an EVS. Afterward, it can run only on nodes that have Exchange 2003 installed (E-77). */
 export const upgradeVirtualServer: CommandSpec<UpgradeVirtualServer> = {
   type: 'upgradeVirtualServer',
-  schema: () => singleNameSchema('resource'),
+  schema: () => singleNameCommandSchema('resource'),
   place: 'Cluster Administrator ▸ System Attendant ▸ Upgrade Exchange Virtual Server',
   query: (world, { resource }) =>
     runChecks([
-      ...systemAttendantChecks(world, resource),
+      ...evsRemovalOrUpgradeChecks(world, resource),
       () => {
         const { name: evs, version } = getEvsByAttendant(world, resource);
         return rejectIf(version !== '2000', 'exchange.evsNotOld', { evs });

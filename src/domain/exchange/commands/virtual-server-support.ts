@@ -5,7 +5,7 @@ import {
 } from '../../cluster/commands/cluster-checks.ts';
 import { findResourceBlockingDeletion } from '../../cluster/resources/resource-removal.ts';
 import { isSystemAttendant } from '../../cluster/resources/resource-types.ts';
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { canReachDomainController } from '../../windows/network.ts';
@@ -26,7 +26,7 @@ export const getEvsByAttendant = (world: World, resource: string): ExchangeVirtu
  * The checks for removing or upgrading an EVS. Its System Attendant must exist and be offline along with its
  * dependents, and the owner node must be able to update Active Directory (E-69, E-77).
  */
-export function systemAttendantChecks(world: World, resource: string): readonly (() => Rejection)[] {
+export function evsRemovalOrUpgradeChecks(world: World, resource: string): readonly (() => CheckResult)[] {
   return [
     () => checkClusterReachable(world),
     () => checkResourceExists(world, resource),
@@ -40,7 +40,7 @@ export function systemAttendantChecks(world: World, resource: string): readonly 
 }
 
 /** The operation runs on the group's owner node, which needs Exchange and access to Active Directory. */
-function checkOwnerNode(world: World, resource: string): Rejection {
+function checkOwnerNode(world: World, resource: string): CheckResult {
   const group = world.entities.group[getResourceByName(world, resource).group];
   const owner = assertDefined(group === undefined ? undefined : world.entities.node[group.owner]);
   return (

@@ -6,9 +6,13 @@ import { patchAgent } from '../agent-changes.ts';
 import { findDesignatedEvs, findMaintenanceJobByName, resolveStoreNames } from '../agents.ts';
 import { maintenanceScripts } from '../scripts.ts';
 import type { MaintenanceScript, StoreName } from '../world.ts';
-import { checkAgentRunning, type JobFields, jobSchemaFields } from './agent-checks.ts';
+import {
+  checkAgentRunning,
+  type MaintenanceJobRefFields,
+  maintenanceJobRefSchemaFields,
+} from './agent-checks.ts';
 
-export interface CreateMaintenanceJob extends JobFields {
+export interface CreateMaintenanceJob extends MaintenanceJobRefFields {
   readonly type: 'createMaintenanceJob';
   readonly script: MaintenanceScript;
   /** The store to maintain. Defaults to all stores. */
@@ -23,7 +27,7 @@ export const createMaintenanceJob: CommandSpec<CreateMaintenanceJob> = {
   type: 'createMaintenanceJob',
   schema: () =>
     z.strictObject({
-      ...jobSchemaFields,
+      ...maintenanceJobRefSchemaFields,
       script: z.enum(maintenanceScripts),
       only: z.optional(z.strictObject({ storageGroup: z.string(), store: z.string() })),
     }),

@@ -4,25 +4,29 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { patchAgent } from '../agent-changes.ts';
-import { runningMaintenance } from '../agents.ts';
+import { findActiveMaintenanceRun } from '../agents.ts';
 import { setJobSchedule } from '../schedules.ts';
-import { checkMaintenanceJobExists, type JobFields, jobSchemaFields } from './agent-checks.ts';
+import {
+  checkMaintenanceJobExists,
+  type MaintenanceJobRefFields,
+  maintenanceJobRefSchemaFields,
+} from './agent-checks.ts';
 
-export interface DeleteMaintenanceJob extends JobFields {
+export interface DeleteMaintenanceJob extends MaintenanceJobRefFields {
   readonly type: 'deleteMaintenanceJob';
 }
 
 /** Deletes a job and its schedule. Its reports remain in the history. */
 export const deleteMaintenanceJob: CommandSpec<DeleteMaintenanceJob> = {
   type: 'deleteMaintenanceJob',
-  schema: () => z.strictObject(jobSchemaFields),
+  schema: () => z.strictObject(maintenanceJobRefSchemaFields),
   place: 'GOexchange ▸ job ▸ Delete',
   query: (world, { node, job }) =>
     runChecks([
       () => checkMaintenanceJobExists(world, { node, job }),
       () =>
         rejectIf(
-          sameName(runningMaintenance(getNodeByName(world, node))?.job ?? '', job),
+          sameName(findActiveMaintenanceRun(getNodeByName(world, node))?.job ?? '', job),
           'goexchange.busy',
           {
             node,

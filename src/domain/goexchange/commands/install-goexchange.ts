@@ -2,7 +2,12 @@ import { rejectIf } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
-import { type LicensingFields, licenseAgentForEvs, licensingSchema, validateLicensing } from './licensing.ts';
+import {
+  type LicensingFields,
+  licenseAgentForEvs,
+  licensingCommandSchema,
+  validateLicensing,
+} from './licensing.ts';
 
 export interface InstallGoExchange extends LicensingFields {
   readonly type: 'installGoExchange';
@@ -13,7 +18,7 @@ export interface InstallGoExchange extends LicensingFields {
  */
 export const installGoExchange: CommandSpec<InstallGoExchange> = {
   type: 'installGoExchange',
-  schema: licensingSchema,
+  schema: licensingCommandSchema,
   place: 'GOexchange Setup ▸ Install',
   query(world, command) {
     const { node } = command;

@@ -1,6 +1,11 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkAgentIdle } from './agent-checks.ts';
-import { type LicensingFields, licenseAgentForEvs, licensingSchema, validateLicensing } from './licensing.ts';
+import {
+  type LicensingFields,
+  licenseAgentForEvs,
+  licensingCommandSchema,
+  validateLicensing,
+} from './licensing.ts';
 
 export interface LicenseGoExchange extends LicensingFields {
   readonly type: 'licenseGoExchange';
@@ -12,7 +17,7 @@ export interface LicenseGoExchange extends LicensingFields {
  */
 export const licenseGoExchange: CommandSpec<LicenseGoExchange> = {
   type: 'licenseGoExchange',
-  schema: licensingSchema,
+  schema: licensingCommandSchema,
   place: 'GOexchange ▸ server ▸ License Wizard',
   query: (world, command) => checkAgentIdle(world, command.node) ?? validateLicensing(world, command),
   execute: licenseAgentForEvs,

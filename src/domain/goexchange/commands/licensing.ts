@@ -20,7 +20,7 @@ export interface LicensingFields {
 }
 
 /** The schema for `installGoExchange` and `licenseGoExchange`. */
-export const licensingSchema = () =>
+export const licensingCommandSchema = () =>
   z.strictObject({
     node: z.string().check(z.minLength(1)),
     evs: z.optional(z.string().check(z.minLength(1))),

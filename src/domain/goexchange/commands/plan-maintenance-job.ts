@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { after, hours } from '#kernel';
+import { addDelay, hours } from '#kernel';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkTimeOfDay, msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { World } from '../../core/world.ts';
@@ -7,9 +7,14 @@ import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { setJobSchedule } from '../schedules.ts';
 import { repeatIntervals } from '../scripts.ts';
 import type { MaintenanceSchedule, RepeatInterval } from '../world.ts';
-import { checkMaintenanceJobExists, type JobFields, jobSchemaFields, jobWarnings } from './agent-checks.ts';
+import {
+  checkMaintenanceJobExists,
+  type MaintenanceJobRefFields,
+  maintenanceJobRefSchemaFields,
+  maintenanceJobWarnings,
+} from './agent-checks.ts';
 
-export interface PlanMaintenanceJob extends JobFields {
+export interface PlanMaintenanceJob extends MaintenanceJobRefFields {
   readonly type: 'planMaintenanceJob';
   /** A time of day, such as `22:00`. The job starts at its next occurrence. */
   readonly beginsAt: string;
@@ -30,7 +35,7 @@ export function buildMaintenanceSchedule(
   world: World,
   { beginsAt, daysLater = 0, every, endsAt }: PlanMaintenanceJob,
 ): MaintenanceSchedule {
-  const nextAt = after(world.now, (msUntilTimeOfDay(world, beginsAt) || dayMs) + daysLater * dayMs);
+  const nextAt = addDelay(world.now, (msUntilTimeOfDay(world, beginsAt) || dayMs) + daysLater * dayMs);
   return {
     nextAt,
     ...(every === undefined ? {} : { every }),
@@ -45,7 +50,7 @@ export const planMaintenanceJob: CommandSpec<PlanMaintenanceJob> = {
   type: 'planMaintenanceJob',
   schema: () =>
     z.strictObject({
-      ...jobSchemaFields,
+      ...maintenanceJobRefSchemaFields,
       beginsAt: z.string(),
       daysLater: z.optional(z.int().check(z.nonnegative(), z.lte(365))),
       every: z.optional(z.enum(repeatIntervals)),
@@ -57,7 +62,7 @@ export const planMaintenanceJob: CommandSpec<PlanMaintenanceJob> = {
     checkTimeOfDay(world, command.beginsAt) ??
     checkTimeOfDay(world, command.endsAt) ?? {
       ok: true,
-      warnings: jobWarnings(world, command, buildMaintenanceSchedule(world, command).limitMs),
+      warnings: maintenanceJobWarnings(world, command, buildMaintenanceSchedule(world, command).limitMs),
     },
   execute(tx, command) {
     setJobSchedule(

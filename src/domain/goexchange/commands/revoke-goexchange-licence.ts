@@ -1,4 +1,4 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeExists, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { setNodeLicense } from '../agent-changes.ts';
@@ -12,7 +12,7 @@ export interface RevokeGoExchangeLicence {
 /** Revokes the license of a node that has left the cluster, so that another node can use it (GX-51). */
 export const revokeGoExchangeLicence: CommandSpec<RevokeGoExchangeLicence> = {
   type: 'revokeGoExchangeLicence',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'GOexchange ▸ server ▸ Revoke License',
   query(world, { node }) {
     const license = () => findNodeLicense(world, getNodeByName(world, node));

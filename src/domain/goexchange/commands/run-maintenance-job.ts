@@ -6,12 +6,12 @@ import {
   checkAgentIdle,
   checkMaintenanceJobExists,
   getMaintenanceJob,
-  type JobFields,
-  jobSchemaFields,
-  jobWarnings,
+  type MaintenanceJobRefFields,
+  maintenanceJobRefSchemaFields,
+  maintenanceJobWarnings,
 } from './agent-checks.ts';
 
-export interface RunMaintenanceJob extends JobFields {
+export interface RunMaintenanceJob extends MaintenanceJobRefFields {
   readonly type: 'runMaintenanceJob';
 }
 
@@ -21,11 +21,11 @@ export interface RunMaintenanceJob extends JobFields {
  */
 export const runMaintenanceJob: CommandSpec<RunMaintenanceJob> = {
   type: 'runMaintenanceJob',
-  schema: () => z.strictObject(jobSchemaFields),
+  schema: () => z.strictObject(maintenanceJobRefSchemaFields),
   place: 'GOexchange ▸ job ▸ Run Now',
   query: (world, command) =>
     checkMaintenanceJobExists(world, command) ??
-    checkAgentIdle(world, command.node) ?? { ok: true, warnings: jobWarnings(world, command) },
+    checkAgentIdle(world, command.node) ?? { ok: true, warnings: maintenanceJobWarnings(world, command) },
   execute: (tx, command) =>
     beginMaintenance(tx, getNodeByName(tx.world, command.node), getMaintenanceJob(tx.world, command)),
 };

@@ -1,7 +1,7 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { runningMaintenance } from '../agents.ts';
+import { findActiveMaintenanceRun } from '../agents.ts';
 import { endMaintenance } from '../runs.ts';
 import { checkAgentRunning } from './agent-checks.ts';
 
@@ -16,13 +16,15 @@ export interface StopMaintenanceJob {
  */
 export const stopMaintenanceJob: CommandSpec<StopMaintenanceJob> = {
   type: 'stopMaintenanceJob',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'GOexchange ▸ server ▸ Stop Job',
   query: (world, { node }) =>
     runChecks([
       () => checkAgentRunning(world, node),
       () =>
-        rejectIf(runningMaintenance(getNodeByName(world, node)) === undefined, 'goexchange.idle', { node }),
+        rejectIf(findActiveMaintenanceRun(getNodeByName(world, node)) === undefined, 'goexchange.idle', {
+          node,
+        }),
     ]),
   execute: (tx, { node }) => endMaintenance(tx, getNodeByName(tx.world, node).id, 'stopped'),
 };

@@ -1,4 +1,4 @@
-import { assertDefined, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { assertDefined, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
@@ -16,7 +16,7 @@ export interface UninstallGoExchange {
  */
 export const uninstallGoExchange: CommandSpec<UninstallGoExchange> = {
   type: 'uninstallGoExchange',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'GOexchange Setup ▸ Remove',
   query: (world, { node }) =>
     runChecks([() => checkAgentIdle(world, node), () => checkLocalAdmin(world, node, node)]),

@@ -6,18 +6,18 @@ import { setJobSchedule } from '../schedules.ts';
 import {
   checkMaintenanceJobExists,
   getMaintenanceJob,
-  type JobFields,
-  jobSchemaFields,
+  type MaintenanceJobRefFields,
+  maintenanceJobRefSchemaFields,
 } from './agent-checks.ts';
 
-export interface UnplanMaintenanceJob extends JobFields {
+export interface UnplanMaintenanceJob extends MaintenanceJobRefFields {
   readonly type: 'unplanMaintenanceJob';
 }
 
 /** Removes a job's schedule. A run in progress continues. */
 export const unplanMaintenanceJob: CommandSpec<UnplanMaintenanceJob> = {
   type: 'unplanMaintenanceJob',
-  schema: () => z.strictObject(jobSchemaFields),
+  schema: () => z.strictObject(maintenanceJobRefSchemaFields),
   place: 'GOexchange ▸ job ▸ Remove from Schedule',
   query: (world, command) =>
     runChecks([

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
-import { cableAt } from '../../core/tables.ts';
+import { findCableAtPort } from '../../core/tables.ts';
 
 export interface DisconnectCable {
   readonly type: 'disconnectCable';
@@ -17,10 +17,10 @@ export const disconnectCable: CommandSpec<DisconnectCable> = {
   query: (world, { port }) =>
     runChecks([
       () => rejectIf(world.entities.port[port] === undefined, 'port.unknown', { port }),
-      () => rejectIf(cableAt(world, port) === undefined, 'port.empty', { port }),
+      () => rejectIf(findCableAtPort(world, port) === undefined, 'port.empty', { port }),
     ]),
   execute(tx, { port }) {
-    const { id, from, to, cableKind } = assertDefined(cableAt(tx.world, port));
+    const { id, from, to, cableKind } = assertDefined(findCableAtPort(tx.world, port));
     tx.remove('cable', id);
     tx.emit('cable.disconnected', id, { from, to, cableKind });
   },

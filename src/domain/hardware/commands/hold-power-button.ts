@@ -1,4 +1,10 @@
-import { assertDefined, type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import {
+  assertDefined,
+  type CheckResult,
+  rejectIf,
+  runChecks,
+  singleNameCommandSchema,
+} from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -12,7 +18,7 @@ export interface HoldPowerButton {
 /** Holds the power button for four seconds to force a device off, as needed when Windows hangs. */
 export const holdPowerButton: CommandSpec<HoldPowerButton> = {
   type: 'holdPowerButton',
-  schema: () => singleNameSchema('device'),
+  schema: () => singleNameCommandSchema('device'),
   place: 'Rack room ▸ hold the power button; wiring list ▸ Hold power button',
   query: (world, { device: name }) =>
     runChecks([
@@ -27,7 +33,7 @@ export const holdPowerButton: CommandSpec<HoldPowerButton> = {
 };
 
 /** Checks that the device exists and has a power button. */
-export function checkHasPowerButton(world: World, name: string): Rejection {
+export function checkHasPowerButton(world: World, name: string): CheckResult {
   const device = findDeviceByName(world, name);
   return (
     rejectIf(device === undefined, 'device.unknown', { device: name }) ??

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
-import { scsiSettingsPort } from '../scsi-bus.ts';
+import { getPortHoldingScsiSettings } from '../scsi-bus.ts';
 import { checkScsiConfigurable } from './shelf-support.ts';
 
 /** `port` identifies the SCSI controller or storage array to configure (T-15). */
@@ -26,7 +26,7 @@ export const setScsiId: CommandSpec<SetScsiId> = {
       () => rejectIf(id < 0 || id >= SCSI_ID_COUNT, 'scsi.idInvalid', { id, most: SCSI_ID_COUNT - 1 }),
     ]),
   execute(tx, { port, id }) {
-    const settingsPort = scsiSettingsPort(tx.world.entities, assertDefined(tx.find('port', port)));
+    const settingsPort = getPortHoldingScsiSettings(tx.world.entities, assertDefined(tx.find('port', port)));
     tx.patch('port', settingsPort.id, { scsiId: id });
     tx.emit('scsi.idSet', settingsPort.id, { port, id });
   },

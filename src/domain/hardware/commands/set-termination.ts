@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, portIdSchema, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
-import { scsiSettingsPort } from '../scsi-bus.ts';
+import { getPortHoldingScsiSettings } from '../scsi-bus.ts';
 import { checkScsiConfigurable } from './shelf-support.ts';
 
 export interface SetTermination {
@@ -21,7 +21,7 @@ export const setTermination: CommandSpec<SetTermination> = {
   place: 'Rack room ▸ device ▸ SCSI ▸ Termination',
   query: (world, { port }) => runChecks([() => checkScsiConfigurable(world, port)]),
   execute(tx, { port, terminated }) {
-    const settingsPort = scsiSettingsPort(tx.world.entities, assertDefined(tx.find('port', port)));
+    const settingsPort = getPortHoldingScsiSettings(tx.world.entities, assertDefined(tx.find('port', port)));
     tx.patch('port', settingsPort.id, { terminated });
     tx.emit(terminated ? 'scsi.terminated' : 'scsi.notTerminated', settingsPort.id, { port });
   },

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, checkNameValid, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { portId } from '../../core/ids.ts';
 import { findDeviceByName, sameName } from '../../core/tables.ts';
@@ -14,7 +14,7 @@ export interface SetZones {
   readonly zones: { name: string; ports: string[] }[];
 }
 
-function checkZone(device: Device, zone: Zone, earlierZones: readonly Zone[]): Rejection {
+function checkZone(device: Device, zone: Zone, earlierZones: readonly Zone[]): CheckResult {
   const unknown = zone.ports.find((port) => {
     const id = portId(device.name, port);
     return !device.ports.includes(id) || port.startsWith('psu');

@@ -1,6 +1,6 @@
-import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { cableAt, findDeviceByName } from '../../core/tables.ts';
+import { findCableAtPort, findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../devices.ts';
 import type { Shelf, ShelfCard, ShelfDevice } from '../shelf.ts';
@@ -18,7 +18,7 @@ export const findShelfCard = (world: World, card: string): ShelfCard | undefined
   getPartsShelf(world).cards.find((part) => part.card === card);
 
 /** Checks that the parts shelf offers the part and has at least one left. */
-export function checkPartInStock(part: { readonly left: number | null } | undefined): Rejection {
+export function checkPartInStock(part: { readonly left: number | null } | undefined): CheckResult {
   return rejectIf(part === undefined, 'part.unknown') ?? rejectIf(part?.left === 0, 'part.noneLeft');
 }
 
@@ -28,23 +28,23 @@ export function certificationWarnings(listing: HardwareCertification): readonly 
   return [{ reason: listing === 'alone' ? 'part.listedAlone' : 'part.notListed', params: {} }];
 }
 
-export function checkDeviceExists(world: World, name: string): Rejection {
+export function checkDeviceExists(world: World, name: string): CheckResult {
   return rejectIf(findDeviceByName(world, name) === undefined, 'device.unknown', { device: name });
 }
 
 /** Checks that the device is powered off so that it can be serviced. */
-export function checkDeviceOff(world: World, { id, name }: Device): Rejection {
+export function checkDeviceOff(world: World, { id, name }: Device): CheckResult {
   return rejectIf(isDeviceOn(world, id), 'device.stillOn', { device: name });
 }
 
 /** Checks that no cable is connected to any of the ports. */
-export function checkPortsUnplugged(world: World, name: string, ports: Device['ports']): Rejection {
-  const isPlugged = ports.some((port) => cableAt(world, port) !== undefined);
+export function checkPortsUnplugged(world: World, name: string, ports: Device['ports']): CheckResult {
+  const isPlugged = ports.some((port) => findCableAtPort(world, port) !== undefined);
   return rejectIf(isPlugged, 'device.stillPlugged', { device: name });
 }
 
 /** Checks for a SCSI port on a powered-off device, as required to change IDs and termination (T-15). */
-export function checkScsiConfigurable(world: World, port: Port['id']): Rejection {
+export function checkScsiConfigurable(world: World, port: Port['id']): CheckResult {
   const row = world.entities.port[port];
   const device = row === undefined ? undefined : world.entities.device[row.device];
   if (row === undefined || device === undefined) return rejectIf(true, 'port.unknown', { port });

@@ -4,7 +4,7 @@ import { assertDefined } from '../../core/checks.ts';
 import { nodeId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import { computerState } from '../../windows/computers.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 import { computerTargetKinds, targetNodeId } from './targets.ts';
 
 /** The operating system hangs or shows a blue screen (F-8). */
@@ -71,7 +71,7 @@ const serviceHangFault: FaultSpec = {
 };
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly hang: true;
     readonly systemDisk: true;
     readonly webHang: true;
@@ -87,4 +87,4 @@ export const computerFaults = {
   webHang: webHangFault,
   serviceCrash: serviceCrashFault,
   serviceHang: serviceHangFault,
-} satisfies FaultGroup;
+} satisfies FaultSpecsByKind;

@@ -1,7 +1,7 @@
 import { minutes } from '#kernel';
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import { rows } from '../../core/tables.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
 /** DNS does not accept name registrations (F-23, R-58). */
 const dnsFault: FaultSpec = {
@@ -22,7 +22,7 @@ const passwordChangedFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
   inject(tx) {
-    for (const { id } of members(tx.world)) tx.patch('node', id, { servicePasswordStale: true });
+    for (const { id } of listClusterNodes(tx.world)) tx.patch('node', id, { servicePasswordStale: true });
   },
   heal(tx) {
     for (const { id } of rows(tx.world, 'node')) tx.patch('node', id, { servicePasswordStale: false });
@@ -31,11 +31,14 @@ const passwordChangedFault: FaultSpec = {
 };
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly dns: true;
     readonly passwordChanged: true;
   }
 }
 
 /** DNS and Active Directory faults. */
-export const directoryFaults = { dns: dnsFault, passwordChanged: passwordChangedFault } satisfies FaultGroup;
+export const directoryFaults = {
+  dns: dnsFault,
+  passwordChanged: passwordChangedFault,
+} satisfies FaultSpecsByKind;

@@ -1,6 +1,6 @@
 import { minutes } from '#kernel';
 import { findDiskByLetter } from '../../core/tables.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
 /** A shared disk fails (F-16, F-17). */
 const diskFault: FaultSpec = {
@@ -19,10 +19,10 @@ const diskFault: FaultSpec = {
 };
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly disk: true;
   }
 }
 
 /** Shared disk faults. */
-export const diskFaults = { disk: diskFault } satisfies FaultGroup;
+export const diskFaults = { disk: diskFault } satisfies FaultSpecsByKind;

@@ -1,3 +1,3 @@
 /** The fault kinds, as keys. Each `*-faults.ts` module adds its own kinds through declaration merging. */
 // biome-ignore lint/suspicious/noEmptyInterface: Only an interface supports declaration merging.
-export interface FaultKinds {}
+export interface FaultKindRegistry {}

@@ -1,7 +1,7 @@
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import type { targetSets } from './target-sets.ts';
+import type { faultTargetSets } from './target-sets.ts';
 
 /** Defines a fault kind: its valid targets, its effect, and how it is repaired. */
 export interface FaultSpec {
@@ -11,7 +11,7 @@ export interface FaultSpec {
    */
   readonly hits: readonly [FaultTarget['kind'], ...FaultTarget['kind'][]];
   /** The targets that fault dialogs and random tests offer for this fault. */
-  readonly targets: keyof typeof targetSets;
+  readonly targets: keyof typeof faultTargetSets;
   /** Additional fields for each offered target. */
   readonly targetFields?: (world: World) => {
     readonly between?: readonly (readonly string[])[];
@@ -36,4 +36,4 @@ export interface FaultSpec {
 }
 
 /** The specs of related faults, keyed by kind. */
-export type FaultGroup = Readonly<Partial<Record<FaultKind, FaultSpec>>>;
+export type FaultSpecsByKind = Readonly<Partial<Record<FaultKind, FaultSpec>>>;

@@ -1,10 +1,10 @@
 import { minutes } from '#kernel';
-import { cableAt, findDeviceByName, findNodeByName, portsOf } from '../../core/tables.ts';
+import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { hasPower } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 import { computerTargetKinds } from './targets.ts';
 
 /** Resolves a node name or device name to its device. */
@@ -23,8 +23,8 @@ const powerFault: FaultSpec = {
   inject(tx: Tx, hit: string) {
     const device = findTargetDevice(tx.world, hit);
     if (device === undefined) return;
-    for (const port of portsOf(tx.world, device).filter((row) => row.portKind === 'inlet')) {
-      const cable = cableAt(tx.world, port.id);
+    for (const port of listDevicePorts(tx.world, device).filter((row) => row.portKind === 'inlet')) {
+      const cable = findCableAtPort(tx.world, port.id);
       if (cable === undefined) continue;
       tx.remove('cable', cable.id);
       tx.emit(
@@ -46,7 +46,7 @@ const cableFault: FaultSpec = {
   hits: ['port'],
   targets: 'cableEnds',
   inject(tx, hit) {
-    const cable = cableAt(tx.world, hit);
+    const cable = findCableAtPort(tx.world, hit);
     if (cable === undefined) return;
     tx.remove('cable', cable.id);
     tx.emit(
@@ -56,7 +56,7 @@ const cableFault: FaultSpec = {
       'debug',
     );
   },
-  healed: (world, hit) => cableAt(world, hit) !== undefined,
+  healed: (world, hit) => findCableAtPort(world, hit) !== undefined,
 };
 
 /** A port fails. The cable stays connected, but the link goes down (F-3, F-4). */
@@ -86,7 +86,7 @@ const switchFault: FaultSpec = {
 };
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly power: true;
     readonly cable: true;
     readonly nic: true;
@@ -100,4 +100,4 @@ export const hardwareFaults = {
   cable: cableFault,
   nic: nicFault,
   switch: switchFault,
-} satisfies FaultGroup;
+} satisfies FaultSpecsByKind;

@@ -1,9 +1,9 @@
 import { minutes } from '#kernel';
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { findNetworkByName, findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
 const subnetOf = (world: World, network: string): string => findNetworkByName(world, network)?.subnet ?? '';
 
@@ -15,7 +15,7 @@ const cutFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['network'],
   targets: 'networks',
-  targetFields: (world) => ({ between: members(world).map(({ name }) => [name]) }),
+  targetFields: (world) => ({ between: listClusterNodes(world).map(({ name }) => [name]) }),
   needs: ['between'],
   inject(tx, hit, target) {
     const sides = target.kind === 'network' ? (target.between ?? []) : [];
@@ -51,11 +51,11 @@ const gatewayFault: FaultSpec = {
 };
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly cut: true;
     readonly gateway: true;
   }
 }
 
 /** Network faults that leave every link up. */
-export const networkFaults = { cut: cutFault, gateway: gatewayFault } satisfies FaultGroup;
+export const networkFaults = { cut: cutFault, gateway: gatewayFault } satisfies FaultSpecsByKind;

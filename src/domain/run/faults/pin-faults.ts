@@ -25,7 +25,7 @@ export function pinFaultTarget(target: FaultTarget, hit: string): FaultTarget {
  * Returns a world in which each pending fault has the same time and target as in another run. Faults that
  * never occurred in that run are suppressed.
  */
-export function pinFaults(world: World, occurrences: readonly FaultOccurrence[]): World {
+export function pinFaultsToOccurrences(world: World, occurrences: readonly FaultOccurrence[]): World {
   const pending = rows(world, 'fault').filter(({ state }) => state === 'waiting' || state === 'scheduled');
   const ids = new Set<unknown>(pending.map(({ id }) => id));
   const queue = world.queue.filter(({ to, event }) => to !== 'faults' || !ids.has(event.fault));

@@ -1,7 +1,7 @@
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultSpecs, resolveFaultTargetName } from './fault-specs.ts';
-import { targetSets } from './target-sets.ts';
+import { faultTargetSets } from './target-sets.ts';
 
 /** A fault kind paired with a target. */
 export interface FaultOnTarget {
@@ -10,16 +10,16 @@ export interface FaultOnTarget {
 }
 
 /** Lists the faults that can be injected now, each with its target. */
-export function possibleFaults(world: World): readonly FaultOnTarget[] {
-  return listFaultCandidates(world).filter(
+export function listInjectableFaults(world: World): readonly FaultOnTarget[] {
+  return listAllFaultTargetPairs(world).filter(
     ({ fault, target }) => resolveFaultTargetName(world, fault, target) !== null,
   );
 }
 
 /** Pairs every fault kind with each target in its target set, without checking that the target resolves. */
-export function listFaultCandidates(world: World): readonly FaultOnTarget[] {
+export function listAllFaultTargetPairs(world: World): readonly FaultOnTarget[] {
   const kinds = Object.keys(faultSpecs) as FaultKind[];
-  return Object.entries(targetSets).flatMap(([set, listTargets]) => {
+  return Object.entries(faultTargetSets).flatMap(([set, listTargets]) => {
     const faults = kinds.filter((kind) => faultSpecs[kind].targets === set);
     return listTargets(world).flatMap((target) =>
       faults.map((fault) => ({ fault, target: { ...target, ...faultSpecs[fault].targetFields?.(world) } })),

@@ -4,7 +4,7 @@ import { setCheckpointsLost } from '../../cluster/resources/registry-checkpoints
 import { isClusterServiceActive } from '../../cluster/states.ts';
 import type { QuorumLog } from '../../cluster/world.ts';
 import type { Tx } from '../../core/tx.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
 function patchLog(tx: Tx, fields: Partial<QuorumLog>): void {
   const log = tx.world.cluster?.quorumLog;
@@ -50,7 +50,7 @@ const quorumLogCorruptFault = logFault('corrupt');
 const quorumLogMissingFault = logFault('missing');
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly quorumFull: true;
     readonly quorumLogCorrupt: true;
     readonly quorumLogMissing: true;
@@ -62,4 +62,4 @@ export const quorumFaults = {
   quorumFull: quorumFullFault,
   quorumLogCorrupt: quorumLogCorruptFault,
   quorumLogMissing: quorumLogMissingFault,
-} satisfies FaultGroup;
+} satisfies FaultSpecsByKind;

@@ -4,7 +4,7 @@ import type { Resource, ResourceProcessFault } from '../../cluster/world.ts';
 import { findNodeByName, findResourceByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 import { computerTargetKinds } from './targets.ts';
 
 /** Applies a health problem to a resource. Has no effect unless the resource is online. */
@@ -122,7 +122,7 @@ const networkNameOf = (world: World, name: string): string =>
   findResourceByName(world, name)?.parameters.networkName ?? '';
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly sick: true;
     readonly crash: true;
     readonly hangs: true;
@@ -140,4 +140,4 @@ export const resourceFaults = {
   monitorCrash: monitorCrashFault,
   duplicateAddress: duplicateAddressFault,
   duplicateName: duplicateNameFault,
-} satisfies FaultGroup;
+} satisfies FaultSpecsByKind;

@@ -4,7 +4,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findInformationStore } from '../../exchange/exchange-resources.ts';
 import type { ExchangeVirtualServer } from '../../exchange/world.ts';
-import type { FaultGroup, FaultSpec } from './fault-spec.ts';
+import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
 function namesOf(world: World, evs: ExchangeVirtualServer): { evs: string; node: string } {
   const owner = world.entities.group[evs.group]?.owner;
@@ -63,11 +63,14 @@ const replayFault: FaultSpec = {
 };
 
 declare module './fault-kinds.ts' {
-  interface FaultKinds {
+  interface FaultKindRegistry {
     readonly logDriveFull: true;
     readonly replay: true;
   }
 }
 
 /** Exchange store faults. */
-export const storeFaults = { logDriveFull: logDriveFullFault, replay: replayFault } satisfies FaultGroup;
+export const storeFaults = {
+  logDriveFull: logDriveFullFault,
+  replay: replayFault,
+} satisfies FaultSpecsByKind;

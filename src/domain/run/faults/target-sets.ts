@@ -1,4 +1,4 @@
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { FaultTarget } from '../goal.ts';
@@ -6,7 +6,7 @@ import type { FaultTarget } from '../goal.ts';
 type TargetSet = (world: World) => readonly FaultTarget[];
 
 const computers: TargetSet = (world) => {
-  const nodes = members(world).length > 0 ? members(world) : rows(world, 'node');
+  const nodes = listClusterNodes(world).length > 0 ? listClusterNodes(world) : rows(world, 'node');
   return [...nodes.map(({ name }) => ({ kind: 'node', node: name }) as const), { kind: 'ownerOfEvs' }];
 };
 
@@ -19,7 +19,7 @@ const connectedPorts: TargetSet = (world) =>
 /**
  * The target sets that a fault spec can name. Faults are listed in this order, which seeded tests depend on.
  */
-export const targetSets = {
+export const faultTargetSets = {
   computers,
   connectedPorts,
   // A separate set, so that cable faults are listed after all port faults.

@@ -1,17 +1,17 @@
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { faultSpecs } from './fault-specs.ts';
-import { type FaultOnTarget, possibleFaults } from './possible-faults.ts';
+import { type FaultOnTarget, listInjectableFaults } from './possible-faults.ts';
 
 /**
  * Lists every fault and target that can be reported to a technician, whether or not the fault is present. The
  * list is empty until a cluster exists.
  */
 export function listTechnicianCallOptions(world: World): readonly FaultOnTarget[] {
-  if (members(world).length === 0) return [];
+  if (listClusterNodes(world).length === 0) return [];
   const types = new Map<string, string>(rows(world, 'resource').map((row) => [row.name, row.resourceType]));
-  return possibleFaults(world).filter(({ fault, target }) => {
+  return listInjectableFaults(world).filter(({ fault, target }) => {
     if (faultSpecs[fault].visitMs === undefined) return false;
     if (target.kind === 'resource') return types.get(target.resource) === faultSpecs[fault].resourceType;
     return (

@@ -1,5 +1,5 @@
 import { quorumResource } from '../../cluster/members.ts';
-import { resourcesOf } from '../../cluster/resources/resources.ts';
+import { listGroupResources } from '../../cluster/resources/resources.ts';
 import type { Group, Resource } from '../../cluster/world.ts';
 import type { DiskId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
@@ -14,7 +14,7 @@ export function listCriticalGroups(world: World): readonly Group[] {
 
 /** Lists all resources in the critical groups. */
 export function listCriticalResources(world: World): readonly Resource[] {
-  return listCriticalGroups(world).flatMap((group) => resourcesOf(world, group));
+  return listCriticalGroups(world).flatMap((group) => listGroupResources(world, group));
 }
 
 /** Lists the disks in the critical groups, and the quorum disk. */

@@ -1,4 +1,4 @@
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { chartStatePath } from '../../core/charts.ts';
 import { findNodeByName } from '../../core/tables.ts';
@@ -7,21 +7,21 @@ import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
 import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import type { Remedy, WeaknessSpec } from './weakness.ts';
+import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
 
 const memberNamesWhere = (world: World, matches: (node: ComputerNode) => boolean): readonly string[] =>
-  members(world)
+  listClusterNodes(world)
     .filter(matches)
     .map(({ name }) => name);
 
 /** The node is paused, so groups cannot fail over to it (N-9, P-20). */
-export const nodePaused: WeaknessSpec = {
+export const nodePausedWeakness: WeaknessSpec = {
   standing: (world) => memberNamesWhere(world, ({ id }) => nodeState(world, id) === 'Paused'),
   remedy: (_world, node) => [{ type: 'resumeNode', node }],
 };
 
 /** The node is connected to power but is turned off. */
-export const nodeOff: WeaknessSpec = {
+export const nodeOffWeakness: WeaknessSpec = {
   standing: (world) =>
     memberNamesWhere(world, ({ device }) => !isDeviceOn(world, device) && hasPower(world, device)),
   remedy: (world, node) => {
@@ -31,7 +31,7 @@ export const nodeOff: WeaknessSpec = {
 };
 
 /** Windows is running on the node, but the Cluster service is stopped (N-14). */
-export const serviceStopped: WeaknessSpec = {
+export const serviceStoppedWeakness: WeaknessSpec = {
   standing: (world) =>
     memberNamesWhere(
       world,
@@ -41,17 +41,17 @@ export const serviceStopped: WeaknessSpec = {
 };
 
 /** Exchange is not installed on the node, so it cannot host an EVS (E-66). */
-export const exchangeMissing: WeaknessSpec = {
+export const exchangeMissingWeakness: WeaknessSpec = {
   standing: (world) => {
     const without = memberNamesWhere(world, ({ exchange }) => exchange === null);
-    return without.length < members(world).length ? without : [];
+    return without.length < listClusterNodes(world).length ? without : [];
   },
   remedy: (world, node) => {
     const row = findNodeByName(world, node);
-    const path = members(world).find(({ exchange }) => exchange !== null)?.exchange?.path;
+    const path = listClusterNodes(world).find(({ exchange }) => exchange !== null)?.exchange?.path;
     if (row === undefined || path === undefined) return [];
     const components = [...missingExchangePrerequisites(row)];
-    const prepare: readonly Remedy[] =
+    const prepare: readonly RemedyCommand[] =
       components.length === 0 ? [] : [{ type: 'installWindowsComponents', node, components }];
     return [
       ...prepare,

@@ -1,5 +1,5 @@
 import { defaultFailoverPolicy } from '../../cluster/groups/group-policy.ts';
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import type { ClusterNetwork, Group, Resource } from '../../cluster/world.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -18,21 +18,25 @@ const groupNamesWhere = (world: World, matches: (group: Group) => boolean): read
     .map(({ name }) => name);
 
 /** A node is not a possible owner of a resource, so the whole group cannot fail over to it (R-52, P-20). */
-export const ownerExcluded: WeaknessSpec = {
+export const ownerExcludedWeakness: WeaknessSpec = {
   standing: (world) =>
     resourceNamesWhere(world, ({ possibleOwners }) =>
-      members(world).some(({ id }) => !possibleOwners.includes(id)),
+      listClusterNodes(world).some(({ id }) => !possibleOwners.includes(id)),
     ),
   remedy: (world, resource) => [
-    { type: 'setResourceProperties', resource, possibleOwners: members(world).map(({ name }) => name) },
+    {
+      type: 'setResourceProperties',
+      resource,
+      possibleOwners: listClusterNodes(world).map(({ name }) => name),
+    },
   ],
 };
 
 /** The POP3 or IMAP4 service is disabled, so its resource cannot come online on the node (E-23). */
-export const protocolDisabled: WeaknessSpec = {
+export const protocolDisabledWeakness: WeaknessSpec = {
   standing: (world) => {
     const types = listCriticalResources(world).map(({ resourceType }) => resourceType);
-    return members(world)
+    return listClusterNodes(world)
       .filter((node) => node.exchange !== null && types.some((type) => isServiceDisabled(node, type)))
       .map(({ name }) => name);
   },
@@ -49,7 +53,7 @@ export const protocolDisabled: WeaknessSpec = {
 const carriesHeartbeats = ({ role }: ClusterNetwork): boolean => role === 'internal' || role === 'all';
 
 /** Only one network carries heartbeats, although another is available (W-41). */
-export const heartbeatsOff: WeaknessSpec = {
+export const singleHeartbeatNetworkWeakness: WeaknessSpec = {
   standing: (world) => {
     const networks = rows(world, 'network');
     if (networks.filter(carriesHeartbeats).length >= 2) return [];
@@ -59,7 +63,7 @@ export const heartbeatsOff: WeaknessSpec = {
 };
 
 /** The resource is set not to restart, so it stays down after its first failure. */
-export const restartOff: WeaknessSpec = {
+export const restartOffWeakness: WeaknessSpec = {
   standing: (world) => resourceNamesWhere(world, ({ restartAction }) => restartAction === 'doNotRestart'),
   remedy: (_world, resource) => [
     { type: 'setResourceProperties', resource, restartAction: 'restartAffectGroup' },
@@ -69,13 +73,13 @@ export const restartOff: WeaknessSpec = {
 /**
  * "Affect the group" is cleared, so the resource is restarted locally but never triggers a failover (R-48).
  */
-export const affectGroupOff: WeaknessSpec = {
+export const affectGroupOffWeakness: WeaknessSpec = {
   standing: (world) => resourceNamesWhere(world, ({ restartAction }) => restartAction === 'restart'),
-  remedy: restartOff.remedy,
+  remedy: restartOffWeakness.remedy,
 };
 
 /** The failover threshold is 0, so the group does not fail over automatically (P-1). */
-export const failoverOff: WeaknessSpec = {
+export const failoverOffWeakness: WeaknessSpec = {
   standing: (world) => groupNamesWhere(world, ({ failoverThreshold }) => failoverThreshold === 0),
   remedy: (_world, group) => [
     { type: 'setGroupProperties', group, failoverThreshold: defaultFailoverPolicy.failoverThreshold },
@@ -86,7 +90,7 @@ export const failoverOff: WeaknessSpec = {
  * The group fails back as soon as its preferred owner returns, which can cause a second outage during
  * business hours (P-3).
  */
-export const immediateFailback: WeaknessSpec = {
+export const immediateFailbackWeakness: WeaknessSpec = {
   standing: (world) => groupNamesWhere(world, ({ failback }) => failback.kind === 'immediate'),
   remedy: (_world, group) => [
     { type: 'setGroupProperties', group, failback: defaultFailoverPolicy.failback },

@@ -31,7 +31,7 @@ export type WeaknessId =
   | 'failbackAtOnce';
 
 /** A command that can fix a weakness. */
-export type Remedy =
+export type RemedyCommand =
   | ConnectCable
   | DisconnectCable
   | InstallExchange
@@ -52,5 +52,5 @@ export interface WeaknessSpec {
    * Returns the commands that fix the weakness, in order, or an empty list if no fix is available. For a fix
    * that takes time, call this again until the weakness is resolved.
    */
-  readonly remedy: (world: World, subject: string) => readonly Remedy[];
+  readonly remedy: (world: World, subject: string) => readonly RemedyCommand[];
 }

@@ -1,32 +1,37 @@
 import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
-import { exchangeMissing, nodeOff, nodePaused, serviceStopped } from './node-weaknesses.ts';
 import {
-  affectGroupOff,
-  failoverOff,
-  heartbeatsOff,
-  immediateFailback,
-  ownerExcluded,
-  protocolDisabled,
-  restartOff,
+  exchangeMissingWeakness,
+  nodeOffWeakness,
+  nodePausedWeakness,
+  serviceStoppedWeakness,
+} from './node-weaknesses.ts';
+import {
+  affectGroupOffWeakness,
+  failoverOffWeakness,
+  immediateFailbackWeakness,
+  ownerExcludedWeakness,
+  protocolDisabledWeakness,
+  restartOffWeakness,
+  singleHeartbeatNetworkWeakness,
 } from './setting-weaknesses.ts';
-import type { Remedy, WeaknessId, WeaknessSpec } from './weakness.ts';
-import { singlePowerFeed, singleStoragePath } from './wiring-weaknesses.ts';
+import type { RemedyCommand, WeaknessId, WeaknessSpec } from './weakness.ts';
+import { singlePowerFeedWeakness, singleStoragePathWeakness } from './wiring-weaknesses.ts';
 
 const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
-  nodePaused,
-  nodeOff,
-  serviceStopped,
-  exchangeMissing,
-  ownerExcluded,
-  protocolDisabled,
-  singleFeed: singlePowerFeed,
-  singlePath: singleStoragePath,
-  heartbeatsOff,
-  restartOff,
-  groupUnaffected: affectGroupOff,
-  failoverOff,
-  failbackAtOnce: immediateFailback,
+  nodePaused: nodePausedWeakness,
+  nodeOff: nodeOffWeakness,
+  serviceStopped: serviceStoppedWeakness,
+  exchangeMissing: exchangeMissingWeakness,
+  ownerExcluded: ownerExcludedWeakness,
+  protocolDisabled: protocolDisabledWeakness,
+  singleFeed: singlePowerFeedWeakness,
+  singlePath: singleStoragePathWeakness,
+  heartbeatsOff: singleHeartbeatNetworkWeakness,
+  restartOff: restartOffWeakness,
+  groupUnaffected: affectGroupOffWeakness,
+  failoverOff: failoverOffWeakness,
+  failbackAtOnce: immediateFailbackWeakness,
 };
 
 /** All weakness IDs, in display order. */
@@ -56,6 +61,6 @@ export function hasWeakness(world: World, { weakness, subject }: Weakness): bool
 }
 
 /** Returns the commands that would fix the weakness now, or an empty list if no fix is available. */
-export function getRemedyCommands(world: World, { weakness, subject }: Weakness): readonly Remedy[] {
+export function getRemedyCommands(world: World, { weakness, subject }: Weakness): readonly RemedyCommand[] {
   return specs[weakness].remedy(world, subject);
 }

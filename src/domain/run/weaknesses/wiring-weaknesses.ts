@@ -1,17 +1,17 @@
-import { members } from '../../cluster/members.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
 import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
-import { cableAt, findDeviceByName, findNodeByName, portsOf } from '../../core/tables.ts';
+import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { listPlugTargets, powerFeeds } from '../../hardware/devices.ts';
+import { listLivePowerFeeds, listPlugTargets } from '../../hardware/devices.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { storagePathCount, storagePorts } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listCriticalDisks } from './critical-resources.ts';
-import type { Remedy, WeaknessSpec } from './weakness.ts';
+import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
 
 const powerInletsOf = (world: World, id: DeviceId): readonly PortId[] => {
   const device = world.entities.device[id];
-  const ports = device === undefined ? [] : portsOf(world, device);
+  const ports = device === undefined ? [] : listDevicePorts(world, device);
   return ports.filter(({ portKind }) => portKind === 'inlet').map((port) => port.id);
 };
 
@@ -30,16 +30,16 @@ function findCablingFix(
   world: World,
   candidatePorts: readonly PortId[],
   helps: (world: World) => boolean,
-): readonly Remedy[] {
-  const free = candidatePorts.filter((port) => cableAt(world, port) === undefined);
+): readonly RemedyCommand[] {
+  const free = candidatePorts.filter((port) => findCableAtPort(world, port) === undefined);
   const taken = candidatePorts.filter((port) => !free.includes(port)).toReversed();
   for (const from of [...free, ...taken]) {
-    const before = cableAt(world, from);
+    const before = findCableAtPort(world, from);
     for (const { port, cableKind, verdict } of listPlugTargets(world, from, 'auto', before?.id)) {
-      const isFree = before === undefined || cableAt(world, port) === undefined;
+      const isFree = before === undefined || findCableAtPort(world, port) === undefined;
       if (!verdict.ok || !isFree || !helps(withCable(withoutCableAt(world, from), cableKind, from, port)))
         continue;
-      const connect: Remedy = { type: 'connectCable', cableKind, from, to: port };
+      const connect: RemedyCommand = { type: 'connectCable', cableKind, from, to: port };
       return before === undefined ? [connect] : [{ type: 'disconnectCable', port: from }, connect];
     }
   }
@@ -47,29 +47,29 @@ function findCablingFix(
 }
 
 function withoutCableAt(world: World, port: PortId): World {
-  const removedId = cableAt(world, port)?.id;
+  const removedId = findCableAtPort(world, port)?.id;
   if (removedId === undefined) return world;
   const { [removedId]: _removed, ...cable } = world.entities.cable;
   return { ...world, entities: { ...world.entities, cable } };
 }
 
 /** A node or array has two power supplies but is connected to fewer than two power feeds (L-65, F-28). */
-export const singlePowerFeed: WeaknessSpec = {
+export const singlePowerFeedWeakness: WeaknessSpec = {
   standing: (world) => {
     const arrays = listCriticalDisks(world).flatMap((disk) => world.entities.disk[disk]?.array ?? []);
-    const devices = new Set<DeviceId>([...members(world).map(({ device }) => device), ...arrays]);
+    const devices = new Set<DeviceId>([...listClusterNodes(world).map(({ device }) => device), ...arrays]);
     return [...devices]
-      .filter((id) => powerInletsOf(world, id).length >= 2 && powerFeeds(world, id).length < 2)
+      .filter((id) => powerInletsOf(world, id).length >= 2 && listLivePowerFeeds(world, id).length < 2)
       .flatMap((id) => world.entities.device[id]?.name ?? []);
   },
   remedy: (world, subject) => {
     const device = findDeviceByName(world, subject);
     // One cable adds at most one feed, so there is no need to try every outlet for a device that has none.
-    if (device === undefined || powerFeeds(world, device.id).length === 0) return [];
+    if (device === undefined || listLivePowerFeeds(world, device.id).length === 0) return [];
     return findCablingFix(
       world,
       powerInletsOf(world, device.id),
-      (next) => powerFeeds(next, device.id).length >= 2,
+      (next) => listLivePowerFeeds(next, device.id).length >= 2,
     );
   },
 };
@@ -91,9 +91,9 @@ function findPathShortfall(world: World, { id, device }: ComputerNode): readonly
  * A node has fewer paths to a critical disk than the server and array ports allow, counting up to two (L-64,
  * F-14, F-15).
  */
-export const singleStoragePath: WeaknessSpec = {
+export const singleStoragePathWeakness: WeaknessSpec = {
   standing: (world) =>
-    members(world)
+    listClusterNodes(world)
       .filter((node) => {
         const [count, possible] = findPathShortfall(world, node);
         return count < possible;
@@ -107,7 +107,9 @@ export const singleStoragePath: WeaknessSpec = {
       const [after, possible] = findPathShortfall(next, node);
       return after >= possible || after > count;
     };
-    const free = storagePorts(world, node.device).filter((port) => cableAt(world, port) === undefined);
+    const free = storagePorts(world, node.device).filter(
+      (port) => findCableAtPort(world, port) === undefined,
+    );
     return findCablingFix(world, free, helps);
   },
 };

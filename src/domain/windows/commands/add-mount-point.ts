@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { writeToVolume } from '../shared-volumes.ts';
+import { recordVolumeWrite } from '../shared-volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import { checkDiskAccessible, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
 import { checkMountPath, resolveMountPoint } from './mount-support.ts';
@@ -42,6 +42,6 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
       volume: { ...assertDefined(volume ?? undefined), mountedAt: resolveMountPoint(tx.world, path) },
     });
     tx.emit('volume.mounted', id, { disk, path: path.trim() });
-    writeToVolume(tx, getNodeByName(tx.world, node).id, id);
+    recordVolumeWrite(tx, getNodeByName(tx.world, node).id, id);
   },
 };

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { isValidAddress } from '../../core/addresses.ts';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { allPortals, initiatorOf, reachablePortals } from '../iscsi.ts';
@@ -14,7 +14,7 @@ export interface AddTargetPortal {
 }
 
 /** The portal must be reachable, because the initiator runs target discovery immediately. */
-function checkPortalReachable(world: World, node: string, address: string): Rejection {
+function checkPortalReachable(world: World, node: string, address: string): CheckResult {
   const { id } = getNodeByName(world, node);
   const isReachable = allPortals(world).some(
     (portal) =>

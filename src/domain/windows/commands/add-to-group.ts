@@ -1,6 +1,6 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { GroupMembershipFields } from './group-membership.ts';
-import { createGroupMembershipCommand } from './group-membership.ts';
+import { createGroupMembershipSpec } from './group-membership.ts';
 
 export interface AddToGroup extends GroupMembershipFields {
   readonly type: 'addToGroup';
@@ -11,5 +11,5 @@ export const addToGroup: CommandSpec<AddToGroup> = {
   type: 'addToGroup',
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /add',
-  ...createGroupMembershipCommand(true),
+  ...createGroupMembershipSpec(true),
 };

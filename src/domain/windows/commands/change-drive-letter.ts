@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
-import { writeToVolume } from '../shared-volumes.ts';
+import { recordVolumeWrite } from '../shared-volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskAccessible,
@@ -50,7 +50,7 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
     tx.patch('disk', id, {
       volume: { ...assertDefined(volume ?? undefined), letter: normalizeDriveLetter(letter) },
     });
-    writeToVolume(tx, getNodeByName(tx.world, node).id, id);
+    recordVolumeWrite(tx, getNodeByName(tx.world, node).id, id);
     dismountStoresWithMissingPaths(tx);
   },
 };

@@ -1,15 +1,15 @@
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsRunning, runningJobs } from '../computers.ts';
 import type { ComputerNode } from '../world.ts';
 
-export function checkNodeExists(world: World, name: string): Rejection {
+export function checkNodeExists(world: World, name: string): CheckResult {
   return rejectIf(findNodeByName(world, name) === undefined, 'node.unknown', { node: name });
 }
 
 /** Checks that the computer exists and is running Windows. */
-export function checkNodeRunning(world: World, name: string): Rejection {
+export function checkNodeRunning(world: World, name: string): CheckResult {
   const node = findNodeByName(world, name);
   return (
     checkNodeExists(world, name) ??
@@ -18,13 +18,13 @@ export function checkNodeRunning(world: World, name: string): Rejection {
 }
 
 /** Checks that no job, such as a wizard or Setup, is running on the computer. */
-export function checkNoRunningJob(world: World, name: string): Rejection {
+export function checkNoRunningJob(world: World, name: string): CheckResult {
   const node = findNodeByName(world, name);
   return rejectIf(node !== undefined && runningJobs(world, node).length > 0, 'job.running', { node: name });
 }
 
 /** Checks that a NetBIOS name consists of 1 to 15 letters, digits and hyphens (L-54). */
-export function checkNetbiosName(name: string): Rejection {
+export function checkNetbiosName(name: string): CheckResult {
   return (
     rejectIf(name.trim() === '', 'name.empty') ??
     rejectIf(name.length > 15, 'name.tooLong', { longest: 15 }) ??
@@ -33,7 +33,7 @@ export function checkNetbiosName(name: string): Rejection {
 }
 
 /** Checks for a path relative to HKEY_LOCAL_MACHINE, with no leading or trailing backslash. */
-export function checkRegistryKeyPath(key: string): Rejection {
+export function checkRegistryKeyPath(key: string): CheckResult {
   return rejectIf(!/^[^\\]+(\\[^\\]+)*$/.test(key), 'registry.keyInvalid', { key });
 }
 

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { isUsableHostAddress, isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findAddressOwner } from '../address-conflicts.ts';
 import type { BoundAddress } from '../world.ts';
@@ -28,7 +28,7 @@ export interface ConfigureConnection {
 
 const isValidServerAddress = (text: string): boolean => isValidAddress(text) || text === '127.0.0.1'; // W-31
 
-function checkNameServers({ dns, wins = [] }: ConfigureConnection): Rejection {
+function checkNameServers({ dns, wins = [] }: ConfigureConnection): CheckResult {
   const invalidDns = dns.find((server) => !isValidServerAddress(server));
   const invalidWins = wins.find((server) => !isValidServerAddress(server));
   return (
@@ -38,7 +38,7 @@ function checkNameServers({ dns, wins = [] }: ConfigureConnection): Rejection {
 }
 
 /** Additional addresses require a static primary address. Each must be unique and valid for its mask. */
-function checkAdditionalAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): Rejection {
+function checkAdditionalAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): CheckResult {
   const invalid = moreAddresses.find(
     ({ address, mask }) => !isValidAddress(address) || !isUsableHostAddress(address, mask),
   );
@@ -55,7 +55,7 @@ function checkAdditionalAddresses({ address: first, moreAddresses = [] }: Config
  * Applies the checks of the TCP/IP property sheet. An empty address selects DHCP, although the simulation has
  * no DHCP server (W-29).
  */
-function checkTcpIpSettings(command: ConfigureConnection): Rejection {
+function checkTcpIpSettings(command: ConfigureConnection): CheckResult {
   const { address, mask, gateway } = command;
   if (address === '') {
     return (

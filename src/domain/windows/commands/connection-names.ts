@@ -1,4 +1,4 @@
-import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { portId } from '../../core/ids.ts';
 import { findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -20,7 +20,7 @@ export function findConnectionByAdapter(
 const MAX_NAME_LENGTH = 255;
 
 /** Checks that a connection name is valid and unique on its computer. */
-export function checkConnectionName(world: World, nic: Nic, name: string): Rejection {
+export function checkConnectionName(world: World, nic: Nic, name: string): CheckResult {
   const taken = rows(world, 'nic').some(
     (other) =>
       other.node === nic.node && other.id !== nic.id && other.name.toLowerCase() === name.toLowerCase(),

@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { writeToVolume } from '../shared-volumes.ts';
-import { volumeName } from '../volumes.ts';
+import { recordVolumeWrite } from '../shared-volumes.ts';
+import { volumeDisplayName } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskAccessible,
@@ -22,12 +22,12 @@ export interface ConvertDisk {
 }
 
 /** Converting to a dynamic disk preserves the volume. Converting to basic or MBR requires an empty disk. */
-function checkConvertible(world: World, { disk, to }: ConvertDisk): Rejection {
+function checkConvertible(world: World, { disk, to }: ConvertDisk): CheckResult {
   const row = getDiskByNumber(world, disk);
   const { dynamic = false, gpt = false, volume } = row;
   const notEmptyRejection = rejectIf(volume !== null, 'disk.stillHasVolume', {
     disk,
-    volume: volumeName(world, row),
+    volume: volumeDisplayName(world, row),
   });
   if (to === 'mbr') return rejectIf(!gpt, 'disk.alreadyMbr', { disk }) ?? notEmptyRejection;
   if (to === 'dynamic') return rejectIf(dynamic, 'disk.alreadyDynamic', { disk });
@@ -74,6 +74,6 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
         disk,
       },
     );
-    if (before.volume !== null) writeToVolume(tx, getNodeByName(tx.world, node).id, before.id);
+    if (before.volume !== null) recordVolumeWrite(tx, getNodeByName(tx.world, node).id, before.id);
   },
 };

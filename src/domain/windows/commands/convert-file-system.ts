@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { writeToVolume } from '../shared-volumes.ts';
-import { volumeName } from '../volumes.ts';
+import { recordVolumeWrite } from '../shared-volumes.ts';
+import { volumeDisplayName } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskAccessible,
@@ -43,7 +43,10 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
     const { id, volume } = getDiskByNumber(tx.world, disk);
     const before = assertDefined(volume ?? undefined);
     tx.patch('disk', id, { volume: { ...before, fileSystem: 'NTFS' } });
-    tx.emit('volume.converted', id, { disk, volume: volumeName(tx.world, getDiskByNumber(tx.world, disk)) });
-    writeToVolume(tx, getNodeByName(tx.world, node).id, id);
+    tx.emit('volume.converted', id, {
+      disk,
+      volume: volumeDisplayName(tx.world, getDiskByNumber(tx.world, disk)),
+    });
+    recordVolumeWrite(tx, getNodeByName(tx.world, node).id, id);
   },
 };

@@ -1,12 +1,12 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { AccountId } from '../../core/ids.ts';
 import { findAccountByName } from '../accounts.ts';
-import type { CommandOrigin } from './directory-support.ts';
-import { checkDomainAdmin, checkPasswordPolicy, commandOriginSchemaFields } from './directory-support.ts';
+import type { SourceComputerFields } from './directory-support.ts';
+import { checkDomainAdmin, checkPasswordPolicy, sourceComputerSchemaFields } from './directory-support.ts';
 
-export interface CreateUser extends CommandOrigin {
+export interface CreateUser extends SourceComputerFields {
   readonly type: 'createUser';
   readonly name: string;
   readonly displayName: string;
@@ -19,7 +19,7 @@ export interface CreateUser extends CommandOrigin {
 const MAX_NAME_LENGTH = 20;
 
 /** A logon name cannot contain path or list separators, or end with a period. */
-function checkLogonName(name: string): Rejection {
+function checkLogonName(name: string): CheckResult {
   return (
     rejectIf(name.trim() === '', 'name.empty') ??
     rejectIf(name.length > MAX_NAME_LENGTH, 'name.tooLong', { longest: MAX_NAME_LENGTH }) ??
@@ -37,7 +37,7 @@ export const createUser: CommandSpec<CreateUser> = {
       password: z.string(),
       passwordNeverExpires: z.boolean(),
       mustChangePassword: z.boolean(),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Active Directory Users and Computers ▸ Users ▸ New ▸ User',
   prompt: 'dsadd user',

@@ -2,18 +2,18 @@ import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isBuiltInAccount } from '../accounts.ts';
-import type { CommandOrigin } from './directory-support.ts';
+import type { SourceComputerFields } from './directory-support.ts';
 import {
   checkAccountExists,
   checkDomainAdmin,
-  commandOriginSchemaFields,
   getAccountByName,
   invalidateServicePassword,
   isLastExchangeFullAdmin,
   revokeAccountPermissions,
+  sourceComputerSchemaFields,
 } from './directory-support.ts';
 
-export interface DeleteUser extends CommandOrigin {
+export interface DeleteUser extends SourceComputerFields {
   readonly type: 'deleteUser';
   readonly name: string;
 }
@@ -21,7 +21,7 @@ export interface DeleteUser extends CommandOrigin {
 /** Deletes a user account. Services that use the account keep running but cannot restart (F-25). */
 export const deleteUser: CommandSpec<DeleteUser> = {
   type: 'deleteUser',
-  schema: () => z.strictObject({ name: z.string().check(z.minLength(1)), ...commandOriginSchemaFields }),
+  schema: () => z.strictObject({ name: z.string().check(z.minLength(1)), ...sourceComputerSchemaFields }),
   place: 'Active Directory Users and Computers ▸ user ▸ Delete',
   prompt: 'dsrm',
   query: (world, { name, ...origin }) =>

@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
-import { members, serviceAccount } from '../../cluster/members.ts';
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { findClusterServiceAccount, listClusterNodes } from '../../cluster/members.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -11,7 +11,7 @@ import type { Account } from '../world.ts';
 import { checkUserInGroups } from './permission-checks.ts';
 
 /** Identifies the computer from which a command is issued. The logged-on user's permissions apply. */
-export interface CommandOrigin {
+export interface SourceComputerFields {
   /** Defaults to the target computer. If there is none, the command runs as the domain Administrator. */
   readonly from?: string;
 }
@@ -19,25 +19,25 @@ export interface CommandOrigin {
 /** From the Windows Server 2003 default domain policy. */
 const MIN_PASSWORD_LENGTH = 7;
 
-export function checkDomainControllerOn(world: World): Rejection {
+export function checkDomainControllerOn(world: World): CheckResult {
   const { controller, domain } = world.directory;
   return rejectIf(!isDeviceOn(world, controller), 'directory.unreachable', { domain });
 }
 
 /** Checks that the domain controller is on and that the user logged on at `from` is in Domain Admins. */
-export function checkDomainAdmin(world: World, { from }: CommandOrigin): Rejection {
+export function checkDomainAdmin(world: World, { from }: SourceComputerFields): CheckResult {
   return checkDomainControllerOn(world) ?? checkUserInGroups(world, from, ['Domain Admins']);
 }
 
-/** Schema fields for {@link CommandOrigin}. */
-export const commandOriginSchemaFields = { from: z.optional(z.string().check(z.minLength(1))) };
+/** Schema fields for {@link SourceComputerFields}. */
+export const sourceComputerSchemaFields = { from: z.optional(z.string().check(z.minLength(1))) };
 
-export function checkAccountExists(world: World, name: string): Rejection {
+export function checkAccountExists(world: World, name: string): CheckResult {
   return rejectIf(findAccountByName(world, name) === undefined, 'account.unknown', { account: name });
 }
 
 /** Checks a password against the domain password policy. */
-export function checkPasswordPolicy(password: string): Rejection {
+export function checkPasswordPolicy(password: string): CheckResult {
   return rejectIf(password.length < MIN_PASSWORD_LENGTH, 'password.tooShort', { least: MIN_PASSWORD_LENGTH });
 }
 
@@ -52,8 +52,8 @@ export function updateAccount(tx: Tx, account: Account, fields: Partial<Account>
 
 /** If this is the Cluster service account, marks the password stored on each node as outdated (F-25). */
 export function invalidateServicePassword(tx: Tx, { id }: Account): void {
-  if (serviceAccount(tx.world)?.id !== id) return;
-  for (const node of members(tx.world)) tx.patch('node', node.id, { servicePasswordStale: true });
+  if (findClusterServiceAccount(tx.world)?.id !== id) return;
+  for (const node of listClusterNodes(tx.world)) tx.patch('node', node.id, { servicePasswordStale: true });
 }
 
 /** Whether the account is the only Exchange Full Administrator (E-35). */

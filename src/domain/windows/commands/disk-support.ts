@@ -1,4 +1,4 @@
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { findDiskByLetter, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -36,7 +36,7 @@ function hasStorageAdapter(world: World, node: ComputerNode): boolean {
  * Checks that Disk Management on this computer can modify the disk. Windows must be running and the disk must
  * be visible. A cluster disk must also be mounted on this node.
  */
-export function checkDiskAccessible(world: World, nodeName: string, number: number): Rejection {
+export function checkDiskAccessible(world: World, nodeName: string, number: number): CheckResult {
   const rejection = checkNodeRunning(world, nodeName);
   if (rejection !== null) return rejection;
   const node = assertDefined(findNodeByName(world, nodeName));
@@ -55,13 +55,13 @@ export function checkDiskAccessible(world: World, nodeName: string, number: numb
 }
 
 /** Rejects a cluster disk, even on its owner node, because the operation would break the resource. */
-export function checkNotClusterDisk(world: World, node: string, disk: number): Rejection {
+export function checkNotClusterDisk(world: World, node: string, disk: number): CheckResult {
   const isResource = findDiskResource(world, getDiskByNumber(world, disk).id) !== undefined;
   return rejectIf(isResource, 'disk.heldByCluster', { node, disk });
 }
 
 /** Checks that no computer is formatting the disk. */
-export function checkNotBeingFormatted(world: World, disk: number): Rejection {
+export function checkNotBeingFormatted(world: World, disk: number): CheckResult {
   const job = rows(world, 'job').find(
     ({ jobKind, state, payload }) =>
       jobKind === 'formatVolume' && state === 'running' && payload.disk === disk,
@@ -71,7 +71,7 @@ export function checkNotBeingFormatted(world: World, disk: number): Rejection {
 }
 
 /** Checks that a drive letter is valid for a shared volume and is not already in use (L-14, L-44). */
-export function checkDriveLetterAvailable(world: World, text: string, number: number): Rejection {
+export function checkDriveLetterAvailable(world: World, text: string, number: number): CheckResult {
   const letter = normalizeDriveLetter(text);
   const other = findDiskByLetter(world, letter);
   const isReserved = rows(world, 'job').some(

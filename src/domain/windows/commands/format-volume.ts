@@ -1,14 +1,14 @@
 import { z } from 'zod/mini';
-import { after } from '#kernel';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { addDelay } from '#kernel';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { JobId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { eraseVolumeContents, writeNewVolume } from '../shared-volumes.ts';
+import { eraseVolumeContents, recordNewVolumeWrite } from '../shared-volumes.ts';
 import { findDiskResource, isDiskVisible } from '../storage.ts';
-import { volumeName } from '../volumes.ts';
+import { volumeDisplayName } from '../volumes.ts';
 import type { JobOf } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
@@ -36,7 +36,7 @@ export interface FormatVolume {
 
 const MAX_LABEL_LENGTH = { NTFS: 32, FAT32: 11 } as const;
 
-function checkVolumeLabel({ label, fileSystem }: FormatVolume): Rejection {
+function checkVolumeLabel({ label, fileSystem }: FormatVolume): CheckResult {
   const longest = MAX_LABEL_LENGTH[fileSystem];
   return (
     rejectIf(label.length > longest, 'name.tooLong', { longest }) ??
@@ -45,7 +45,7 @@ function checkVolumeLabel({ label, fileSystem }: FormatVolume): Rejection {
 }
 
 /** Checks that the volume will have an available drive letter or a new or existing mount point (L-14). */
-function checkMountLocation(world: World, { node, disk, letter, mountPath }: FormatVolume): Rejection {
+function checkMountLocation(world: World, { node, disk, letter, mountPath }: FormatVolume): CheckResult {
   if (letter !== '') return checkDriveLetterAvailable(world, letter, disk);
   if (mountPath !== undefined) return checkMountPath(world, node, mountPath, disk);
   const keepsMountPoint = getDiskByNumber(world, disk).volume?.mountedAt !== undefined;
@@ -59,7 +59,7 @@ function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): rea
   if (volume !== null)
     warnings.push({
       reason: 'disk.alreadyFormatted',
-      params: { disk, volume: volumeName(world, getDiskByNumber(world, disk)) },
+      params: { disk, volume: volumeDisplayName(world, getDiskByNumber(world, disk)) },
     });
   if (fileSystem !== 'NTFS') warnings.push({ reason: 'volume.notNtfs', params: { disk, fileSystem } }); // L-32
   return warnings;
@@ -100,7 +100,7 @@ export const formatVolume: CommandSpec<FormatVolume> = {
       jobKind: 'formatVolume',
       node: node.id,
       startedAt: now,
-      endsAt: after(now, timing.formatVolumeMs),
+      endsAt: addDelay(now, timing.formatVolumeMs),
       steps: [{ code: 'formatting', at: now }],
       state: 'running',
       payload: {
@@ -138,9 +138,9 @@ export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string |
   tx.patch('disk', disk.id, { volume });
   tx.emit('volume.formatted', disk.id, {
     disk: number,
-    volume: volumeName(tx.world, tx.get('disk', disk.id)),
+    volume: volumeDisplayName(tx.world, tx.get('disk', disk.id)),
     label,
   });
-  writeNewVolume(tx, job.node, disk.id);
+  recordNewVolumeWrite(tx, job.node, disk.id);
   return null;
 }

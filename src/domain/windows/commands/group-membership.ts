@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
@@ -7,7 +7,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findAccountByName, listDomainAccounts } from '../accounts.ts';
 import { canReachDomainController } from '../network.ts';
-import { type DomainGroup, domainGroups, localAdministratorsGroup } from '../principals.ts';
+import { type DomainGroup, domainAdministratorGroups, localAdministratorsGroup } from '../principals.ts';
 import {
   domainGroupsOf,
   isLocalUser,
@@ -17,18 +17,18 @@ import {
 } from '../security.ts';
 import type { Account } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
-import type { CommandOrigin } from './directory-support.ts';
+import type { SourceComputerFields } from './directory-support.ts';
 import {
   checkAccountExists,
   checkDomainAdmin,
-  commandOriginSchemaFields,
   getAccountByName,
+  sourceComputerSchemaFields,
   updateAccount,
 } from './directory-support.ts';
 import { checkLocalAdmin } from './permission-checks.ts';
 
 /** An account and an administrator group: a local group if `node` is set, or otherwise a domain group. */
-export interface GroupMembershipFields extends CommandOrigin {
+export interface GroupMembershipFields extends SourceComputerFields {
   readonly group: DomainGroup | typeof localAdministratorsGroup;
   readonly account: string;
   readonly node?: string;
@@ -39,10 +39,10 @@ interface GroupCommand extends GroupMembershipFields {
 }
 
 const schema = z.strictObject({
-  group: z.enum([...domainGroups, localAdministratorsGroup]),
+  group: z.enum([...domainAdministratorGroups, localAdministratorsGroup]),
   account: z.string(),
   node: z.optional(z.string().check(z.minLength(1))),
-  ...commandOriginSchemaFields,
+  ...sourceComputerSchemaFields,
 });
 
 function checkMembershipChange(
@@ -50,7 +50,7 @@ function checkMembershipChange(
   isAdding: boolean,
   account: string,
   group: string,
-): Rejection {
+): CheckResult {
   return isAdding
     ? rejectIf(isMember, 'account.alreadyMember', { account, group })
     : rejectIf(!isMember, 'account.notMember', { account, group });
@@ -89,7 +89,7 @@ function isLastMember(world: World, group: DomainGroup, account: string): boolea
 function validateDomainChange(world: World, command: GroupCommand, isAdding: boolean): Verdict {
   const account = normalizePrincipalName(world, command.account);
   // The command names no computer, so it must refer to a domain group.
-  const group = domainGroups.find((name) => name === command.group);
+  const group = domainAdministratorGroups.find((name) => name === command.group);
   if (group === undefined)
     return runChecks([() => rejectIf(true, 'group.unknown', { group: command.group })]);
   return runChecks([
@@ -115,12 +115,14 @@ function setLocalMembership(tx: Tx, name: string, account: string, isAdding: boo
 
 function setDomainMembership(tx: Tx, row: Account, group: DomainGroup, isAdding: boolean): void {
   const others = domainGroupsOf(row).filter((other) => other !== group);
-  const groups = domainGroups.filter((name) => others.includes(name) || (isAdding && name === group));
+  const groups = domainAdministratorGroups.filter(
+    (name) => others.includes(name) || (isAdding && name === group),
+  );
   updateAccount(tx, row, { groups });
 }
 
 /** Builds the shared implementation of `addToGroup` and `removeFromGroup`. */
-export function createGroupMembershipCommand(
+export function createGroupMembershipSpec(
   isAdding: boolean,
 ): Pick<CommandSpec<GroupCommand>, 'schema' | 'query' | 'execute'> {
   return {

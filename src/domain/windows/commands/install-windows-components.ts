@@ -2,7 +2,11 @@ import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
-import { componentsToInstall, windowsComponents, withComponentDependencies } from '../components.ts';
+import {
+  componentsToInstall,
+  exchangePrerequisiteComponents,
+  withComponentDependencies,
+} from '../components.ts';
 import { startJob } from '../jobs.ts';
 import type { JobOf, WindowsComponent } from '../world.ts';
 import { checkNodeRunning, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
@@ -31,7 +35,8 @@ export function finishInstallWindowsComponents(tx: Tx, job: JobOf<'installWindow
 /** Installs Windows components that are prerequisites for Exchange Setup (E-33). */
 export const installWindowsComponents: CommandSpec<InstallWindowsComponents> = {
   type: 'installWindowsComponents',
-  schema: () => z.strictObject({ node: z.string(), components: z.array(z.enum(windowsComponents)) }),
+  schema: () =>
+    z.strictObject({ node: z.string(), components: z.array(z.enum(exchangePrerequisiteComponents)) }),
   place: 'Control Panel ▸ Add or Remove Programs ▸ Windows Components',
   query(world, { node, components }) {
     const verdict = runChecks([

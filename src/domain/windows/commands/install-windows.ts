@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { findDeviceByName, rows, sameName } from '../../core/tables.ts';
@@ -23,7 +23,7 @@ export interface InstallWindows {
 }
 
 /** Setup requires a server that has booted from CD or is running Windows, and is not a cluster member. */
-function checkSetupCanRun(world: World, name: string): Rejection {
+function checkSetupCanRun(world: World, name: string): CheckResult {
   const node = getNodeByName(world, name);
   const state = computerState(world, node.id);
   return (
@@ -33,7 +33,7 @@ function checkSetupCanRun(world: World, name: string): Rejection {
 }
 
 /** Checks that no other computer, domain controller or cluster uses the name (L-54). */
-function checkComputerNameAvailable(world: World, node: string, newName: string): Rejection {
+function checkComputerNameAvailable(world: World, node: string, newName: string): CheckResult {
   const controller = findDeviceByName(world, newName);
   const taken =
     rows(world, 'node').some((other) => sameName(other.name, newName) && !sameName(other.name, node)) ||
@@ -47,7 +47,7 @@ function checkComputerNameAvailable(world: World, node: string, newName: string)
 }
 
 /** Applies the computer name rules to a workgroup name, and identifies the field in any rejection. */
-function checkWorkgroupName(workgroup: string): Rejection {
+function checkWorkgroupName(workgroup: string): CheckResult {
   const rejection = checkNetbiosName(workgroup);
   return rejection === null ? null : { ...rejection, params: { ...rejection.params, field: 'workgroup' } };
 }

@@ -1,4 +1,4 @@
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { DeviceId } from '../../core/ids.ts';
 import { findDeviceByName, findNodeByName, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -9,7 +9,7 @@ import type { ComputerNode } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 
 /** Checks that the computer's initiator has discovered the target, which is named after its storage array. */
-export function checkTargetDiscovered(world: World, nodeName: string, target: string): Rejection {
+export function checkTargetDiscovered(world: World, nodeName: string, target: string): CheckResult {
   const node = findNodeByName(world, nodeName);
   const names =
     node === undefined

@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { DeviceId, NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { nodesMountingDisk } from '../storage.ts';
+import { listNodesWithDiskMounted } from '../storage.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import {
   checkTargetDiscovered,
@@ -20,9 +20,9 @@ export interface LogOffTarget {
 }
 
 /** Checks that the computer has none of the target's volumes mounted. */
-function checkTargetNotInUse(world: World, node: NodeId, array: DeviceId): Rejection {
+function checkTargetNotInUse(world: World, node: NodeId, array: DeviceId): CheckResult {
   const used = rows(world, 'disk').find(
-    (disk) => disk.array === array && nodesMountingDisk(world, disk.id).includes(node),
+    (disk) => disk.array === array && listNodesWithDiskMounted(world, disk.id).includes(node),
   );
   return rejectIf(used !== undefined, 'iscsi.inUse', {
     node: world.entities.node[node]?.name ?? '',

@@ -1,4 +1,4 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { loggedOnUser } from '../security.ts';
 import { checkNodeRunning, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
@@ -14,7 +14,7 @@ export interface LogOff {
  */
 export const logOff: CommandSpec<LogOff> = {
   type: 'logOff',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Start ▸ Log Off',
   prompt: 'logoff',
   query: (world, { node }) =>

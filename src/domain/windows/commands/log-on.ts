@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -30,7 +30,7 @@ function hasCachedCredentials({ knownUsers = [] }: ComputerNode, name: string): 
   return ['Administrator', ...knownUsers].some((user) => sameName(user, name));
 }
 
-function checkPasswordChange(account: Account, { newPassword }: LogOn): Rejection {
+function checkPasswordChange(account: Account, { newPassword }: LogOn): CheckResult {
   if (!account.mustChangePassword) return null;
   if (newPassword === undefined) return rejectIf(true, 'logon.mustChangePassword', { account: account.name });
   return (
@@ -40,7 +40,7 @@ function checkPasswordChange(account: Account, { newPassword }: LogOn): Rejectio
 }
 
 /** Validates a domain logon. As in Windows, an unknown name and a wrong password give the same error. */
-function checkDomainLogon(world: World, node: ComputerNode, command: LogOn): Rejection {
+function checkDomainLogon(world: World, node: ComputerNode, command: LogOn): CheckResult {
   const name = normalizePrincipalName(world, command.account);
   const account = findAccountByName(world, name);
   const needsDirectory = !hasCachedCredentials(node, name) || account?.mustChangePassword === true;
@@ -53,7 +53,7 @@ function checkDomainLogon(world: World, node: ComputerNode, command: LogOn): Rej
   );
 }
 
-function checkLogon(world: World, command: LogOn): Rejection {
+function checkLogon(world: World, command: LogOn): CheckResult {
   const node = getNodeByName(world, command.node);
   if (!isLocal(node, command.account)) return checkDomainLogon(world, node, command);
   return rejectIf(command.password !== DEFAULT_ADMIN_PASSWORD, 'logon.failed', { account: command.account });

@@ -1,8 +1,8 @@
-import { assertDefined, type Rejection, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findDiskByLetter, findNodeByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { MountPoint } from '../../hardware/world.ts';
-import { nodesMountingDisk } from '../storage.ts';
+import { listNodesWithDiskMounted } from '../storage.ts';
 import { findDiskByLetterOrMountPath } from '../volumes.ts';
 
 /** Matches a folder directly under a drive root, such as `S:\Logs`. */
@@ -14,14 +14,14 @@ function parseMountPath(path: string): { readonly letter: string; readonly folde
 }
 
 /** Checks that the path is an unused folder on another shared NTFS volume mounted here (L-14, L-15). */
-export function checkMountPath(world: World, nodeName: string, path: string, number: number): Rejection {
+export function checkMountPath(world: World, nodeName: string, path: string, number: number): CheckResult {
   const parts = parseMountPath(path);
   if (parts === null) return rejectIf(true, 'mount.pathInvalid', { path });
   const { letter } = parts;
   const host = findDiskByLetter(world, letter);
   const node = findNodeByName(world, nodeName);
   const isHostMounted =
-    host !== undefined && node !== undefined && nodesMountingDisk(world, host.id).includes(node.id);
+    host !== undefined && node !== undefined && listNodesWithDiskMounted(world, host.id).includes(node.id);
   const isReserved = rows(world, 'job').some(
     ({ jobKind, state, payload }) =>
       jobKind === 'formatVolume' &&

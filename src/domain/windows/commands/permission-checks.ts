@@ -1,4 +1,4 @@
-import { type Rejection, rejectIf } from '../../core/checks.ts';
+import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { DomainGroup } from '../principals.ts';
@@ -16,8 +16,8 @@ function userAt(world: World, from: string | undefined): string | null {
 function checkLoggedOnUser(
   world: World,
   from: string | undefined,
-  check: (user: string) => Rejection,
-): Rejection {
+  check: (user: string) => CheckResult,
+): CheckResult {
   const user = userAt(world, from);
   return (
     (from === undefined ? null : checkNodeExists(world, from)) ??
@@ -27,7 +27,7 @@ function checkLoggedOnUser(
 }
 
 /** Checks that the user at `from` is a local administrator on `node`, which must exist (L-47, E-35). */
-export function checkLocalAdmin(world: World, from: string | undefined, node: string): Rejection {
+export function checkLocalAdmin(world: World, from: string | undefined, node: string): CheckResult {
   return checkLoggedOnUser(world, from, (user) =>
     rejectIf(!isLocalAdministrator(world, getNodeByName(world, node), user), 'logon.notLocalAdministrator', {
       account: user,
@@ -41,7 +41,7 @@ export function checkUserInGroups(
   world: World,
   from: string | undefined,
   groups: readonly DomainGroup[],
-): Rejection {
+): CheckResult {
   return checkLoggedOnUser(world, from, (user) => {
     const missing = groups.find((group) => !isInDomainGroup(world, user, group));
     return rejectIf(missing !== undefined, 'logon.notInGroup', { account: user, group: missing ?? '' });
@@ -49,7 +49,7 @@ export function checkUserInGroups(
 }
 
 /** Checks that the user at `from` is an Exchange Full Administrator (E-35). */
-export function checkExchangeFullAdmin(world: World, from: string | undefined): Rejection {
+export function checkExchangeFullAdmin(world: World, from: string | undefined): CheckResult {
   return checkLoggedOnUser(world, from, (user) =>
     rejectIf(exchangeRoleOf(world, user) !== 'fullAdministrator', 'exchange.notFullAdministrator', {
       account: user,

@@ -1,4 +1,10 @@
-import { assertDefined, type Rejection, rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import {
+  assertDefined,
+  type CheckResult,
+  rejectIf,
+  runChecks,
+  singleNameCommandSchema,
+} from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -13,7 +19,7 @@ export interface PressPowerButton {
 }
 
 /** Windows ignores a short press while it is starting, shutting down or hung. */
-function checkButtonResponds(world: World, device: Device): Rejection {
+function checkButtonResponds(world: World, device: Device): CheckResult {
   if (!isDeviceOn(world, device.id)) {
     return rejectIf(!hasPower(world, device.id), 'device.noPower', { device: device.name });
   }
@@ -27,7 +33,7 @@ function checkButtonResponds(world: World, device: Device): Rejection {
 /** Briefly presses the power button to turn a device on, shut Windows down or turn a storage array off. */
 export const pressPowerButton: CommandSpec<PressPowerButton> = {
   type: 'pressPowerButton',
-  schema: () => singleNameSchema('device'),
+  schema: () => singleNameCommandSchema('device'),
   place: 'Rack room ▸ power button; wiring list ▸ Press power button',
   query(world, { device: name }) {
     const verdict = runChecks([

@@ -1,4 +1,4 @@
-import { runChecks, singleNameSchema } from '../../core/checks.ts';
+import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import { createDefaultConnections } from '../clean-install.ts';
@@ -51,7 +51,7 @@ export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): 
 /** Reinstalls Windows from CD with the same computer name, for recovery without an ASR set. */
 export const reinstallWindows: CommandSpec<ReinstallWindows> = {
   type: 'reinstallWindows',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Windows Setup ▸ ENTER',
   query(world, { node }) {
     const verdict = runChecks([() => checkReadyForTextSetup(world, node)]);

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { findNodeByName, rows } from '../../core/tables.ts';
@@ -7,7 +7,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
 import type { Disk } from '../../hardware/world.ts';
-import { findDiskResource, nodesMountingDisk } from '../storage.ts';
+import { findDiskResource, listNodesWithDiskMounted } from '../storage.ts';
 import type { ComputerNode } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
@@ -24,9 +24,11 @@ export interface RemoveDriveLetter {
 }
 
 /** Checks that the volume is mounted with a drive letter on this computer. */
-function checkHasDriveLetter(world: World, node: string, number: number): Rejection {
+function checkHasDriveLetter(world: World, node: string, number: number): CheckResult {
   const disk = getDiskByNumber(world, number);
-  const isMounted = nodesMountingDisk(world, disk.id).includes(assertDefined(findNodeByName(world, node)).id);
+  const isMounted = listNodesWithDiskMounted(world, disk.id).includes(
+    assertDefined(findNodeByName(world, node)).id,
+  );
   return rejectIf(!isMounted || (disk.volume?.letter ?? '') === '', 'letter.none', { disk: number, node });
 }
 
@@ -50,7 +52,7 @@ function removeLetterOnNode(tx: Tx, node: ComputerNode, { id, mountedOn, volume 
   const inFolder = volume?.mountedAt !== undefined;
   const others = (mountedOn ?? []).filter((other) => other !== node.id);
   const keepsLetter =
-    !isClusterDisk && !inFolder && nodesMountingDisk(tx.world, id).some((other) => other !== node.id);
+    !isClusterDisk && !inFolder && listNodesWithDiskMounted(tx.world, id).some((other) => other !== node.id);
   if (mountedOn !== undefined && !isClusterDisk && !inFolder) tx.patch('disk', id, { mountedOn: others });
   if (!keepsLetter) tx.patch('disk', id, { volume: { ...assertDefined(volume ?? undefined), letter: '' } });
 }

@@ -1,6 +1,6 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { GroupMembershipFields } from './group-membership.ts';
-import { createGroupMembershipCommand } from './group-membership.ts';
+import { createGroupMembershipSpec } from './group-membership.ts';
 
 export interface RemoveFromGroup extends GroupMembershipFields {
   readonly type: 'removeFromGroup';
@@ -13,5 +13,5 @@ export const removeFromGroup: CommandSpec<RemoveFromGroup> = {
   type: 'removeFromGroup',
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /delete',
-  ...createGroupMembershipCommand(false),
+  ...createGroupMembershipSpec(false),
 };

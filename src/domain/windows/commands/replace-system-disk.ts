@@ -1,4 +1,4 @@
-import { rejectIf, runChecks, singleNameSchema } from '../../core/checks.ts';
+import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import { computerState } from '../computers.ts';
@@ -12,7 +12,7 @@ export interface ReplaceSystemDisk {
 /** Replaces a failed system disk with a blank one. The server must be powered off. */
 export const replaceSystemDisk: CommandSpec<ReplaceSystemDisk> = {
   type: 'replaceSystemDisk',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Wiring list ▸ Replace system disk',
   query: (world, { node }) =>
     runChecks([

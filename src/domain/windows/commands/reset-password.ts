@@ -1,19 +1,19 @@
 import { z } from 'zod/mini';
 import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { CommandOrigin } from './directory-support.ts';
+import type { SourceComputerFields } from './directory-support.ts';
 import {
   checkAccountExists,
   checkDomainAdmin,
   checkPasswordPolicy,
-  commandOriginSchemaFields,
   getAccountByName,
   invalidateServicePassword,
+  sourceComputerSchemaFields,
   updateAccount,
 } from './directory-support.ts';
 
 /** Changes the password only in Active Directory (F-25). */
-export interface ResetPassword extends CommandOrigin {
+export interface ResetPassword extends SourceComputerFields {
   readonly type: 'resetPassword';
   readonly name: string;
   readonly password: string;
@@ -28,7 +28,7 @@ export const resetPassword: CommandSpec<ResetPassword> = {
       name: z.string(),
       password: z.string(),
       mustChangePassword: z.boolean(),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Active Directory Users and Computers ▸ user ▸ Reset Password',
   prompt: 'dsmod user -pwd',

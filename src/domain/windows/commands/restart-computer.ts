@@ -1,4 +1,4 @@
-import { singleNameSchema } from '../../core/checks.ts';
+import { singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from './computer-checks.ts';
 import { validateShutdown } from './shut-down-computer.ts';
@@ -11,7 +11,7 @@ export interface RestartComputer {
 /** Shuts down Windows cleanly and restarts the computer. */
 export const restartComputer: CommandSpec<RestartComputer> = {
   type: 'restartComputer',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Desktop ▸ Start ▸ Shut Down ▸ Restart',
   prompt: 'shutdown /r /m \\\\<node>',
   query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs + world.timing.bootMs),

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
@@ -15,7 +15,7 @@ export interface SetLunMask {
 }
 
 /** Checks that the storage array is on and supports LUN masking, which is unavailable on a SCSI bus. */
-function checkMaskingAvailable(world: World, disk: number): Rejection {
+function checkMaskingAvailable(world: World, disk: number): CheckResult {
   const array = world.entities.device[getDiskByNumber(world, disk).array];
   const supportsMasking =
     array !== undefined &&

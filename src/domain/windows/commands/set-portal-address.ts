@@ -1,6 +1,6 @@
 import { z } from 'zod/mini';
 import { isUsableHostAddress, isValidAddress, isValidMask } from '../../core/addresses.ts';
-import { assertDefined, portIdSchema, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, portIdSchema, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
@@ -17,7 +17,7 @@ export interface SetPortalAddress {
 }
 
 /** Checks that this is an iSCSI port and that its storage array is on, so that it can be configured. */
-function checkPortalConfigurable(world: World, port: SetPortalAddress['port']): Rejection {
+function checkPortalConfigurable(world: World, port: SetPortalAddress['port']): CheckResult {
   const row = world.entities.port[port];
   const device = row === undefined ? undefined : world.entities.device[row.device];
   if (device === undefined) return rejectIf(true, 'port.unknown', { port });

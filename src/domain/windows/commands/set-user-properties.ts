@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
 import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { CommandOrigin } from './directory-support.ts';
+import type { SourceComputerFields } from './directory-support.ts';
 import {
   checkAccountExists,
   checkDomainAdmin,
-  commandOriginSchemaFields,
   getAccountByName,
+  sourceComputerSchemaFields,
   updateAccount,
 } from './directory-support.ts';
 
-export interface SetUserProperties extends CommandOrigin {
+export interface SetUserProperties extends SourceComputerFields {
   readonly type: 'setUserProperties';
   readonly name: string;
   readonly displayName?: string;
@@ -27,7 +27,7 @@ export const setUserProperties: CommandSpec<SetUserProperties> = {
       displayName: z.optional(z.string()),
       passwordNeverExpires: z.optional(z.boolean()),
       mustChangePassword: z.optional(z.boolean()),
-      ...commandOriginSchemaFields,
+      ...sourceComputerSchemaFields,
     }),
   place: 'Active Directory Users and Computers ▸ user ▸ Properties',
   prompt: 'dsmod user',

@@ -1,4 +1,4 @@
-import { runChecks, singleNameSchema } from '../../core/checks.ts';
+import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason, Verdict } from '../../core/reasons.ts';
 import { findNodeByName } from '../../core/tables.ts';
@@ -24,7 +24,7 @@ export function validateShutdown(world: World, name: string, durationMs: number)
 /** Shuts down Windows cleanly and powers off the server. */
 export const shutDownComputer: CommandSpec<ShutDownComputer> = {
   type: 'shutDownComputer',
-  schema: () => singleNameSchema('node'),
+  schema: () => singleNameCommandSchema('node'),
   place: 'Desktop ▸ Start ▸ Shut Down ▸ Shut down',
   prompt: 'shutdown /s /m \\\\<node>',
   query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs),

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { assertDefined, type Rejection, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { nicId, portId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
@@ -29,7 +29,7 @@ function resolveAdapters(world: World, { node, adapters }: TeamAdapters): readon
 }
 
 /** Checks that each adapter exists, is not already in a team and is not bound to NLB. */
-function checkAdaptersAvailable(world: World, command: TeamAdapters): Rejection {
+function checkAdaptersAvailable(world: World, command: TeamAdapters): CheckResult {
   const { node, adapters } = command;
   const device = world.entities.device[getNodeByName(world, node).device]?.name ?? '';
   const teamed = adapters.find((adapter) => findTeamByPort(world, portId(device, adapter)) !== undefined);

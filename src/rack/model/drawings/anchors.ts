@@ -1,11 +1,11 @@
 import type { DrawingAnchors } from '../anchor-types.ts';
-import type { Drawing } from './svg.ts';
+import type { SvgDrawing } from './svg.ts';
 
 /** Matches the ID of an anchor, which is an invisible shape that marks a position. */
 const ANCHOR = /^(port|led|label|slot|hit)-(.+)$/;
 
 /** Extracts the shapes whose IDs start with `port-`, `led-`, `label-`, `slot-` or `hit-`. */
-export function extractAnchors({ shapes }: Drawing): DrawingAnchors {
+export function extractAnchors({ shapes }: SvgDrawing): DrawingAnchors {
   const side: { [K in keyof DrawingAnchors]: Record<string, DrawingAnchors[K][string]> } = {
     ports: {},
     leds: {},

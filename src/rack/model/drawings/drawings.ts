@@ -2,62 +2,70 @@ import type { DrawingAnchors } from '../anchor-types.ts';
 import type { RackSide } from '../view-model.ts';
 import { extractAnchors } from './anchors.ts';
 import { BLUE_STEEL, VIOLET_STEEL, WARM_GRAY } from './metal.ts';
-import { fcSwitchRear, hubRear, lanSwitchRear, networkDeviceFront } from './network.ts';
-import { pciServerRear } from './pci-server.ts';
-import { cableTray, ceilingLight, rackBase, rackTop, rackUnit } from './rack.ts';
-import { serverFront, serverRear, smallServerFront, smallServerRear } from './servers.ts';
+import { drawFcSwitchRear, drawHubRear, drawLanSwitchRear, drawNetworkDeviceFront } from './network.ts';
+import { drawPciServerRear } from './pci-server.ts';
+import { drawCableTray, drawCeilingLight, drawEmptyRackUnit, drawRackBase, drawRackTop } from './rack.ts';
+import { drawServerFront, drawServerRear, drawSmallServerFront, drawSmallServerRear } from './servers.ts';
 import {
-  genericDeviceDrawing,
-  powerStripFront,
-  powerStripRear,
-  storageArrayFront,
-  storageArrayRear,
-  upsFront,
-  upsRear,
+  drawGenericDevice,
+  drawPowerStripFront,
+  drawPowerStripRear,
+  drawStorageArrayFront,
+  drawStorageArrayRear,
+  drawUpsFront,
+  drawUpsRear,
 } from './storage-power.ts';
-import { type Drawing, serializeSvg } from './svg.ts';
+import { type SvgDrawing, serializeSvg } from './svg.ts';
 
 /** The functions that draw the front and rear of a device model. */
 interface ModelDrawings {
   readonly units: number;
-  readonly front: () => Drawing;
+  readonly front: () => SvgDrawing;
   /** `slots` contains the port name of each slot's card, or an empty string for an empty slot. */
-  readonly rear: (slots: readonly string[]) => Drawing;
+  readonly rear: (slots: readonly string[]) => SvgDrawing;
 }
 
 /** Drawings keyed by the `model` value that level files use. */
 const models: Readonly<Record<string, ModelDrawings>> = {
-  'server-2u': { units: 2, front: serverFront, rear: () => serverRear('fc') },
-  'server-2u-scsi': { units: 2, front: serverFront, rear: () => serverRear('scsi') },
-  'server-2u-pci': { units: 2, front: serverFront, rear: pciServerRear },
-  'server-1u': { units: 1, front: smallServerFront, rear: smallServerRear },
-  'lan-switch-16': { units: 1, front: () => networkDeviceFront(BLUE_STEEL), rear: lanSwitchRear },
-  'hub-8': { units: 1, front: () => networkDeviceFront(WARM_GRAY), rear: hubRear },
-  'fc-switch-8': { units: 1, front: () => networkDeviceFront(VIOLET_STEEL), rear: () => fcSwitchRear() },
+  'server-2u': { units: 2, front: drawServerFront, rear: () => drawServerRear('fc') },
+  'server-2u-scsi': { units: 2, front: drawServerFront, rear: () => drawServerRear('scsi') },
+  'server-2u-pci': { units: 2, front: drawServerFront, rear: drawPciServerRear },
+  'server-1u': { units: 1, front: drawSmallServerFront, rear: drawSmallServerRear },
+  'lan-switch-16': { units: 1, front: () => drawNetworkDeviceFront(BLUE_STEEL), rear: drawLanSwitchRear },
+  'hub-8': { units: 1, front: () => drawNetworkDeviceFront(WARM_GRAY), rear: drawHubRear },
+  'fc-switch-8': {
+    units: 1,
+    front: () => drawNetworkDeviceFront(VIOLET_STEEL),
+    rear: () => drawFcSwitchRear(),
+  },
   'fc-hub-8': {
     units: 1,
-    front: () => networkDeviceFront(WARM_GRAY),
-    rear: () => fcSwitchRear(WARM_GRAY, '#474b46'),
+    front: () => drawNetworkDeviceFront(WARM_GRAY),
+    rear: () => drawFcSwitchRear(WARM_GRAY, '#474b46'),
   },
-  'storage-array': { units: 3, front: storageArrayFront, rear: () => storageArrayRear('fc') },
-  'storage-array-scsi': { units: 3, front: storageArrayFront, rear: () => storageArrayRear('scsi') },
-  'storage-array-basic': { units: 3, front: storageArrayFront, rear: () => storageArrayRear('scsi') },
-  'storage-array-iscsi': { units: 3, front: storageArrayFront, rear: () => storageArrayRear('iscsi') },
-  'power-strip-8': { units: 1, front: powerStripFront, rear: powerStripRear },
-  'ups-2u': { units: 2, front: upsFront, rear: upsRear },
-  'plain-1u': { units: 1, front: () => genericDeviceDrawing(1), rear: () => genericDeviceDrawing(1) },
-  'plain-2u': { units: 2, front: () => genericDeviceDrawing(2), rear: () => genericDeviceDrawing(2) },
-  'plain-3u': { units: 3, front: () => genericDeviceDrawing(3), rear: () => genericDeviceDrawing(3) },
+  'storage-array': { units: 3, front: drawStorageArrayFront, rear: () => drawStorageArrayRear('fc') },
+  'storage-array-scsi': { units: 3, front: drawStorageArrayFront, rear: () => drawStorageArrayRear('scsi') },
+  'storage-array-basic': { units: 3, front: drawStorageArrayFront, rear: () => drawStorageArrayRear('scsi') },
+  'storage-array-iscsi': {
+    units: 3,
+    front: drawStorageArrayFront,
+    rear: () => drawStorageArrayRear('iscsi'),
+  },
+  'power-strip-8': { units: 1, front: drawPowerStripFront, rear: drawPowerStripRear },
+  'ups-2u': { units: 2, front: drawUpsFront, rear: drawUpsRear },
+  'plain-1u': { units: 1, front: () => drawGenericDevice(1), rear: () => drawGenericDevice(1) },
+  'plain-2u': { units: 2, front: () => drawGenericDevice(2), rear: () => drawGenericDevice(2) },
+  'plain-3u': { units: 3, front: () => drawGenericDevice(3), rear: () => drawGenericDevice(3) },
 };
 
 /** Drawings of the room's fixtures. */
 const room = {
-  'rack-top': rackTop,
-  'rack-unit': rackUnit,
-  'rack-base': rackBase,
-  'ceiling-light': ceilingLight,
-  'cable-tray': cableTray,
-} as const satisfies Readonly<Record<string, () => Drawing>>;
+  'rack-top': drawRackTop,
+  'rack-unit': drawEmptyRackUnit,
+  'rack-base': drawRackBase,
+  'ceiling-light': drawCeilingLight,
+  'cable-tray': drawCableTray,
+} as const satisfies Readonly<Record<string, () => SvgDrawing>>;
 
 /** The name of a room fixture, such as a rack section or a ceiling light. */
 export type RoomDrawingName = keyof typeof room;
@@ -67,7 +75,7 @@ export const ROOM_DRAWING_NAMES = Object.keys(room) as readonly RoomDrawingName[
 /** The names of all device models that have a drawing. */
 export const MODELS_WITH_DRAWINGS: readonly string[] = Object.keys(models);
 
-const drawings = new Map<string, Drawing>();
+const drawings = new Map<string, SvgDrawing>();
 const sides = new Map<string, DrawingAnchors>();
 
 /** Returns a model's height in rack units, or undefined if it has no drawing. */
@@ -75,7 +83,7 @@ export function getModelHeightUnits(model: string): number | undefined {
   return models[model]?.units;
 }
 
-export function getRoomDrawing(name: RoomDrawingName): Drawing {
+export function getRoomDrawing(name: RoomDrawingName): SvgDrawing {
   return getOrCreate(drawings, name, room[name]);
 }
 
@@ -88,7 +96,7 @@ export function buildDrawingKey(model: string, slots: readonly string[]): string
 }
 
 /** Returns the drawing for one side of a model, or undefined if there is none. */
-export function getDeviceDrawing(model: string, side: RackSide): Drawing | undefined {
+export function getDeviceDrawing(model: string, side: RackSide): SvgDrawing | undefined {
   const [name = '', ...slots] = model.split(SLOT_SEPARATOR);
   const drawn = models[name];
   return drawn === undefined

@@ -48,7 +48,12 @@ export const VIOLET_STEEL: MetalPalette = {
   bottom: '#3b3659',
 };
 /** Used for power equipment. */
-export const BLACK: MetalPalette = { light: '#838e97', top: '#48515a', middle: '#363e45', bottom: '#262c32' };
+export const BLACK_STEEL: MetalPalette = {
+  light: '#838e97',
+  top: '#48515a',
+  middle: '#363e45',
+  bottom: '#262c32',
+};
 /** Used for hubs. */
 export const WARM_GRAY: MetalPalette = {
   light: '#b9bbb5',
@@ -139,14 +144,14 @@ function createDefs(metal: MetalPalette): readonly Shape[] {
 }
 
 /** Draws a chassis with mounting ears, screws, a highlight along the top and a shadow along the bottom. */
-export function chassis(units: number): readonly ShapeTree[] {
+export function drawChassis(units: number): readonly ShapeTree[] {
   const height = units * RACK_UNIT_MM - 1;
   return [
     rect(0, 0, MOUNTING_EAR_WIDTH, height, { fill: 'url(#ear)', rx: 1 }),
     rect(DEVICE_WIDTH - MOUNTING_EAR_WIDTH, 0, MOUNTING_EAR_WIDTH, height, { fill: 'url(#ear)', rx: 1 }),
     ...[7, height - 7].flatMap((y) => [
-      screw(MOUNTING_EAR_WIDTH / 2, y),
-      screw(DEVICE_WIDTH - MOUNTING_EAR_WIDTH / 2, y),
+      drawScrew(MOUNTING_EAR_WIDTH / 2, y),
+      drawScrew(DEVICE_WIDTH - MOUNTING_EAR_WIDTH / 2, y),
     ]),
     rect(MOUNTING_EAR_WIDTH, 0, DEVICE_WIDTH - 2 * MOUNTING_EAR_WIDTH, height, { fill: 'url(#face)' }),
     rect(MOUNTING_EAR_WIDTH, 0, DEVICE_WIDTH - 2 * MOUNTING_EAR_WIDTH, height, { fill: 'url(#sheen)' }),
@@ -175,7 +180,7 @@ export function chassis(units: number): readonly ShapeTree[] {
 }
 
 /** Draws a Phillips screw. */
-export function screw(x: number, y: number, r = 3.1): ShapeTree {
+export function drawScrew(x: number, y: number, r = 3.1): ShapeTree {
   return [
     circle(x, y + 0.5, r + 0.5, { fill: '#000000', 'fill-opacity': 0.45 }),
     circle(x, y, r, { fill: 'url(#screw)' }),
@@ -187,7 +192,7 @@ export function screw(x: number, y: number, r = 3.1): ShapeTree {
 }
 
 /** Draws a raised panel with a highlighted edge, such as a power supply, controller or card. */
-export function raisedPanel(
+export function drawRaisedPanel(
   x: number,
   y: number,
   width: number,
@@ -208,7 +213,7 @@ export function raisedPanel(
 }
 
 /** Draws a recessed panel. */
-export function recessedPanel(
+export function drawRecessedPanel(
   x: number,
   y: number,
   width: number,
@@ -226,7 +231,7 @@ export function recessedPanel(
 }
 
 /** Draws a ventilation grille with round holes or slots. */
-export function vents(
+export function drawVents(
   x: number,
   y: number,
   width: number,

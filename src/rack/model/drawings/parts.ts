@@ -1,5 +1,5 @@
-import { raisedPanel, recessedPanel } from './metal.ts';
-import { circle, path, rect, reusableShape, round, type ShapeTree, svgElement } from './svg.ts';
+import { drawRaisedPanel, drawRecessedPanel } from './metal.ts';
+import { circle, formatCoordinate, path, rect, reusableShape, type ShapeTree, svgElement } from './svg.ts';
 
 /**
  * The strip below the labels in which cables run horizontally. `y` is the position of the first cable, and
@@ -38,7 +38,7 @@ export function labelAnchor(key: string, cx: number, cy: number, size: number): 
 }
 
 /** Draws an unlit LED. The scene adds the glow. */
-export function led(key: string, cx: number, cy: number, r = 2.6): ShapeTree {
+export function drawLed(key: string, cx: number, cy: number, r = 2.6): ShapeTree {
   return [
     reusableShape(`lamp-${r}`, cx, cy, () => [
       circle(0, 0, r + 1, { fill: '#000000', 'fill-opacity': 0.6 }),
@@ -60,7 +60,7 @@ export function hitArea(key: string, x: number, y: number, width: number, height
 }
 
 /** Draws an RJ-45 port with a metal shell, a latch notch and eight gold contacts. */
-export function rj45Port(
+export function drawRj45Port(
   key: string,
   x: number,
   y: number,
@@ -82,19 +82,19 @@ function rj45Shape(width: number, height: number, head: number): ShapeTree {
     width: width * 0.76,
     height: (height - head) * 0.62,
   };
-  const [wide, high] = [round(inner.width / 18), round(inner.height * 0.34)];
+  const [wide, high] = [formatCoordinate(inner.width / 18), formatCoordinate(inner.height * 0.34)];
   const contacts = Array.from(
     { length: 8 },
     (_, index) =>
-      `M${round(inner.x + (inner.width / 8) * (index + 0.28))} ${round(inner.y)}h${wide}v${high}h-${wide}Z`,
+      `M${formatCoordinate(inner.x + (inner.width / 8) * (index + 0.28))} ${formatCoordinate(inner.y)}h${wide}v${high}h-${wide}Z`,
   ).join('');
-  const notch = round((height - head) * 0.16);
-  const [step, gap] = [round(inner.width * 0.26), round(inner.width * 0.48)];
+  const notch = formatCoordinate((height - head) * 0.16);
+  const [step, gap] = [formatCoordinate(inner.width * 0.26), formatCoordinate(inner.width * 0.48)];
   return [
     rect(-0.7, -0.5, width + 1.4, height + 1.6, { rx: 1.6, fill: '#000000', 'fill-opacity': 0.5 }),
     rect(0, 0, width, height, { rx: 1.2, fill: 'url(#shell)' }),
     path(
-      `M${round(inner.x)} ${round(inner.y)}h${round(inner.width)}v${round(inner.height)}h-${step}v${notch}h-${gap}v-${notch}h-${step}Z`,
+      `M${formatCoordinate(inner.x)} ${formatCoordinate(inner.y)}h${formatCoordinate(inner.width)}v${formatCoordinate(inner.height)}h-${step}v${notch}h-${gap}v-${notch}h-${step}Z`,
       { fill: 'url(#socket)' },
     ),
     path(contacts, { fill: 'url(#gold)' }),
@@ -102,7 +102,7 @@ function rj45Shape(width: number, height: number, head: number): ShapeTree {
 }
 
 /** Draws an RJ-45 port with LEDs in its top corners, which leaves space above it for the port number. */
-export function rj45PortWithLeds(
+export function drawRj45PortWithLeds(
   key: string,
   x: number,
   y: number,
@@ -112,14 +112,14 @@ export function rj45PortWithLeds(
 ): ShapeTree {
   const head = 4.2;
   return [
-    rj45Port(key, x, y, width, height, lane, head),
-    led(`link-${key}`, x + 2.9, y + 2.4, 1.9),
-    led(`act-${key}`, x + width - 2.9, y + 2.4, 1.9),
+    drawRj45Port(key, x, y, width, height, lane, head),
+    drawLed(`link-${key}`, x + 2.9, y + 2.4, 1.9),
+    drawLed(`act-${key}`, x + width - 2.9, y + 2.4, 1.9),
   ];
 }
 
 /** Draws a duplex LC fiber port in its cage. */
-export function fibreChannelPort(
+export function drawFibreChannelPort(
   key: string,
   x: number,
   y: number,
@@ -152,7 +152,7 @@ function fibreShape(width: number, height: number): ShapeTree {
 }
 
 /** Draws a D-shaped high-density SCSI port with two rows of pins. */
-export function scsiPort(
+export function drawScsiPort(
   key: string,
   x: number,
   y: number,
@@ -172,18 +172,21 @@ function scsiShape(width: number, height: number): ShapeTree {
       rect(width * 0.14 + (width * 0.72 * index) / 12, height * row - 0.8, 1, 1.6, { fill: 'url(#gold)' }),
     ),
   );
-  const slant = round(width * 0.06);
+  const slant = formatCoordinate(width * 0.06);
   return [
-    path(`M0 0h${width}l-${slant} ${height}h${round(-width * 0.88)}Z`, { fill: 'url(#shell)' }),
-    path(`M3 2.5h${width - 6}l${round(-width * 0.05)} ${height - 5}h${round(-width * 0.9 + 6)}Z`, {
-      fill: 'url(#socket)',
-    }),
+    path(`M0 0h${width}l-${slant} ${height}h${formatCoordinate(-width * 0.88)}Z`, { fill: 'url(#shell)' }),
+    path(
+      `M3 2.5h${width - 6}l${formatCoordinate(-width * 0.05)} ${height - 5}h${formatCoordinate(-width * 0.9 + 6)}Z`,
+      {
+        fill: 'url(#socket)',
+      },
+    ),
     pins,
   ];
 }
 
 /** Draws a C14 power inlet. */
-export function powerInlet(
+export function drawPowerInlet(
   key: string,
   x: number,
   y: number,
@@ -215,7 +218,7 @@ function inletShape(width: number, height: number): ShapeTree {
 }
 
 /** Draws a C13 power outlet. */
-export function powerOutlet(
+export function drawPowerOutlet(
   key: string,
   x: number,
   y: number,
@@ -257,9 +260,12 @@ function outletShape(width: number, height: number): ShapeTree {
  * as a fraction of the height.
  */
 function beveledOutline(width: number, height: number, frame: number, side: number): string {
-  const [up, cut] = [round(height * side), [round(width * 0.16), round(height * 0.26)]] as const;
-  const top = round(width * 0.68 - 2 * frame);
-  return `M${frame} ${round(height - frame)}v-${up}l${cut[0]} -${cut[1]}h${top}l${cut[0]} ${cut[1]}v${up}Z`;
+  const [up, cut] = [
+    formatCoordinate(height * side),
+    [formatCoordinate(width * 0.16), formatCoordinate(height * 0.26)],
+  ] as const;
+  const top = formatCoordinate(width * 0.68 - 2 * frame);
+  return `M${frame} ${formatCoordinate(height - frame)}v-${up}l${cut[0]} -${cut[1]}h${top}l${cut[0]} ${cut[1]}v${up}Z`;
 }
 
 /**
@@ -267,7 +273,13 @@ function beveledOutline(width: number, height: number, frame: number, side: numb
  * a button and opens the server screen when clicked. On a short plate, the LED is to the left of both text
  * lines, so that the name can span both lines when the view is zoomed out.
  */
-export function namePlate(x: number, y: number, width: number, height: number, console: boolean): ShapeTree {
+export function drawNamePlate(
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+  console: boolean,
+): ShapeTree {
   const face = [
     rect(x, y, width, height, { rx: 2, fill: 'url(#plate)', stroke: '#000000', 'stroke-width': 0.8 }),
     rect(x + 0.7, y + 0.7, width - 1.4, height - 1.4, {
@@ -282,7 +294,7 @@ export function namePlate(x: number, y: number, width: number, height: number, c
   if (height < 40) {
     return [
       ...face,
-      led('status', x + 8.5, y + height / 2, 3.4),
+      drawLed('status', x + 8.5, y + height / 2, 3.4),
       textAnchor('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
       textAnchor('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
       console ? textAnchor('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
@@ -293,7 +305,7 @@ export function namePlate(x: number, y: number, width: number, height: number, c
   return [
     ...face,
     textAnchor('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
-    led('status', x + 9.5, statusY, 3.4),
+    drawLed('status', x + 9.5, statusY, 3.4),
     textAnchor('status', x + 17, statusY - 7.5, width - 20, 15),
     console ? textAnchor('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
     hitBox,
@@ -301,35 +313,41 @@ export function namePlate(x: number, y: number, width: number, height: number, c
 }
 
 /** Draws the rear of a power supply, with its fan, inlet and LED. */
-export function powerSupply(key: string, x: number, y: number, height: number, lane: CableLane): ShapeTree {
+export function drawPowerSupply(
+  key: string,
+  x: number,
+  y: number,
+  height: number,
+  lane: CableLane,
+): ShapeTree {
   const middle = y + height * 0.46;
   const isLow = height < 40;
   return [
-    raisedPanel(x, y, 70, height),
+    drawRaisedPanel(x, y, 70, height),
     isLow ? labelAnchor(key, x + 17, y + 6.2, 8) : labelAnchor(key, x + 55, y + 8.8, 10),
     framedFan(
       x + 19 + (isLow ? 0 : 4),
       middle + (isLow ? 5.5 : 2),
       isLow ? 7.6 : Math.min(20, height * 0.29),
     ),
-    powerInlet(key, x + 44.5, isLow ? y + 4 : middle - 8, 21, isLow ? 20 : 22, lane),
-    isLow ? led(key, x + 34.5, y + 6.2, 2.4) : led(key, x + 38, y + 8.8, 2.8),
+    drawPowerInlet(key, x + 44.5, isLow ? y + 4 : middle - 8, 21, isLow ? 20 : 22, lane),
+    isLow ? drawLed(key, x + 34.5, y + 6.2, 2.4) : drawLed(key, x + 38, y + 8.8, 2.8),
   ];
 }
 
 function framedFan(cx: number, cy: number, r: number): ShapeTree {
   // A square frame with rounded corners keeps the fan from looking pasted on.
   return [
-    recessedPanel(cx - r - 1.5, cy - r - 1.5, 2 * r + 3, 2 * r + 3),
-    reusableShape(`fan-${round(r)}`, cx, cy, () => fanShape(r)),
+    drawRecessedPanel(cx - r - 1.5, cy - r - 1.5, 2 * r + 3, 2 * r + 3),
+    reusableShape(`fan-${formatCoordinate(r)}`, cx, cy, () => fanShape(r)),
   ];
 }
 
 function fanShape(r: number): ShapeTree {
-  const arm = round(r * 0.69);
+  const arm = formatCoordinate(r * 0.69);
   const blades = Array.from({ length: 7 }, (_, index) =>
     path(
-      `M0 0q${round(r * 0.6)} ${round(-r * 0.42)} ${round(r * 0.34)} ${round(-r * 0.86)}q${round(-r * 0.36)} ${round(r * 0.3)} ${round(-r * 0.34)} ${round(r * 0.86)}Z`,
+      `M0 0q${formatCoordinate(r * 0.6)} ${formatCoordinate(-r * 0.42)} ${formatCoordinate(r * 0.34)} ${formatCoordinate(-r * 0.86)}q${formatCoordinate(-r * 0.36)} ${formatCoordinate(r * 0.3)} ${formatCoordinate(-r * 0.34)} ${formatCoordinate(r * 0.86)}Z`,
       {
         fill: '#333e46',
         transform: `rotate(${Math.round((360 / 7) * index)})`,

@@ -1,24 +1,24 @@
 import {
-  chassis,
   DEVICE_WIDTH,
+  drawChassis,
+  drawRaisedPanel,
+  drawRecessedPanel,
+  drawVents,
   GRAPHITE,
   getCommonSvgDefs,
   RACK_UNIT_MM,
-  raisedPanel,
-  recessedPanel,
-  vents,
 } from './metal.ts';
 import {
   type CableLane,
-  fibreChannelPort,
+  drawFibreChannelPort,
+  drawLed,
+  drawNamePlate,
+  drawPowerSupply,
+  drawRj45Port,
+  drawScsiPort,
   labelAnchor,
-  led,
-  namePlate,
-  powerSupply,
-  rj45Port,
-  scsiPort,
 } from './parts.ts';
-import { circle, createDrawing, type Drawing, line, rect, type ShapeTree } from './svg.ts';
+import { circle, createDrawing, line, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
 const LANE: CableLane = { y: 69.5, room: 13 };
@@ -30,24 +30,24 @@ export const PCI_SLOT_COUNT = 3;
  * Draws the rear of a 2U server with two power supplies, an onboard network adapter and PCI slots. `slots`
  * contains each card's port name, or an empty string for a slot with a blanking plate.
  */
-export function pciServerRear(slots: readonly string[]): Drawing {
+export function drawPciServerRear(slots: readonly string[]): SvgDrawing {
   return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(2),
-    powerSupply('psu1', 22, 6, 62, LANE),
-    powerSupply('psu2', 97, 6, 62, LANE),
-    recessedPanel(174, 8, 44, 56, '#2c353d'),
+    ...drawChassis(2),
+    drawPowerSupply('psu1', 22, 6, 62, LANE),
+    drawPowerSupply('psu2', 97, 6, 62, LANE),
+    drawRecessedPanel(174, 8, 44, 56, '#2c353d'),
     ...networkSocket('nic1', 182, 28),
     ...Array.from({ length: PCI_SLOT_COUNT }, (_, index) =>
       slotContents(slots[index] ?? '', SLOT.x + index * SLOT.pitch),
     ),
-    namePlate(382, 6, 78, 58, true),
-    vents(174, 69, 200, 13),
+    drawNamePlate(382, 6, 78, 58, true),
+    drawVents(174, 69, 200, 13),
     line(20, RACK_UNIT_MM * 2 - 7, DEVICE_WIDTH - 20, RACK_UNIT_MM * 2 - 7, '#ffffff', 0.7, 0.06),
   ]);
 }
 
 function slotContents(key: string, x: number): ShapeTree {
-  const plate = [raisedPanel(x, SLOT.y, SLOT.width, SLOT.height), screw(x + SLOT.width - 5, SLOT.y + 5)];
+  const plate = [drawRaisedPanel(x, SLOT.y, SLOT.width, SLOT.height), screw(x + SLOT.width - 5, SLOT.y + 5)];
   if (key === '') return [plate, blankingPlate(x)];
   if (key.startsWith('scsi')) return [plate, scsiCard(key, x)];
   if (key.startsWith('hba')) return [plate, fibreCard(key, x)];
@@ -57,26 +57,26 @@ function slotContents(key: string, x: number): ShapeTree {
 function networkSocket(key: string, x: number, width: number): readonly ShapeTree[] {
   return [
     labelAnchor(key, x + width / 2, 15.6, 10.4),
-    led(`link-${key}`, x + 5.5, 26.6, 2.9),
-    led(`act-${key}`, x + 22.5, 26.6, 2.9),
-    rj45Port(key, x, 33, width, 24, LANE),
+    drawLed(`link-${key}`, x + 5.5, 26.6, 2.9),
+    drawLed(`act-${key}`, x + 22.5, 26.6, 2.9),
+    drawRj45Port(key, x, 33, width, 24, LANE),
   ];
 }
 
 function scsiCard(key: string, x: number): ShapeTree {
   return [
     labelAnchor(key, x + 22, 15.6, 7),
-    led(`link-${key}`, x + 24, 26.6, 2.9),
-    scsiPort(key, x + 3, 34, 42, 17, LANE),
+    drawLed(`link-${key}`, x + 24, 26.6, 2.9),
+    drawScsiPort(key, x + 3, 34, 42, 17, LANE),
   ];
 }
 
 function fibreCard(key: string, x: number): ShapeTree {
   return [
     labelAnchor(key, x + 22, 15.6, 10.4),
-    led(`link-${key}`, x + 16, 26.6, 2.9),
-    led(`act-${key}`, x + 32, 26.6, 2.9),
-    fibreChannelPort(key, x + 10, 34, 28, 19, LANE),
+    drawLed(`link-${key}`, x + 16, 26.6, 2.9),
+    drawLed(`act-${key}`, x + 32, 26.6, 2.9),
+    drawFibreChannelPort(key, x + 10, 34, 28, 19, LANE),
   ];
 }
 

@@ -2,7 +2,6 @@ import { RACK_UNIT_MM } from './metal.ts';
 import {
   circle,
   createDrawing,
-  type Drawing,
   horizontalGradient,
   line,
   path,
@@ -10,6 +9,7 @@ import {
   rect,
   type Shape,
   type ShapeTree,
+  type SvgDrawing,
   svgElement,
   verticalGradient,
 } from './svg.ts';
@@ -27,7 +27,7 @@ export const RACK_TOP_HEIGHT = 40;
 export const RACK_BASE_HEIGHT = 26;
 
 /** Draws one empty rack unit, with the frame, side channels, mounting posts and dark interior. */
-export function rackUnit(): Drawing {
+export function drawEmptyRackUnit(): SvgDrawing {
   return createDrawing(RACK_WIDTH, RACK_UNIT_MM, rackDefs(), [
     rect(0, 0, RACK_WIDTH, RACK_UNIT_MM, { fill: '#04060a' }),
     interior(),
@@ -43,7 +43,7 @@ export function rackUnit(): Drawing {
 }
 
 /** Draws the top beam of a rack, with a name plate and brush strips for cables from the tray. */
-export function rackTop(): Drawing {
+export function drawRackTop(): SvgDrawing {
   return createDrawing(RACK_WIDTH, RACK_TOP_HEIGHT, rackDefs(), [
     path(`M0 ${RACK_TOP_HEIGHT}V8q0 -7 7 -7h${RACK_WIDTH - 14}q7 0 7 7V${RACK_TOP_HEIGHT}Z`, {
       fill: 'url(#beam)',
@@ -70,7 +70,7 @@ export function rackTop(): Drawing {
 }
 
 /** Draws the bottom beam and leveling feet of a rack. */
-export function rackBase(): Drawing {
+export function drawRackBase(): SvgDrawing {
   const feet = [44, RACK_WIDTH - 44].map((x) => [
     rect(x - 5, 18, 10, 6, { fill: '#39434b' }),
     rect(x - 15, 22, 30, 4, { rx: 1.5, fill: '#20272d', stroke: '#556069', 'stroke-width': 0.6 }),
@@ -85,7 +85,7 @@ export function rackBase(): Drawing {
 }
 
 /** Draws a fluorescent ceiling light. */
-export function ceilingLight(): Drawing {
+export function drawCeilingLight(): SvgDrawing {
   return createDrawing(
     460,
     26,
@@ -109,7 +109,7 @@ export function ceilingLight(): Drawing {
 }
 
 /** Draws one section of the ladder tray that carries cables between racks. */
-export function cableTray(): Drawing {
+export function drawCableTray(): SvgDrawing {
   return createDrawing(
     80,
     24,

@@ -1,135 +1,135 @@
 import {
-  chassis,
   DEVICE_WIDTH,
+  drawChassis,
+  drawRaisedPanel,
+  drawRecessedPanel,
+  drawVents,
   GRAPHITE,
   getCommonSvgDefs,
   RACK_UNIT_MM,
-  raisedPanel,
-  recessedPanel,
-  vents,
 } from './metal.ts';
 import {
   type CableLane,
-  fibreChannelPort,
+  drawFibreChannelPort,
+  drawLed,
+  drawNamePlate,
+  drawPowerSupply,
+  drawRj45Port,
+  drawRj45PortWithLeds,
+  drawScsiPort,
   hitArea,
   labelAnchor,
-  led,
-  namePlate,
-  powerSupply,
-  rj45Port,
-  rj45PortWithLeds,
-  scsiPort,
   textAnchor,
 } from './parts.ts';
-import { circle, createDrawing, type Drawing, line, path, rect, type ShapeTree } from './svg.ts';
+import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
 /** Cables run in the empty strip along the bottom edge of a 2U device. */
 const LANE_2U = { y: 69.5, room: 13 };
 
 /** Draws the rear of a 2U server, with two power supplies, two network adapters and its storage adapters. */
-export function serverRear(storage: 'fc' | 'scsi'): Drawing {
+export function drawServerRear(storage: 'fc' | 'scsi'): SvgDrawing {
   const adapters =
     storage === 'fc'
       ? [
           card(290, 'hba1'),
-          fibreChannelPort('hba1', 297, 34, 28, 19, LANE_2U),
+          drawFibreChannelPort('hba1', 297, 34, 28, 19, LANE_2U),
           card(334, 'hba2'),
-          fibreChannelPort('hba2', 341, 34, 28, 19, LANE_2U),
+          drawFibreChannelPort('hba2', 341, 34, 28, 19, LANE_2U),
         ]
       : [
-          raisedPanel(290, 8, 80, 56),
+          drawRaisedPanel(290, 8, 80, 56),
           labelAnchor('scsi1', 330, 16, 10),
-          led('link-scsi1', 330, 26),
-          scsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
+          drawLed('link-scsi1', 330, 26),
+          drawScsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
         ];
   return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(2),
-    powerSupply('psu1', 22, 6, 62, LANE_2U),
-    powerSupply('psu2', 97, 6, 62, LANE_2U),
-    recessedPanel(174, 8, 76, 56, '#2c353d'),
+    ...drawChassis(2),
+    drawPowerSupply('psu1', 22, 6, 62, LANE_2U),
+    drawPowerSupply('psu2', 97, 6, 62, LANE_2U),
+    drawRecessedPanel(174, 8, 76, 56, '#2c353d'),
     ...adapter('nic1', 180),
     ...adapter('nic2', 216),
     ...consolePorts(256),
     ...adapters,
-    namePlate(382, 6, 78, 58, true),
-    vents(174, 69, 200, 13),
+    drawNamePlate(382, 6, 78, 58, true),
+    drawVents(174, 69, 200, 13),
     strip(2),
   ]);
 }
 
 /** Draws the front of a 2U server, with drive bays, vents, a power button and a name plate. */
-export function serverFront(): Drawing {
+export function drawServerFront(): SvgDrawing {
   const bays = Array.from({ length: 6 }, (_, index) =>
     driveBay(24 + (index % 3) * 82, 10 + Math.floor(index / 3) * 34, 78, 30),
   );
   return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(2),
+    ...drawChassis(2),
     bays,
     systemDisk(24, 10, 78, 30),
-    vents(274, 46, 98, 32, 'slots'),
-    recessedPanel(274, 10, 98, 28),
+    drawVents(274, 46, 98, 32, 'slots'),
+    drawRecessedPanel(274, 10, 98, 28),
     opticalDrive(278, 14, 90),
-    namePlate(382, 4.5, 78, 51, true),
+    drawNamePlate(382, 4.5, 78, 51, true),
     powerButton(445, 70.5, 10),
-    led('psu1', 390, 68, 2.8),
-    led('psu2', 402, 68, 2.8),
+    drawLed('psu1', 390, 68, 2.8),
+    drawLed('psu2', 402, 68, 2.8),
     line(384, 77, 426, 77, '#ffffff', 1, 0.12),
   ]);
 }
 
 /** Draws the rear of a 1U server, with one power supply and two network adapters. */
-export function smallServerRear(): Drawing {
+export function drawSmallServerRear(): SvgDrawing {
   const lane = { y: 35, room: 4 };
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(1),
-    powerSupply('psu1', 22, 3, 29, lane),
-    vents(98, 8, 74, 22),
-    recessedPanel(176, 2, 76, 30.5, '#2c353d'),
+    ...drawChassis(1),
+    drawPowerSupply('psu1', 22, 3, 29, lane),
+    drawVents(98, 8, 74, 22),
+    drawRecessedPanel(176, 2, 76, 30.5, '#2c353d'),
     ...smallAdapter('nic1', 182, lane),
     ...smallAdapter('nic2', 218, lane),
     ...consolePorts(258, 14, 17),
-    vents(308, 8, 66, 22),
-    namePlate(382, 3.2, 78, 28, true),
+    drawVents(308, 8, 66, 22),
+    drawNamePlate(382, 3.2, 78, 28, true),
   ]);
 }
 
 /** Draws the front of a 1U server. */
-export function smallServerFront(): Drawing {
+export function drawSmallServerFront(): SvgDrawing {
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(1),
+    ...drawChassis(1),
     driveBay(24, 7, 90, 29),
     driveBay(118, 7, 90, 29),
     systemDisk(24, 7, 90, 29),
-    recessedPanel(214, 7, 78, 29),
+    drawRecessedPanel(214, 7, 78, 29),
     opticalDrive(217, 13, 72),
-    vents(298, 9, 54, 25, 'slots'),
+    drawVents(298, 9, 54, 25, 'slots'),
     powerButton(368, 22, 8),
-    namePlate(382, 5, 78, 33, true),
-    led('psu1', 356, 12, 2.6),
+    drawNamePlate(382, 5, 78, 33, true),
+    drawLed('psu1', 356, 12, 2.6),
   ]);
 }
 
 function adapter(key: string, x: number): readonly ShapeTree[] {
   return [
     labelAnchor(key, x + 14, 15.6, 10.4),
-    led(`link-${key}`, x + 5.5, 26.6, 2.9),
-    led(`act-${key}`, x + 22.5, 26.6, 2.9),
-    rj45Port(key, x, 33, 28, 24, LANE_2U),
+    drawLed(`link-${key}`, x + 5.5, 26.6, 2.9),
+    drawLed(`act-${key}`, x + 22.5, 26.6, 2.9),
+    drawRj45Port(key, x, 33, 28, 24, LANE_2U),
   ];
 }
 
 function smallAdapter(key: string, x: number, lane: CableLane): readonly ShapeTree[] {
-  return [labelAnchor(key, x + 14, 6.8, 9.2), rj45PortWithLeds(key, x + 2, 11, 24, 20, lane)];
+  return [labelAnchor(key, x + 14, 6.8, 9.2), drawRj45PortWithLeds(key, x + 2, 11, 24, 20, lane)];
 }
 
 function card(x: number, key: string): ShapeTree {
   return [
-    raisedPanel(x, 8, 42, 56),
+    drawRaisedPanel(x, 8, 42, 56),
     labelAnchor(key, x + 21, 15.6, 10.4),
-    led(`link-${key}`, x + 13, 26.6, 2.9),
-    led(`act-${key}`, x + 29, 26.6, 2.9),
-    vents(x + 8, 56.5, 26, 4.6),
+    drawLed(`link-${key}`, x + 13, 26.6, 2.9),
+    drawLed(`act-${key}`, x + 29, 26.6, 2.9),
+    drawVents(x + 8, 56.5, 26, 4.6),
   ];
 }
 
@@ -153,8 +153,8 @@ function consolePorts(x: number, y = 18, height = 40): readonly ShapeTree[] {
 
 function driveBay(x: number, y: number, width: number, height: number): ShapeTree {
   return [
-    raisedPanel(x, y, width, height),
-    vents(x + 5, y + 5, width * 0.44, height - 10),
+    drawRaisedPanel(x, y, width, height),
+    drawVents(x + 5, y + 5, width * 0.44, height - 10),
     rect(x + width * 0.56, y + height * 0.3, width * 0.3, height * 0.4, {
       rx: 2,
       fill: '#171d22',
@@ -169,7 +169,7 @@ function driveBay(x: number, y: number, width: number, height: number): ShapeTre
 
 /** Adds the LED and the clickable area for the system disk's drive bay. */
 function systemDisk(x: number, y: number, width: number, height: number): ShapeTree {
-  return [led('systemDisk', x + width - 6.5, y + 6.5, 2.8), hitArea('systemDisk', x, y, width, height)];
+  return [drawLed('systemDisk', x + width - 6.5, y + 6.5, 2.8), hitArea('systemDisk', x, y, width, height)];
 }
 
 function opticalDrive(x: number, y: number, width: number): ShapeTree {

@@ -1,28 +1,28 @@
 import {
-  BLACK,
-  chassis,
+  BLACK_STEEL,
   DEVICE_WIDTH,
+  drawChassis,
+  drawRaisedPanel,
+  drawRecessedPanel,
+  drawVents,
   GRAPHITE,
   getCommonSvgDefs,
   RACK_UNIT_MM,
-  raisedPanel,
-  recessedPanel,
-  vents,
 } from './metal.ts';
 import {
   type CableLane,
-  fibreChannelPort,
+  drawFibreChannelPort,
+  drawLed,
+  drawNamePlate,
+  drawPowerOutlet,
+  drawPowerSupply,
+  drawRj45Port,
+  drawScsiPort,
   hitArea,
   labelAnchor,
-  led,
-  namePlate,
-  powerOutlet,
-  powerSupply,
-  rj45Port,
-  scsiPort,
   textAnchor,
 } from './parts.ts';
-import { circle, createDrawing, type Drawing, line, path, rect, type ShapeTree } from './svg.ts';
+import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 /** Cables run below each controller of a storage array, and along the bottom edge of other devices. */
 const LANE_UPPER = { y: 61.5, room: 6 };
@@ -34,40 +34,40 @@ const LANE_1U = { y: 35, room: 4 };
 type ArrayPorts = 'fc' | 'scsi' | 'iscsi';
 
 /** Draws the rear of a storage array, with two stacked controllers and two power supplies. */
-export function storageArrayRear(storage: ArrayPorts): Drawing {
+export function drawStorageArrayRear(storage: ArrayPorts): SvgDrawing {
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 3 - 1, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(3),
-    powerSupply('psu1', 22, 8, 50, LANE_UPPER),
-    powerSupply('psu2', 22, 72, 47, LANE_LOWER),
+    ...drawChassis(3),
+    drawPowerSupply('psu1', 22, 8, 50, LANE_UPPER),
+    drawPowerSupply('psu2', 22, 72, 47, LANE_LOWER),
     ...controller('a', 102, 8, LANE_UPPER, storage),
     ...controller('b', 102, 70, LANE_LOWER, storage),
-    namePlate(382, 8, 78, 52, false),
-    recessedPanel(382, 70, 78, 50),
-    vents(386, 74, 70, 42),
+    drawNamePlate(382, 8, 78, 52, false),
+    drawRecessedPanel(382, 70, 78, 50),
+    drawVents(386, 74, 70, 42),
   ]);
 }
 
 /** Draws the front of a storage array, with two rows of seven disks and an LED for each disk. */
-export function storageArrayFront(): Drawing {
+export function drawStorageArrayFront(): SvgDrawing {
   const disks = Array.from({ length: 14 }, (_, index) => {
     const x = 24 + (index % 7) * 50;
     const y = 9 + Math.floor(index / 7) * 58;
     const key = `disk${index + 1}`;
     return [
-      raisedPanel(x, y, 47, 54),
+      drawRaisedPanel(x, y, 47, 54),
       rect(x + 5, y + 17, 37, 26, { rx: 2, fill: '#12171b', stroke: '#5a6771', 'stroke-width': 0.7 }),
-      vents(x + 8, y + 20, 31, 14),
+      drawVents(x + 8, y + 20, 31, 14),
       rect(x + 9, y + 37, 29, 3.6, { rx: 1.6, fill: '#4c5963' }),
-      led(key, x + 8, y + 9, 2.4),
+      drawLed(key, x + 8, y + 9, 2.4),
       textAnchor(key, x + 13, y + 3.5, 31, 11),
     ];
   });
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 3 - 1, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(3),
+    ...drawChassis(3),
     ...disks,
-    namePlate(382, 9, 78, 52, false),
-    recessedPanel(382, 70, 48, 50),
-    vents(385, 74, 42, 42, 'slots'),
+    drawNamePlate(382, 9, 78, 52, false),
+    drawRecessedPanel(382, 70, 48, 50),
+    drawVents(385, 74, 42, 42, 'slots'),
     circle(446, 95, 12, { fill: '#000000', 'fill-opacity': 0.5 }),
     circle(446, 94, 11, { fill: 'url(#hub)', stroke: '#8a98a3', 'stroke-width': 1 }),
     path('M446 89.4v4.4M442.9 91.1a4.4 4.4 0 1 0 6.2 0', {
@@ -91,23 +91,23 @@ function controller(
     fc: () => [port(`${key}0`, x + 108, y, lane), port(`${key}1`, x + 158, y, lane)],
     scsi: () => [
       labelAnchor(`${key}0`, x + 133, y + 8, 10),
-      led(`link-${key}0`, x + 133, y + 17, 2.3),
-      scsiPort(`${key}0`, x + 103, y + 23, 60, 18, lane),
+      drawLed(`link-${key}0`, x + 133, y + 17, 2.3),
+      drawScsiPort(`${key}0`, x + 103, y + 23, 60, 18, lane),
     ],
     iscsi: () => [
       labelAnchor(`${key}0`, x + 133, y + 8, 10),
-      led(`link-${key}0`, x + 121, y + 17, 2.3),
-      led(`act-${key}0`, x + 145, y + 17, 2.3),
-      rj45Port(`${key}0`, x + 121, y + 22, 24, 20, lane),
+      drawLed(`link-${key}0`, x + 121, y + 17, 2.3),
+      drawLed(`act-${key}0`, x + 145, y + 17, 2.3),
+      drawRj45Port(`${key}0`, x + 121, y + 22, 24, 20, lane),
     ],
   }[storage]();
   return [
-    raisedPanel(x, y, 270, 50),
+    drawRaisedPanel(x, y, 270, 50),
     circle(x + 12, y + 25, 5, { fill: 'url(#screw)' }),
     circle(x + 258, y + 25, 5, { fill: 'url(#screw)' }),
-    vents(x + 24, y + 8, 66, 34),
+    drawVents(x + 24, y + 8, 66, 34),
     ...sockets,
-    vents(x + 206, y + 8, 40, 34, 'slots'),
+    drawVents(x + 206, y + 8, 40, 34, 'slots'),
     line(x + 98, y + 4, x + 98, y + 46, '#000000', 1, 0.5),
   ];
 }
@@ -115,78 +115,78 @@ function controller(
 function port(key: string, x: number, y: number, lane: CableLane): ShapeTree {
   return [
     labelAnchor(key, x + 16, y + 8, 10),
-    led(`link-${key}`, x + 5, y + 16.6, 2.7),
-    led(`act-${key}`, x + 27, y + 16.6, 2.7),
-    fibreChannelPort(key, x, y + 23, 32, 20, lane),
+    drawLed(`link-${key}`, x + 5, y + 16.6, 2.7),
+    drawLed(`act-${key}`, x + 27, y + 16.6, 2.7),
+    drawFibreChannelPort(key, x, y + 23, 32, 20, lane),
   ];
 }
 
 /** Draws the rear of a UPS, with a display and six outlets. */
-export function upsRear(): Drawing {
+export function drawUpsRear(): SvgDrawing {
   const outlets = Array.from({ length: 6 }, (_, index) => {
     const x = 150 + index * 37;
     return [
       labelAnchor(`out${index + 1}`, x + 14.5, 15, 10.4),
-      powerOutlet(`out${index + 1}`, x, 26, 29, 28, LANE_2U),
+      drawPowerOutlet(`out${index + 1}`, x, 26, 29, 28, LANE_2U),
     ];
   });
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 2 - 1, getCommonSvgDefs(BLACK), [
-    ...chassis(2),
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 2 - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(2),
     lcd(24, 12, 104, 36),
-    recessedPanel(142, 6, 232, 57, '#1b2126'),
+    drawRecessedPanel(142, 6, 232, 57, '#1b2126'),
     ...outlets,
-    namePlate(382, 8, 78, 52, false),
-    vents(24, 56, 104, 10, 'slots'),
+    drawNamePlate(382, 8, 78, 52, false),
+    drawVents(24, 56, 104, 10, 'slots'),
   ]);
 }
 
-export function upsFront(): Drawing {
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 2 - 1, getCommonSvgDefs(BLACK), [
-    ...chassis(2),
-    vents(24, 10, 190, 66, 'slots'),
+export function drawUpsFront(): SvgDrawing {
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 2 - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(2),
+    drawVents(24, 10, 190, 66, 'slots'),
     lcd(232, 14, 132, 40),
     ...[0, 1, 2].map((index) =>
       circle(252 + index * 30, 68, 6, { fill: 'url(#hub)', stroke: '#75828c', 'stroke-width': 0.8 }),
     ),
-    namePlate(382, 8, 78, 52, false),
+    drawNamePlate(382, 8, 78, 52, false),
   ]);
 }
 
 /** Draws the rear of a power strip, with eight outlets and a rocker switch. */
-export function powerStripRear(): Drawing {
+export function drawPowerStripRear(): SvgDrawing {
   const outlets = Array.from({ length: 8 }, (_, index) => {
     const x = 116 + index * 38 + Math.floor(index / 4) * 10;
     return [
       labelAnchor(`out${index + 1}`, x + 13, 6.4, 8.6),
-      powerOutlet(`out${index + 1}`, x, 11.4, 26, 20, LANE_1U),
+      drawPowerOutlet(`out${index + 1}`, x, 11.4, 26, 20, LANE_1U),
     ];
   });
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLACK), [
-    ...chassis(1),
-    namePlate(21, 3.2, 82, 28, false),
-    recessedPanel(108, 2, 322, 30.5, '#1b2126'),
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(1),
+    drawNamePlate(21, 3.2, 82, 28, false),
+    drawRecessedPanel(108, 2, 322, 30.5, '#1b2126'),
     ...outlets,
     rocker(437, 8),
   ]);
 }
 
 /** Draws the front of a power strip, which is a plain cover. */
-export function powerStripFront(): Drawing {
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLACK), [
-    ...chassis(1),
-    recessedPanel(24, 8, 340, 26, '#1a2026'),
+export function drawPowerStripFront(): SvgDrawing {
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(1),
+    drawRecessedPanel(24, 8, 340, 26, '#1a2026'),
     line(28, 21, 360, 21, '#ffffff', 0.7, 0.08),
-    namePlate(378, 5, 82, 32, false),
+    drawNamePlate(378, 5, 82, 32, false),
   ]);
 }
 
 /** Draws a generic chassis for a model that has no drawing. The scene adds its ports as needed. */
-export function genericDeviceDrawing(units: number): Drawing {
+export function drawGenericDevice(units: number): SvgDrawing {
   const height = RACK_UNIT_MM * units - 1;
   return createDrawing(DEVICE_WIDTH, height, getCommonSvgDefs(GRAPHITE), [
-    ...chassis(units),
-    recessedPanel(108, 2.5, 316, height - 12.5, '#20272d'),
-    namePlate(21, 3.2, 82, Math.min(height - 15, 52), false),
+    ...drawChassis(units),
+    drawRecessedPanel(108, 2.5, 316, height - 12.5, '#20272d'),
+    drawNamePlate(21, 3.2, 82, Math.min(height - 15, 52), false),
     blankInlet(434, 9),
   ]);
 }

@@ -13,7 +13,7 @@ export interface Shape {
 /** A shape or a nested list of shapes, in paint order. */
 export type ShapeTree = Shape | readonly ShapeTree[];
 
-export interface Drawing {
+export interface SvgDrawing {
   /** Width and height are in mm. */
   readonly width: number;
   readonly height: number;
@@ -96,7 +96,7 @@ export function createDrawing(
   height: number,
   definitions: readonly Shape[],
   body: readonly ShapeTree[],
-): Drawing {
+): SvgDrawing {
   const shapes = flatten(body);
   const used = new Set(
     shapes.flatMap(({ name, attributes }) => (name === 'use' ? [attributes['href']] : [])),
@@ -106,15 +106,15 @@ export function createDrawing(
 }
 
 /** Serializes a drawing as an SVG document that can be displayed as an image. */
-export function serializeSvg({ width, height, definitions, shapes }: Drawing): string {
-  const size = { width, height, viewBox: `0 0 ${round(width)} ${round(height)}` };
+export function serializeSvg({ width, height, definitions, shapes }: SvgDrawing): string {
+  const size = { width, height, viewBox: `0 0 ${formatCoordinate(width)} ${formatCoordinate(height)}` };
   const parts = [svgElement('defs', {}, definitions), ...shapes];
   return serializeShape(svgElement('svg', { xmlns: 'http://www.w3.org/2000/svg', ...size }, parts));
 }
 
 function serializeShape({ name, attributes, children }: Shape): string {
   const pairs = Object.entries(attributes).flatMap(([key, value]) =>
-    value === undefined ? [] : [` ${key}="${typeof value === 'number' ? round(value) : value}"`],
+    value === undefined ? [] : [` ${key}="${typeof value === 'number' ? formatCoordinate(value) : value}"`],
   );
   return `<${name}${pairs.join('')}>${children.map(serializeShape).join('')}</${name}>`;
 }
@@ -135,6 +135,6 @@ function createStops(stops: readonly (readonly [number, string, number?])[]): re
 }
 
 /** Formats a number for path data, rounded to two decimal places (0.01 mm). */
-export function round(value: number): string {
+export function formatCoordinate(value: number): string {
   return String(Math.round(value * 100) / 100);
 }

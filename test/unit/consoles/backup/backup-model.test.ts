@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { minutes } from '#kernel';
 import { initialShellState, interpretCommandLine } from '#prompt';
 import {
-  backUpCommand,
+  buildBackupCommand,
   defaultDestination,
   listBackupSetRows,
 } from '../../../../src/consoles/backup/backup-model.ts';
@@ -31,15 +31,15 @@ describe('Backup', () => {
   });
 
   it('builds a command that backs up to tape or to a file', () => {
-    expect(backUpCommand('NODE1', 'asr', defaultDestination)).toEqual({
+    expect(buildBackupCommand('NODE1', 'asr', defaultDestination)).toEqual({
       type: 'backUpNode',
       node: 'NODE1',
       kind: 'asr',
       media: 'Tape',
     });
     const file = { mediaType: 'file' as const, path: ' C:\\b.bkf ' };
-    expect(backUpCommand('NODE1', 'systemState', file).media).toBe('C:\\b.bkf');
-    expect(backUpCommand('NODE1', 'asr', { mediaType: 'file', path: '' }).media).toBe(' ');
+    expect(buildBackupCommand('NODE1', 'systemState', file).media).toBe('C:\\b.bkf');
+    expect(buildBackupCommand('NODE1', 'asr', { mediaType: 'file', path: '' }).media).toBe(' ');
   });
 
   it('lists the newest backup first and distinguishes floppy disks from ASR backup sets', () => {

@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import type { World } from '#domain';
 import {
   type ApplicationWizardFields,
-  type ApplicationWizardPage,
+  type ApplicationWizardPageId,
+  buildGroupDraftPatch,
   getSelectedGroupDraft,
   getVirtualServerResourceNames,
   initialApplicationWizardState,
   listApplicationDependencyOptions,
   listApplicationWizardPages,
-  updateGroupDraft,
   withMatchingNetwork,
 } from '../../../../src/consoles/cluster-administrator/model/application.ts';
 import {
@@ -26,7 +26,7 @@ const { world } = createBareClusterRun();
 const initialFields = initialApplicationWizardState(world, '').fields;
 const named = (name: string, fields = initialFields) => ({
   ...fields,
-  ...updateGroupDraft(fields, { name }),
+  ...buildGroupDraftPatch(fields, { name }),
 });
 /** Valid input for creating a virtual server with a Generic Service resource. */
 const filled: ApplicationWizardFields = {
@@ -42,7 +42,7 @@ const filled: ApplicationWizardFields = {
 };
 
 const rejectionOn = (
-  page: ApplicationWizardPage,
+  page: ApplicationWizardPageId,
   fields: Partial<ApplicationWizardFields>,
   at: World = world,
 ) =>
@@ -99,7 +99,7 @@ describe('Cluster Application wizard (U-25)', () => {
     expect(rejectionOn('groupName', early)).toBeNull();
   });
 
-  it.each<readonly [ApplicationWizardPage, string, Partial<ApplicationWizardFields>]>([
+  it.each<readonly [ApplicationWizardPageId, string, Partial<ApplicationWizardFields>]>([
     ['server', 'name.empty', { server: 'existing', existingServer: '' }],
     ['server', 'group.notVirtualServer', { server: 'existing', existingServer: 'Disk Group 1' }],
     ['resourceGroup', 'name.empty', { groupChoice: 'existing', existingGroup: '' }],
@@ -120,7 +120,7 @@ describe('Cluster Application wizard (U-25)', () => {
     ['advanced', 'parameter.missing', { network: '' }],
     ['advanced', 'name.empty', { ip: { ...initialFields.ip, resource: ' ' } }],
     ['advanced', 'name.taken', { name: { ...initialFields.name, resource: 'Cluster Name' } }],
-    ['advanced', 'number.outOfRange', { ...updateGroupDraft(filled, { failoverPeriodHours: 2000 }) }],
+    ['advanced', 'number.outOfRange', { ...buildGroupDraftPatch(filled, { failoverPeriodHours: 2000 }) }],
     [
       'application',
       'application.nothingToDo',
@@ -164,11 +164,11 @@ describe('Cluster Application wizard (U-25)', () => {
   it("retains each group's settings when the selected group changes", () => {
     const typed = reduceWizard(initialApplicationWizardState(world, ''), {
       type: 'change',
-      fields: updateGroupDraft(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
+      fields: buildGroupDraftPatch(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
     });
     const other = { ...typed.fields, groupChoice: 'existing', existingGroup: 'Disk Group 1' } as const;
     expect(getSelectedGroupDraft(other)).toMatchObject({ name: 'Disk Group 1', failoverThreshold: 10 });
-    const renamed = { ...other, ...updateGroupDraft(other, { name: 'POST' }) };
+    const renamed = { ...other, ...buildGroupDraftPatch(other, { name: 'POST' }) };
     expect(getSelectedGroupDraft({ ...renamed, groupChoice: 'new' })).toMatchObject({
       name: 'PRINT',
       failoverThreshold: 2,
@@ -211,7 +211,7 @@ describe('Cluster Application wizard (U-25)', () => {
   it('builds a single command that includes only the changed group settings', () => {
     const changed = {
       ...filled,
-      ...updateGroupDraft(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
+      ...buildGroupDraftPatch(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
     };
     expect(buildConfigureApplicationCommand(filled).virtualServer?.policy).toEqual({});
     const command = buildConfigureApplicationCommand(changed);

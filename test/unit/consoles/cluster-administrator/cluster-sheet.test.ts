@@ -4,8 +4,8 @@ import { minutes } from '#kernel';
 import {
   clusterDraftToCommands,
   createClusterDraft,
-  internalNetworks,
-  quorumCandidates,
+  listInternalNetworkNames,
+  listQuorumCapableResources,
   shiftNetworkPriority,
 } from '../../../../src/consoles/cluster-administrator/model/cluster-draft.ts';
 import {
@@ -13,7 +13,7 @@ import {
   findConnectionProblem,
 } from '../../../../src/consoles/cluster-administrator/model/connection.ts';
 import { buildContextMenu } from '../../../../src/consoles/cluster-administrator/model/menu.ts';
-import { renameCommand } from '../../../../src/consoles/cluster-administrator/model/rename.ts';
+import { buildRenameCommand } from '../../../../src/consoles/cluster-administrator/model/rename.ts';
 import { countPendingGroups } from '../../../../src/consoles/cluster-administrator/model/states.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import {
@@ -60,7 +60,7 @@ describe('cluster property sheet', () => {
 
   it('offers only eligible quorum resources', () => {
     const { world } = createBareClusterRun();
-    expect(quorumCandidates(world, createCommandQuery(world)).map(({ name }) => name)).toEqual([
+    expect(listQuorumCapableResources(world, createCommandQuery(world)).map(({ name }) => name)).toEqual([
       'Disk Q:',
       'Disk S:',
     ]);
@@ -68,7 +68,7 @@ describe('cluster property sheet', () => {
 
   it('reorders only the networks that are enabled for internal communication', () => {
     const { world } = createBareClusterRun();
-    expect(internalNetworks(world, draftOf(world))).toEqual(draftOf(world).networks);
+    expect(listInternalNetworkNames(world, draftOf(world))).toEqual(draftOf(world).networks);
     const all = ['A', 'x', 'B', 'C'];
     const listed = ['A', 'B', 'C'];
     expect(shiftNetworkPriority(all, listed, 'B', -1)).toEqual(['B', 'x', 'A', 'C']);
@@ -104,7 +104,7 @@ describe('cluster menus and resource types', () => {
     });
     const disk = { kind: 'resource', id: getResourceByName(world, 'Disk S:').id } as const;
     expect(ids(buildContextMenu(world, disk, query))).not.toContain('removeEvs');
-    expect(renameCommand(world, { kind: 'cluster' }, 'POST')).toEqual({
+    expect(buildRenameCommand(world, { kind: 'cluster' }, 'POST')).toEqual({
       type: 'renameCluster',
       name: 'POST',
     });

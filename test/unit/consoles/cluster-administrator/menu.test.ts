@@ -5,11 +5,11 @@ import type { ClusterObject } from '../../../../src/consoles/cluster-administrat
 import {
   buildContextMenu,
   buildFileMenu,
-  dependentsOf,
   getDropAction,
+  listTransitiveDependents,
   type MenuItemModel,
 } from '../../../../src/consoles/cluster-administrator/model/menu.ts';
-import { renameCommand } from '../../../../src/consoles/cluster-administrator/model/rename.ts';
+import { buildRenameCommand } from '../../../../src/consoles/cluster-administrator/model/rename.ts';
 import {
   createBareClusterRun,
   createCommandQuery,
@@ -111,7 +111,7 @@ describe('confirmation prompt', () => {
 
   it('lists the dependent resources that will also go offline (R-23)', () => {
     const address = getResourceByName(world, 'Cluster IP Address');
-    expect(dependentsOf(world, address).map((row) => row.name)).toEqual(['Cluster Name']);
+    expect(listTransitiveDependents(world, address).map((row) => row.name)).toEqual(['Cluster Name']);
     const item = menu(world, { kind: 'resource', id: address.id }).find(
       (each) => each.kind === 'action' && each.id === 'takeOffline',
     );
@@ -161,11 +161,11 @@ describe('dragging and renaming', () => {
   });
 
   it('allows renaming a group but not a node', () => {
-    expect(renameCommand(world, group, 'EVS1')).toEqual({
+    expect(buildRenameCommand(world, group, 'EVS1')).toEqual({
       type: 'renameGroup',
       group: 'Disk Group 1',
       name: 'EVS1',
     });
-    expect(renameCommand(world, { kind: 'node', id: getNodeByName(world, 'NODE1').id }, 'X')).toBeNull();
+    expect(buildRenameCommand(world, { kind: 'node', id: getNodeByName(world, 'NODE1').id }, 'X')).toBeNull();
   });
 });

@@ -3,9 +3,9 @@ import {
   analyzeConfiguration,
   canCreateResourceOfType,
   hasAnalysisErrors,
-  proposedQuorum,
   type ReasonCode,
   type ReasonParams,
+  resolveQuorumChoice,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
@@ -28,7 +28,7 @@ import {
   buildCreateClusterCommand,
   initialClusterWizardState,
   type NewClusterFields,
-  type NewClusterPage,
+  type NewClusterPageId,
   newClusterWizardSpec,
 } from '../../../../src/consoles/cluster-administrator/model/new-cluster.ts';
 import {
@@ -37,12 +37,12 @@ import {
   newGroupWizardSpec,
 } from '../../../../src/consoles/cluster-administrator/model/new-group.ts';
 import {
-  availableDependencies,
   buildCreateResourceCommand,
   initialResourceWizardState,
+  listDependencyOptions,
+  listNewResourcePageIds,
   type NewResourceFields,
-  type NewResourcePage,
-  newResourcePages,
+  type NewResourcePageId,
   newResourceWizardSpec,
   withDependentFields,
 } from '../../../../src/consoles/cluster-administrator/model/new-resource.ts';
@@ -75,7 +75,11 @@ describe('wizard state', () => {
 });
 
 describe('New Server Cluster (U-21)', () => {
-  const rejectionOn = (page: NewClusterPage, fields: Partial<NewClusterFields>, world: World = ready.world) =>
+  const rejectionOn = (
+    page: NewClusterPageId,
+    fields: Partial<NewClusterFields>,
+    world: World = ready.world,
+  ) =>
     validateWizardPage(
       newClusterWizardSpec,
       { page, fields: { ...filled, ...fields } },
@@ -169,7 +173,7 @@ describe('Quorum... and Advanced... (Q-1, Q-3, Q-7, C-1)', () => {
 
   it('previews the quorum resource', () => {
     const proposed = (fields: Partial<NewClusterFields>, world: World = ready.world) =>
-      proposedQuorum(world, { nodes: ['NODE1'], ...filled, ...fields });
+      resolveQuorumChoice(world, { nodes: ['NODE1'], ...filled, ...fields });
     expect(proposed({})).toBe('Q');
     expect(proposed({ minimum: true })).toBe('Local Quorum');
     expect(proposed({ quorumDisk: 'Majority Node Set' })).toBe('Majority Node Set');
@@ -248,9 +252,9 @@ describe('New Group (U-23)', () => {
 describe('New Resource (U-24, U-26)', () => {
   const { world } = cluster;
   const start = initialResourceWizardState(world, 'Disk Group 1').fields;
-  const rejectionOn = (page: NewResourcePage, fields: Partial<NewResourceFields>) => {
+  const rejectionOn = (page: NewResourcePageId, fields: Partial<NewResourceFields>) => {
     const all = { ...start, resource: 'New', ...fields };
-    const last = newResourcePages(all).at(-1) ?? 'dependencies';
+    const last = listNewResourcePageIds(all).at(-1) ?? 'dependencies';
     return (
       validateWizardPage(newResourceWizardSpec, { page, fields: all }, last, createCommandQuery(world))
         ?.reason ?? null
@@ -259,7 +263,7 @@ describe('New Resource (U-24, U-26)', () => {
 
   it('shows the pages for the selected resource type', () => {
     const pages = (resourceType: NewResourceFields['resourceType']) =>
-      newResourcePages({ ...start, resourceType });
+      listNewResourcePageIds({ ...start, resourceType });
     expect(pages('Distributed Transaction Coordinator')).toEqual(['resource', 'owners', 'dependencies']);
     expect(pages('IP Address').at(-1)).toBe('tcpip');
     expect(pages('Network Name').at(-1)).toBe('networkName');
@@ -326,7 +330,7 @@ describe('New Resource (U-24, U-26)', () => {
     expect(pageOf('name.taken', { name: 'New' })).toBe('resource');
   });
 
-  it.each<readonly [string, NewResourcePage, Partial<NewResourceFields>, string | null]>([
+  it.each<readonly [string, NewResourcePageId, Partial<NewResourceFields>, string | null]>([
     ['no input', 'fileShare', { program: {} }, 'parameter.missing'],
     ['no path', 'fileShare', { program: { shareName: 'Public' } }, 'parameter.missing'],
     [
@@ -364,7 +368,7 @@ describe('New Resource (U-24, U-26)', () => {
   });
 
   it('clears dependencies when the group changes and suggests a data directory on the selected disk', () => {
-    expect(availableDependencies(world, 'Disk Group 1')).toEqual(['Disk S:']);
+    expect(listDependencyOptions(world, 'Disk Group 1')).toEqual(['Disk S:']);
     const withDisk = { ...start, ...withDependentFields(world, start, { dependsOn: ['Disk S:'] }) };
     expect(withDisk.dataDirectory).toBe('S:\\Exchsrvr');
     expect(withDependentFields(world, withDisk, { group: 'Cluster Group' })).toMatchObject({ dependsOn: [] });

@@ -1,10 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeClusterLogLine, explainClusterLogLine } from '#content';
-import { type ClusterLogKey, clusterLog, type World } from '#domain';
+import { explainClusterLogLine, formatClusterLogMessage } from '#content';
+import { buildClusterLog, type ClusterLogMessageKey, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
 import { coreFacts as titles } from '../../../../src/cli/coverage/fact-catalog.ts';
-import { filterLogLines, isFilterActive, noFilter } from '../../../../src/consoles/cluster-log/log-lines.ts';
+import {
+  emptyLogFilter,
+  filterLogLines,
+  isFilterActive,
+} from '../../../../src/consoles/cluster-log/log-lines.ts';
 import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { findNextMatch } from '../../../../src/consoles/shared/find-next-match.ts';
 import { clusterLogCatalog } from '../../../../src/domain/records/cluster-log-catalog.ts';
@@ -18,8 +22,8 @@ beforeAll(() => {
   world = run.world;
 }, 120_000);
 
-const lines = () => clusterLog(world, 'NODE2').lines;
-const textOf = (line: ReturnType<typeof lines>[number]) => describeClusterLogLine(line, translateEnglish);
+const lines = () => buildClusterLog(world, 'NODE2').lines;
+const textOf = (line: ReturnType<typeof lines>[number]) => formatClusterLogMessage(line, translateEnglish);
 
 describe('cluster.log lines', () => {
   it('use the format of the real file', () => {
@@ -43,11 +47,11 @@ describe('cluster.log lines', () => {
 
   it('explain why a resource failed', () => {
     const params = { resource: 'Disk S:', group: 'EVS1', node: 'NODE1', reason: 'diskNotFound' };
-    expect(describeClusterLogLine({ type: 'resource.failed', params }, translateEnglish)).toBe(
+    expect(formatClusterLogMessage({ type: 'resource.failed', params }, translateEnglish)).toBe(
       'Failed: This node cannot access the disk.',
     );
     const unknown = { ...params, reason: 'new one' };
-    expect(describeClusterLogLine({ type: 'resource.failed', params: unknown }, translateEnglish)).toContain(
+    expect(formatClusterLogMessage({ type: 'resource.failed', params: unknown }, translateEnglish)).toContain(
       'new one',
     );
   });
@@ -56,7 +60,7 @@ describe('cluster.log lines', () => {
 describe('log line explanation', () => {
   const keys = Object.values(clusterLogCatalog)
     .flat()
-    .map(({ text }) => text as ClusterLogKey);
+    .map(({ text }) => text as ClusterLogMessageKey);
 
   it('is unique for each line type and cites a known fact', () => {
     const sentences = keys.map((key) => explainClusterLogLine(key, translateEnglish));
@@ -100,8 +104,8 @@ describe('find', () => {
 
 describe('filter', () => {
   it('hides other components and informational lines', () => {
-    expect(isFilterActive(noFilter)).toBe(false);
-    expect(filterLogLines(lines(), noFilter)).toEqual(lines());
+    expect(isFilterActive(emptyLogFilter)).toBe(false);
+    expect(filterLogLines(lines(), emptyLogFilter)).toEqual(lines());
     const regroup = filterLogLines(lines(), { component: 'RGP', problemsOnly: false });
     expect(new Set(regroup.map(({ component }) => component))).toEqual(new Set(['RGP']));
     const bad = filterLogLines(lines(), { component: null, problemsOnly: true });

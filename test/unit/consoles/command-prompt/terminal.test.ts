@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, clusterLog } from '#domain';
+import { buildClusterLog, type Command } from '#domain';
 import { seconds } from '#kernel';
 import {
   createLineState,
   cycleCompletion,
-  emptyLine,
+  emptyLineEditorState,
   navigateHistory,
 } from '../../../../src/consoles/command-prompt/line-editor.ts';
 import {
   cancelInputLine,
+  completePendingCommand,
   createTerminal,
-  endWait,
   interruptWait,
   isWaitOver,
   type PromptSession,
@@ -65,7 +65,7 @@ describe('Command Prompt window', () => {
       'type %windir%\\cluster\\cluster.log',
     ]);
     const last = terminal.entries.at(-1);
-    const expected = clusterLog(run.world, 'NODE1').lines.map((line) =>
+    const expected = buildClusterLog(run.world, 'NODE1').lines.map((line) =>
       formatClusterLogLine(line, run.world.startsAtMs),
     );
     expect(last).toMatchObject({ kind: 'output', output: [{ kind: 'raw', text: expected.join('\n') }] });
@@ -81,7 +81,7 @@ describe('Command Prompt window', () => {
     expect(turn.waiting?.rest).toEqual(['hostname']);
     while (turn.waiting !== null && !isWaitOver(turn.waiting, run.world)) run.wait(seconds(1));
     if (turn.waiting === null) throw new Error('Expected the command to wait.');
-    const after = endWait(session, turn.terminal, turn.waiting);
+    const after = completePendingCommand(session, turn.terminal, turn.waiting);
     expect(after.waiting).toBeNull();
     expect(after.terminal.history.at(-1)).toBe('hostname');
   });
@@ -141,7 +141,7 @@ describe('line editor', () => {
     const down = navigateHistory(navigateHistory(top, history, 'down'), history, 'down');
     expect(down.text).toBe('new');
     expect(navigateHistory(down, history, 'down').text).toBe('new');
-    expect(navigateHistory(emptyLine, [], 'up')).toBe(emptyLine);
+    expect(navigateHistory(emptyLineEditorState, [], 'up')).toBe(emptyLineEditorState);
   });
 
   test('cycles through Tab completions and leaves the input unchanged if none match', () => {

@@ -4,26 +4,26 @@ import { ms } from '#kernel';
 import {
   findPrerequisiteByReason,
   listPrerequisitesForAction,
-  prerequisiteResults,
   prerequisites,
+  verdictToPrerequisiteResults,
 } from '../../../../src/consoles/exchange-setup/prerequisites.ts';
 import {
-  actionLabel,
+  buildExchangeSetupCommand,
   emptySetupForm,
+  getActionLabelKey,
   getInstallLabelKey,
   getNextStepMessageKey,
   isInstallAction,
+  listSetupActions,
   type SetupAction,
-  setAction,
-  setComponent,
-  setupActions,
-  setupCommand,
+  withComponentSelection,
+  withSetupAction,
 } from '../../../../src/consoles/exchange-setup/setup-form.ts';
 import {
   createSetupWizardSpec,
   defaultSetupWizardState,
+  type ExchangeSetupPageId,
   getVisiblePage,
-  type SetupPage,
 } from '../../../../src/consoles/exchange-setup/setup-wizard-model.ts';
 import { findLatestJob, getSetupProgress } from '../../../../src/consoles/shared/setup-progress.ts';
 import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
@@ -32,12 +32,12 @@ import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
 
 describe('component selection', () => {
   it('installs both components for Typical and the selected ones for Custom', () => {
-    const custom = setAction(emptySetupForm, 'custom');
-    const less = setComponent(custom, 'messaging', false);
+    const custom = withSetupAction(emptySetupForm, 'custom');
+    const less = withComponentSelection(custom, 'messaging', false);
     expect(less.chosen).toEqual(['systemManagement']);
-    expect(setAction(less, 'typical').chosen).toEqual(['messaging', 'systemManagement']);
-    expect(setComponent(less, 'messaging', true).chosen).toEqual(['messaging', 'systemManagement']);
-    expect(setupCommand({ ...less, path: ' C:\\Exchsrvr ' }, 'NODE1')).toEqual({
+    expect(withSetupAction(less, 'typical').chosen).toEqual(['messaging', 'systemManagement']);
+    expect(withComponentSelection(less, 'messaging', true).chosen).toEqual(['messaging', 'systemManagement']);
+    expect(buildExchangeSetupCommand({ ...less, path: ' C:\\Exchsrvr ' }, 'NODE1')).toEqual({
       type: 'installExchange',
       node: 'NODE1',
       components: ['systemManagement'],
@@ -48,20 +48,20 @@ describe('component selection', () => {
 
 describe('Setup actions', () => {
   it('map to the corresponding commands', () => {
-    expect(setupCommand(setAction(emptySetupForm, 'forestPrep'), 'NODE1')).toEqual({
+    expect(buildExchangeSetupCommand(withSetupAction(emptySetupForm, 'forestPrep'), 'NODE1')).toEqual({
       type: 'prepareForest',
       node: 'NODE1',
     });
-    expect(setupCommand(setAction(emptySetupForm, 'domainPrep'), 'NODE1')).toEqual({
+    expect(buildExchangeSetupCommand(withSetupAction(emptySetupForm, 'domainPrep'), 'NODE1')).toEqual({
       type: 'prepareDomain',
       node: 'NODE1',
     });
-    expect(setupCommand(setAction(emptySetupForm, 'remove'), 'NODE1')).toEqual({
+    expect(buildExchangeSetupCommand(withSetupAction(emptySetupForm, 'remove'), 'NODE1')).toEqual({
       type: 'removeExchange',
       node: 'NODE1',
     });
-    const offered = setupActions(undefined);
-    expect(offered.filter((action) => isInstallAction(setAction(emptySetupForm, action)))).toEqual([
+    const offered = listSetupActions(undefined);
+    expect(offered.filter((action) => isInstallAction(withSetupAction(emptySetupForm, action)))).toEqual([
       'typical',
       'custom',
     ]);
@@ -70,15 +70,15 @@ describe('Setup actions', () => {
   it('include Remove if Exchange is installed, and Upgrade for Exchange 2000 (E-71, E-77)', () => {
     const computer = findNodeByName(createClusterRun().world, 'NODE1');
     if (computer === undefined) throw new Error('no NODE1');
-    expect(setupActions({ ...computer, exchange: null })).not.toContain('remove');
-    expect(setupActions(computer)).toContain('remove');
-    expect(actionLabel('typical', computer)).toBe('typical');
+    expect(listSetupActions({ ...computer, exchange: null })).not.toContain('remove');
+    expect(listSetupActions(computer)).toContain('remove');
+    expect(getActionLabelKey('typical', computer)).toBe('typical');
     const old = { path: 'C:\\Exchsrvr', components: [], version: '2000' } as const;
-    expect(actionLabel('typical', { ...computer, exchange: old })).toBe('upgrade');
+    expect(getActionLabelKey('typical', { ...computer, exchange: old })).toBe('upgrade');
     expect(getInstallLabelKey({ ...computer, exchange: old })).toBe('upgrade');
     expect(getInstallLabelKey({ ...computer, exchange: null })).toBe('install');
     const onNode = rejectedVerdict('exchange.evsOnNode', { evs: 'EVS1', node: 'NODE1' });
-    expect(prerequisiteResults(onNode, listPrerequisitesForAction('remove'))).toContainEqual(
+    expect(verdictToPrerequisiteResults(onNode, listPrerequisitesForAction('remove'))).toContainEqual(
       expect.objectContaining({ id: 'virtualServers', status: 'error' }),
     );
   });
@@ -100,7 +100,7 @@ describe('Setup actions', () => {
 
   it('check only the Active Directory prerequisites for ForestPrep and DomainPrep', () => {
     const shown = (action: SetupAction) =>
-      prerequisiteResults(allowedVerdict, listPrerequisitesForAction(action)).map(({ id }) => id);
+      verdictToPrerequisiteResults(allowedVerdict, listPrerequisitesForAction(action)).map(({ id }) => id);
     expect(shown('forestPrep')).toEqual(['computer', 'directory', 'permissions', 'oneAtATime']);
     expect(shown('domainPrep')).toEqual([
       'computer',
@@ -110,7 +110,7 @@ describe('Setup actions', () => {
       'oneAtATime',
     ]);
     const again = { ok: true, warnings: [{ reason: 'exchange.alreadyPrepared', params: {} }] } as const;
-    expect(prerequisiteResults(again, listPrerequisitesForAction('forestPrep'))).toContainEqual({
+    expect(verdictToPrerequisiteResults(again, listPrerequisitesForAction('forestPrep'))).toContainEqual({
       id: 'preparation',
       status: 'warning',
       reason: 'exchange.alreadyPrepared',
@@ -121,20 +121,20 @@ describe('Setup actions', () => {
 
 describe('prerequisites', () => {
   it('are all met when the command is allowed', () => {
-    const results = prerequisiteResults({ ok: true, warnings: [] });
+    const results = verdictToPrerequisiteResults({ ok: true, warnings: [] });
     expect(results.map((result) => result.id)).toEqual(prerequisites.map(({ id }) => id));
     expect(results.every((result) => result.status === 'ok')).toBe(true);
   });
 
   it('show a warning on the corresponding check', () => {
     const warnings = [{ reason: 'exchange.otherNodeInstalling', params: {} }] as const;
-    const results = prerequisiteResults({ ok: true, warnings });
+    const results = verdictToPrerequisiteResults({ ok: true, warnings });
     expect(results.find((result) => result.id === 'oneAtATime')?.status).toBe('warning');
     expect(results).toHaveLength(prerequisites.length);
   });
 
   it('show a rejection on the corresponding check and mark the others as not checked', () => {
-    const results = prerequisiteResults(rejectedVerdict('exchange.noMsdtc'));
+    const results = verdictToPrerequisiteResults(rejectedVerdict('exchange.noMsdtc'));
     expect(results.find((result) => result.id === 'msdtc')).toMatchObject({
       status: 'error',
       reason: 'exchange.noMsdtc',
@@ -143,14 +143,14 @@ describe('prerequisites', () => {
   });
 
   it('show an unrecognized rejection as a separate entry', () => {
-    const results = prerequisiteResults(rejectedVerdict('run.ended'));
+    const results = verdictToPrerequisiteResults(rejectedVerdict('run.ended'));
     expect(results[0]).toMatchObject({ id: 'other', status: 'error', reason: 'run.ended' });
   });
 
   it('cover the rejections that the engine returns for an unprepared server', () => {
     const room = new RackRoomFixture().boot();
     const reasonOf = (node: string) => {
-      const verdict = room.query(setupCommand(emptySetupForm, node));
+      const verdict = room.query(buildExchangeSetupCommand(emptySetupForm, node));
       return verdict.ok ? null : verdict.reason;
     };
     expect(reasonOf('NODE2')).toBe('exchange.noPrerequisites');
@@ -164,7 +164,7 @@ describe('prerequisites', () => {
 describe('wizard pages', () => {
   it('report each error where it can be corrected', () => {
     const spec = createSetupWizardSpec('NODE1');
-    const rejectionOn = (page: SetupPage, reason: Parameters<typeof rejectedVerdict>[0]) =>
+    const rejectionOn = (page: ExchangeSetupPageId, reason: Parameters<typeof rejectedVerdict>[0]) =>
       validateWizardPage(spec, { page, fields: defaultSetupWizardState.fields }, 'checks', () =>
         rejectedVerdict(reason),
       )?.reason ?? null;

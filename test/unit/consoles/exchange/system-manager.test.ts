@@ -4,23 +4,26 @@ import { initI18n, loadTranslations, t } from '#i18n';
 import { createSession, type Session } from '#session';
 import { installedConsoles } from '../../../../src/consoles/desktop/desktop-menu.ts';
 import {
-  createManagerLabels,
-  type ManagerLabels,
+  createManagerFormatters,
+  type ManagerFormatters,
 } from '../../../../src/consoles/exchange-system-manager/manager-labels.ts';
-import { detailColumn, managerRows } from '../../../../src/consoles/exchange-system-manager/manager-list.ts';
 import {
+  buildManagerRows,
+  getDetailColumnKind,
+} from '../../../../src/consoles/exchange-system-manager/manager-list.ts';
+import {
+  buildManagerMenu,
   type ManagerDialogRequest,
-  managerMenu,
 } from '../../../../src/consoles/exchange-system-manager/manager-menu.ts';
 import {
+  buildOrganizationTree,
   getInitiallyExpandedIds,
-  managerTree,
 } from '../../../../src/consoles/exchange-system-manager/manager-tree.ts';
 import {
   buildMoveMailboxesCommand,
   initialMoveWizardState,
   listMoveTargets,
-  type MailboxMovePage,
+  type MailboxMovePageId,
   mailboxMoveWizardSpec,
 } from '../../../../src/consoles/exchange-system-manager/move-form.ts';
 import {
@@ -48,15 +51,15 @@ function forkBaseSession(): Session {
   return baseSession.fork(baseSession.frame().world.now);
 }
 
-type TranslateFunction = Parameters<typeof createManagerLabels>[0];
+type TranslateFunction = Parameters<typeof createManagerFormatters>[0];
 const translate = ((key: string, values?: object) =>
   t(`consoles-esm:${key}` as never, values as never)) as unknown as TranslateFunction;
-let texts: ManagerLabels;
+let texts: ManagerFormatters;
 
 beforeAll(async () => {
   await initI18n('en');
   await loadTranslations('game', 'consoles');
-  texts = createManagerLabels(translate);
+  texts = createManagerFormatters(translate);
 });
 
 const node = 'NODE2';
@@ -69,7 +72,7 @@ const evsOf = (world: World, name: string) => {
 };
 
 interface Branch extends ReadonlyArray<string | Branch> {}
-const outline = (nodes: ReturnType<typeof managerTree>): readonly Branch[] =>
+const outline = (nodes: ReturnType<typeof buildOrganizationTree>): readonly Branch[] =>
   nodes.map(({ label, children = [] }): Branch => [label, ...outline(children)]);
 
 describe('console tree', () => {
@@ -86,7 +89,7 @@ describe('console tree', () => {
       ],
       ['First Storage Group', [`Mailbox Store (${name})`, ['Mailboxes']], [`Public Folder Store (${name})`]],
     ];
-    expect(outline(managerTree(world, false, texts))).toEqual([
+    expect(outline(buildOrganizationTree(world, false, texts))).toEqual([
       [
         'First Organization (Exchange)',
         ['Servers', server('EVS1'), server('EVS2')],
@@ -98,7 +101,7 @@ describe('console tree', () => {
   });
 
   it('shows administrative groups when that option is enabled', () => {
-    const [root] = managerTree(forkBaseSession().frame().world, true, texts);
+    const [root] = buildOrganizationTree(forkBaseSession().frame().world, true, texts);
     const [groups] = root?.children ?? [];
     expect(groups?.label).toBe('Administrative Groups');
     expect(groups?.children?.map(({ label }) => label)).toEqual(['First Administrative Group']);
@@ -111,7 +114,7 @@ describe('console tree', () => {
   it('flags unhealthy objects and initially expands down to the storage groups', () => {
     const session = forkBaseSession();
     session.submit({ type: 'dismountStore', node, ...store('EVS1') });
-    const tree = managerTree(session.frame().world, false, texts);
+    const tree = buildOrganizationTree(session.frame().world, false, texts);
     const servers = tree[0]?.children?.[0]?.children ?? [];
     expect(servers.map(({ stateText }) => stateText)).toEqual([undefined, 'Critical']);
     expect(servers[0]?.children?.[1]?.children?.[0]).toMatchObject({
@@ -132,7 +135,7 @@ describe('console tree', () => {
 
 describe('details pane', () => {
   const rowsAt = (world: World, place: ReturnType<typeof createTreeLocation>) =>
-    managerRows(world, place, managerTree(world, false, texts), texts, '(All Unassigned)').map(
+    buildManagerRows(world, place, buildOrganizationTree(world, false, texts), texts, '(All Unassigned)').map(
       ({ name, state, detail }) => [name, state, detail],
     );
 
@@ -175,7 +178,7 @@ describe('details pane', () => {
       ['EVS1', 'Master', ''],
       ['EVS2', 'Member', ''],
     ]);
-    expect(detailColumn(createTreeLocation('tools'))).toBe('none');
+    expect(getDetailColumnKind(createTreeLocation('tools'))).toBe('none');
   });
 });
 
@@ -188,7 +191,7 @@ describe('menus', () => {
       submitAndWarn: (command: Command) => session.submit(command),
     };
     const { world } = session.frame();
-    const entries = managerMenu({
+    const entries = buildManagerMenu({
       place,
       world,
       node,
@@ -302,7 +305,7 @@ describe('Exchange Task Wizard', () => {
       node,
       createTreeLocation('mailboxes', store('EVS1')),
     );
-    const at = (page: MailboxMovePage, patch: Partial<typeof fields>) =>
+    const at = (page: MailboxMovePageId, patch: Partial<typeof fields>) =>
       validateWizardPage(
         mailboxMoveWizardSpec,
         { page, fields: { ...fields, ...patch } },

@@ -4,9 +4,9 @@ import { minutes, seconds } from '#kernel';
 import { getServiceEntry, installedServices } from '../../../../src/consoles/services/service-catalog.ts';
 import { checkServiceAction } from '../../../../src/consoles/services/service-controls.ts';
 import {
+  buildStartServiceCommand,
   type ServiceRow,
   serviceRows,
-  startCommand,
 } from '../../../../src/consoles/services/service-rows.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import {
@@ -138,13 +138,16 @@ describe('Start and Stop', () => {
   });
 
   it('pass start parameters to the command', () => {
-    expect(startCommand('cluster', 'NODE1', ' ')).toEqual({ type: 'startClusterService', node: 'NODE1' });
-    expect(startCommand('cluster', 'NODE1', ' /fixquorum ')).toEqual({
+    expect(buildStartServiceCommand('cluster', 'NODE1', ' ')).toEqual({
+      type: 'startClusterService',
+      node: 'NODE1',
+    });
+    expect(buildStartServiceCommand('cluster', 'NODE1', ' /fixquorum ')).toEqual({
       type: 'startClusterService',
       node: 'NODE1',
       switches: '/fixquorum',
     });
-    expect(startCommand('dns', 'NODE1', '')).toBeNull();
+    expect(buildStartServiceCommand('dns', 'NODE1', '')).toBeNull();
   });
 
   it('explain why a service cannot be started or stopped', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { windowsComponents } from '#domain';
+import { exchangePrerequisiteComponents } from '#domain';
 import {
   buildInstallComponentsCommand,
   componentGroups,
@@ -11,7 +11,7 @@ import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
 describe('Windows component selection', () => {
   it('offers each component once', () => {
     const offered = componentGroups.flatMap(({ components }) => components);
-    expect(offered.toSorted()).toEqual(windowsComponents.toSorted());
+    expect(offered.toSorted()).toEqual(exchangePrerequisiteComponents.toSorted());
   });
 
   it('selects required components and clears dependent ones automatically', () => {

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type Command, listUserRightHolders, localAdministrators } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
-import { localAdminMembershipCommand } from '../../../../src/consoles/computer-management/local-groups.ts';
+import { createLocalAdminCommandFactory } from '../../../../src/consoles/computer-management/local-groups.ts';
 import {
   getAdministratorPassword,
   initialLogonForm,
@@ -9,18 +9,18 @@ import {
 } from '../../../../src/consoles/desktop/logon-form.ts';
 import { isLoggedOn } from '../../../../src/consoles/desktop/screen-state.ts';
 import {
+  createUserRightCommandFactory,
   listUserRightRows,
-  userRightCommand,
 } from '../../../../src/consoles/local-security-policy/user-rights.ts';
 import { buildMembershipCommands } from '../../../../src/consoles/shared/member-changes.ts';
 import { domainPrincipals, parsePrincipal } from '../../../../src/consoles/shared/principals.ts';
 import {
   buildDelegationCommands,
-  withoutRole,
-  withRole,
+  withDelegation,
+  withoutDelegation,
 } from '../../../../src/consoles/users-and-computers/delegation.ts';
 import {
-  membershipCommand,
+  createMembershipCommandFactory,
   normalizeGroupName,
 } from '../../../../src/consoles/users-and-computers/memberships.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -73,24 +73,30 @@ beforeAll(async () => {
 
 describe('member lists', () => {
   it('send additions before removals', () => {
-    const changes = buildMembershipCommands(['a', 'b'], ['b', 'c'], localAdminMembershipCommand('NODE2'));
+    const changes = buildMembershipCommands(['a', 'b'], ['b', 'c'], createLocalAdminCommandFactory('NODE2'));
     expect(changes).toEqual([
       { type: 'addToGroup', group: 'Administrators', account: 'c', node: 'NODE2' },
       { type: 'removeFromGroup', group: 'Administrators', account: 'a', node: 'NODE2' },
     ]);
-    expect(buildMembershipCommands(['a'], ['a'], localAdminMembershipCommand('NODE2'))).toEqual([]);
+    expect(buildMembershipCommands(['a'], ['a'], createLocalAdminCommandFactory('NODE2'))).toEqual([]);
   });
 
   it("update the local Administrators group and an account's group memberships", () => {
     const before = localAdministrators(run.world, node());
     const after = [...before.filter((name) => name !== 'clussvc'), 'Schema Admins'];
-    executeAll(buildMembershipCommands(before, after, localAdminMembershipCommand('NODE2')));
+    executeAll(buildMembershipCommands(before, after, createLocalAdminCommandFactory('NODE2')));
     expect(localAdministrators(run.world, node())).toEqual(after);
     executeAll(
-      buildMembershipCommands([], [normalizeGroupName(' schema admins')], membershipCommand('clussvc')),
+      buildMembershipCommands(
+        [],
+        [normalizeGroupName(' schema admins')],
+        createMembershipCommandFactory('clussvc'),
+      ),
     );
     expect(run.world.entities.account['acct:clussvc']?.groups).toEqual(['Schema Admins']);
-    expect(run.try(membershipCommand('clussvc')('Print Operators', true))).toMatchObject({ ok: false });
+    expect(run.try(createMembershipCommandFactory('clussvc')('Print Operators', true))).toMatchObject({
+      ok: false,
+    });
     expect(domainPrincipals(run.world)).toEqual([
       'Administrator',
       'clussvc',
@@ -109,7 +115,7 @@ describe('member lists', () => {
       parsePrincipal(run.world, 'administrators'),
       parsePrincipal(run.world, 'CORP\\ADMINISTRATOR'),
     ];
-    executeAll(buildMembershipCommands(before, after, userRightCommand('NODE2', 'actAsSystem')));
+    executeAll(buildMembershipCommands(before, after, createUserRightCommandFactory('NODE2', 'actAsSystem')));
     expect(row('actAsSystem')?.holders).toBe('Administrators,CORP\\Administrator');
   });
 });
@@ -118,17 +124,17 @@ describe('Exchange Administration Delegation Wizard', () => {
   const start = [{ account: 'Administrator', role: 'fullAdministrator' }] as const;
 
   it('changes, adds and removes entries, and sends a command for each change', () => {
-    const list = withRole(withRole(start, 'clussvc', 'viewOnly'), 'CLUSSVC', 'administrator');
+    const list = withDelegation(withDelegation(start, 'clussvc', 'viewOnly'), 'CLUSSVC', 'administrator');
     expect(list).toHaveLength(2);
     expect(buildDelegationCommands(start, list)).toEqual([
       { type: 'delegateExchange', account: 'CLUSSVC', role: 'administrator' },
     ]);
     expect(buildDelegationCommands(start, start)).toEqual([]);
-    expect(withoutRole(list, 'clussvc')).toEqual(start);
+    expect(withoutDelegation(list, 'clussvc')).toEqual(start);
   });
 
   it('adds the new Full Administrator before removing the old one', () => {
-    const list = withRole(withoutRole(start, 'Administrator'), 'clussvc', 'fullAdministrator');
+    const list = withDelegation(withoutDelegation(start, 'Administrator'), 'clussvc', 'fullAdministrator');
     const changes = buildDelegationCommands(start, list);
     expect(changes.map((command) => 'role' in command && command.role)).toEqual([
       'fullAdministrator',
@@ -136,7 +142,11 @@ describe('Exchange Administration Delegation Wizard', () => {
     ]);
     executeAll(changes);
     expect(run.world.directory.exchangeDelegations).toEqual(list);
-    const lower = withRole(withRole(list, 'clussvc', 'viewOnly'), 'Administrator', 'fullAdministrator');
+    const lower = withDelegation(
+      withDelegation(list, 'clussvc', 'viewOnly'),
+      'Administrator',
+      'fullAdministrator',
+    );
     expect(
       buildDelegationCommands(list, lower).map((command) => 'account' in command && command.account),
     ).toEqual(['Administrator', 'clussvc']);

@@ -1,14 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Command, World } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
-import { type DiskMenuContext, diskMenu } from '../../../../src/consoles/disk-management/disk-menu.ts';
+import { buildDiskMenu, type DiskMenuContext } from '../../../../src/consoles/disk-management/disk-menu.ts';
 import { listDiskRows, listUninitializedDisks } from '../../../../src/consoles/disk-management/disk-rows.ts';
 import { getRelativeBarWidth, toDisplaySize } from '../../../../src/consoles/disk-management/disk-size.ts';
 import { listAvailableDriveLetters } from '../../../../src/consoles/disk-management/drive-letters.ts';
 import {
   buildFormatVolumeCommand,
   initialPartitionWizardState,
-  type PartitionPage,
+  type PartitionPageId,
   partitionWizardSpec,
 } from '../../../../src/consoles/disk-management/partition-wizard-model.ts';
 import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
@@ -85,7 +85,7 @@ describe('disk menu', () => {
     if (row === undefined) throw new Error(`There is no disk ${number}.`);
     const submit = (command: Command) => room.tryExecute(command);
     const commands = { query: room.query, submit, submitAndWarn: submit };
-    const items = diskMenu({ row, node: 'NODE1', commands, t, open: () => {} });
+    const items = buildDiskMenu({ row, node: 'NODE1', commands, t, open: () => {} });
     return Object.fromEntries(items.map(({ id, label, isDisabled }) => [id, { label, isDisabled }]));
   };
 
@@ -148,7 +148,7 @@ describe('New Partition Wizard', () => {
 
   it('reports each error on the page where it can be corrected', () => {
     const room = new RackRoomFixture().boot();
-    const rejectionOn = (page: PartitionPage, patch: object) => {
+    const rejectionOn = (page: PartitionPageId, patch: object) => {
       const start = initialPartitionWizardState('NODE1', 1, 'Q', 'Quorum');
       const fields = { ...start.fields, ...patch };
       return validateWizardPage(partitionWizardSpec, { page, fields }, 'format', room.query)?.reason ?? null;

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { WindowsEvent } from '#domain/selectors';
 import { ms } from '#kernel';
 import {
+  emptyEventFilter,
   type FilterForm,
   filterToForm,
   formToFilter,
@@ -9,7 +10,6 @@ import {
   listEventDays,
   listEventSources,
   matchesFilter,
-  noFilter,
   validateFilterForm,
 } from '../../../../src/consoles/event-viewer/event-filter.ts';
 import { findAdjacentEvent } from '../../../../src/consoles/event-viewer/event-rows.ts';
@@ -41,7 +41,7 @@ const events: readonly WindowsEvent[] = [
 
 const ids = (form: FilterForm) =>
   events.filter((one) => matchesFilter(formToFilter(form, NINE), one)).map((one) => one.id);
-const initialForm = filterToForm(noFilter, events, NINE);
+const initialForm = filterToForm(emptyEventFilter, events, NINE);
 
 describe('Event Viewer filter', () => {
   it("matches all events by default and suggests the log's time range", () => {

@@ -11,15 +11,15 @@ import {
   countLinkedConnections,
 } from '../../../../src/consoles/network-connections/connection-list.ts';
 import {
-  connectionMenu,
+  buildConnectionMenu,
   runDefaultMenuItem,
 } from '../../../../src/consoles/network-connections/connection-menu.ts';
 import { findFailedRepairStep } from '../../../../src/consoles/network-connections/repair.ts';
 import {
-  addressList,
   buildConfigureConnectionCommand,
   createTcpipForm,
   isChanged,
+  listStaticAddresses,
   prefillMask,
   type TcpipForm,
   updateTcpipForm,
@@ -89,7 +89,7 @@ describe('double-clicking a connection', () => {
         return room.query(command);
       };
       runDefaultMenuItem(
-        connectionMenu({
+        buildConnectionMenu({
           row: row ?? null,
           node: 'NODE1',
           commands: { query: room.query, submit, submitAndWarn: submit },
@@ -155,9 +155,9 @@ describe('additional IP addresses', () => {
     const [row] = connectionRows(room.world, room.node('NODE1'));
     const form = row === undefined ? null : createTcpipForm(row.nic);
     if (form === null) throw new Error('NODE1 has no connection.');
-    expect(addressList(form).map(({ address }) => address)).toEqual(['10.1.0.21', '10.1.0.61']);
+    expect(listStaticAddresses(form).map(({ address }) => address)).toEqual(['10.1.0.21', '10.1.0.61']);
     // If the first address is removed, the second becomes the primary address.
-    expect(withAddresses(form, addressList(form).slice(1))).toMatchObject({
+    expect(withAddresses(form, listStaticAddresses(form).slice(1))).toMatchObject({
       address: '10.1.0.61',
       moreAddresses: [],
     });

@@ -6,9 +6,9 @@ import { isSeparator } from '#ui';
 import {
   buildControlPortsCommand,
   buildHostRuleCommand,
-  commonRules,
   getRuleReadOnlyReason,
-  hostRules,
+  listCommonPortRules,
+  listHostPortRules,
 } from '../../../../src/consoles/nlb-manager/host-port-rules.ts';
 import {
   buildAddNlbHostCommand,
@@ -61,7 +61,7 @@ function webTwo(session: Session): { readonly nlb: NlbCluster; readonly host: Nl
 
 function rulesOf(session: Session) {
   const { nlb, host: own } = webTwo(session);
-  const [first, second, ...others] = hostRules(nlb, own);
+  const [first, second, ...others] = listHostPortRules(nlb, own);
   if (first === undefined || second === undefined) throw new Error('no rules');
   return { first, second, others, own };
 }
@@ -168,7 +168,7 @@ describe('NLB cluster', () => {
     const session = createNlbSession();
     const states = () => {
       const { nlb } = webTwo(session);
-      return commonRules(nlb, nlb.hosts).map(({ ports }) => ports);
+      return listCommonPortRules(nlb, nlb.hosts).map(({ ports }) => ports);
     };
     submitAccepted(session, buildControlPortsCommand('WEB2', 'drain', rulesOf(session).first));
     expect(states().slice(0, 2)).toEqual(['mixed', 'enabled']);

@@ -1,15 +1,15 @@
 import {
+  advanceWorldTo,
   type Command,
   createWorld,
   type DeviceSetup,
   defaultTiming,
-  drainUntil,
+  exchangePrerequisiteComponents,
   executeCommand,
   queryCommand,
   type Verdict,
   type World,
   type WorldSetup,
-  windowsComponents,
 } from '#domain';
 import { ms } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
@@ -40,7 +40,7 @@ export class RackRoomFixture {
   readonly query = (command: Command): Verdict => queryCommand(this.world, command);
 
   advanceMinutes(minutes: number): void {
-    this.world = drainUntil(this.world, ms(this.world.now + minutes * 60_000));
+    this.world = advanceWorldTo(this.world, ms(this.world.now + minutes * 60_000));
   }
 
   /** Powers on both servers and waits for Windows to start. */
@@ -120,7 +120,12 @@ const setup: WorldSetup = {
     { array: 'ARRAY', number: 1, sizeMb: 502 },
   ],
   computers: [
-    { name: 'NODE1', device: 'NODE1', edition: 'enterprise', windowsComponents },
+    {
+      name: 'NODE1',
+      device: 'NODE1',
+      edition: 'enterprise',
+      windowsComponents: exchangePrerequisiteComponents,
+    },
     { name: 'NODE2', device: 'NODE2', edition: 'enterprise', windowsComponents: [] },
   ],
   directory: exampleActiveDirectory('DC1'),

@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { listDirectoryObjects } from '../../../../src/consoles/users-and-computers/directory-tree.ts';
 import {
+  buildCreateUserCommand,
   changeUserForm,
-  createUserCommand,
   emptyUserForm,
   type UserForm,
   validatePasswordPage,
   validateUserNames,
 } from '../../../../src/consoles/users-and-computers/user-form.ts';
 import {
+  type NewUserPageId,
   newUserWizardSpec,
-  type UserPage,
 } from '../../../../src/consoles/users-and-computers/user-wizard-model.ts';
 import { RackRoomFixture } from './rack-room-fixture.ts';
 
@@ -36,7 +36,7 @@ describe('Active Directory object list', () => {
     expect(names('computers')).toEqual(['NODE1', 'NODE2']);
     expect(names('builtin')).toContain('Administrators');
     expect(names('users')).toContain('Exchange Domain Servers');
-    room.execute(createUserCommand(filled));
+    room.execute(buildCreateUserCommand(filled));
     expect(names('users').slice(0, 2)).toEqual(['Administrator', 'Cluster Service']);
     expect(listDirectoryObjects(room.world, 'users')[1]?.account).not.toBeNull();
   });
@@ -67,14 +67,14 @@ describe('New User wizard', () => {
 
   it('shows each engine rejection on the relevant page', () => {
     const room = new RackRoomFixture().boot();
-    const rejectionOn = (page: UserPage, patch: Partial<UserForm>) =>
+    const rejectionOn = (page: NewUserPageId, patch: Partial<UserForm>) =>
       validateWizardPage(newUserWizardSpec, { page, fields: { ...filled, ...patch } }, 'password', room.query)
         ?.reason ?? null;
     expect(rejectionOn('names', { password: '' })).toBeNull();
     expect(rejectionOn('names', { logonName: 'a/b' })).toBe('name.invalidCharacters');
     expect(rejectionOn('password', { password: 'short' })).toBe('password.tooShort');
     expect(rejectionOn('summary', {})).toBeNull();
-    room.execute(createUserCommand(filled));
+    room.execute(buildCreateUserCommand(filled));
     expect(rejectionOn('names', {})).toBe('name.taken');
     expect(room.world.entities.account['acct:svc-cluster']).toMatchObject({
       displayName: 'Cluster Service',

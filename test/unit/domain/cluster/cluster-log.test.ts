@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import {
+  buildClusterLog,
   type ClusterLogLine,
-  clusterLog,
   findNodeByName,
   MAX_CLUSTER_LOG_LINES,
   runningProcesses,
@@ -12,7 +12,7 @@ import { createClusterRun } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-const linesOf = (world: World, node: string) => clusterLog(world, node).lines;
+const linesOf = (world: World, node: string) => buildClusterLog(world, node).lines;
 const typesOf = (lines: readonly ClusterLogLine[]) => lines.map((line) => line.type as string);
 
 /** Cuts power to the node that owns every group, then waits for the failover. */
@@ -36,8 +36,8 @@ describe('cluster.log', () => {
 
   it('is empty for an unknown computer and until the Cluster service first runs (Q-12)', () => {
     const { world } = new EngineHarness(twoNodeRoom(), 5);
-    expect(clusterLog(world, 'NODE1')).toEqual({ lines: [], overwritten: 0 });
-    expect(clusterLog(run.world, 'NODE9').lines).toEqual([]);
+    expect(buildClusterLog(world, 'NODE1')).toEqual({ lines: [], overwritten: 0 });
+    expect(buildClusterLog(run.world, 'NODE9').lines).toEqual([]);
     const formed = run.world.events.find(({ type }) => type === 'cluster.created')?.at ?? 0;
     expect(linesOf(run.world, 'NODE1').every((line) => line.at >= formed)).toBe(true);
     expect(typesOf(linesOf(run.world, 'NODE1'))[0]).toBe('cluster.created');
@@ -222,7 +222,10 @@ describe('cluster.log', () => {
       data: { group: 'EVS1', node: 'NODE2' },
     }));
     const before = linesOf(world, 'NODE2').length;
-    const full = clusterLog({ ...world, events: [...world.events, ...many] as World['events'] }, 'NODE2');
+    const full = buildClusterLog(
+      { ...world, events: [...world.events, ...many] as World['events'] },
+      'NODE2',
+    );
     expect(full.lines).toHaveLength(MAX_CLUSTER_LOG_LINES);
     expect(full.overwritten).toBe(before + 10);
     expect(full.lines.at(-1)?.id).toBe(`${100_000 + MAX_CLUSTER_LOG_LINES + 9}.0`);

@@ -5,10 +5,10 @@ import {
   findGroupByName,
   findResourceByName,
   isVirtualServer,
+  listGroupResources,
   type NewVirtualServerFields,
   queryCommand,
   resourceState,
-  resourcesOf,
   rows,
   type World,
 } from '#domain';
@@ -140,7 +140,7 @@ describe('configureApplication (U-25, A-53)', () => {
     const group = findGroupByName(run.world, 'PRINT');
     expect(group && isVirtualServer(run.world, group)).toBe(true);
     run.do(wizard({ virtualServer: null }));
-    expect(group && resourcesOf(run.world, group).map((row) => row.name)).toEqual([
+    expect(group && listGroupResources(run.world, group).map((row) => row.name)).toEqual([
       'PRINT IP Address',
       'PRINT Network Name',
       'Spooler',

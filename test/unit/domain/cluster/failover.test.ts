@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import {
+  advanceWorldTo,
+  countAllAffectedUsers,
   type DomainEventType,
-  drainUntil,
   findGroupByName,
   mailServiceState,
   nodeState,
   quorumOwner,
-  usersWithoutMail,
   type World,
 } from '#domain';
 import { minutes, ms, seconds } from '#kernel';
@@ -50,7 +50,7 @@ describe('power loss on the node that owns every group (F-7)', () => {
   });
 
   test('the failed node is Up until the regroup marks it Down (event 1135, V-38)', () => {
-    const before = drainUntil(new EngineHarness(twoNodeRoom(), 5).world, ms(0));
+    const before = advanceWorldTo(new EngineHarness(twoNodeRoom(), 5).world, ms(0));
     expect(nodeState(before, 'node:NODE1')).toBe('Down');
     const early = fromBuilt();
     early.do({ type: 'holdPowerButton', device: 'NODE1' });
@@ -66,7 +66,7 @@ describe('power loss on the node that owns every group (F-7)', () => {
       'node:NODE2',
     ]);
     expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
   });
 
   test('the outage is attributed to the trainee who held the power button', () => {
@@ -130,10 +130,10 @@ describe('a hung store', () => {
     expect(mailServiceState(run.world, 'evs:EVS1')).toBe('down');
     run.wait(minutes(2));
     expect(times(run.world, 0, 'resource.failed')).toEqual([]);
-    expect(usersWithoutMail(run.world)).toBeGreaterThan(0);
+    expect(countAllAffectedUsers(run.world)).toBeGreaterThan(0);
     run.do({ type: 'healFault', fault: 'hangs', target: store });
     expect(mailServiceState(run.world, 'evs:EVS1')).toBe('up');
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
   });
 });
 
@@ -146,7 +146,7 @@ describe('failure of a single network', () => {
     expect(times(run.world, since, 'node.removed')).toEqual([]);
     expect(times(run.world, since, 'network.down').length).toBeGreaterThan(0);
     expect(ownerOf(run.world, 'EVS1')).toBe('node:NODE1');
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
   });
 
   test('losing the private link stops the arbitration loser if the public network is client-only (F-2, Q-30)', () => {
@@ -177,8 +177,8 @@ describe('failure of a single network', () => {
     run.do({ type: 'disconnectCable', port: 'LAN-SW1/psu1' });
     run.wait(minutes(5));
     expect(ownerOf(run.world, 'EVS1')).toBe('node:NODE1');
-    expect(usersWithoutMail(run.world)).toBe(500);
+    expect(countAllAffectedUsers(run.world)).toBe(500);
     run.do({ type: 'connectCable', cableKind: 'power', from: 'LAN-SW1/psu1', to: 'PDU-A/out1' });
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, type CommandOf, findResourceByName, resourceState, windowsEvents } from '#domain';
+import { type Command, type CommandOf, findResourceByName, listWindowsEvents, resourceState } from '#domain';
 import { minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';
@@ -30,7 +30,7 @@ function online(run: EngineHarness, command: NewResource): string {
 
 const logged = (run: EngineHarness, resource: string): readonly number[] =>
   ['NODE1', 'NODE2'].flatMap((node) =>
-    windowsEvents(run.world, node)
+    listWindowsEvents(run.world, node)
       .filter(({ params }) => params['resource'] === resource)
       .map(({ eventId }) => eventId),
   );

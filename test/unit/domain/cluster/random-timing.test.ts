@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type DomainEvent, findResourceByName, resourcesOf, rows, type World } from '#domain';
+import { type DomainEvent, findResourceByName, listGroupResources, rows, type World } from '#domain';
 import { minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';
@@ -20,7 +20,7 @@ function measureFailoverTimes(run: EngineHarness): Readonly<Record<string, numbe
     if (event.type === 'resource.stateChanged' && (event as Change).data.to === 'online')
       onlineAt.set(event.subject, event.at);
   const group = rows(world, 'group').find(({ id }) => id === world.entities.evs['evs:EVS1']?.group);
-  const found = (group === undefined ? [] : resourcesOf(world, group)).map((resource) => {
+  const found = (group === undefined ? [] : listGroupResources(world, group)).map((resource) => {
     const needed = resource.dependsOn.map((id) => onlineAt.get(id) ?? 0);
     const from = needed.length > 0 ? Math.max(...needed) : startOf(world, before);
     return [resource.resourceType, (onlineAt.get(resource.id) ?? 0) - from] as const;

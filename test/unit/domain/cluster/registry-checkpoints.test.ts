@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { findNodeByName, findResourceByName, registryOf, resourceState, windowsEvents } from '#domain';
+import {
+  findNodeByName,
+  findResourceByName,
+  listAllRegistryValues,
+  listWindowsEvents,
+  resourceState,
+} from '#domain';
 import { hashOf, minutes } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';
@@ -13,7 +19,7 @@ function set(run: EngineHarness, node: string, name: string, data: string, subke
 
 function valuesOn(run: EngineHarness, name: string): Readonly<Record<string, string>> {
   const node = findNodeByName(run.world, name);
-  const values = node === undefined ? [] : registryOf(node);
+  const values = node === undefined ? [] : listAllRegistryValues(node);
   return Object.fromEntries(values.map((value) => [`${value.key}|${value.name}`, value.data]));
 }
 
@@ -180,7 +186,8 @@ describe('checkpoint files', () => {
     const run = checkpointed();
     run.do({ type: 'injectFault', fault: 'quorumLogMissing', target: { kind: 'cluster' } });
     moveTo(run, 'NODE2');
-    const logged = (node: string) => windowsEvents(run.world, node).filter(({ eventId }) => eventId === 1024);
+    const logged = (node: string) =>
+      listWindowsEvents(run.world, node).filter(({ eventId }) => eventId === 1024);
     expect(logged('NODE2')).toMatchObject([{ source: 'ClusSvc', log: 'System', level: 'error' }]);
     expect(logged('NODE1')).toEqual([]);
     expect(valuesOn(run, 'NODE2')).toEqual({});

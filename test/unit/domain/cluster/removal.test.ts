@@ -3,14 +3,14 @@ import {
   type Command,
   canModifyDisk,
   clusterNetworkName,
+  countAllAffectedUsers,
   findNodeByName,
   findResourceByName,
+  listClusterNodes,
+  listNodesWithDiskMounted,
   lostUserMs,
-  members,
-  nodesMountingDisk,
   queryCommand,
   resourceState,
-  usersWithoutMail,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { buildEvs, createClusterRun } from '../../../support/build-cluster.ts';
@@ -62,7 +62,7 @@ describe('evicting the last node (N-32)', () => {
     const disks = Object.values(run.world.entities.disk);
     expect(disks.map(({ volume }) => volume?.letter)).toEqual(['Q', 'S']);
     for (const { id } of disks) {
-      expect(nodesMountingDisk(run.world, id)).toEqual(['node:NODE1']);
+      expect(listNodesWithDiskMounted(run.world, id)).toEqual(['node:NODE1']);
       expect(canModifyDisk(run.world, 'node:NODE1', id)).toBe(true);
     }
     run.do({ type: 'changeDriveLetter', node: 'NODE1', disk: 2, letter: 'T' });
@@ -85,11 +85,11 @@ describe('evicting the last node (N-32)', () => {
     const run = lastNode();
     run.do(evict('NODE1'));
     run.wait(minutes(10));
-    expect(usersWithoutMail(run.world)).toBe(500);
+    expect(countAllAffectedUsers(run.world)).toBe(500);
     run.do({ ...newCluster, node: 'NODE1' });
     run.wait(minutes(5));
     buildEvs(run);
-    run.waitUntil((world) => usersWithoutMail(world) === 0, minutes(5));
+    run.waitUntil((world) => countAllAffectedUsers(world) === 0, minutes(5));
     const evs = run.world.entities.evs['evs:EVS1'];
     expect(evs).toMatchObject({ users: 500, name: 'EVS1' });
     expect(lostUserMs(run.world)).toBeGreaterThan(500 * minutes(15));
@@ -100,7 +100,7 @@ describe('evicting the last node (N-32)', () => {
     run.do({ type: 'addNode', node: 'NODE2', password: 'Str0ng!pass' });
     run.do(evict('NODE1'));
     run.wait(minutes(5));
-    expect(members(run.world)).toEqual([]);
+    expect(listClusterNodes(run.world)).toEqual([]);
     expect(run.world.events.find(({ type }) => type === 'job.failed')?.data).toMatchObject({
       node: 'NODE2',
       reason: 'cluster.none',

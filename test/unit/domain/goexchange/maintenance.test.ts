@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, findNodeByName, getConditionProgress, usersWithoutMail, type World } from '#domain';
+import {
+  type Command,
+  countAllAffectedUsers,
+  findNodeByName,
+  getConditionProgress,
+  type World,
+} from '#domain';
 import { hours, minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import {
@@ -70,8 +76,8 @@ describe('a GOexchange maintenance run', () => {
     const interrupted = [1, 2, 3, 4, 5, 6, 7, 8].map((seed) =>
       play(room({ seed }), start, minutes(20), moveTo('NODE2'), minutes(10)),
     );
-    expect(new Set(interrupted.map(({ world }) => usersWithoutMail(world)))).toEqual(new Set([0, 200]));
-    for (const run of interrupted.filter(({ world }) => usersWithoutMail(world) > 0)) {
+    expect(new Set(interrupted.map(({ world }) => countAllAffectedUsers(world)))).toEqual(new Set([0, 200]));
+    for (const run of interrupted.filter(({ world }) => countAllAffectedUsers(world) > 0)) {
       const store = { server: 'EVS1', storageGroup: 'First Storage Group', store: 'Mailbox Store (EVS1)' };
       expect(run.try({ type: 'mountStore', node: 'NODE1', ...store })).toMatchObject({
         reason: 'store.damaged',
@@ -85,7 +91,7 @@ describe('a GOexchange maintenance run', () => {
         { type: 'runMaintenanceJob', ...repairJob },
         hours(1),
       );
-      expect(usersWithoutMail(run.world)).toBe(0);
+      expect(countAllAffectedUsers(run.world)).toBe(0);
     }
   });
 });
@@ -132,7 +138,7 @@ describe('a GOexchange schedule', () => {
     );
     play(run, { type: 'restoreNode', node, floppy: 1, media: 1 }, hours(24));
     expect(resultsOf(run)).toEqual(['nodeLost', 'evsNotHere']);
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
   });
 });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import {
+  advanceWorldTo,
   computerState,
   type DomainEventType,
   deviceStatus,
-  drainUntil,
   executeCommand,
   runningJobs,
   type World,
@@ -33,7 +33,7 @@ function hang(run: EngineHarness): void {
     event: { type: 'HANG' },
     cause: { kind: 'start' },
   };
-  run.world = drainUntil(
+  run.world = advanceWorldTo(
     { ...run.world, seq: run.world.seq + 1, queue: [item, ...run.world.queue] },
     run.world.now,
   );

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   type CableKind,
   cableStatusAtPort,
-  lanSegment,
+  getPortSegmentId,
   type PortId,
   portLinkState,
   segmentHasUplink,
@@ -80,13 +80,13 @@ describe('LAN segments', () => {
     const run = room();
     run.do(cable('crossover', 'NODE1/nic2', 'NODE2/nic2'));
     const { world } = run;
-    const lan = lanSegment(world, 'NODE1/nic1');
+    const lan = getPortSegmentId(world, 'NODE1/nic1');
     expect(lan).not.toBeNull();
-    expect(lanSegment(world, 'NODE2/nic1')).toBe(lan);
-    expect(lanSegment(world, 'DC1/nic1')).toBe(lan);
+    expect(getPortSegmentId(world, 'NODE2/nic1')).toBe(lan);
+    expect(getPortSegmentId(world, 'DC1/nic1')).toBe(lan);
     expect(segmentHasUplink(world, lan ?? '')).toBe(true);
-    const heartbeat = lanSegment(world, 'NODE1/nic2');
-    expect(heartbeat).toBe(lanSegment(world, 'NODE2/nic2'));
+    const heartbeat = getPortSegmentId(world, 'NODE1/nic2');
+    expect(heartbeat).toBe(getPortSegmentId(world, 'NODE2/nic2'));
     expect(heartbeat).not.toBe(lan);
     expect(segmentHasUplink(world, heartbeat ?? '')).toBe(false);
   });
@@ -94,12 +94,12 @@ describe('LAN segments', () => {
   it('include a heartbeat adapter that is connected to the public switch', () => {
     const run = room();
     run.do(cable('lan', 'NODE1/nic2', 'LAN-SW1/7'));
-    expect(lanSegment(run.world, 'NODE1/nic2')).toBe(lanSegment(run.world, 'NODE1/nic1'));
+    expect(getPortSegmentId(run.world, 'NODE1/nic2')).toBe(getPortSegmentId(run.world, 'NODE1/nic1'));
   });
 
   it('disappear when the switch loses power', () => {
     const run = room();
     run.do({ type: 'disconnectCable', port: 'LAN-SW1/psu1' });
-    expect(lanSegment(run.world, 'NODE1/nic1')).toBeNull();
+    expect(getPortSegmentId(run.world, 'NODE1/nic1')).toBeNull();
   });
 });

@@ -4,9 +4,9 @@ import {
   deviceStatus,
   hasPower,
   isDeviceOn,
+  listLivePowerFeeds,
   type PortId,
   portLinkState,
-  powerFeeds,
   type World,
 } from '#domain';
 import { EngineHarness } from '../../../support/engine-harness.ts';
@@ -31,12 +31,12 @@ describe('power', () => {
   it('counts each live feed once', () => {
     const run = new EngineHarness(twoNodeRoom());
     run.do(power('NODE1/psu1', 'PDU-A/out2'));
-    expect(powerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
+    expect(listLivePowerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
     run.do(power('NODE1/psu2', 'PDU-A/out3'));
-    expect(powerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
+    expect(listLivePowerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
     run.do({ type: 'disconnectCable', port: 'NODE1/psu2' });
     run.do(power('UPS-A/out3', 'NODE1/psu2'));
-    expect(powerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A', 'dev:UPS-A']);
+    expect(listLivePowerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A', 'dev:UPS-A']);
     expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
   });
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, diskUnreachableReason, type PortId, portLinkState, scsiSetting } from '#domain';
+import { type Command, diskUnreachableReason, getScsiPortStatus, type PortId, portLinkState } from '#domain';
 import { minutes } from '#kernel';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { roomWithShelf } from '../../../support/shelf.ts';
@@ -56,13 +56,13 @@ describe('a parallel SCSI bus (T-15)', () => {
     const run = powerOn(bus());
     expect(diskProblems(run)).toEqual(['termination', 'termination']);
     expect(portLinkState(run.world, 'S1/scsi1')).toBe('down');
-    expect(scsiSetting(run.world, 'S1/scsi1')).toMatchObject({
+    expect(getScsiPortStatus(run.world, 'S1/scsi1')).toMatchObject({
       id: 7,
       terminated: true,
       problem: 'termination',
     });
-    expect(scsiSetting(run.world, 'STORE/a0')).toMatchObject({ id: 0, terminated: true });
-    expect(scsiSetting(run.world, 'STORE/b0')).toBeNull();
+    expect(getScsiPortStatus(run.world, 'STORE/a0')).toMatchObject({ id: 0, terminated: true });
+    expect(getScsiPortStatus(run.world, 'STORE/b0')).toBeNull();
   });
 
   it('shows no disks if a controller shares its ID with another controller or the array', () => {

@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { hasStoragePath, nodesMountingDisk, type PortId, storagePathCount, visibleDisks } from '#domain';
+import {
+  hasStoragePath,
+  listNodesWithDiskMounted,
+  type PortId,
+  storagePathCount,
+  visibleDisks,
+} from '#domain';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { breakPort, changeDevice, twoNodeRoom } from '../../../support/worlds.ts';
@@ -65,13 +71,13 @@ describe('storage paths', () => {
 describe('an unclustered disk', () => {
   it('is mounted by the server that accesses it (L-41, L-57)', () => {
     const run = room();
-    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual([]);
+    expect(listNodesWithDiskMounted(run.world, 'disk:1')).toEqual([]);
     prepareWindows(run);
-    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual(['node:NODE1']);
+    expect(listNodesWithDiskMounted(run.world, 'disk:1')).toEqual(['node:NODE1']);
     run.do({ type: 'shutDownComputer', node: 'NODE1' });
     run.wait(120_000);
-    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual([]);
+    expect(listNodesWithDiskMounted(run.world, 'disk:1')).toEqual([]);
     run.do({ type: 'changeDriveLetter', node: 'NODE2', disk: 1, letter: 'Q' });
-    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual(['node:NODE2']);
+    expect(listNodesWithDiskMounted(run.world, 'disk:1')).toEqual(['node:NODE2']);
   });
 });

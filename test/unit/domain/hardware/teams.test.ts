@@ -3,10 +3,10 @@ import {
   type Command,
   findNodeByName,
   isNicOperational,
+  listWindowsEvents,
   nicHasLink,
   nicsOf,
   type PortId,
-  windowsEvents,
 } from '#domain';
 import { minutes } from '#kernel';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
@@ -74,7 +74,7 @@ describe('a network adapter team (W-36)', () => {
   it('stays connected, with no Windows disconnection event, while any port has a link', () => {
     const run = room();
     run.do(team('nic1', 'nic2'));
-    const lost = () => windowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 4202).length;
+    const lost = () => listWindowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 4202).length;
     const before = lost();
     const works = () => node1Adapters(run).map((nic) => isNicOperational(run.world, nic));
     run.do(unplug('NODE1/nic1'));

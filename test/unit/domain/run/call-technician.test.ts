@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeCommand } from '#content';
 import type { Command } from '#domain';
-import { listTechnicianCallOptions, usersWithoutMail } from '#domain/selectors';
+import { countAllAffectedUsers, listTechnicianCallOptions } from '#domain/selectors';
 import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -29,13 +29,13 @@ describe('a technician', () => {
     session.advanceTo(minutes(3));
     session.submit({ type: 'onlineGroup', group: 'EVS1' });
     session.advanceTo(minutes(10));
-    expect(usersWithoutMail(session.frame().world)).toBeGreaterThan(0);
+    expect(countAllAffectedUsers(session.frame().world)).toBeGreaterThan(0);
     expect(session.submit(call()).ok).toBe(true);
     session.advanceTo(minutes(21));
     expect(technicianEvents(session)).toEqual(['technician.called 10', 'technician.mended 20']);
     session.submit({ type: 'onlineGroup', group: 'EVS1' });
     session.advanceTo(minutes(25));
-    expect(usersWithoutMail(session.frame().world)).toBe(0);
+    expect(countAllAffectedUsers(session.frame().world)).toBe(0);
   });
 
   it('counts as repair time from the moment of the call, which has a readable description', () => {

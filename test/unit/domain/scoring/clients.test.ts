@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import {
   type Command,
+  countAllAffectedUsers,
+  countWeightedAffectedEvsUsers,
   getClientUserCounts,
   isInboundMailDelayed,
   listScoredEvss,
   lostUserMs,
   splitUsersByClient,
-  usersWithoutMail,
-  weightedUsersAffected,
 } from '#domain';
 import { hours, minutes, ms } from '#kernel';
 import { createSession, runScript, type Session } from '#session';
@@ -34,8 +34,8 @@ function getImpact(session: Session) {
     without: Object.fromEntries(
       getClientUserCounts(world, evs.id).map(({ client, without }) => [client, without]),
     ),
-    counted: weightedUsersAffected(world, evs.id),
-    people: usersWithoutMail(world),
+    counted: countWeightedAffectedEvsUsers(world, evs.id),
+    people: countAllAffectedUsers(world),
     waits: isInboundMailDelayed(world, evs.id),
   };
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, riskReasons, type World } from '#domain';
+import { type Command, listCurrentRiskReasons, type World } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { loadLevel } from '../../../../src/cli/load-level.ts';
@@ -24,7 +24,7 @@ function submitAndWait(session: Session, ...commands: readonly Command[]): void 
   }
 }
 
-const risks = (session: Session): readonly string[] => riskReasons(worldOf(session));
+const risks = (session: Session): readonly string[] => listCurrentRiskReasons(worldOf(session));
 
 describe('risks in a majority node set (T-3, Q-31)', () => {
   const toMajority: readonly Command[] = [
@@ -85,7 +85,7 @@ describe('risks in an active/active cluster (T-9)', () => {
       ...fewer.entities.evs,
       'evs:EVS2': { ...evs, storageGroups: evs.storageGroups.slice(0, 1) },
     };
-    expect(riskReasons({ ...fewer, entities: { ...fewer.entities, evs: four } })).toEqual([]);
+    expect(listCurrentRiskReasons({ ...fewer, entities: { ...fewer.entities, evs: four } })).toEqual([]);
   });
 
   test('a failure does not count as survived while a storage group cannot be mounted (L-6)', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, type CommandOf, riskReasons, type World } from '#domain';
+import { type Command, type CommandOf, listCurrentRiskReasons, type World } from '#domain';
 import { minutes } from '#kernel';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -22,7 +22,7 @@ function redundant(): EngineHarness {
 
 /** Returns the current risks and asserts that the redundancy objective and the ledger agree with them. */
 function risks(world: World): readonly string[] {
-  const found = riskReasons(world);
+  const found = listCurrentRiskReasons(world);
   expect(evaluatePredicate(world, { kind: 'redundancyRestored' })).toBe(found.length === 0);
   expect(world.ledger.riskReasons).toEqual(found);
   return found;

@@ -26,7 +26,7 @@ const getNode2 = (run: EngineHarness) => {
 
 /** Returns the state of NODE2's front panel LED. */
 const ledState = (run: EngineHarness) =>
-  buildRackViewModel(run.world).devices.find(({ name }) => name === 'NODE2')?.lamp;
+  buildRackViewModel(run.world).devices.find(({ name }) => name === 'NODE2')?.led;
 
 /** Optionally takes an ASR backup of NODE2, then fails and replaces its system disk. */
 function withReplacedDisk(hasBackup: boolean): EngineHarness {

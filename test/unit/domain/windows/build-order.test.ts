@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, nodesMountingDisk, suitableQuorumDisks, windowsEvents } from '#domain';
+import { type Command, listNodesWithDiskMounted, listWindowsEvents, suitableQuorumDisks } from '#domain';
 import { minutes } from '#kernel';
 import {
   buildCluster,
@@ -61,7 +61,7 @@ describe('two servers that share a disk without a cluster (L-56)', () => {
     run.do(letter('NODE2'));
     expect(fileSystem(run)).toBe('RAW');
     for (const node of ['NODE1', 'NODE2']) {
-      const entries = windowsEvents(run.world, node).filter(({ eventId }) => eventId === 55);
+      const entries = listWindowsEvents(run.world, node).filter(({ eventId }) => eventId === 55);
       expect(entries).toMatchObject([{ source: 'Ntfs', level: 'error' }]);
     }
   });
@@ -77,7 +77,7 @@ describe('two servers that share a disk without a cluster (L-56)', () => {
     run.wait(minutes(3));
     formatAndWait(run, 'NODE1');
     expect(fileSystem(run)).toBe('NTFS');
-    expect(nodesMountingDisk(run.world, 'disk:2')).toEqual(['node:NODE1']);
+    expect(listNodesWithDiskMounted(run.world, 'disk:2')).toEqual(['node:NODE1']);
   });
 
   it('can safely use the volume one at a time', () => {

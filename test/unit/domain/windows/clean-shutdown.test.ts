@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findResourceByName, isWindowsRunning, resourceState, windowsEvents } from '#domain';
+import { findResourceByName, isWindowsRunning, listWindowsEvents, resourceState } from '#domain';
 import { minutes } from '#kernel';
 import { buildExchangeCluster } from '../../../support/build-cluster.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
@@ -17,7 +17,7 @@ describe('a clean shutdown of the owner node', () => {
     expect(isWindowsRunning(run.world, 'node:NODE1')).toBe(false);
     const attendant = findResourceByName(run.world, 'SA (EVS1)');
     expect(attendant && resourceState(run.world, attendant.id)).toBe('Online');
-    const stops = windowsEvents(run.world, 'NODE1').filter((event) => event.type === 'service.stopped');
+    const stops = listWindowsEvents(run.world, 'NODE1').filter((event) => event.type === 'service.stopped');
     expect(stops.map((event) => event.eventId)).toEqual([1063]);
   });
 });

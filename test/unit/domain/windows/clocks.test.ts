@@ -3,11 +3,11 @@ import {
   type Command,
   findNodeByName,
   findResourceByName,
+  listWindowsEvents,
   nodeState,
   queryCommand,
   resourceState,
   type World,
-  windowsEvents,
   withLocalTimestamps,
 } from '#domain';
 import { minutes } from '#kernel';
@@ -29,7 +29,7 @@ const reasonOf = (world: World, command: Command) => {
 const at = (node: string) => ({ node, cwd: 'C:\\', errorLevel: 0 });
 const offset = ({ world }: EngineHarness, node: string) => findNodeByName(world, node)?.clockOffsetMs;
 const skewEvents = ({ world }: EngineHarness, node: string) =>
-  windowsEvents(world, node).filter(({ source, eventId }) => source === 'W32Time' && eventId === 36);
+  listWindowsEvents(world, node).filter(({ source, eventId }) => source === 'W32Time' && eventId === 36);
 
 /** Sets up two networked servers. NODE2 is not a domain member and has the given clock offset. */
 function withWorkgroupNode(clockOffsetMs: number): EngineHarness {
@@ -140,8 +140,8 @@ describe('clock skew (F-31)', () => {
 describe("a computer's local clock", () => {
   it('timestamps each event with the offset that applied at the time', () => {
     const run = withWorkgroupNode(-minutes(12));
-    const before = withLocalTimestamps(run.world, 'NODE2', windowsEvents(run.world, 'NODE2'));
-    const unadjusted = windowsEvents(run.world, 'NODE2');
+    const before = withLocalTimestamps(run.world, 'NODE2', listWindowsEvents(run.world, 'NODE2'));
+    const unadjusted = listWindowsEvents(run.world, 'NODE2');
     expect(before.map((event, index) => event.at - (unadjusted[index]?.at ?? 0))).toEqual(
       before.map(() => -minutes(12)),
     );
@@ -149,9 +149,9 @@ describe("a computer's local clock", () => {
     run.do(clock('NODE2', 0));
     run.do({ type: 'restartComputer', node: 'NODE2' });
     run.wait(minutes(5));
-    const after = withLocalTimestamps(run.world, 'NODE2', windowsEvents(run.world, 'NODE2'));
+    const after = withLocalTimestamps(run.world, 'NODE2', listWindowsEvents(run.world, 'NODE2'));
     expect(after.slice(0, before.length)).toEqual(before);
-    expect(after.at(-1)?.at).toBe(windowsEvents(run.world, 'NODE2').at(-1)?.at);
+    expect(after.at(-1)?.at).toBe(listWindowsEvents(run.world, 'NODE2').at(-1)?.at);
     expect(withLocalTimestamps(run.world, 'NODE1', unadjusted)).toEqual(unadjusted);
   });
 

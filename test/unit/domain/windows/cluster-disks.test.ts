@@ -2,10 +2,10 @@ import { describe, expect, it } from 'vitest';
 import {
   type Command,
   isWindowsRunning,
+  listNodesWithDiskMounted,
+  listWindowsEvents,
   nodeState,
-  nodesMountingDisk,
   visibleDisks,
-  windowsEvents,
 } from '#domain';
 import { minutes } from '#kernel';
 import {
@@ -32,7 +32,7 @@ describe('cluster disks', () => {
   it('are visible to both nodes but accessible only to the owner (L-41)', () => {
     const run = cluster();
     expect(visibleDisks(run.world, 'node:NODE2').map((disk) => disk.number)).toEqual([1, 2]);
-    expect(nodesMountingDisk(run.world, 'disk:2')).toEqual(['node:NODE1']);
+    expect(listNodesWithDiskMounted(run.world, 'disk:2')).toEqual(['node:NODE1']);
     expect(run.try(letter('NODE2'))).toMatchObject({ ok: false, reason: 'disk.heldByCluster' });
     expect(run.try(letter('NODE1')).ok).toBe(true);
     expect(
@@ -47,10 +47,10 @@ describe('cluster disks', () => {
     run.wait(minutes(3));
     expect(isWindowsRunning(run.world, 'node:NODE1')).toBe(false);
     expect(nodeState(run.world, 'node:NODE2')).toBe('Up');
-    expect(nodesMountingDisk(run.world, 'disk:1')).toEqual(['node:NODE2']);
+    expect(listNodesWithDiskMounted(run.world, 'disk:1')).toEqual(['node:NODE2']);
     const eventTypes = run.world.events.slice(before).map((event) => event.type);
     expect(eventTypes).not.toContain('node.removed');
     expect(eventTypes).not.toContain('quorum.lost');
-    expect(windowsEvents(run.world, 'NODE1').map((event) => event.eventId)).toContain(1063);
+    expect(listWindowsEvents(run.world, 'NODE1').map((event) => event.eventId)).toContain(1063);
   });
 });

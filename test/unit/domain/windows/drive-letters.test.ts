@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Command,
+  countAllAffectedUsers,
   findEvsByName,
   findResourceByName,
   queryCommand,
   resourceState,
-  usersWithoutMail,
-  volumeName,
+  volumeDisplayName,
 } from '#domain';
 import { minutes } from '#kernel';
 import {
@@ -42,7 +42,7 @@ const warningsOf = (run: EngineHarness, command: Command) => {
   return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : [];
 };
 const store = ({ world }: EngineHarness) => findEvsByName(world, 'EVS1')?.storageGroups[0]?.stores[0];
-const affectedUsers = ({ world }: EngineHarness) => usersWithoutMail(world);
+const affectedUsers = ({ world }: EngineHarness) => countAllAffectedUsers(world);
 const pathLostEvents = ({ world }: EngineHarness) =>
   world.events.filter(({ type }) => type === 'store.pathLost');
 
@@ -61,7 +61,7 @@ describe('removing a drive letter (L-14)', () => {
     run.do(remove());
     expect(dataDisk(run)?.volume).toMatchObject({ letter: '', fileSystem: 'NTFS', label: 'Data' });
     const disk = dataDisk(run);
-    expect(disk === undefined ? null : volumeName(run.world, disk)).toBe('');
+    expect(disk === undefined ? null : volumeDisplayName(run.world, disk)).toBe('');
     expect(reasonOf(run, remove())).toBe('letter.none');
     expect(reasonOf(run, { type: 'changeDriveLetter', node: 'NODE1', disk: 1, letter: 'S' })).toBeNull();
     run.do(letter('T'));

@@ -1,16 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import {
   type Command,
+  countAffectedEvsUsers,
+  countAllAffectedUsers,
   countMailboxes,
   findEvsByName,
   findResourceByName,
   findStoreByName,
   getDismountReason,
+  getEvsMonitoringStatus,
   queryCommand,
   rows,
-  serverStatus,
-  usersAffected,
-  usersWithoutMail,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -191,15 +191,15 @@ describe('storage groups and stores', () => {
     });
     run.wait(minutes(1));
     expect(storeOf(run, second).group.logPath).toBe('S:\\Logs');
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
   });
 
   it('are unavailable to users while their database files are being moved', () => {
     const run = withStore();
     run.do({ type: 'setStorePath', ...first, database: 'S:\\Data\\priv1.edb' });
-    expect(usersAffected(run.world, 'evs:EVS1')).toBe(500);
+    expect(countAffectedEvsUsers(run.world, 'evs:EVS1')).toBe(500);
     run.wait(minutes(25));
-    expect(usersAffected(run.world, 'evs:EVS1')).toBe(0);
+    expect(countAffectedEvsUsers(run.world, 'evs:EVS1')).toBe(0);
     expect(eventsOf(run, 'database.moved')).toHaveLength(1);
   });
 });
@@ -210,10 +210,10 @@ describe('moving mailboxes', () => {
     const alarms = eventsOf(run, 'users.lost').length;
     run.do(move({ mailboxes: 30 }));
     run.wait(minutes(5));
-    expect(usersWithoutMail(run.world)).toBe(1);
+    expect(countAllAffectedUsers(run.world)).toBe(1);
     expect(storeOf(run, second).store.mailboxes).toBe(15);
     run.wait(minutes(6));
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
     expect(storeOf(run, second).store.mailboxes).toBe(30);
     expect(countMailboxes(evsOf(run))).toBe(500);
     expect(eventsOf(run, 'users.lost')).toHaveLength(alarms);
@@ -250,7 +250,7 @@ describe('moving mailboxes', () => {
     expect(open['evs:EVS1']?.moving).toBeUndefined();
     run.wait(minutes(10));
     expect(lastJob(run)).toMatchObject({ jobKind: 'moveMailboxes', state: 'failed' });
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
     expect(countMailboxes(evsOf(run))).toBe(500);
   });
 
@@ -325,7 +325,7 @@ describe('protocols and monitoring', () => {
 
   it('a server is critical while a monitored service is stopped (E-72)', () => {
     const run = withStore();
-    const status = () => serverStatus(run.world, evsOf(run));
+    const status = () => getEvsMonitoringStatus(run.world, evsOf(run));
     expect(status()).toEqual({ state: 'available', stopped: [] });
     const mta = rows(run.world, 'resource').find(({ resourceType }) =>
       resourceType.includes('Transfer Agent'),

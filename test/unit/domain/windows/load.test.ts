@@ -2,16 +2,16 @@ import { describe, expect, it } from 'vitest';
 import {
   type ComputerNode,
   computerLoad,
-  connectedUsersOnNode,
-  connectionLoads,
   findResourceByName,
+  listEvsUserCountsOnNode,
+  listNicLoads,
   type Process,
   type Resource,
   runningProcesses,
   type World,
 } from '#domain';
 import { hours, minutes, seconds } from '#kernel';
-import { loadModel } from '../../../../src/domain/exchange/load-model.ts';
+import { serverLoadParameters } from '../../../../src/domain/exchange/load-model.ts';
 import {
   createClusterRun,
   createMsdtc,
@@ -39,7 +39,7 @@ const getProcess = (world: World, node: string, image: string): Process => {
 };
 const cpuOf = (world: World, node: string) => computerLoad(world, getNodeByName(world, node)).cpuPercent;
 const usersOn = (world: World, node: string) =>
-  connectedUsersOnNode(world, getNodeByName(world, node).id).map(({ name, connected, users }) => [
+  listEvsUserCountsOnNode(world, getNodeByName(world, node).id).map(({ name, connected, users }) => [
     name,
     connected,
     users,
@@ -160,7 +160,9 @@ describe('the Cluster service and its Resource Monitors', () => {
       expect(imagesOn(run.world, 'NODE2')).not.toContain(image);
     run.do({ type: 'startClusterService', node: 'NODE2' });
     run.wait(seconds(1));
-    expect(getProcess(run.world, 'NODE2', 'clussvc.exe').cpuPercent).toBe(loadModel.cpuClusterStart);
+    expect(getProcess(run.world, 'NODE2', 'clussvc.exe').cpuPercent).toBe(
+      serverLoadParameters.cpuClusterStart,
+    );
     expect(imagesOn(run.world, 'NODE2')).not.toContain('resrcmon.exe');
   });
 
@@ -176,7 +178,7 @@ describe('the Cluster service and its Resource Monitors', () => {
 describe('server load', () => {
   it('is 40% CPU at the active/active user limit (L-10, L-11)', () => {
     const { world } = createClusterRun();
-    expect(cpuOf(withUsers(world, loadModel.connectionLimit), 'NODE1')).toBe(40);
+    expect(cpuOf(withUsers(world, serverLoadParameters.connectionLimit), 'NODE1')).toBe(40);
     expect(cpuOf(withUsers(world, 0), 'NODE1')).toBe(2);
   });
 
@@ -201,8 +203,8 @@ describe('server load', () => {
     const after = { cpu: cpuOf(run.world, 'NODE2'), memory: commitOf(run.world, 'NODE2') };
     expect(usersOn(run.world, 'NODE2')).toEqual([['EVS1', 500, 500]]);
     expect(after.cpu).toBeGreaterThan(before.cpu);
-    expect(after.memory - before.memory).toBeGreaterThan(500 * loadModel.storeKbPerUser);
-    expect(peak).toBeGreaterThan(loadModel.cpuRecovery);
+    expect(after.memory - before.memory).toBeGreaterThan(500 * serverLoadParameters.storeKbPerUser);
+    expect(peak).toBeGreaterThan(serverLoadParameters.cpuRecovery);
     expect(computerLoad(run.world, getNodeByName(run.world, 'NODE1')).processes).toEqual([]);
   });
 
@@ -231,7 +233,7 @@ describe('server load', () => {
     run.wait(minutes(1));
     const path = 'C:\\Program Files\\Exchsrvr';
     run.do({ type: 'installExchange', node: 'NODE1', components: ['messaging', 'systemManagement'], path });
-    expect(cpuOf(run.world, 'NODE1') - before).toBe(loadModel.cpuJob.installExchange);
+    expect(cpuOf(run.world, 'NODE1') - before).toBe(serverLoadParameters.cpuJob.installExchange);
     expect(imagesOn(run.world, 'NODE1')).toContain('setup.exe');
     run.wait(minutes(20));
     expect(cpuOf(run.world, 'NODE1')).toBe(before);
@@ -242,7 +244,7 @@ describe('server load', () => {
     const { world } = createClusterRun();
     const copy = structuredClone(world);
     computerLoad(world, getNodeByName(world, 'NODE1'));
-    connectionLoads(world, getNodeByName(world, 'NODE1'));
+    listNicLoads(world, getNodeByName(world, 'NODE1'));
     expect(world).toEqual(copy);
   });
 });
@@ -252,9 +254,12 @@ const commitOf = (world: World, node: string) =>
 
 describe('network utilization', () => {
   const loads = (world: World, node: string) =>
-    connectionLoads(world, getNodeByName(world, node)).map(
-      ({ name, state, speedMbps, utilisationPercent }) => [name, state, speedMbps, utilisationPercent],
-    );
+    listNicLoads(world, getNodeByName(world, node)).map(({ name, state, speedMbps, utilisationPercent }) => [
+      name,
+      state,
+      speedMbps,
+      utilisationPercent,
+    ]);
 
   it('includes mail on the public connection and heartbeats on both connections', () => {
     const { world } = createClusterRun();

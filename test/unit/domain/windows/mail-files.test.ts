@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
+  buildScoreReport,
   type Command,
+  countAllAffectedUsers,
   findEvsByName,
   queryCommand,
-  scoreReport,
-  usersWithoutMail,
   type World,
 } from '#domain';
 import { hours, minutes } from '#kernel';
@@ -40,7 +40,7 @@ const mount: Command = {
   storageGroup: 'First Storage Group',
   store: 'Mailbox Store (EVS1)',
 };
-const score = (world: World) => scoreReport(world, { horizonMs: hours(24), floorUserMs: 1e9 });
+const score = (world: World) => buildScoreReport(world, { horizonMs: hours(24), floorUserMs: 1e9 });
 const firstStore = ({ world }: EngineHarness) => findEvsByName(world, 'EVS1')?.storageGroups[0]?.stores[0];
 
 /** Removes the database disk from the cluster so that Windows can modify it. */
@@ -86,7 +86,7 @@ describe('the database volume', () => {
   it('loses no data if it is returned to the cluster unchanged', () => {
     const run = withUnclusteredDisk();
     recreateResources(run);
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
     expect(score(run.world).dataLoss).toBe(false);
   });
 
@@ -96,13 +96,13 @@ describe('the database volume', () => {
     run.wait(minutes(2));
     recreateResources(run);
     expect(firstStore(run)).toMatchObject({ dismounted: true, filesMissing: true });
-    expect(usersWithoutMail(run.world)).toBe(findEvsByName(run.world, 'EVS1')?.users);
+    expect(countAllAffectedUsers(run.world)).toBe(findEvsByName(run.world, 'EVS1')?.users);
     expect(queryCommand(run.world, mount)).toMatchObject({
       ok: true,
       warnings: [{ reason: 'store.filesMissing' }],
     });
     run.do(mount);
-    expect(usersWithoutMail(run.world)).toBe(0);
+    expect(countAllAffectedUsers(run.world)).toBe(0);
     expect(firstStore(run)).not.toHaveProperty('filesMissing');
     expect(score(run.world).dataLoss).toBe(true);
   });

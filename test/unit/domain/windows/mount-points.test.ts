@@ -3,10 +3,10 @@ import {
   type Command,
   findMountPointProblem,
   findResourceByName,
+  listWindowsEvents,
   resourceState,
-  volumeName,
+  volumeDisplayName,
   type WorldSetup,
-  windowsEvents,
 } from '#domain';
 import { minutes } from '#kernel';
 import {
@@ -60,7 +60,7 @@ const getDisk3 = (run: EngineHarness) => {
 };
 const problem = (run: EngineHarness) => findMountPointProblem(run.world, getDisk3(run));
 const invalidMountEvents = (run: EngineHarness) =>
-  windowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 1183);
+  listWindowsEvents(run.world, 'NODE1').filter(({ eventId }) => eventId === 1183);
 const state = (run: EngineHarness, name: string) => {
   const resource = findResourceByName(run.world, name);
   return resource === undefined ? null : resourceState(run.world, resource.id);
@@ -72,7 +72,7 @@ describe('a volume mount point (L-14)', () => {
     run.do(format('S:\\Logs'));
     run.wait(minutes(1));
     expect(getDisk3(run).volume).toMatchObject({ letter: '', mountedAt: { disk: 'disk:2', folder: 'Logs' } });
-    expect(volumeName(run.world, getDisk3(run))).toBe('S:\\Logs');
+    expect(volumeDisplayName(run.world, getDisk3(run))).toBe('S:\\Logs');
   });
 
   it('requires an unused folder on another shared NTFS volume', () => {
@@ -102,7 +102,7 @@ describe('a volume mount point (L-14)', () => {
     run.do({ type: 'deleteVolume', node: 'NODE1', disk: 2 });
     expect(getDisk3(run).volume).not.toHaveProperty('mountedAt');
     run.do({ type: 'changeDriveLetter', ...target, letter: 'T' });
-    expect(volumeName(run.world, getDisk3(run))).toBe('T:');
+    expect(volumeDisplayName(run.world, getDisk3(run))).toBe('T:');
   });
 });
 
@@ -130,6 +130,6 @@ describe('a mount point in a cluster (L-15)', () => {
     run.do({ type: 'moveGroup', group, to: 'NODE2' });
     run.wait(minutes(1));
     expect(state(run, 'Disk 3')).toBe('Online');
-    expect(windowsEvents(run.world, 'NODE2').filter(({ eventId }) => eventId === 1183)).toEqual([]);
+    expect(listWindowsEvents(run.world, 'NODE2').filter(({ eventId }) => eventId === 1183)).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clusterLog, windowsEvents } from '#domain';
+import { buildClusterLog, listWindowsEvents } from '#domain';
 import { hours } from '#kernel';
 import { createSession, getInitialWorld } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';
@@ -7,13 +7,13 @@ import { getBuiltInLevel } from '../../../levels/support.ts';
 const level = getBuiltInLevel('26-another-colleague');
 const DAYS = 21;
 const eventsWithId = (world: ReturnType<typeof getInitialWorld>, node: string, id: number) =>
-  windowsEvents(world, node).filter(({ eventId }) => eventId === id);
+  listWindowsEvents(world, node).filter(({ eventId }) => eventId === id);
 
 describe('a cluster that has run for weeks', () => {
   const world = getInitialWorld(level, 1);
 
   it('has routine log entries in chronological order with unique IDs', () => {
-    const events = windowsEvents(world, 'NODE1');
+    const events = listWindowsEvents(world, 'NODE1');
     expect(events.length).toBeGreaterThan(DAYS * 8);
     expect(events.every(({ at }, index) => at >= (events[index - 1]?.at ?? at))).toBe(true);
     expect(new Set(events.map(({ id }) => id)).size).toBe(events.length);
@@ -31,7 +31,7 @@ describe('a cluster that has run for weeks', () => {
     // NODE2 has been down for a day.
     const degraded = getInitialWorld(getBuiltInLevel('28-the-red-light'), 1);
     const timers = (node: string) =>
-      clusterLog(degraded, node).lines.filter(({ type }) => type === 'checkpoint.timer');
+      buildClusterLog(degraded, node).lines.filter(({ type }) => type === 'checkpoint.timer');
     expect(timers('NODE1').length).toBeGreaterThan(DAYS);
     expect(timers('NODE1').at(-1)?.at).toBeGreaterThan(-hours(12));
     expect(timers('NODE2').at(-1)?.at).toBeLessThan(-hours(12));
@@ -47,5 +47,5 @@ describe('a cluster that has run for weeks', () => {
 
 it('a cluster that was built yesterday has no routine events', () => {
   const world = getInitialWorld(getBuiltInLevel('06-somebody-elses-cluster'), 1);
-  expect(windowsEvents(world, 'NODE1').filter(({ type }) => type === 'routine')).toEqual([]);
+  expect(listWindowsEvents(world, 'NODE1').filter(({ type }) => type === 'routine')).toEqual([]);
 });

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import {
   type AssignableRole,
   type Command,
-  findDefaultPublicServer,
+  findDefaultPublicStoreServer,
   findEvsByName,
+  findEvsHoldingRole,
   findStoreByName,
-  hasRole,
+  hasServerRole,
   queryCommand,
-  roleHolder,
   type ServerRole,
   type World,
 } from '#domain';
@@ -62,7 +62,7 @@ const evs = (world: World, name: string) => {
 };
 const holders = (world: World) =>
   (['routingGroupMaster', 'recipientUpdate', 'postmaster', 'publicFolders'] as const).map(
-    (role: ServerRole) => roleHolder(world, role, 'First Routing Group')?.name,
+    (role: ServerRole) => findEvsHoldingRole(world, role, 'First Routing Group')?.name,
   );
 
 describe('Exchange server roles (E-68)', () => {
@@ -80,10 +80,10 @@ describe('Exchange server roles (E-68)', () => {
   it('block the removal of their server, each with its own reason', () => {
     const session = startSession();
     for (const role of ['routingGroupMaster', 'postmaster', 'recipientUpdate'] as const) {
-      if (roleHolder(session.frame().world, role, 'First Routing Group')?.name !== 'EVS3')
+      if (findEvsHoldingRole(session.frame().world, role, 'First Routing Group')?.name !== 'EVS3')
         submitOrThrow(session, assignRole(role, 'EVS3'));
     }
-    if (!hasRole(session.frame().world, evs(session.frame().world, 'EVS3'), 'publicFolders')) {
+    if (!hasServerRole(session.frame().world, evs(session.frame().world, 'EVS3'), 'publicFolders')) {
       submitOrThrow(session, replicas('EVS1', 'EVS3'));
       advanceBy(session, minutes(21));
     }
@@ -149,7 +149,7 @@ describe('public folder stores (E-68)', () => {
   function emptied(): Session {
     const session = startSession();
     const { world } = session.frame();
-    if (hasRole(world, evs(world, 'EVS3'), 'publicFolders')) {
+    if (hasServerRole(world, evs(world, 'EVS3'), 'publicFolders')) {
       submitOrThrow(session, replicas('EVS3', 'EVS1'));
       advanceBy(session, minutes(21));
     }
@@ -166,7 +166,7 @@ describe('public folder stores (E-68)', () => {
     submitOrThrow(session, { type: 'dismountStore', ...publicStore('EVS2') });
     advanceBy(session, minutes(21));
     expect(session.frame().world.events.map(({ type }) => type)).toContain('job.failed');
-    expect(roleHolder(session.frame().world, 'publicFolders')?.name).toBe('EVS1');
+    expect(findEvsHoldingRole(session.frame().world, 'publicFolders')?.name).toBe('EVS1');
   });
 
   it('can be deleted only when empty, dismounted and not used as a default public store', () => {
@@ -186,7 +186,7 @@ describe('public folder stores (E-68)', () => {
     const { world } = session.frame();
     const placed = findStoreByName(evs(world, 'EVS2'), storageGroup, 'Mailbox Store (EVS2)');
     if (placed === undefined) throw new Error('The mailbox store is gone.');
-    expect(findDefaultPublicServer(world, evs(world, 'EVS2'), placed.store)?.name).toBe('EVS1');
+    expect(findDefaultPublicStoreServer(world, evs(world, 'EVS2'), placed.store)?.name).toBe('EVS1');
     expect(world.events.findLast(({ type }) => type === 'store.deleted')?.data).toMatchObject({
       path: 'T:\\Exchsrvr\\MDBDATA\\pub1.edb',
     });

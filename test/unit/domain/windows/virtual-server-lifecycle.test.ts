@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import {
+  buildScoreReport,
   findEvsByName,
   findGroupByName,
+  listCurrentRiskReasons,
   lostUserMs,
   queryCommand,
-  riskReasons,
-  scoreReport,
   type World,
 } from '#domain';
 import { hours, minutes } from '#kernel';
@@ -51,7 +51,7 @@ describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
     run.do(remove);
     expect(findEvsByName(run.world, 'EVS1')).toBeUndefined();
     expect(run.world.events.map(({ type }) => type)).toContain('evs.removed');
-    const report = () => scoreReport(run.world, { horizonMs: hours(8), floorUserMs: null });
+    const report = () => buildScoreReport(run.world, { horizonMs: hours(8), floorUserMs: null });
     const before = report();
     expect(before.lostUserMinutesByEvs.EVS1).toBeGreaterThan(0);
     expect(before.causes.reduce((sum, { userMs }) => sum + userMs, 0)).toBe(before.lostUserMs);
@@ -129,13 +129,13 @@ function withUsers(world: World, users: number): World {
 describe('two virtual servers on two nodes (L-5, L-8 to L-10)', () => {
   it('are at risk above 1,900 clients on a node (L-10)', () => {
     const world = twoServers('NODE2', 10, 1);
-    expect(riskReasons(withUsers(world, 1_900))).not.toContain('load');
-    expect(riskReasons(withUsers(world, 1_901))).toContain('load');
-    expect(riskReasons(withUsers(createClusterRun().world, 5_000))).not.toContain('load');
+    expect(listCurrentRiskReasons(withUsers(world, 1_900))).not.toContain('load');
+    expect(listCurrentRiskReasons(withUsers(world, 1_901))).toContain('load');
+    expect(listCurrentRiskReasons(withUsers(createClusterRun().world, 5_000))).not.toContain('load');
   });
 
   it('are at risk if one node could not mount all of their storage groups (L-5, L-6)', () => {
-    expect(riskReasons(twoServers('NODE2', 10, 3))).not.toContain('node');
-    expect(riskReasons(twoServers('NODE2', 10, 4))).toContain('node');
+    expect(listCurrentRiskReasons(twoServers('NODE2', 10, 3))).not.toContain('node');
+    expect(listCurrentRiskReasons(twoServers('NODE2', 10, 4))).toContain('node');
   });
 });

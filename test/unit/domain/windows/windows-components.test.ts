@@ -1,13 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { describeReason } from '#content';
-import { findNodeByName, queryCommand, rejectedVerdict, type windowsComponents } from '#domain';
+import { type exchangePrerequisiteComponents, findNodeByName, queryCommand, rejectedVerdict } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
 import { twoNodeRoom } from '../../../support/worlds.ts';
 
-function runningRoom(installed: typeof windowsComponents | readonly ['www'] | readonly []): EngineHarness {
+function runningRoom(
+  installed: typeof exchangePrerequisiteComponents | readonly ['www'] | readonly [],
+): EngineHarness {
   const setup = twoNodeRoom();
   const computers = setup.computers.map((computer) => ({ ...computer, windowsComponents: installed }));
   const run = new EngineHarness({ ...setup, computers }, 1);
@@ -16,7 +18,7 @@ function runningRoom(installed: typeof windowsComponents | readonly ['www'] | re
   return run;
 }
 
-const add = (...components: (typeof windowsComponents)[number][]) =>
+const add = (...components: (typeof exchangePrerequisiteComponents)[number][]) =>
   ({ type: 'installWindowsComponents', node: 'NODE1', components }) as const;
 const installedOn = (run: EngineHarness) => findNodeByName(run.world, 'NODE1')?.windowsComponents;
 

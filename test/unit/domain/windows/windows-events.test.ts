@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type World, windowsEvents } from '#domain';
+import { listWindowsEvents, type World } from '#domain';
 import { minutes } from '#kernel';
 import {
   buildCluster,
@@ -17,13 +17,13 @@ function room(): EngineHarness {
   return run;
 }
 
-const ids = (world: World, node: string) => windowsEvents(world, node).map((event) => event.eventId);
+const ids = (world: World, node: string) => listWindowsEvents(world, node).map((event) => event.eventId);
 
 describe('Event Viewer', () => {
   it('starts with the Windows startup event and is empty for an unknown computer', () => {
     const { world } = room();
     expect(ids(world, 'NODE1')).toEqual([6005]);
-    expect(windowsEvents(world, 'NODE9')).toEqual([]);
+    expect(listWindowsEvents(world, 'NODE9')).toEqual([]);
   });
 
   it('logs link changes by connection name, only on the affected computer (V-62)', () => {
@@ -31,7 +31,7 @@ describe('Event Viewer', () => {
     prepareWindows(run);
     run.do({ type: 'disconnectCable', port: 'NODE1/nic1' });
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/5' });
-    const linkEvents = windowsEvents(run.world, 'NODE1').slice(-2);
+    const linkEvents = listWindowsEvents(run.world, 'NODE1').slice(-2);
     expect(linkEvents.map((event) => [event.eventId, event.source, event.params.connection])).toEqual([
       [4202, 'Tcpip', 'Public'],
       [4201, 'Tcpip', 'Public'],
@@ -58,7 +58,7 @@ describe('Event Viewer', () => {
     buildCluster(run);
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
     run.wait(minutes(2));
-    const survivor = windowsEvents(run.world, 'NODE2');
+    const survivor = listWindowsEvents(run.world, 'NODE2');
     expect(survivor.map((event) => event.eventId)).toEqual(
       expect.arrayContaining([1062, 1123, 1135, 1200, 1201]),
     );
@@ -67,6 +67,6 @@ describe('Event Viewer', () => {
       survivor.map((event) => event.at).toSorted((a, b) => a - b),
     );
     const failedAt = run.world.events.find((event) => event.type === 'computer.died')?.at ?? 0;
-    expect(windowsEvents(run.world, 'NODE1').every((event) => event.at < failedAt)).toBe(true);
+    expect(listWindowsEvents(run.world, 'NODE1').every((event) => event.at < failedAt)).toBe(true);
   });
 });
