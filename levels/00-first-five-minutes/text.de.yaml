@@ -17,8 +17,8 @@ objectives:
   ready:
     title: NODE2 für das Failover vorbereiten
     steps:
-      cable: NODE2 mit dem Netzwerk verbinden
-      button: NODE2 einschalten und Clusterbeitritt abwarten
+      cable: Beide Knoten mit dem Netzwerk verbinden
+      button: Beide Clusterknoten starten
     hints:
       - Prüfen Sie, ob NODE2 mit dem Netzwerk verbunden und eingeschaltet ist.
       - >-

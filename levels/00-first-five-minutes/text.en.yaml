@@ -15,8 +15,8 @@ objectives:
   ready:
     title: Prepare NODE2 for failover
     steps:
-      cable: Connect NODE2 to the network
-      button: Turn on NODE2 and let it join the cluster
+      cable: Connect both nodes to the network
+      button: Start both cluster nodes
     hints:
       - Check whether NODE2 is connected to the network and turned on.
       - >-

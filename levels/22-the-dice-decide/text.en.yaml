@@ -66,7 +66,7 @@ objectives:
         - Move the PAYROLL group to one of those nodes and bring it online.
 lessons:
   - >-
-    When a node fails, each group that has no preferred owners fails over to a randomly selected node. If
+    When a node fails, each of its groups without preferred owners fails over to a randomly selected node. If
     there are many small groups, random failover balances the load as effectively as manual planning.
   - If every group has the same preferred owners list, the entire load fails over to a single node.
   - >-

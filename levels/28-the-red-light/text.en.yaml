@@ -60,7 +60,7 @@ twists:
   adapter: The public network adapter in NODE1 failed.
 tempting:
   restarts-the-healthy-one: >-
-    Restarting NODE1 does not fix NODE2. Because NODE1 is the only working node, the restart causes an
+    Restarting NODE1 does not fix the problem on NODE2. Because NODE1 is the only working node, the restart causes an
     outage for all users.
 lessons:
   - >-

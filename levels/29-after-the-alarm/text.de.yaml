@@ -32,8 +32,7 @@ objectives:
         Ursache ist entweder ein ausgeschaltetes Gerät oder ein Problem auf dem Quorumdatenträger.
       - - "{twists}"
         - >-
-          Schalten Sie alle Geräte ein, die noch nicht in Betrieb sind. Wenn der Clusterdienst danach nicht
-          automatisch ausgeführt wird, starten Sie ihn auf beiden Knoten manuell.
+          Schalten Sie alle Geräte ein, die noch nicht in Betrieb sind. Wenn der Clusterdienst danach nicht automatisch gestartet wird, starten Sie ihn auf beiden Knoten manuell.
         - >-
           Wenn das Quorumprotokoll beschädigt ist oder fehlt, starten Sie den Clusterdienst auf NODE1 mit
           /resetquorumlog. Verwenden Sie diesen Parameter nicht auf NODE2.

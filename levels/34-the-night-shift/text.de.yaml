@@ -69,8 +69,7 @@ twists:
   shut-down: Ihr Kollege hatte beide Knoten heruntergefahren.
 tempting:
   restarts-everything: >-
-    Wenn Sie beide Knoten neu starten, ohne die nächtlichen Änderungen zu prüfen, verlieren Sie Zeit. Ein
-    Neustart korrigiert weder Clustereinstellungen noch die Verkabelung.
+    Wenn Sie beide Knoten neu starten, ohne die nächtlichen Änderungen zu prüfen, verlieren Sie Zeit. Ein Neustart behebt weder Konfigurations- noch Verkabelungsfehler.
 lessons:
   - >-
     Zu Beginn des Ausfalls lief der Cluster fehlerfrei. Eine kurze Prüfung anderer Dienste hätte gezeigt, dass

@@ -64,7 +64,7 @@ tempting:
     cluster settings or reconnect cables.
 lessons:
   - >-
-    The cluster was healthy when the outage began. A quick check of other services would have pointed to the
+    The cluster was healthy when the outage began. Checking other services first would have pointed to the
     router as the cause.
   - >-
     Make one change at a time and check the result. If a change does not help, undo it. Changes that you

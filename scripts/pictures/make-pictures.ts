@@ -20,6 +20,7 @@ async function main(): Promise<void> {
   try {
     const room = await openGamePage(browser, getPreviewUrl(server));
     await importRun(room, sessionNearEvent('fault.struck', TIME_AFTER_FAULT_MS));
+    await room.getByRole('button', { name: 'No, thanks' }).click();
     await room.waitForTimeout(3000);
     await room.screenshot({ path: `${FOLDER}/rack-room.png` });
     const desk = new DesktopDriver(room);

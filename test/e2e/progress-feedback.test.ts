@@ -37,7 +37,7 @@ test('a trainee sees step progress, the successful failover, the medal and the n
 
   const now = page.getByRole('region', { name: 'Current objective' });
   await now.getByText('1 of 2', { exact: true }).waitFor();
-  await now.getByText('Turn on NODE2 and let it join the cluster').waitFor();
+  await now.getByText('Start both cluster nodes').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
   // The wiring list opens automatically when the rack room cannot be rendered.

@@ -78,7 +78,7 @@ const CHANGED = `(() => {
     ...model,
     cables: model.cables.filter((cable) => cable.id !== 'cable:2'),
     devices: model.devices.map((device) => device.name === 'NODE1'
-      ? { ...device, powered: true, status: 'starting', lamp: 'activity' }
+      ? { ...device, powered: true, status: 'starting', led: 'activity' }
       : { ...device, ports: device.ports.map(unplugged) }),
   };
 })()`;

@@ -37,7 +37,7 @@ function pointAtTime({ pacer, session }: Game, isBusy: boolean): Guidance {
       statusGuidance('busy')
     );
   if (pace === 1) return pointAtSelector(FASTER, t('coach:why.faster')) ?? statusGuidance('watch');
-  if (pace !== 'paused') return statusGuidance(isBusy ? 'busy' : 'watch');
+  if (pace !== 'paused') return statusGuidance('watch');
   const why = t(isBusy ? 'coach:why.skip' : 'coach:why.run');
   return pointAtSelector(isBusy ? '.top-next' : FASTER, why) ?? statusGuidance('watch');
 }

@@ -12,7 +12,7 @@ const columns = [
   'name',
   'needs',
   'withoutMail',
-  'lost',
+  'downtime',
   'objective',
   'time',
   'idle',

@@ -4,8 +4,7 @@ import type { RackSide, SelectedCableKind } from '#rack/model';
 
 const cableOptions: readonly SelectedCableKind[] = ['auto', 'lan', 'crossover', 'fc', 'scsi', 'power'];
 
-/** The rack room toolbar: cable selector, front/rear toggle and zoom controls. */
-export function RoomToolbar(props: {
+interface RoomToolbarProps {
   readonly side: RackSide;
   readonly hasShelf: boolean;
   /** Whether the level has SCSI ports, either installed or on the parts shelf. */
@@ -22,7 +21,10 @@ export function RoomToolbar(props: {
   readonly onZoomToDevice: (device: DeviceId) => void;
   /** Opens the parts shelf. Undefined if the level has none. */
   readonly onParts?: (() => void) | undefined;
-}) {
+}
+
+/** The rack room toolbar: cable selector, front/rear toggle and zoom controls. */
+export function RoomToolbar(props: RoomToolbarProps) {
   const { t } = useTranslation('room');
   const other = t(`rackTools.${props.side === 'rear' ? 'front' : 'rear'}`);
   return (

@@ -153,14 +153,14 @@ function hasTraffic(world: World, cable: Cable): boolean {
 }
 
 function diskView(world: World, disk: Disk, array: Device): DiskView {
-  const lamp: LedState = disk.broken
+  const led: LedState = disk.broken
     ? 'fault'
     : isDeviceOn(world, array.id)
       ? disk.volume === null
         ? 'good'
         : 'activity'
       : 'off';
-  return { number: disk.number, letter: disk.volume?.letter ?? '', led: lamp };
+  return { number: disk.number, letter: disk.volume?.letter ?? '', led };
 }
 
 /** Returns the UPS load as a percentage. Every connected device contributes equally. */

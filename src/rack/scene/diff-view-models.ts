@@ -16,14 +16,14 @@ export function diffViewModels(before: RackViewModel, after: RackViewModel): Sce
   const places = JSON.stringify(layoutSignature(before)) !== JSON.stringify(layoutSignature(after));
   if (places) return { places: true, resting: true, leds: true };
   let resting = JSON.stringify(before.cables) !== JSON.stringify(after.cables);
-  let lamps = resting;
+  let leds = resting;
   after.devices.forEach((device, index) => {
     const old = before.devices[index];
     if (old === undefined || old === device) return;
     resting ||= labelSignature(old) !== labelSignature(device);
-    lamps ||= ledSignature(old) !== ledSignature(device);
+    leds ||= ledSignature(old) !== ledSignature(device);
   });
-  return { places: false, resting, leds: lamps };
+  return { places: false, resting, leds };
 }
 
 function layoutSignature(viewModel: RackViewModel): unknown {
@@ -44,11 +44,11 @@ function layoutSignature(viewModel: RackViewModel): unknown {
 }
 
 function labelSignature(device: DeviceView): string {
-  const { name, status, led: lamp, powered, loadPercent, disks, ports } = device;
+  const { name, status, led, powered, loadPercent, disks, ports } = device;
   return JSON.stringify([
     name,
     status,
-    lamp === 'fault',
+    led === 'fault',
     powered,
     loadPercent,
     disks.map((disk) => disk.letter),

@@ -24,10 +24,10 @@ function getDeviceView(world: World, name: string): DeviceView {
 describe('rack room view model', () => {
   it("reports each device's status and LED state", () => {
     const world = fresh();
-    expect(getDeviceView(world, 'LAN-SW1')).toMatchObject({ status: 'on', lamp: 'good', powered: true });
+    expect(getDeviceView(world, 'LAN-SW1')).toMatchObject({ status: 'on', led: 'good', powered: true });
     expect(getDeviceView(world, 'NODE1')).toMatchObject({
       status: 'noPower',
-      lamp: 'fault',
+      led: 'fault',
       powered: false,
       hasConsole: true,
     });
@@ -90,7 +90,7 @@ describe('rack room view model', () => {
     expect(diffViewModels(buildRackViewModel(before), buildRackViewModel(before))).toEqual({
       places: false,
       resting: false,
-      lamps: false,
+      leds: false,
     });
     const { world } = executeCommand(before, {
       seq: 0,

@@ -113,7 +113,7 @@ describe('LEDs', () => {
     expect(diskLeds(model).map(([key]) => key)).not.toContain('dev:NODE1#systemDisk');
     const off = (room: RackViewModel): RackViewModel => ({
       ...room,
-      devices: room.devices.map((device) => ({ ...device, status: 'off', lamp: 'off' })),
+      devices: room.devices.map((device) => ({ ...device, status: 'off', led: 'off' })),
     });
     expect(diskLeds(off(withFailedSystemDisk(model, 'NODE2')))).toEqual([
       ['dev:NODE2#systemDisk', 'warning'],

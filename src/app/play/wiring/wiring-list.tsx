@@ -34,16 +34,7 @@ export function WiringList(props: {
       <div className="wiring-scroll">
         {/* biome-ignore lint/a11y/noNoninteractiveElementToInteractiveRole: this table is interactive */}
         <table role="grid" aria-label={t('room:wiring.grid')} className="wiring-grid" ref={grid}>
-          <thead>
-            <tr>
-              <th scope="col">{t('room:wiring.port')}</th>
-              <th scope="col">{t('room:wiring.goesTo')}</th>
-              <th scope="col">{t('room:wiring.link')}</th>
-              <th scope="col" colSpan={2}>
-                {t('room:wiring.actions')}
-              </th>
-            </tr>
-          </thead>
+          <ColumnHeaders />
           {rows(world, 'device').map((device) => (
             <tbody key={device.id}>
               <DeviceRow
@@ -106,5 +97,21 @@ function Header(props: {
         <span className="u-hidden">: {t('room:wiring.title')}</span>
       </button>
     </header>
+  );
+}
+
+function ColumnHeaders() {
+  const { t } = useTranslation('room');
+  return (
+    <thead>
+      <tr>
+        <th scope="col">{t('wiring.port')}</th>
+        <th scope="col">{t('wiring.goesTo')}</th>
+        <th scope="col">{t('wiring.link')}</th>
+        <th scope="col" colSpan={2}>
+          {t('wiring.actions')}
+        </th>
+      </tr>
+    </thead>
   );
 }

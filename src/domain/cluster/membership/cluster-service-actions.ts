@@ -6,7 +6,6 @@ import type { World } from '../../core/world.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { canReachDomainController, isWindowsResponsive } from '../../windows/network.ts';
-import { isServiceAccountLocalAdmin, missingServiceRights } from '../../windows/security.ts';
 import type { ComputerNode, StartMode } from '../../windows/world.ts';
 import {
   canExchangeHeartbeats,
@@ -24,7 +23,7 @@ import {
   pickFailoverTarget,
 } from '../groups/failover.ts';
 import { shouldBeOnline, staysOfflineOnClusterStart } from '../groups/persistent-state.ts';
-import { findClusterServiceAccount, quorumResource } from '../members.ts';
+import { quorumResource } from '../members.ts';
 import { isFixQuorumMode, listClusterIpAndNameResources } from '../resources/core-resources.ts';
 import { logResourceFailure } from '../resources/failure-events.ts';
 import { findOnlineBlocker } from '../resources/health.ts';
@@ -40,6 +39,7 @@ import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
 import { quorumKind } from './quorum-kind.ts';
+import { captureRights, isLogonRejected, missingStartupRights } from './service-logon.ts';
 
 const nodeOf = (chartId: string): NodeId => chartId.slice('clussvc:'.length) as NodeId;
 const nameOf = (world: World, node: NodeId): string => world.entities.node[node]?.name ?? node;
@@ -60,7 +60,7 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
     logsOn:
       node !== undefined &&
       !isLogonRejected(world, node) &&
-      rightsMissing(world, node).length === 0 &&
+      missingStartupRights(world, node).length === 0 &&
       canReachDomainController(world, id),
     joinBarred: joinBarred(world, id) || clockSkewPreventsJoin(world, id),
     leavesQuorum: node?.startMode === 'fixQuorum' && !hasOtherActiveNode(world, id),
@@ -87,28 +87,6 @@ function hasConfiguration({ cluster }: World, node: ComputerNode | undefined): b
  */
 function hasOtherActiveNode(world: World, id: NodeId): boolean {
   return rows(world, 'node').some((other) => other.id !== id && isClusterServiceActive(world, other.id));
-}
-
-/** Whether logon fails because the stored password is out of date or must be changed (F-25, L-47). */
-function isLogonRejected(world: World, node: ComputerNode): boolean {
-  return node.servicePasswordStale || findClusterServiceAccount(world)?.mustChangePassword === true;
-}
-
-/**
- * Lists the missing rights that prevent the service from starting (F-26, L-47, L-48). "Act as part of the
- * operating system" is excluded, because only Network Name resources need it.
- */
-function rightsMissing(world: World, node: ComputerNode): readonly string[] {
-  const rights = missingServiceRights(world, node).filter((right) => right !== 'actAsSystem');
-  return isServiceAccountLocalAdmin(world, node) ? rights : ['administrator', ...rights];
-}
-
-/** Records the service's rights at startup. Later changes require a restart (F-26). */
-function captureRights(tx: Tx, id: NodeId): void {
-  const { actsAsSystem, ...node } = tx.get('node', id);
-  const lacks = missingServiceRights(tx.world, node).includes('actAsSystem');
-  if (lacks === (actsAsSystem === false)) return;
-  tx.put('node', id, lacks ? { ...node, actsAsSystem: false } : node);
 }
 
 /**
@@ -199,7 +177,7 @@ function logonFailed(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   const row = tx.get('node', node);
   const wrongPassword = isLogonRejected(tx.world, row);
-  const missing = rightsMissing(tx.world, row);
+  const missing = missingStartupRights(tx.world, row);
   if (!wrongPassword && canReachDomainController(tx.world, node) && missing.length > 0) {
     const account = tx.world.cluster?.serviceAccount ?? '';
     tx.emit('service.rightsMissing', node, { node: row.name, account, rights: missing.join(',') }, 'error');
