@@ -3,7 +3,7 @@ import { Command, InvalidArgumentError, Option } from 'commander';
 import type { ClassCommandOptions } from './class.ts';
 import type { StorageOptions } from './class-storage.ts';
 import { parsePort } from './option-parsers.ts';
-import type { CliRunState } from './run-command.ts';
+import type { CliInvocation } from './run-command.ts';
 
 const withStorageOptions = (command: Command): Command =>
   command
@@ -28,7 +28,7 @@ function parseProxies(text: string): number | readonly string[] {
   );
 }
 
-export function createClassCliCommand(invocation: CliRunState): Command {
+export function createClassCliCommand(invocation: CliInvocation): Command {
   const command = withStorageOptions(new Command('class'))
     .summary('start or maintain the class server')
     .description(
@@ -58,7 +58,7 @@ export function createClassCliCommand(invocation: CliRunState): Command {
   return command;
 }
 
-function addMaintenanceCommands(parent: Command, invocation: CliRunState): void {
+function addMaintenanceCommands(parent: Command, invocation: CliInvocation): void {
   const tasks = () => import('./class-maintenance.ts');
   withStorageOptions(parent.command('backup <file>'))
     .description('back up the database and custom content without stopping the server')

@@ -3,18 +3,18 @@ import { type Command, CommanderError } from 'commander';
 import { exitCodes, type Output } from './output.ts';
 
 /** One run of the program. An action writes to `output` and sets `exitCode`. */
-export interface CliRunState {
+export interface CliInvocation {
   readonly output: Output;
   exitCode: number;
 }
 
 /** Parses the arguments, runs the selected action and returns its exit code. Usage errors return 2. */
 export async function runCliCommand(
-  define: (invocation: CliRunState) => Command,
+  define: (invocation: CliInvocation) => Command,
   args: readonly string[],
   output: Output,
 ): Promise<number> {
-  const invocation: CliRunState = { output, exitCode: exitCodes.ok };
+  const invocation: CliInvocation = { output, exitCode: exitCodes.ok };
   const root = define(invocation).hook('preAction', (_, command) => checkArguments(command));
   configure(root, output);
   try {

@@ -2,7 +2,7 @@ import { Command } from 'commander';
 import { createClassCliCommand } from './class-command.ts';
 import { parsePort } from './option-parsers.ts';
 import type { Output } from './output.ts';
-import { type CliRunState, runCliCommand } from './run-command.ts';
+import { type CliInvocation, runCliCommand } from './run-command.ts';
 import { createScormCliCommand } from './scorm-command.ts';
 import type { ServeOptions } from './serve.ts';
 import { createSimCliCommand } from './sim-command.ts';
@@ -10,7 +10,7 @@ import { createSimCliCommand } from './sim-command.ts';
 /** Browsers store progress per origin, so changing this port would hide every player's progress. */
 const DEFAULT_PORT = 5173;
 
-function rootCommand(invocation: CliRunState): Command {
+function rootCommand(invocation: CliInvocation): Command {
   return new Command('cluster-room')
     .description('If you do not specify a command, Cluster Room starts locally and opens in your browser.')
     .option(

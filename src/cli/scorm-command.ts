@@ -1,11 +1,11 @@
 import { Command, Option } from 'commander';
-import { type CliRunState, programVersion } from './run-command.ts';
+import { type CliInvocation, programVersion } from './run-command.ts';
 import type { ScormOptions } from './scorm.ts';
 
 /** `version` is true when the option has no value. */
 type ParsedOptions = Omit<ScormOptions, 'version'> & { readonly version: ScormOptions['version'] | true };
 
-export function createScormCliCommand(invocation: CliRunState): Command {
+export function createScormCliCommand(invocation: CliInvocation): Command {
   return new Command('scorm')
     .summary('create a SCORM package')
     .description('Creates a SCORM package for a learning management system (LMS).')

@@ -4,14 +4,14 @@ import { createIntegerParser, parseDurationMs } from './option-parsers.ts';
 import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
 import type { ItemsCommandOptions } from './questions/items.ts';
-import type { CliRunState } from './run-command.ts';
+import type { CliInvocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
 
 const json = () => new Option('--json', 'print the result as JSON');
 const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
 
 /** Each action imports its own code, so that help and usage errors do not load the engine. */
-export function createSimCliCommand(invocation: CliRunState): Command {
+export function createSimCliCommand(invocation: CliInvocation): Command {
   const sim: Command = new Command('sim')
     .summary('run the simulator without a browser')
     .description('Runs the Cluster Room simulator without a browser.')
@@ -22,7 +22,7 @@ export function createSimCliCommand(invocation: CliRunState): Command {
   return sim;
 }
 
-function addRunCommands(sim: Command, invocation: CliRunState): void {
+function addRunCommands(sim: Command, invocation: CliInvocation): void {
   sim
     .command('play')
     .description('Play a level or resume a saved run, and then print the results.')
@@ -67,7 +67,7 @@ function addRunCommands(sim: Command, invocation: CliRunState): void {
     });
 }
 
-function addValidationCommands(sim: Command, invocation: CliRunState): void {
+function addValidationCommands(sim: Command, invocation: CliInvocation): void {
   sim
     .command('levels')
     .description('Validate levels against the simulator.')
@@ -111,7 +111,7 @@ function addValidationCommands(sim: Command, invocation: CliRunState): void {
     });
 }
 
-function addReferenceCommands(sim: Command, invocation: CliRunState): void {
+function addReferenceCommands(sim: Command, invocation: CliInvocation): void {
   sim
     .command('commands')
     .description('List each simulator command with its fields and its location in the game.')

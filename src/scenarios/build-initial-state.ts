@@ -11,10 +11,10 @@ import type {
   GivenEvs,
   GivenGroup,
   GivenResource,
-  GivenVirtualServer,
   InitialState,
   ScenarioStep,
   TestScenario,
+  VirtualServerStepArgs,
 } from './scenario-schema.ts';
 import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
 import { stepToCommands } from './step-commands.ts';
@@ -99,7 +99,7 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
     ...created
       .map((part) =>
         expandNameShorthand<GivenResource>(
-          expandNameShorthand<GivenVirtualServer>(part?.virtualServer)?.application,
+          expandNameShorthand<VirtualServerStepArgs>(part?.virtualServer)?.application,
         ),
       )
       .filter((part) => part !== undefined),

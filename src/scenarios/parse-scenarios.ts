@@ -14,10 +14,10 @@ import {
   type Expectation,
   type GivenGroup,
   type GivenResource,
-  type GivenVirtualServer,
   type ScenarioStep,
   scenarioFileSchema,
   type TestScenario,
+  type VirtualServerStepArgs,
 } from './scenario-schema.ts';
 import { statesByKind } from './scenario-states.ts';
 import { expandGroupTemplate, expandNameShorthand } from './shorthand.ts';
@@ -77,7 +77,7 @@ function collectNames({
     .filter((part) => part !== undefined)
     .map(({ name }) => name);
   const servers = created
-    .map((part) => expandNameShorthand<GivenVirtualServer>(part.virtualServer))
+    .map((part) => expandNameShorthand<VirtualServerStepArgs>(part.virtualServer))
     .filter((part) => part !== undefined);
   return {
     evs,
@@ -261,7 +261,7 @@ class ScenarioChecker {
   ): void {
     if (resource === undefined) {
       this.#checkOneTarget({ group, evs, virtualServer }, at, ['group', 'evs', 'virtualServer']);
-      const server = expandNameShorthand<GivenVirtualServer>(virtualServer);
+      const server = expandNameShorthand<VirtualServerStepArgs>(virtualServer);
       this.#reportIfUnknownName('group', server?.inGroup, [...at, 'virtualServer', 'inGroup']);
       const application = expandNameShorthand<GivenResource>(server?.application);
       if (application !== undefined)

@@ -370,7 +370,7 @@ export type GivenResource = z.output<typeof resourceSchema>;
 /** An Exchange Virtual Server in the initial state or in a `create` step. */
 export type GivenEvs = z.output<typeof evsSchema>;
 /** A virtual server that a step creates or adds an application to. */
-export type GivenVirtualServer = z.output<typeof virtualServerSchema>;
+export type VirtualServerStepArgs = z.output<typeof virtualServerSchema>;
 /** A scenario step. Exactly one key must be present. */
 export type ScenarioStep = z.output<typeof stepSchema>;
 /** An assertion about the simulation state. */

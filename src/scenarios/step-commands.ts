@@ -28,9 +28,9 @@ import { configureResourceCommands, groupPropertiesCommand, omitUndefined } from
 import type {
   GivenGroup,
   GivenResource,
-  GivenVirtualServer,
   PropertyChanges,
   ScenarioStep,
+  VirtualServerStepArgs,
 } from './scenario-schema.ts';
 import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
 import type { StepContext } from './step-context.ts';
@@ -183,7 +183,7 @@ function createCommands(
 ): readonly Command[] {
   const { world, plan } = context;
   if (evs !== undefined) return [];
-  const server = expandNameShorthand<GivenVirtualServer>(virtualServer);
+  const server = expandNameShorthand<VirtualServerStepArgs>(virtualServer);
   if (server !== undefined) return virtualServerCommands(server, context);
   const groupSpec = expandNameShorthand<GivenGroup>(group);
   const resourceSpec = expandNameShorthand<GivenResource>(resource);

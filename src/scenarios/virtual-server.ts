@@ -2,7 +2,7 @@ import type { Command, CommandOf, VirtualServerResourceFields, World } from '#do
 import { newResourceCommands } from './lab-builder.ts';
 import type { LabPlan } from './lab-setup.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';
-import type { GivenResource, GivenVirtualServer } from './scenario-schema.ts';
+import type { GivenResource, VirtualServerStepArgs } from './scenario-schema.ts';
 import { expandNameShorthand } from './shorthand.ts';
 
 /** Returns the names of the resources that the wizard creates for a virtual server. */
@@ -15,7 +15,7 @@ export const virtualServerResourceNames = (name: string): readonly string[] => [
  * Returns the Cluster Application Wizard command (U-25), followed by commands that configure the application.
  */
 export function virtualServerCommands(
-  server: GivenVirtualServer,
+  server: VirtualServerStepArgs,
   { world, plan }: { readonly world: World; readonly plan: LabPlan },
 ): readonly Command[] {
   const { name, existing, application } = server;
@@ -39,7 +39,7 @@ function withoutGroup({ type: _type, group: _group, ...fields }: CommandOf<'crea
 }
 
 function newServer(
-  server: GivenVirtualServer,
+  server: VirtualServerStepArgs,
   world: World,
   plan: LabPlan,
 ): NonNullable<CommandOf<'configureApplication'>['virtualServer']> {
@@ -60,7 +60,7 @@ function newServer(
 }
 
 function resourceFields(
-  { name, possibleOwners = [] }: GivenVirtualServer,
+  { name, possibleOwners = [] }: VirtualServerStepArgs,
   resource: string,
   type: string,
   world: World,

@@ -2,7 +2,7 @@ import type { ChartState, QueueItem, RngState, SimTime } from '#kernel';
 import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster, ClusterNetwork, Group, Resource } from '../cluster/world.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
-import type { ExchangeVirtualServer, Mailboxes } from '../exchange/world.ts';
+import type { ExchangeVirtualServer, InitialMailboxLayout } from '../exchange/world.ts';
 import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
@@ -83,7 +83,7 @@ export interface World {
   /** The number of users whose mailboxes are assigned to the first EVS that is created. */
   readonly mailUsers: number;
   /** Predefined mailboxes, by EVS name. */
-  readonly mailboxes: Readonly<Record<string, Mailboxes>>;
+  readonly mailboxes: Readonly<Record<string, InitialMailboxLayout>>;
   /** The share of users for each client type. Absent if the level does not specify it. */
   readonly clients?: ClientShares;
   /**

@@ -1,6 +1,6 @@
 import type { TimingProfile } from '../core/timing.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
-import type { Mailboxes } from '../exchange/world.ts';
+import type { InitialMailboxLayout } from '../exchange/world.ts';
 import type { PurchasedLicenses } from '../goexchange/world.ts';
 import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { Shelf } from '../hardware/shelf.ts';
@@ -45,7 +45,7 @@ export interface WorldSetup {
    * Predefined mailboxes, keyed by EVS name. The first EVS that is not listed here gets `mailUsers`
    * mailboxes.
    */
-  readonly mailboxes?: Readonly<Record<string, Mailboxes>>;
+  readonly mailboxes?: Readonly<Record<string, InitialMailboxLayout>>;
   /** The mix of mail clients. If absent, everyone uses Outlook. */
   readonly clients?: ClientShares;
   /** Names of the front-end servers (B-29). */

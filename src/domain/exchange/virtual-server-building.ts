@@ -7,7 +7,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findEvsInGroup, listEvssWithResources } from './exchange-resources.ts';
 import { createInitialStorageGroups, putStorageGroups } from './store-updates.ts';
-import type { ExchangeVirtualServer, Mailboxes } from './world.ts';
+import type { ExchangeVirtualServer, InitialMailboxLayout } from './world.ts';
 
 /** A resource that is created automatically with the System Attendant. */
 interface Instance {
@@ -139,7 +139,7 @@ function reuseServer(
  * Returns the mailboxes that the level defines for this server name. Otherwise, the first server gets
  * `mailUsers` and later ones get none. Abandoned servers are ignored.
  */
-function mailboxesFor(world: World, name: string): Mailboxes {
+function mailboxesFor(world: World, name: string): InitialMailboxLayout {
   const known = world.mailboxes[name];
   const others = rows(world, 'evs').filter(
     (row) => world.mailboxes[row.name] === undefined && !isAbandoned(world, row),

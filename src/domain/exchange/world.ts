@@ -77,7 +77,7 @@ export interface ProtocolSettings {
 }
 
 /** The initial mailbox layout of an EVS. */
-export interface Mailboxes {
+export interface InitialMailboxLayout {
   readonly users: number;
   readonly storageGroups: number;
   /** The size of each mailbox store. Defaults to the standard size for its number of mailboxes. */

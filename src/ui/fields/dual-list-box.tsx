@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslator } from '../use-text.ts';
 import { Button } from './button.tsx';
-import { addChosen, moveChosen, removeChosen } from './dual-list.ts';
+import { addChosen, moveItemsUpOrDown, removeChosen } from './dual-list.ts';
 import { ListBox } from './list-box.tsx';
 import type { Option } from './options.tsx';
 
@@ -87,14 +87,14 @@ export function DualListBox(props: DualListBoxProps): ReactNode {
             <Button
               keepsFocus
               isDisabled={toRemove.length === 0}
-              onPress={() => onChange(moveChosen(chosenIds, toRemove, -1))}
+              onPress={() => onChange(moveItemsUpOrDown(chosenIds, toRemove, -1))}
             >
               {t('ui:dual.moveUp')}
             </Button>
             <Button
               keepsFocus
               isDisabled={toRemove.length === 0}
-              onPress={() => onChange(moveChosen(chosenIds, toRemove, 1))}
+              onPress={() => onChange(moveItemsUpOrDown(chosenIds, toRemove, 1))}
             >
               {t('ui:dual.moveDown')}
             </Button>

@@ -15,7 +15,7 @@ export function removeChosen(chosen: readonly string[], ids: readonly string[]):
 }
 
 /** Moves `ids` up or down by one position. Items already at that end of the list do not move. */
-export function moveChosen(
+export function moveItemsUpOrDown(
   chosen: readonly string[],
   ids: readonly string[],
   step: -1 | 1,

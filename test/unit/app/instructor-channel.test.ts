@@ -17,7 +17,7 @@ const say = (n: number, at: number | null): InstructorCommand => ({
 it('delivers instructor messages at their scheduled time, even to trainees who join late', () => {
   const session = createSession({ level: getBuiltInLevel('06-somebody-elses-cluster'), seed: 1 });
   const channel = createInstructorChannel(session, [say(1, 600_000), say(2, null)], () => {});
-  const deliveredMessages = () => channel.said.get().map(({ n }) => n);
+  const deliveredMessages = () => channel.messages.get().map(({ n }) => n);
   expect(deliveredMessages()).toEqual([2]);
   channel.take([say(3, 300_000)]);
   expect(deliveredMessages()).toEqual([2]);
@@ -40,7 +40,7 @@ it('does not deliver a message that the instructor withdraws before it is due', 
   const channel = createInstructorChannel(session, [say(1, 600_000)], () => {});
   channel.take([withdraw(2, 1), say(3, 600_000), say(4, 600_000), withdraw(5, 4)]);
   session.advanceTo(ms(700_000));
-  expect(channel.said.get().map(({ n }) => n)).toEqual([3]);
+  expect(channel.messages.get().map(({ n }) => n)).toEqual([3]);
 });
 
 it('reports whether the trainee accepted or declined a remote control request', () => {

@@ -3,7 +3,7 @@ import { sortRows } from '../../../src/ui/collection/list-model.ts';
 import { worstStatus } from '../../../src/ui/collection/task-list.tsx';
 import { findTreeNode, listBranchIds } from '../../../src/ui/collection/tree-model.ts';
 import { findAdjacentPage, type WizardPage } from '../../../src/ui/dialog/wizard-model.ts';
-import { addChosen, moveChosen, removeChosen } from '../../../src/ui/fields/dual-list.ts';
+import { addChosen, moveItemsUpOrDown, removeChosen } from '../../../src/ui/fields/dual-list.ts';
 import { findItemByAccessKey, splitAtAccessKey } from '../../../src/ui/menu/menu-model.ts';
 
 describe('dual list box', () => {
@@ -20,11 +20,11 @@ describe('dual list box', () => {
   });
 
   it('moves one or more items and stops at either end', () => {
-    expect(moveChosen(['a', 'b', 'c'], ['c'], -1)).toEqual(['a', 'c', 'b']);
-    expect(moveChosen(['a', 'b', 'c'], ['b', 'c'], -1)).toEqual(['b', 'c', 'a']);
-    expect(moveChosen(['a', 'b', 'c'], ['a', 'b'], -1)).toEqual(['a', 'b', 'c']);
-    expect(moveChosen(['a', 'b', 'c'], ['a'], 1)).toEqual(['b', 'a', 'c']);
-    expect(moveChosen(['a', 'b', 'c'], ['b', 'c'], 1)).toEqual(['a', 'b', 'c']);
+    expect(moveItemsUpOrDown(['a', 'b', 'c'], ['c'], -1)).toEqual(['a', 'c', 'b']);
+    expect(moveItemsUpOrDown(['a', 'b', 'c'], ['b', 'c'], -1)).toEqual(['b', 'c', 'a']);
+    expect(moveItemsUpOrDown(['a', 'b', 'c'], ['a', 'b'], -1)).toEqual(['a', 'b', 'c']);
+    expect(moveItemsUpOrDown(['a', 'b', 'c'], ['a'], 1)).toEqual(['b', 'a', 'c']);
+    expect(moveItemsUpOrDown(['a', 'b', 'c'], ['b', 'c'], 1)).toEqual(['a', 'b', 'c']);
   });
 });
 
