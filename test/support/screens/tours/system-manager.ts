@@ -72,7 +72,7 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await driver.next('Available Tasks');
   await driver.fill('Number of mailboxes', '120');
   await page.keyboard.press('Tab');
-  await driver.next('Move Mailbox');
+  await driver.next(/^Move Mailbox/);
   await driver.choose('Mailbox store', 'Second Storage Group / Sales');
   await check('move, target');
   await driver.next('Corrupted Messages');
