@@ -70,7 +70,7 @@ tickets:
     from: Petra Lang, Buchhaltung
     says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
   system-disk:
-    from: Empfang
+    from: Rezeption
     says: >-
       Mich haben schon drei Leute gefragt, ob der Mailserver ausgefallen ist. Gibt es eine Störung?
   adapter:

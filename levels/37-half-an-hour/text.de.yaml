@@ -101,14 +101,14 @@ tickets:
     from: Petra Lang, Buchhaltung
     says: Outlook reagiert nicht mehr. Eine Fehlermeldung bekomme ich nicht.
   second-logs:
-    from: Empfang
+    from: Rezeption
     says: Outlook startet zwar, kann aber mein Postfach nicht öffnen.
   second-cable:
-    from: Empfang
+    from: Rezeption
     says: >-
       Gerade hat jemand eine Leiter aus dem Serverraum getragen. Ist mit dem Mailserver alles in Ordnung?
   second-port:
-    from: Empfang
+    from: Rezeption
     says: Gibt es ein Problem mit dem Mailserver? Der Dateiserver funktioniert.
   pauses:
     from: Tom, Ihr Kollege

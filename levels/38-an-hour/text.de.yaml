@@ -132,14 +132,14 @@ tickets:
     says: >-
       Ich habe dafür gesorgt, dass der Exchange-Datenträger bleibt, wo er ist. Gern geschehen!
   third-logs:
-    from: Empfang
+    from: Rezeption
     says: Outlook startet zwar, kann aber mein Postfach nicht öffnen.
   third-cable:
-    from: Empfang
+    from: Rezeption
     says: >-
       Gerade hat jemand eine Leiter aus dem Serverraum getragen. Ist mit dem Mailserver alles in Ordnung?
   third-port:
-    from: Empfang
+    from: Rezeption
     says: Gibt es ein Problem mit dem Mailserver? Der Dateiserver funktioniert.
   fourth-power:
     from: Ines Wolff, Vorstandsbüro

@@ -98,7 +98,7 @@ function closeOnSignals(server: ClassServer): void {
 
 function signInText({ password }: ClassServer): string {
   return password === ''
-    ? 'To reset your password, run "cluster-room class reset-password" with the same --data or --postgres option.'
+    ? 'To reset your password, run "npx cluster-room class reset-password" with the same --data or --postgres option.'
     : `Use the password ${password} to sign in. Store it securely now, because it is shown only once.`;
 }
 

@@ -1,6 +1,7 @@
 import { describeEvent, getFaultEndMessageParams, lossKindMessageKey } from '#content';
 import { type DomainEvent, eventsSinceRunStart, type ScoreReport } from '#domain';
 import { translateEnglish } from '#i18n/english';
+import type { LevelText } from '#levels';
 import type { CounterfactualList } from '#session';
 
 /** Formats elapsed simulated time as `1:02:03`. */
@@ -59,14 +60,19 @@ export function formatCounterfactualLines(counterfactuals: CounterfactualList): 
 }
 
 /** Formats the run's events, except debug events. */
-export function formatTimelineLines(events: readonly DomainEvent[]): readonly string[] {
+export function formatTimelineLines(
+  events: readonly DomainEvent[],
+  levelText: LevelText | undefined,
+): readonly string[] {
   return eventsSinceRunStart(events)
     .filter((event) => event.severity !== 'debug')
     .map((event) => {
       const text = describeEvent(
         event,
         translateEnglish,
-        getFaultEndMessageParams(event, events, translateEnglish),
+        event.type === 'objective.met'
+          ? { objective: levelText?.objectives[event.data.objective]?.title ?? event.data.objective }
+          : getFaultEndMessageParams(event, events, translateEnglish),
       );
       return `  ${formatElapsedTime(event.at)}  ${text}`;
     });

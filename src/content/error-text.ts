@@ -23,8 +23,9 @@ export function describeLevelError(
   const example = typeof format === 'string' ? translate(`levels-schema:format.${format}`, {}) : '';
   const reason = error.because === undefined ? '' : describeReason(error.because, translate);
   const params = { reason, ...error.params, example };
-  // `device.place` has two causes. If no other device is in the way, the rack is not tall enough.
-  const variant = error.code === 'device.place' && error.params.other === '' ? '.aboveRack' : '';
+  // Some codes have a message for each cause. If no device is in the way, the rack is not tall enough.
+  const cause = error.code === 'device.place' && error.params.other === '' ? 'aboveRack' : error.params.cause;
+  const variant = cause === undefined ? '' : `.${cause}`;
   return {
     message: translate(`levels-schema:error.${error.code}${variant}.message`, params),
     remedy: translate(`levels-schema:error.${error.code}${variant}.remedy`, params),

@@ -49,6 +49,8 @@ export function localizeEventParams(
   if (event.type === 'command.refused') {
     params.reason = translate(reasonMessageKey(event.data.reason as ReasonCode), {});
   }
+  if (event.type === 'regroup.stage')
+    params.stage = translate(`events:value.regroupStage.${event.data.stage}`, {});
   if (event.type === 'job.failed') params.reason = describeJobFailure(event.data.reason, translate);
   // The `healFault` command records the fault kind in `fault`.
   const faultKind = 'faultKind' in event.data ? event.data.faultKind : params.fault;

@@ -56,7 +56,9 @@ function addIssue(issue: Issue, value: unknown, base: LevelValuePath, errors: Le
     if (meant === null) errors.add(path, 'value.format', params);
     else errors.add(path, 'value.formatMeant', { ...params, meant });
   } else if (issue.code === 'too_small') {
-    errors.add(path, 'value.range', { bound: '≥', limit: Number(issue.minimum), found: sizeOf(found) });
+    const params = { bound: '≥', limit: Number(issue.minimum), found: sizeOf(found) };
+    const isEmptyList = Array.isArray(found) && params.limit === 1;
+    errors.add(path, 'value.range', isEmptyList ? { ...params, cause: 'emptyList' } : params);
   } else if (issue.code === 'too_big') {
     errors.add(path, 'value.range', { bound: '≤', limit: Number(issue.maximum), found: sizeOf(found) });
   } else addWrongType(issue.code === 'invalid_type' ? issue.expected : issue.code, found, path, errors);

@@ -70,8 +70,9 @@ function Result(props: ResultViewProps) {
         {lead}
         <section className="app-card exam-result" data-passed={result.isPassed}>
           <p>
-            <strong>{t('result.points', { points: result.points })}</strong> {t('result.needed')}
+            <strong>{t('result.points', { points: result.points })}</strong>
           </p>
+          <p>{t('result.needed')}</p>
           {result.points < 1000 && note !== undefined && <p>{note}</p>}
           <div className="app-row">
             {result.isPassed && (

@@ -10,7 +10,11 @@ import {
 import { type DomainEvent, reasonCodes } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { createSession } from '#session';
-import { formatCounterfactualLines, formatReportLines } from '../../../src/cli/report-text.ts';
+import {
+  formatCounterfactualLines,
+  formatReportLines,
+  formatTimelineLines,
+} from '../../../src/cli/report-text.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 
 const event = (type: string, data: object) => ({ type, data }) as DomainEvent;
@@ -84,9 +88,29 @@ describe.each([
     expect(error('').message).not.toMatch(/ {2}|\{\{/);
     expect(error('').remedy).toContain('shelf.units');
   });
+
+  it('reports an empty list in words', () => {
+    const params = { bound: '≥', limit: 1, found: 0, cause: 'emptyList' };
+    expect(describeLevelError({ code: 'value.range', params }, translate).message).toMatch(
+      /is empty|ist leer/,
+    );
+  });
+
+  it('names a regroup stage', () => {
+    expect(describeEvent(event('regroup.stage', { stage: 'cleanup1' }), translate)).toMatch(
+      /(Cleanup|Bereinigung) 1/,
+    );
+  });
 });
 
 describe('the command-line report', () => {
+  it('shows the title of a completed objective', () => {
+    const met = { ...event('objective.met', { objective: 'survive' }), at: 1000 } as DomainEvent;
+    expect(formatTimelineLines([met], getFirstLevel().texts['en']).join()).toContain(
+      'Survive a server failure',
+    );
+  });
+
   it('describes weaknesses in words', () => {
     const paused = {
       weakness: 'nodePaused',
