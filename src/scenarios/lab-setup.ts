@@ -7,7 +7,7 @@ import {
   defaultTiming,
   deviceId,
   exchangePrerequisiteComponents,
-  type Mailboxes,
+  type InitialMailboxLayout,
   type PartPort,
   type PortKind,
   type Shelf,
@@ -59,7 +59,7 @@ export interface LabPlan {
   readonly editions: Readonly<Record<string, WindowsEdition>>;
   /** Installed Windows components, by computer. The default is all components (E-33). */
   readonly components: Readonly<Record<string, readonly WindowsComponent[]>>;
-  readonly mailboxes: Readonly<Record<string, Mailboxes>>;
+  readonly mailboxes: Readonly<Record<string, InitialMailboxLayout>>;
   /**
    * The storage topology: a switched fabric (the default), a direct or hub-based Fibre Channel loop, a SCSI
    * bus or iSCSI (T-15 to T-18).

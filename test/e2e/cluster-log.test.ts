@@ -46,7 +46,7 @@ describe('cluster.log', () => {
       /^[0-9a-f]{8}\.[0-9a-f]{8}::2005\/03\/\d\d-\d\d:\d\d:\d\d\.\d{3} INFO Physical Disk <Disk Q:>/,
     );
     const about = page.getByRole('region', { name: 'About the selected line' });
-    expect(await about.textContent()).toContain('Resource DLL');
+    expect(await about.textContent()).toContain('A resource DLL logs messages');
 
     // The next line is a regroup stage, which the details pane explains.
     await chosen.click();

@@ -59,6 +59,10 @@ it('passing an exam by keyboard earns a certificate', async () => {
   // 15 out of 16 is 0.9375, and the passing threshold is 0.65.
   await page.getByText('946 out of 1000 points').waitFor();
   expect(await page.getByText('Not answered').count()).toBe(1);
+  // A hot-area question takes the keyboard focus while its picture is drawn.
+  await expect
+    .poll(() => page.locator('.hot-picture:not([data-drawn=true])').count(), { timeout: 120_000 })
+    .toBe(0);
   await page.getByRole('checkbox', { name: 'Show only tasks where you lost points (1)' }).press('Space');
   expect(await page.getByText(/^Task \d+$/).allTextContents()).toEqual(['Task 2']);
   await page.getByRole('link', { name: 'Practice certificate' }).press('Enter');
