@@ -246,7 +246,7 @@ describe('error reporting for an invalid level', () => {
     [
       'too few hints',
       'text en',
-      /\n {6}- Watch the number of affected users[^\n]*/,
+      /\n {6}- To see whether the cluster recovers[^\n]*/,
       '',
       'objectives.survive.hints text.hints',
     ],
