@@ -69,8 +69,8 @@ twists:
     Der virtuelle HTTP-Server von EVS1 erforderte SSL, obwohl kein Zertifikat installiert war.
 tempting:
   restarts-the-mail-server: >-
-    Ein Neustart des aktiven Knotens weitet den Ausfall auf die Outlook-Benutzer aus, obwohl nur Outlook Web
-    Access gestört ist.
+    Bisher ist nur Outlook Web Access gestört. Wenn Sie den aktiven Knoten neu starten, sind auch die
+    Outlook-Benutzer vom Ausfall betroffen.
 lessons:
   - >-
     Um eine Störung einzugrenzen, verfolgen Sie eine Anforderung vom Browser bis zum Datenträger. Prüfen Sie

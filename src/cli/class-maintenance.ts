@@ -20,14 +20,14 @@ function runTask(
 export const runBackupCommand = (file: string, options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
     await createBackup(database, dataFolderOf(options), file);
-    return `Backup written to ${file}. Store the file securely because it contains names, results and signing keys.`;
+    return `The backup was saved to ${file}. Store the file securely because it contains personal data and signing keys.`;
   });
 
 export const runRestoreCommand = (file: string, options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'exclusive', output, async (database) => {
     await restoreBackup(database, dataFolderOf(options), file);
     const classes = await (await ClassStore.open(database)).classes();
-    return `Backup restored (classes and exam sessions: ${classes.length}). Sign in with the password that was valid when the backup was created.`;
+    return `The backup was restored. Total number of classes and exam sessions: ${classes.length}. Sign in with the password that was valid when the backup was created.`;
   });
 
 export const runResetPasswordCommand = (options: StorageOptions, output: Output): Promise<number> =>

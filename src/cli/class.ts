@@ -99,7 +99,7 @@ function closeOnSignals(server: ClassServer): void {
 function signInText({ password }: ClassServer): string {
   return password === ''
     ? 'To reset your password, run "npx cluster-room class reset-password" with the same --data or --postgres option.'
-    : `Use the password ${password} to sign in. Store it securely now, because it is shown only once.`;
+    : `Use the password ${password} to sign in. This password is shown only once, so store it securely.`;
 }
 
 /** Starts the class server, which runs until it is interrupted. Returns the exit code. */

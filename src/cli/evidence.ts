@@ -141,9 +141,9 @@ function examSessionLines(evidenceFile: ExamEvidence): readonly string[] {
 
 function differenceText({ what, of }: ExamEvidenceMismatch): string {
   const texts = {
-    exam: `Exam ${of} is missing from this release or has different settings.`,
+    exam: `Exam ${of} is not included in this release, or its settings have changed.`,
     item: `Question ${of}: The answer key is different in this release.`,
-    tasks: `Task ${of}: The exam seed selects a different task.`,
+    tasks: `Task ${of}: This task does not match the task that was selected for the exam.`,
     time: `Task ${of}: The timestamp indicates activity after the exam ended.`,
     room: `Lab ${of}: The run does not belong to this exam.`,
     result: `Result: The recalculated score is ${of} points.`,

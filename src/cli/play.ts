@@ -51,8 +51,8 @@ export async function runPlayCommand(
   }
   if (name === undefined || from !== undefined)
     return reportUsageError(output, {
-      message: 'Specify either a level or a save.',
-      remedy: 'Use play LEVEL or play --from SAVE.',
+      message: 'Specify either a level or a save file.',
+      remedy: 'Run "play LEVEL" or "play --from SAVE".',
     });
   const level = loadLevel(name);
   if (!level.ok) return reportLoadError(output, level.error);

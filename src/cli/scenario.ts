@@ -77,7 +77,7 @@ function listScenarioFiles(paths: readonly string[]): Result<readonly string[], 
     if (!existsSync(path)) {
       return err({
         message: `The file or folder ${JSON.stringify(path)} was not found.`,
-        remedy: 'Specify YAML scenario files or folders that contain them.',
+        remedy: 'Specify a YAML scenario file or a folder that contains scenario files.',
       });
     }
     if (statSync(path).isFile()) files.push(path);
@@ -92,7 +92,7 @@ function listScenarioFiles(paths: readonly string[]): Result<readonly string[], 
   if (files.length > 0) return ok(files);
   return err({
     message: 'No scenario files were found.',
-    remedy: 'Specify YAML scenario files or folders that contain them.',
+    remedy: 'Specify a YAML scenario file or a folder that contains scenario files.',
   });
 }
 

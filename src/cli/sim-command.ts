@@ -43,7 +43,7 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
   sim
     .command('replay')
     .description(
-      'Replay a saved run and verify its hashes. Runs saved with older rules are migrated instead.',
+      'Replay a saved run and verify its hashes. A run that uses older rules is migrated instead of replayed.',
     )
     .argument('<file>', 'save file from any release')
     .addOption(json())
@@ -84,9 +84,7 @@ function addValidationCommands(sim: Command, invocation: CliInvocation): void {
     });
   sim
     .command('items')
-    .description(
-      'Validate answer keys and exams. Show the number of levels and questions per exam objective.',
-    )
+    .description('Validate answer keys and exams, and then show the coverage of each exam objective.')
     .argument('[files...]', 'question files (default: all)')
     .option('--only <id>', 'validate only the specified question')
     .addOption(data())
@@ -131,7 +129,7 @@ function addReferenceCommands(sim: Command, invocation: CliInvocation): void {
     });
   sim
     .command('fact')
-    .description("Show a fact's statement, confidence, public sources and tests.")
+    .description('Show the details of a fact, including its confidence level and public sources.')
     .argument('[ids...]', 'fact IDs such as P-16, or prefixes such as P (default: list the prefixes)')
     .action(async (ids: string[]) => {
       const { runFactCommand: fact } = await import('./coverage/fact.ts');

@@ -42,7 +42,7 @@ function validateAndReport(name: string, seeds: number, output: Output): number 
   const isValid = faults.length === 0;
   if (isValid) {
     output.line(
-      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces its expected result.`,
+      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
     );
   } else output.error(`${name}: Validation failed.`);
   for (const error of faults) output.error(`  ${describeValidationFinding(error, translateEnglish)}`);

@@ -141,7 +141,10 @@ async function checkEvidence(text: string): Promise<void> {
       ({ result }) => Object.assign(result, { points: 900, isPassed: true }),
       'Result: The recalculated score',
     ],
-    [({ sitting }) => sitting.tasks.reverse(), 'The exam seed selects a different task'],
+    [
+      ({ sitting }) => sitting.tasks.reverse(),
+      'This task does not match the task that was selected for the exam',
+    ],
     [({ sitting }) => Object.assign(sitting.tasks[0] ?? {}, { at: 121 * 60_000 }), 'after the exam ended'],
     [
       ({ items: keys }) => Object.assign(keys, { [Object.keys(keys)[0] ?? '']: '0'.repeat(16) }),

@@ -106,7 +106,7 @@ describe('play', { timeout: 180_000 }, () => {
   });
 
   it.each([
-    [['play'], 'Specify either a level or a save.'],
+    [['play'], 'Specify either a level or a save file.'],
     [['play', 'nowhere'], 'The level "nowhere" was not found.'],
     [['play', '01-first-cluster', '--seed', 'x'], 'Use a whole number from 0 to 4294967295.'],
     [['play', '01-first-cluster', '--until', 'soon'], 'Use a duration such as 90s'],
@@ -159,7 +159,7 @@ describe('levels', { timeout: 180_000 }, () => {
     const level = brokenLevel('text.de.yaml', (text) => `${text}\n]`);
     expect(await sim('levels', level)).toMatchObject({
       code: 2,
-      errors: expect.stringContaining('not valid YAML'),
+      errors: expect.stringContaining('invalid YAML'),
     });
     const bare = brokenLevel('level.yaml', (text) => text);
     rmSync(join(bare, 'solution.yaml'));
