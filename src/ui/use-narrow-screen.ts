@@ -1,8 +1,8 @@
 import { useSyncExternalStore } from 'react';
 
 /**
- * Must match the breakpoint in the style sheets. On narrower screens, windows fill the screen, panes are
- * stacked and submenus overlap their parent menu.
+ * The media query for phone-sized screens, where windows fill the screen, panes are stacked and submenus
+ * overlap their parent menu. It must match the breakpoint in the style sheets.
  */
 const NARROW_QUERY = '(max-width: 699px)';
 
@@ -11,7 +11,7 @@ export function useNarrowScreen(): boolean {
   return useSyncExternalStore(subscribe, isNarrowScreen, () => false);
 }
 
-/** The equivalent of `useNarrowScreen` for use outside rendering. */
+/** Whether the viewport is phone-sized. Unlike `useNarrowScreen`, it can be called outside rendering. */
 export function isNarrowScreen(): boolean {
   return matchMedia(NARROW_QUERY).matches;
 }

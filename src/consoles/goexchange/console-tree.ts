@@ -6,7 +6,7 @@ import { isAgentAvailable, type ManagedServer, serverStateBadges } from './serve
 const views = ['jobs', 'plan', 'history'] as const;
 const icons = { jobs: 'settings', plan: 'clock', history: 'document' } as const;
 
-/** The IDs of the fixed branches. The slash prevents collisions with computer names. */
+/** The IDs of the tree branches that always exist. The slash prevents collisions with computer names. */
 export const fixedBranchIds = { root: '/', maintenance: '/maintenance', recovery: '/recovery' } as const;
 
 /** The selected server and view. Both are undefined for the fixed branches. */

@@ -31,7 +31,7 @@ import { listManagedServers } from './servers.ts';
 import '../shared/windows-consoles.css';
 import './goexchange.css';
 
-/** Re-renders every simulated minute, because job progress and scheduled start times depend on the clock. */
+/** Returns the latest world and re-renders every simulated minute to update job progress and start times. */
 function useWorldByMinute({ session }: ConsoleProps): World {
   useWorldValue(session, ({ now }) => Math.floor(now / 60_000));
   return session.frame().world;
@@ -114,7 +114,7 @@ function GoExchangeMenuBar({ entries }: { entries: readonly MenuEntry[] }): Reac
   return <ActionMenuBar id="action" label={t('menu.action')} exitLabel={t('menu.exit')} entries={entries} />;
 }
 
-/** Tracks collapsed branches instead of expanded ones, so that a newly installed agent appears expanded. */
+/** The console tree. It tracks only collapsed branches, so that a newly installed agent appears expanded. */
 function Tree(props: {
   readonly nodes: readonly TreeNode[];
   readonly selectedId: string;

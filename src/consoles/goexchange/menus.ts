@@ -6,7 +6,7 @@ import type { GoExchangeTreeLocation } from './console-tree.ts';
 import type { GoExchangeTranslator } from './formatters.ts';
 import { isAgentAvailable, type ManagedServer } from './servers.ts';
 
-/** Identifies the open dialog and its server. `row` identifies the job or history entry. */
+/** Identifies the open dialog and its server. `row` is the job name or the history entry's index. */
 export interface ServerDialogRequest {
   readonly kind: 'newJob' | 'plan' | 'licence' | 'report' | ConfirmationKind;
   readonly node: string;

@@ -40,7 +40,8 @@ function listServerProperties(world: World, server: ManagedServer, t: GoExchange
 }
 
 /**
- * Shows a server's license, the virtual servers that it ignores (X-5) and the progress of its running job.
+ * Shows a server's state, its license, the virtual servers that GOexchange maintains or ignores on it (X-5),
+ * and the progress of its running job.
  */
 export function ServerPage({
   world,

@@ -4,7 +4,7 @@ import { Button, ListView } from '#ui';
 import { type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
-/** Lists the targets that the computer logs on to automatically when Windows starts. */
+/** The Persistent Targets tab, which lists and removes the targets that Windows logs on to at startup. */
 export function PersistentTargetsPage({ world, computer, commands }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const [selected, setSelected] = useState<string | null>(null);

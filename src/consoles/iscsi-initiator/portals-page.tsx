@@ -9,7 +9,7 @@ import type { PageProps } from './page-props.ts';
 /** The standard TCP port for target portals. */
 const ISCSI_PORT = '3260';
 
-/** The Target Portals tab, which lists the addresses used for target discovery. */
+/** The Target Portals tab, which lists, adds and removes the addresses used for target discovery. */
 export function PortalsPage(props: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { computer, commands } = props;

@@ -6,7 +6,7 @@ import { getRejectionMessage } from '../shared/reason-text.ts';
 import { buildLogOnTargetCommand, type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
 
-/** The Available Targets tab, which lists discovered targets and their connection status. */
+/** The Available Targets tab, which lists discovered targets and their status, and logs on or off. */
 export function TargetsPage(props: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { world, computer, commands } = props;

@@ -15,7 +15,8 @@ export interface BindingOrderDialogProps {
 }
 
 /**
- * The Adapters and Bindings dialog. On a cluster node, the public connection should be bound first (W-37).
+ * The Adapters and Bindings dialog, which changes the binding order of a server's connections. On a cluster
+ * node, the public connection should be first (W-37).
  */
 export function BindingOrderDialog({ node, rows, commands, onClose }: BindingOrderDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);

@@ -22,9 +22,7 @@ type OpenDialog =
   | { readonly kind: Exclude<ConnectionDialogKind, 'status'>; readonly id: string }
   | { readonly kind: 'bindings' | 'teaming' };
 
-/**
- * The Network Connections folder, which shows each connection's name, address and link status (W-28 to W-39).
- */
+/** The Network Connections folder, which lists and configures a server's connections (W-28 to W-39). */
 export function NetworkConnections({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);

@@ -6,8 +6,8 @@ import type { ConnectionRow } from './connection-list.ts';
 export type FailedRepairStep = 'renew' | 'register' | null;
 
 /**
- * Repair renews the DHCP lease, flushes the network caches and registers the computer's names. Returns the
- * first step whose server does not respond, or null.
+ * Returns the step at which a connection's Repair command fails, or null: `renew` if the connection uses
+ * DHCP, or `register` if it registers in DNS but cannot reach the domain controller.
  */
 export function findFailedRepairStep(world: World, { nic }: ConnectionRow): FailedRepairStep {
   if (nic.address === '') return 'renew';

@@ -15,8 +15,8 @@ export interface TcpipPropertiesProps {
 }
 
 /**
- * The Internet Protocol (TCP/IP) Properties dialog. OK passes the settings to the connection's property
- * sheet.
+ * The Internet Protocol (TCP/IP) Properties dialog, which edits the IP address, gateway and DNS servers. OK
+ * passes the settings to the connection's property sheet without submitting them.
  */
 export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');

@@ -28,14 +28,14 @@ export function listHostPortRules(nlb: NlbCluster, host: NlbHost): readonly Host
   });
 }
 
-/** A port rule and its state, which is `mixed` if it differs between hosts. */
+/** A port rule and whether it is enabled, disabled or draining. The state is `mixed` if hosts differ. */
 export interface PortRuleStatusRow {
   readonly id: string;
   readonly rule: NlbPortRule;
   readonly ports: HostRule['ports'] | 'mixed';
 }
 
-/** Lists the port rules that all the given hosts have in common (B-26). */
+/** Lists the port rules that all the given hosts have in common, with their combined state (B-26). */
 export function listCommonPortRules(
   nlb: NlbCluster,
   hosts: readonly NlbHost[],

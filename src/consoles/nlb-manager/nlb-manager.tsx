@@ -28,7 +28,7 @@ import '../shared/windows-consoles.css';
 
 type Translate = ReturnType<typeof useTranslation<'consoles-nlb'>>['t'];
 
-/** Network Load Balancing Manager. It manages the same NLB cluster from any server (B-1, B-20). */
+/** Network Load Balancing Manager, which creates and controls the NLB cluster from any server (B-1, B-20). */
 export function NlbManager({ session, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const commands = useCommands(session);

@@ -62,7 +62,7 @@ export interface AddressesPageProps {
   readonly onChange: (moreAddresses: readonly BoundAddress[]) => void;
 }
 
-/** The Cluster IP Addresses page, which lists the addresses that all hosts share. */
+/** The Cluster IP Addresses page, which edits the additional addresses that all NLB hosts share. */
 export function AddressesPage({ first, moreAddresses, validate, onChange }: AddressesPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (

@@ -72,7 +72,7 @@ export interface PortRuleRow {
   readonly rule: NlbPortRule;
 }
 
-/** Returns the columns for cluster-wide rule settings. Callers rely on Affinity being last. */
+/** Returns the list columns for a port rule's cluster-wide settings. Callers rely on Affinity being last. */
 export function ruleColumns(
   t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
 ): readonly ListColumn<PortRuleRow>[] {

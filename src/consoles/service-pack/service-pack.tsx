@@ -13,7 +13,7 @@ import '../shared/windows-consoles.css';
 
 type Page = 'welcome' | 'select' | 'progress' | 'completing';
 
-/** Returns the latest service pack that is available in the level. */
+/** Returns the service pack to preselect: SP2 if the level offers it, otherwise SP1. */
 function proposedPack({ servicePacks = [] }: World): Pack {
   return servicePacks.includes(2) ? 2 : 1;
 }

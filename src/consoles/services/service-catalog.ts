@@ -1,7 +1,7 @@
 import type { ComputerNode, WindowsComponent } from '#domain';
 import { isIisInstalled, supportsClustering } from '#domain/selectors';
 
-/** Determines when a service runs and how it can be started or stopped. */
+/** The categories that determine a service's status, its startup type and whether users can control it. */
 export type ServiceRunPolicy =
   /** Runs whenever Windows is running. Stopping it is not simulated. */
   | { readonly kind: 'windows' }
@@ -21,7 +21,7 @@ export type ServiceRunPolicy =
 
 export type StartType = 'automatic' | 'manual' | 'disabled';
 
-/** A service's logon account. `cluster` is the account specified in the New Server Cluster wizard. */
+/** A service's logon account. `cluster` stands for the Cluster service account. */
 export type ServiceLogonAccount = 'localSystem' | 'networkService' | 'localService' | 'cluster';
 
 /** The edition or component that a computer needs for a service to be installed. */

@@ -8,7 +8,7 @@ import {
 
 export type ServiceAction = 'start' | 'stop';
 
-/** Whether a service action is available (`isOpen`). If not, holds the engine's verdict or a message key. */
+/** Whether Start or Stop is available (`isOpen`), with the command to submit or the reason why it is not. */
 export type ServiceActionAvailability =
   | { readonly isOpen: true; readonly command: Command }
   | { readonly isOpen: false; readonly verdict: Verdict }
@@ -16,7 +16,8 @@ export type ServiceActionAvailability =
   | { readonly isOpen: false; readonly key: `untouchable.${ServiceReadOnlyReason}` };
 
 /**
- * Checks whether a service can be started or stopped. The engine decides for the services that it simulates.
+ * Checks whether a service can be started or stopped. Only the Cluster service can, if the engine accepts the
+ * command. `parameters` holds the start parameters.
  */
 export function checkServiceAction(
   row: ServiceRow,

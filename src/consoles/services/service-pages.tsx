@@ -38,8 +38,8 @@ export function LogOnPage({ row }: { row: ServiceRow }): ReactNode {
 const failures = ['first', 'second', 'later'] as const;
 
 /**
- * The Recovery tab. Windows restarts the Cluster service after a failure (N-23) but takes no action for other
- * services.
+ * The read-only Recovery tab. Windows restarts the Cluster service after a failure (N-23) but takes no action
+ * for other services.
  */
 export function RecoveryPage({ row, restartMs }: { row: ServiceRow; restartMs: number }): ReactNode {
   const { t } = useTranslation('consoles-services');

@@ -36,7 +36,7 @@ export interface ServiceRow {
   readonly neededBy: readonly ServiceId[];
   /** The service name to pass to `setServiceStartType`, or null if the startup type is read-only. */
   readonly settable: ProtocolService | null;
-  /** Null if the service can be started and stopped with engine commands. */
+  /** Why the service cannot be started or stopped in this console, or null if it can. */
   readonly untouchable: ServiceReadOnlyReason | null;
 }
 
@@ -121,7 +121,8 @@ export function serviceRows(world: World, node: ComputerNode): readonly ServiceR
 }
 
 /**
- * Builds the start command with its start parameters (Q-40 to Q-43). Returns null for unsimulated services.
+ * Builds the command that starts the Cluster service with the given start parameters (Q-40 to Q-43). Returns
+ * null for any other service.
  */
 export function buildStartServiceCommand(id: ServiceId, node: string, parameters: string): Command | null {
   if (getServiceEntry(id).rule.kind !== 'cluster') return null;
@@ -129,7 +130,7 @@ export function buildStartServiceCommand(id: ServiceId, node: string, parameters
   return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
 }
 
-/** Builds the stop command. Returns null for unsimulated services. */
+/** Builds the command that stops the Cluster service. Returns null for any other service. */
 export function buildStopServiceCommand(id: ServiceId, node: string): Command | null {
   return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }
@@ -173,7 +174,9 @@ function evaluateRule<K extends RuleKind>(
   };
 }
 
-/** Whether the cluster manages the service. It manages DTC on any node, and Exchange services after Setup. */
+/**
+ * Whether the cluster manages the service: DTC on any cluster node, the others once Exchange is installed.
+ */
 function isClustered(rule: RuleOf<'resource'>, node: ComputerNode): boolean {
   if (rule.resourceType.startsWith('Microsoft ')) return node.clusterMember && node.exchange !== null;
   return node.clusterMember;
@@ -190,7 +193,7 @@ function resourceStatusOn(world: World, node: ComputerNode, resourceType: string
   return order.find((status) => found.includes(status)) ?? 'stopped';
 }
 
-/** The Cluster service is Disabled until the wizard sets it to Automatic, and again after eviction. */
+/** Returns the Cluster service's startup type, which is Disabled unless the computer is a cluster member. */
 function clusterStartType(node: ComputerNode): StartType {
   if (!node.clusterMember) return 'disabled';
   return node.serviceAutomatic ? 'automatic' : 'manual';

@@ -107,7 +107,7 @@ function serviceMenu(
   ];
 }
 
-/** Returns the same items disabled, so that the menu layout does not change when nothing is selected. */
+/** Builds the menu for when no service is selected. It has the usual items, all disabled. */
 function emptyMenu(t: ServicesTranslator): readonly MenuEntry[] {
   const disabledItem = (id: ServiceAction | 'pause' | 'resume' | 'restart' | 'properties'): MenuEntry => ({
     id,
@@ -127,7 +127,7 @@ function emptyMenu(t: ServicesTranslator): readonly MenuEntry[] {
 
 const toolIcons = { start: 'play', stop: 'halt', properties: 'properties' } as const;
 
-/** Builds the toolbar from the most common menu items. */
+/** Converts the Start, Stop and Properties menu items to toolbar buttons. */
 function toToolbarItems(menu: readonly MenuEntry[]): readonly ToolBarItem[] {
   return menu.flatMap((entry): readonly ToolBarItem[] => {
     if ('kind' in entry || !Object.hasOwn(toolIcons, entry.id)) return [];

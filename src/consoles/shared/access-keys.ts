@@ -1,6 +1,6 @@
 /**
- * Assigns each menu the first letter of its label that no other menu uses. Initials can collide, as with the
- * German Aktion and Ansicht.
+ * Returns an access key for each menu label: its first letter that no other menu uses. Initials alone can
+ * collide, as with the German Aktion and Ansicht.
  */
 export function assignMenuAccessKeys(labels: readonly string[]): readonly string[] {
   const initials = labels.map((label) => label.charAt(0).toLowerCase());

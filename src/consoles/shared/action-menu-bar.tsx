@@ -19,7 +19,7 @@ export interface AdditionalMenu {
   readonly entries: readonly MenuEntry[];
 }
 
-/** A console's menu bar, with an Action menu and any additional menus. */
+/** A console's menu bar: a first menu (usually Action) that ends with Refresh and Exit, and any others. */
 export function ActionMenuBar({ id, label, exitLabel, entries, others = [] }: ActionMenuBarProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const close = useCloseWindow();

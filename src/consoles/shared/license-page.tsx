@@ -8,8 +8,8 @@ import type { CommandRunner } from './use-commands.tsx';
 import { WarningList } from './warning-list.tsx';
 
 /**
- * Returns the virtual server selection page and its command, shared by GOexchange Setup and the license
- * wizard (GX-43).
+ * Returns the wizard page for choosing the virtual server and license size, and the resulting command.
+ * GOexchange Setup and the license wizard share it (GX-43).
  */
 export function useGoExchangeLicensePage(
   type: 'installGoExchange' | 'licenseGoExchange',

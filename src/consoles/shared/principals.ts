@@ -9,7 +9,7 @@ import {
 } from '#domain/selectors';
 import { translate } from '#i18n';
 
-/** Lists the domain principals that can be granted rights or roles: accounts first, then groups. */
+/** Lists the names that can be granted rights or roles: domain accounts, then the administrator groups. */
 export function domainPrincipals(world: World): readonly string[] {
   return [...listDomainAccounts(world).map(({ name }) => name), ...domainAdministratorGroups];
 }

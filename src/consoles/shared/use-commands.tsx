@@ -22,7 +22,9 @@ interface CommandMessage {
 
 const CommandErrorContext = createContext<((message: CommandMessage) => void) | null>(null);
 
-/** Shows a message box when a descendant's command is rejected. The desktop wraps each console in one. */
+/**
+ * Shows descendants' command rejections and warnings in a message box. The desktop wraps each console in one.
+ */
 export function CommandErrorHost({ title, children }: { title: string; children: ReactNode }): ReactNode {
   const [message, setMessage] = useState<CommandMessage | null>(null);
   return (

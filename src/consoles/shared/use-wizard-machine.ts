@@ -17,7 +17,7 @@ export interface WizardMachine<Fields, Page extends string> {
   readonly goTo: (page: Page) => void;
   /** Returns why Next is disabled on a page, or null if it is enabled. */
   readonly validatePage: (page: Page) => Reason | null;
-  /** Returns the validation result as `WizardPage` props. */
+  /** Returns the `WizardPage` props that enable or disable Next. Only the current page is validated. */
   readonly gate: (page: Page) => {
     readonly canNext: boolean;
     readonly nextDisabledReason: string | undefined;

@@ -1,6 +1,6 @@
 import type { Command, Reason, ReasonCode, ReasonParams, ResourceParameterFields, Verdict } from '#domain';
 
-/** The parameters that have display names in rejection messages. */
+/** The name of a cluster resource parameter, which rejection messages can show as a field label. */
 type ParameterName = keyof ResourceParameterFields;
 
 /** A wizard's current page and the input from all pages, so that Back loses nothing. */

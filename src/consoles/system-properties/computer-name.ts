@@ -38,7 +38,7 @@ const blockingReasons: readonly Reason['reason'][] = [
   'domain.restartPending',
 ];
 
-/** Returns why the Change button is disabled, or null if it is enabled. */
+/** Returns why the Change button is disabled, given a `joinDomain` verdict, or null if it is enabled. */
 export function getChangeDisabledReason(verdict: Verdict): Reason | null {
   if (verdict.ok || !blockingReasons.includes(verdict.reason)) return null;
   return { reason: verdict.reason, params: verdict.params };

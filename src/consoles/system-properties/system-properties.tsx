@@ -14,7 +14,7 @@ import './system-properties.css';
 /** The Windows Server 2003 version and build number. */
 const version = '5.2.3790';
 
-/** The System control panel, which shows the Windows edition and domain membership (L-45, L-46). */
+/** The System control panel, which shows the Windows edition and can join a domain (L-45, L-46). */
 export function SystemProperties({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   useSetWindowTitle(t('system.title'));

@@ -39,12 +39,14 @@ const transitions: Readonly<
   install: { enter: 'begin', f3: 'welcome' },
 };
 
-/** Whether the user must select a floppy disk or backup media before pressing Enter. */
+/** Whether the current page asks for a floppy disk or backup media and none is selected yet. */
 export function isSelectionMissing({ page, floppy, media }: SetupState): boolean {
   return (page === 'floppy' && floppy === null) || (page === 'media' && media === null);
 }
 
-/** Handles a key press. Returns null if the page ignores the key or a selection is missing. */
+/**
+ * Returns the next state or `begin` for a key. Null if the page ignores the key or a selection is missing.
+ */
 export function pressKey(state: SetupState, key: SetupKeyboardKey): KeyPressResult | null {
   const page = transitions[state.page][key];
   if (page === undefined) return null;

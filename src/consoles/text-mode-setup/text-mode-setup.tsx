@@ -91,7 +91,9 @@ function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNod
   );
 }
 
-/** Returns the page's command. It is validated in advance so that Setup can show why it would fail. */
+/**
+ * Returns the page's reinstall or ASR command, or null. Setup validates it early to show why it would fail.
+ */
 function commandOf(node: string, { page, floppy, media }: SetupState): Command | null {
   if (page === 'welcome' || page === 'install') return { type: 'reinstallWindows', node };
   if (page === 'media' && floppy !== null && media !== null)

@@ -22,7 +22,7 @@ export interface AccountPropertiesProps {
 
 type Fields = Required<Omit<CommandOf<'setUserProperties'>, 'type' | 'name' | 'from'>>;
 
-/** A user account's property sheet, which submits `setUserProperties` (L-47). */
+/** A user account's property sheet, which edits its display name, password options and groups (L-47). */
 export function AccountProperties({ account, domain, commands, onClose }: AccountPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { displayName, mustChangePassword, passwordNeverExpires } = account;

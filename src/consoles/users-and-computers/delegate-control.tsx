@@ -16,7 +16,7 @@ export interface DelegateControlDialogProps {
   readonly onChoose: (entry: ExchangeDelegation) => void;
 }
 
-/** The Delegate Control dialog, which assigns an Exchange role to an account or group (E-35). */
+/** The Delegation Wizard's dialog for choosing an account or group and its Exchange role (E-35). */
 export function DelegateControlDialog({
   world,
   commands,

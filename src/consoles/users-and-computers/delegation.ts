@@ -45,7 +45,7 @@ export function buildDelegationCommands(
     .map(({ account }) => change(account));
 }
 
-/** Sorts new Full Administrators first, so that the organization always has at least one. */
+/** Returns a sort key that puts new Full Administrators first, so that the organization always has one. */
 function weight({ role }: CommandOf<'delegateExchange'>): number {
   return role === 'fullAdministrator' ? 0 : 1;
 }

@@ -18,7 +18,7 @@ export interface AccountActions {
   readonly dialog: ReactNode;
 }
 
-/** Provides the Reset Password, Delete and Properties commands for user accounts. */
+/** Provides the Reset Password, Delete and Properties menu items for user accounts, and their dialogs. */
 export function useAccountActions(world: World, commands: CommandRunner): AccountActions {
   const { t } = useTranslation('consoles-windows');
   const [open, setOpen] = useState<{ readonly action: AccountAction; readonly id: string } | null>(null);

@@ -14,7 +14,8 @@ export interface UserForm {
 }
 
 /**
- * By default the user must change the password at next logon, which is a pitfall for service accounts (L-47).
+ * A blank New User form. The user must change the password at next logon by default, which is a pitfall for
+ * service accounts (L-47).
  */
 export const emptyUserForm: UserForm = {
   firstName: '',
@@ -61,8 +62,8 @@ export function validateUserNames(form: UserForm): UserFormProblem | null {
 }
 
 /**
- * Returns the validation error on the password page, or null. As in Windows, the two options are mutually
- * exclusive.
+ * Returns an error if the passwords differ, or if both "must change password" and "password never expires"
+ * are selected. Otherwise returns null.
  */
 export function validatePasswordPage(
   form: Pick<UserForm, 'mustChangePassword' | 'passwordNeverExpires'> &

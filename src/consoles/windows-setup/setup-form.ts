@@ -17,13 +17,16 @@ export const windowsSetupPageIds = ['cd', 'identity', 'network', 'summary'] as c
 export type WindowsSetupPageId = (typeof windowsSetupPageIds)[number];
 
 /**
- * Lists the available editions, cheapest first, so that the order does not reveal the right one (L-1 to L-4).
+ * Lists the Windows editions for which the level provides a CD (L-1 to L-4). The cheapest comes first, so
+ * that the order does not reveal the right one.
  */
 export function listAvailableEditions({ windowsCds = [] }: World): readonly WindowsEdition[] {
   return windowsEditions.filter((edition) => windowsCds.includes(edition));
 }
 
-/** Returns the initial wizard state: the first edition, the server's label and the default workgroup. */
+/**
+ * Returns the initial wizard state: the first edition, the server's current name and the default workgroup.
+ */
 export function initialWindowsSetupState(
   world: World,
   node: string,

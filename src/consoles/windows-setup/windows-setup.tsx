@@ -142,8 +142,8 @@ function IdentityPage({ fields, change }: PageProps): ReactNode {
 }
 
 /**
- * Offers only typical settings and a workgroup. Joining a domain requires IP addresses, which are configured
- * later in Network Connections.
+ * The networking page, which asks only for a workgroup name. Joining a domain requires IP addresses, which
+ * are configured later in Network Connections.
  */
 function NetworkPage({ fields, change }: PageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');

@@ -51,8 +51,8 @@ export function worstStatus(tasks: readonly Pick<TaskListItem, 'status'>[]): Tas
 }
 
 /**
- * The task tree on the "Analyzing Configuration" page. Tasks that are running or have problems expand
- * automatically, unless the user has toggled them.
+ * A tree of tasks with status icons, used on wizard progress pages. Tasks that are running or have problems
+ * expand automatically, unless the user has toggled them.
  */
 export function TaskList(props: TaskListProps): ReactNode {
   const [toggled, setToggled] = useState<ReadonlyMap<string, boolean>>(new Map());

@@ -65,7 +65,7 @@ export function TreeView(props: TreeViewProps): ReactNode {
   );
 }
 
-/** `guides` indicates, for each ancestor level, whether its guide line continues below this row. */
+/** Renders nodes recursively. `guides` says whether each ancestor's guide line continues below this row. */
 function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): ReactNode {
   return nodes.map((node, index) => {
     const isLast = index === nodes.length - 1;

@@ -10,9 +10,7 @@ export type ColumnSizeProps = Pick<ComponentProps<typeof Column>, 'width' | 'min
 const MIN_WIDTH = 40;
 const noRows: readonly never[] = [];
 
-/**
- * Identifies a list by its label and columns, so that manual resizing does not carry over to another list.
- */
+/** Returns a key made of a list's label and columns, so that resizing does not carry over to another list. */
 function columnsKey<Row>(label: string, columns: readonly ListColumn<Row>[]): string {
   return [label, ...columns.map(({ id, label: heading }) => `${id}=${heading}`)].join('|');
 }

@@ -15,7 +15,7 @@ export type FittedColumnWidths = Readonly<Record<string, number>>;
 
 const none: FittedColumnWidths = {};
 
-/** Measures columns using the container's font. The widths are reset when the `list` key changes. */
+/** Returns the width that each column's header and text need. Changing the `list` key resets the widths. */
 export function useFittedColumns<Row>(
   box: RefObject<HTMLElement | null>,
   list: string,

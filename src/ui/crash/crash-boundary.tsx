@@ -18,7 +18,7 @@ interface State {
 }
 
 /**
- * An error boundary that confines a crash to one view. The engine and log are outside React and keep running.
+ * An error boundary that shows a fallback for one crashed view. The simulation keeps running outside React.
  */
 export class CrashBoundary extends Component<CrashBoundaryProps, State> {
   override state: State = { attempt: 0, problem: null, hasCrashed: false };

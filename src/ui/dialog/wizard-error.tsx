@@ -5,8 +5,8 @@ import { Icon } from '../icon/icon.tsx';
 export const ShowValidationContext = createContext(true);
 
 /**
- * Shows why the wizard cannot continue, in a live region below the fields. The message appears only after the
- * user has touched the fields or pressed Next, so that a page never opens with an error.
+ * Shows why the wizard cannot continue, in a live region below the fields. On a page that has fields, the
+ * message appears only after the user has touched them or pressed Next.
  */
 export function WizardError({ reason }: { reason: string | undefined }): ReactNode {
   const showValidation = use(ShowValidationContext);

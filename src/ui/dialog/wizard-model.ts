@@ -8,11 +8,11 @@ export interface WizardPage {
   readonly title: string;
   readonly subtitle?: string;
   readonly content: ReactNode;
-  /** Defaults to true. */
+  /** Whether Next (or Finish) is enabled. Defaults to true. */
   readonly canNext?: boolean;
   /** Why Next (or Finish) is disabled. */
   readonly nextDisabledReason?: string | undefined;
-  /** Defaults to true, except on the first page. */
+  /** Whether Back is enabled. Defaults to true, but Back is always disabled on the first page. */
   readonly canBack?: boolean;
   readonly canCancel?: boolean;
   /** Whether Back and Next skip this page because it does not currently apply. */

@@ -22,7 +22,7 @@ export interface WizardProps {
   readonly presentation?: 'dialog' | 'window';
 }
 
-/** A classic Windows wizard. Enter activates Next or Finish, and Escape activates Cancel. */
+/** A classic Windows wizard. Enter activates Next or Finish. If it is shown as a dialog, Escape cancels. */
 export function Wizard(props: WizardProps): ReactNode {
   const wizard = useWizard(props);
   if (props.presentation !== 'window') {

@@ -10,7 +10,7 @@ export interface FieldProps {
   readonly isReadOnly?: boolean;
   readonly isRequired?: boolean;
   /**
-   * `top` (the default) is above the field, `side` is to its left, and `hidden` is for screen readers only.
+   * Where the label goes: above the field (the default), to its left, or `hidden` for screen readers only.
    */
   readonly labelPlacement?: 'top' | 'side' | 'hidden';
   readonly shouldFocus?: boolean;

@@ -14,7 +14,7 @@ export interface NumberFieldProps extends FieldProps {
   readonly unit?: string;
 }
 
-/** Windows Server 2003 consoles do not use thousands separators. */
+/** A number format without thousands separators, as in the Windows Server 2003 consoles. */
 const plainNumbers = { useGrouping: false } as const;
 
 /** A numeric field with spin buttons. */

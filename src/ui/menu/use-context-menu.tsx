@@ -16,7 +16,7 @@ import type { MenuEntry } from './menu-model.ts';
 const LONG_PRESS_MS = 500;
 const LONG_PRESS_SLOP_PX = 10;
 
-/** Spread `props` on the target element and render `menu` next to it. */
+/** The result of `useContextMenu`. Spread `props` on the target element and render `menu` next to it. */
 export interface ContextMenuHandle {
   readonly props: HTMLAttributes<HTMLElement>;
   readonly menu: ReactNode;

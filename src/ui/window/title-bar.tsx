@@ -16,7 +16,7 @@ export interface TitleBarProps {
   readonly titleId: string;
   readonly icon?: ReactNode;
   readonly isMaximised: boolean;
-  /** False on phones, where windows fill the screen. */
+  /** Whether the window can be moved. It is false on phones, where windows fill the screen. */
   readonly isMovable: boolean;
   readonly help?: WindowHelp | undefined;
   readonly onMove: (dx: number, dy: number) => void;

@@ -140,9 +140,7 @@ const handlers: Handlers = {
   },
 };
 
-/**
- * Returns the next window state. The reducer is pure so that the movement and stacking rules are testable.
- */
+/** Applies an action, such as opening or moving a window, and returns the desktop's next window state. */
 export function windowReducer(state: WindowManagerState, action: WindowManagerAction): WindowManagerState {
   const handler = handlers[action.type] as (
     s: WindowManagerState,
