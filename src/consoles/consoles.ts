@@ -18,7 +18,7 @@ export const startMenuFolders = [
 
 export type StartMenuFolder = (typeof startMenuFolders)[number];
 
-/** The console metadata that the desktop needs before it loads the console. */
+/** A console's icon, Start menu folder, initial window size and lazily loaded component. */
 export interface ConsoleEntry {
   readonly icon: IconName;
   readonly folder: StartMenuFolder;

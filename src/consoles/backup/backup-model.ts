@@ -7,7 +7,7 @@ export interface BackupDestination {
   readonly path: string;
 }
 
-/** Tape is selected initially. The path is the file name that Windows proposes. */
+/** The initial destination: tape, with the file name that Windows proposes if the user switches to a file. */
 export const defaultDestination: BackupDestination = { mediaType: 'tape', path: 'C:\\Backup.bkf' };
 
 /** Returns the `media` value for a command: `Tape` or the file path. */

@@ -20,7 +20,7 @@ export interface BackupWizardProps {
   readonly presentation?: 'dialog' | 'window';
 }
 
-/** Collects the backup type and destination, then submits a single backup command (A-5). */
+/** The Backup Wizard or ASR Preparation Wizard. It passes a single backup command to `onFinish` (A-5). */
 export function BackupWizard(props: BackupWizardProps): ReactNode {
   const { variant, node, commands, onAdvanced } = props;
   const { t } = useTranslation('consoles-backup');

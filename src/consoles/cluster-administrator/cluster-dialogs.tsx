@@ -88,7 +88,7 @@ function connectLocally(
   tryToConnect({ session, node }, '.', onConnected, onFailure);
 }
 
-/** Tries a local connection, then the cluster name. Add Nodes can run on a computer outside the cluster. */
+/** Connects locally or else by cluster name, because Add Nodes can run on a computer outside the cluster. */
 function connectLocallyOrByName(
   { session, node }: ConnectionSource,
   onConnected: Connected,

@@ -2,7 +2,7 @@ import { clusterLogComponentKey, clusterLogLevelKey, explainClusterLogLine } fro
 import type { ClusterLogComponent, ClusterLogLine } from '#domain/selectors';
 import { translate } from '#i18n';
 
-/** The Cluster service components, in menu order. */
+/** The component tags by which the cluster log can be filtered, in menu order. */
 export const logComponents = [
   'INIT',
   'JOIN',
@@ -24,10 +24,10 @@ export interface LogFilter {
   readonly problemsOnly: boolean;
 }
 
-/** Shows every line. */
+/** The filter that matches every line. */
 export const emptyLogFilter: LogFilter = { component: null, problemsOnly: false };
 
-/** Returns an explanation of the line, including its supporting fact. */
+/** Returns a localized explanation of a log line, followed by the ID of the related fact. */
 export function explainLogLine({ type }: ClusterLogLine): string {
   return translate('cluster-log:window.about', { ...explainClusterLogLine(type, translate) });
 }

@@ -3,7 +3,7 @@ import type { World } from '#domain';
 import { buildClusterLog, type ClusterLogLine, withLocalTimestamps } from '#domain/selectors';
 import { emptyLogFilter, filterLogLines, type LogFilter } from './log-lines.ts';
 
-/** Lines are rendered in batches of this size to keep long logs responsive. */
+/** The number of lines rendered at first and added by each `drawMore`. It keeps long logs responsive. */
 const LINES_PER_PAGE = 200;
 
 /** The log window's view settings and the lines derived from them. */

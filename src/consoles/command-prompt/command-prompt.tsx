@@ -145,7 +145,7 @@ interface LineKeys {
   readonly world: () => Parameters<typeof cycleCompletion>[1];
 }
 
-/** Handles the line editor's keys. Shift+Tab is not intercepted, which avoids a keyboard trap. */
+/** Returns the input line's key and paste handlers. Shift+Tab passes through to avoid a keyboard trap. */
 function useLineKeys({ control, line, setLine, world }: LineKeys) {
   const { turn, enter, interrupt } = control;
   const isWaiting = turn.waiting !== null;

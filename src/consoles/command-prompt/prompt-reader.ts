@@ -5,8 +5,8 @@ import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
 import { translateReason } from '../shared/reason-text.ts';
 
 /**
- * Provides the text that commands read: piped output in the current language, and cluster log lines in the
- * log window's format.
+ * Creates the formatter for text that commands take as input: piped output in the current language, and
+ * cluster log lines in the log window's format.
  */
 export function createPromptFormatter(startsAtMs: number): PromptFormatter {
   return {

@@ -129,7 +129,7 @@ function finish(
   return { ...print(terminal, output), place: { ...run.place, errorLevel: exitCode } };
 }
 
-/** Whether the command has completed, its wait has timed out or the run has ended. */
+/** Whether the command has completed, its wait has timed out or the level has ended. */
 export function isWaitOver({ run, untilMs }: PendingCommand, world: World): boolean {
   if (run.waitFor?.done(world) !== false || world.goal.outcome !== 'running') return true;
   return untilMs !== null && world.now >= untilMs;

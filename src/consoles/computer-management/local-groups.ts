@@ -1,7 +1,7 @@
 import type { CommandOf } from '#domain';
 import { localAdministratorsGroup } from '#domain/selectors';
 
-/** The built-in local groups, in display order. */
+/** The IDs of the built-in local groups, in display order. */
 export const localGroups = [
   'administrators',
   'backupOperators',

@@ -18,8 +18,8 @@ function formatSystemTime({ startsAtMs, now }: World, node: ComputerNode | undef
 }
 
 /**
- * The Date and Time control panel. Kerberos requires the clock to be within five minutes of domain time
- * (F-31).
+ * The Date and Time control panel, which sets a server's clock. Kerberos requires the clock to be within five
+ * minutes of domain time (F-31).
  */
 export function DateAndTime({ session, node }: ConsoleProps): ReactNode {
   const { t, i18n } = useTranslation(['consoles-windows', 'ui']);

@@ -20,7 +20,7 @@ export function saveWindows(session: Session, node: string, windows: WindowManag
   getOrCreateStore(session).windows.set(node, windows);
 }
 
-/** Opens a console maximized on a server's desktop. Call this before the desktop is displayed. */
+/** Makes a console the only window on a server's desktop, maximized. Call it before showing the desktop. */
 export function openOnDesktop(session: Session, node: string, id: ConsoleId): void {
   const options = { width: 0, height: 0, isMaximised: true };
   saveWindows(session, node, windowReducer(INITIAL_WINDOW_MANAGER_STATE, { type: 'open', id, options }));

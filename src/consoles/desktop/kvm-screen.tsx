@@ -31,7 +31,7 @@ export function KvmScreen({
   return <BlankScreen state={state} node={node} />;
 }
 
-/** A server without Windows boots from the CD into full-screen Setup, regardless of the level's tools. */
+/** Full-screen Windows Setup for a server without Windows. It appears regardless of the level's tools. */
 function SetupScreen({ session, node }: { session: Session; node: string }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const world = useWorld(session);

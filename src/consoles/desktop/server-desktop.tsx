@@ -12,7 +12,7 @@ export interface KvmSwitchProps {
   readonly node: string | null;
   /** The consoles that the level allows. */
   readonly tools: readonly ConsoleId[];
-  /** If omitted, the consoles do not offer help. */
+  /** Opens a help topic. If omitted, the consoles do not offer help. */
   readonly onHelp?: ((topic: HelpTopic) => void) | undefined;
 }
 

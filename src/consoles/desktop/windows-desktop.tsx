@@ -121,7 +121,7 @@ function getLoggedOnUserName(world: World, name: string): string {
   return user?.split('\\').at(-1) ?? '';
 }
 
-/** Subscribes a console to the world, so that changes re-render only the window's content. */
+/** Renders a console with the current world, so that world changes re-render only the window's content. */
 function RunningConsole({
   id,
   session,

@@ -3,7 +3,7 @@ import { formatNumber, formatPercent } from '#i18n';
 import type { DiskRow } from './disk-rows.ts';
 import { toDisplaySize } from './disk-size.ts';
 
-/** Formatters shared by the volume list, the graphical view and the wizards. */
+/** Formats a disk's size, volume name, status, type and layout for display. */
 export interface DiskFormatters {
   readonly size: (sizeMb: number) => string;
   /** Formats a volume name, such as `EXDATA (S:)`. */

@@ -41,12 +41,12 @@ export type DiskBarContent =
 /** A disk in the graphical view. */
 export interface DiskRow {
   readonly number: number;
-  /** Null for the local system disk, which cannot be modified. */
+  /** The shared disk, or null for the local system disk, which cannot be modified. */
   readonly disk: Disk | null;
   readonly status: DiskStatus;
-  /** Clusters do not support dynamic disks (L-31). */
+  /** Whether the disk is dynamic, which clusters do not support (L-31). */
   readonly isDynamic: boolean;
-  /** The simulated clusters do not support GPT disks (L-33). */
+  /** Whether the disk uses GPT partitioning, which the simulated clusters do not support (L-33). */
   readonly isGpt: boolean;
   readonly sizeMb: number;
   /** Free space on the volume, or 0 if there is no volume. */
@@ -54,7 +54,7 @@ export interface DiskRow {
   readonly bar: DiskBarContent;
 }
 
-/** Every server's boot disk. It is on a separate bus and is not managed by the cluster (L-60). */
+/** The fixed row for every server's boot disk, which is on a separate bus and is not clustered (L-60). */
 export const bootDiskRow: DiskRow = {
   number: 0,
   disk: null,

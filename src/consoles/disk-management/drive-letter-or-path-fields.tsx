@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { RadioGroup, Select, TextField } from '#ui';
 
-/** Assigns or removes a volume's drive letter or mount point (L-14). `remove` removes the mount point. */
+/** A change to a volume's drive letter or mount point (L-14). `remove` removes the mount point. */
 export type MountAction = 'letter' | 'folder' | 'removeLetter' | 'remove';
 
 export interface DriveLetterOrPathFieldsProps {

@@ -11,7 +11,7 @@ export type PartitionPageId = (typeof partitionPageIds)[number];
 export interface PartitionFields {
   readonly node: string;
   readonly disk: number;
-  /** Empty if no drive letter is available. */
+  /** The drive letter to assign, or an empty string if none is available. */
   readonly letter: string;
   /** The mount point to use instead of a drive letter, if any (L-14). */
   readonly mountPath?: string | undefined;

@@ -22,7 +22,7 @@ import {
 export interface PartitionWizardProps {
   readonly node: string;
   readonly disk: number;
-  /** A dynamic disk gets a simple volume instead of a primary partition. */
+  /** Whether the disk is dynamic and therefore gets a simple volume instead of a primary partition. */
   readonly isDynamic: boolean;
   readonly sizeMb: number;
   readonly commands: CommandRunner;
@@ -154,7 +154,7 @@ function TypePage(): ReactNode {
   );
 }
 
-/** Only simple volumes are offered. The other types span several disks, which a cluster cannot use. */
+/** The volume type page for a dynamic disk. Only Simple is enabled; the other types span several disks. */
 function VolumeTypePage(): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const others = ['spanned', 'striped', 'mirrored', 'raid5'] as const;

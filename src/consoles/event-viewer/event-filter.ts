@@ -18,7 +18,7 @@ export interface EventFilter {
   readonly to: number | null;
 }
 
-/** Shows every event. */
+/** The filter that matches every event. */
 export const emptyEventFilter: EventFilter = {
   levels: eventLevels,
   source: null,
@@ -30,7 +30,7 @@ export const emptyEventFilter: EventFilter = {
 /** The unparsed input of the Filter dialog. */
 export interface FilterForm {
   readonly levels: readonly WindowsEventLevel[];
-  /** An empty string matches all sources. */
+  /** The event source, or an empty string to match all sources. */
   readonly source: string;
   readonly eventId: string;
   readonly from: TimeRangeBound;

@@ -7,7 +7,7 @@ export const logNames = ['Application', 'Security', 'System'] as const;
 
 export type LogName = (typeof logNames)[number];
 
-/** Events are rendered in batches of this size to keep long logs responsive. */
+/** The number of events that Event Viewer renders at a time, which keeps long logs responsive. */
 export const EVENTS_PER_PAGE = 200;
 
 /** Returns the events in one of a server's logs, newest first. */

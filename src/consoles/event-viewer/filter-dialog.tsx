@@ -97,7 +97,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
 
 interface SourceSelectProps {
   readonly events: readonly WindowsEvent[];
-  /** An empty string selects all sources. */
+  /** The selected source, or an empty string for all sources. */
   readonly value: string;
   readonly onChange: (source: string) => void;
 }

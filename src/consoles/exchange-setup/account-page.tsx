@@ -35,7 +35,8 @@ export function createSetupWizardState(
 }
 
 /**
- * Returns the account that ForestPrep will make Exchange Full Administrator, or null if there is none (E-35).
+ * Returns the display name of the account that ForestPrep will make Exchange Full Administrator (E-35), or
+ * null if the action is not ForestPrep or the forest is already prepared.
  */
 export function getForestPrepAdministrator(world: World, form: SetupForm): string | null {
   if (!needsAccountPage(form) || world.directory.forestPrepared) return null;

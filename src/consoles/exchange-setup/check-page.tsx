@@ -38,7 +38,7 @@ export function PrerequisiteCheckPage({
     </div>
   );
 
-  /** Skipped checks have no icon, so their label states that they were not run. */
+  /** Returns a check's label, with a note if it was not run, because skipped checks have no icon. */
   function labelOf({ id, status }: PrerequisiteResult): string {
     const name = t(`setup.check.${id}`);
     return status === 'notChecked' ? `${name} (${t('setup.notChecked')})` : name;

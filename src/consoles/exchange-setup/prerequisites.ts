@@ -1,7 +1,7 @@
 import type { ReasonCode, ReasonParams, Verdict } from '#domain';
 import type { SetupAction } from './setup-form.ts';
 
-/** The checks that Setup runs before it copies files, in display order (E-33 to E-39). */
+/** Setup's prerequisite checks in display order, each with the reason codes that it covers (E-33 to E-39). */
 export const prerequisites = [
   { id: 'computer', codes: ['node.unknown', 'node.notRunning', 'node.notInDomain', 'job.running'] },
   { id: 'edition', codes: ['node.editionCannotCluster'] },

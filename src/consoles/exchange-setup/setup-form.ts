@@ -6,7 +6,7 @@ import { translate } from '#i18n';
 /** The two components that the simulated Setup offers, in display order. */
 export const setupComponents: readonly ExchangeComponent[] = ['messaging', 'systemManagement'];
 
-/** The default path is on the local disk and is the same on every node (E-3). */
+/** The default installation path, which is on the local disk and is the same on every node (E-3). */
 export const defaultInstallPath = 'C:\\Program Files\\Exchsrvr';
 
 /** The action selected for the top-level "Microsoft Exchange" row. */
@@ -34,8 +34,8 @@ export function getInstallLabelKey(computer: ComputerNode | undefined): 'install
 }
 
 /**
- * Returns the message key for the next step after Setup: create virtual servers, upgrade them (E-77) or do
- * nothing.
+ * Returns the key of Setup's closing message: create virtual servers, upgrade them (E-77), or the node is
+ * ready to host them.
  */
 export function getNextStepMessageKey(
   world: World,

@@ -22,7 +22,7 @@ const componentCodes: readonly ReasonCode[] = [
   'exchange.alreadyInstalled',
 ];
 
-/** Only ForestPrep prompts for the first Exchange administrator (E-35). */
+/** Whether Setup prompts for the first Exchange administrator, which only ForestPrep does (E-35). */
 export const needsAccountPage = ({ action }: SetupForm): boolean => action === 'forestPrep';
 
 /** Defines the Exchange Setup wizard for a server. */
@@ -46,7 +46,9 @@ export const defaultSetupWizardState: WizardState<SetupForm, ExchangeSetupPageId
   fields: emptySetupForm,
 };
 
-/** Returns the page to display. A running job forces the progress page, followed by the completion page. */
+/**
+ * Returns the page to display. The progress page is forced while a job runs, then gives way to completion.
+ */
 export function getVisiblePage(page: ExchangeSetupPageId, isRunning: boolean): ExchangeSetupPageId {
   if (isRunning) return 'progress';
   return page === 'progress' ? 'completion' : page;

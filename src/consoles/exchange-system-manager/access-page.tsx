@@ -17,8 +17,8 @@ export interface AccessPageProps {
 }
 
 /**
- * The HTTP virtual server's Access tab, which sets whether SSL is required and shows which nodes have a
- * certificate (E-75).
+ * The HTTP virtual server's Access tab, which sets whether SSL is required, shows which nodes have a
+ * certificate and can install one on this node (E-75).
  */
 export function AccessPage(props: AccessPageProps): ReactNode {
   const { evs, world, node, commands, requiresSsl, onChange, children } = props;

@@ -13,7 +13,7 @@ export interface MailboxesPageProps {
   readonly open: (dialog: ManagerDialogRequest) => void;
 }
 
-/** Shows a store's mailbox count and the progress of its latest outgoing move. */
+/** Shows a store's mailbox count, buttons for moving mailboxes and the progress of its latest move. */
 export function MailboxesPage({ world, place, open }: MailboxesPageProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const evs = findEvsByName(world, place.server);

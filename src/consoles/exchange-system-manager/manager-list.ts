@@ -27,7 +27,7 @@ export interface ManagerRow {
   readonly mark: TreeNode['state'];
 }
 
-/** The content of the list's third column. */
+/** Identifies what the list's third column shows. `stopped` is the list of stopped services. */
 export type DetailColumnKind = 'none' | 'mailboxes' | 'address' | 'path' | 'server' | 'stopped';
 
 export function getDetailColumnKind({ kind }: TreeLocation): DetailColumnKind {
@@ -38,7 +38,7 @@ export function getDetailColumnKind({ kind }: TreeLocation): DetailColumnKind {
   return kind === 'status' ? 'stopped' : 'none';
 }
 
-/** Builds the list rows for the children of a tree location. */
+/** Builds the details pane's rows: a tree location's children, or all virtual servers for Status. */
 export function buildManagerRows(
   world: World,
   place: TreeLocation,

@@ -178,7 +178,7 @@ function storeMenu(context: ManagerMenuContext): readonly MenuEntry[] {
   ];
 }
 
-/** Only a public folder store has replicas to move (E-68). */
+/** Returns the menu item that moves replicas, which only a public folder store has (E-68). */
 function replicasItems({ place, world, t, open }: ManagerMenuContext): readonly MenuEntry[] {
   const evs = findEvsByName(world, place.server);
   const isPublic = evs !== undefined && publicStoreOf(evs)?.store.name === place.store;

@@ -21,7 +21,7 @@ export interface ProtocolSheetProps {
 /** The default log folder in Windows, which is on the node's local disk (E-73). */
 const DEFAULT_LOG_DIRECTORY = 'C:\\WINDOWS\\System32\\LogFiles';
 
-/** A protocol virtual server's property sheet, including its IP address and SMTP logging (E-73, E-74). */
+/** A protocol virtual server's property sheet: IP address, SMTP logging (E-73, E-74) and SSL for HTTP. */
 export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
   const { evs, protocol, world, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');

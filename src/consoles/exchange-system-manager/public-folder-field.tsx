@@ -47,9 +47,7 @@ export function useDefaultPublicStore({
   return { server, choose, apply };
 }
 
-/**
- * Shows the default public folder store for a mailbox store, or the replica status for a public folder store.
- */
+/** Selects a mailbox store's default public folder store, or shows a public folder store's replica status. */
 export function PublicFolderField({
   evs,
   store,

@@ -11,7 +11,7 @@ import { VerdictNotes } from './warning-notes.tsx';
 
 export interface StorageGroupSheetProps {
   readonly evs: ExchangeVirtualServer;
-  /** Null when creating a storage group. */
+  /** The storage group to edit, or null to create one. */
   readonly group: StorageGroup | null;
   readonly world: World;
   readonly node: string;

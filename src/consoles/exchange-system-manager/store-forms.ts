@@ -65,7 +65,7 @@ export function defaultDatabasePath({ systemPath }: StorageGroup, name: string):
   return `${systemPath}\\${name.replaceAll(/["*?<>|/:\\]/g, '')}.edb`;
 }
 
-/** The streaming file has the same folder and base name as the database. */
+/** Returns the path of a database's streaming file, by replacing `.edb` with `.stm`. */
 export function streamingPath(database: string): string {
   return database.replace(/\.edb$/i, '.stm');
 }

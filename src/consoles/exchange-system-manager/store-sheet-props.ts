@@ -4,7 +4,7 @@ import type { CommandRunner } from '../shared/use-commands.tsx';
 export interface StoreSheetProps {
   readonly evs: ExchangeVirtualServer;
   readonly group: StorageGroup;
-  /** Null when creating a store. */
+  /** The store to edit, or null to create one. */
   readonly store: MessageStore | null;
   readonly storeKind: MessageStore['storeKind'];
   readonly world: World;

@@ -34,14 +34,14 @@ export interface TreeLocation {
   readonly kind: TreeLocationKind;
   readonly adminGroup: string;
   readonly server: string;
-  /** Meaningful only for protocol items. */
+  /** The mail protocol of a protocol item. All other items have the placeholder `smtp`. */
   readonly protocol: MailProtocol;
   readonly storageGroup: string;
   readonly store: string;
   readonly routingGroup: string;
 }
 
-/** Names in the organization cannot contain this character. */
+/** Separates the parts of a tree node ID. Names in the organization cannot contain this character. */
 const ID_SEPARATOR = '|';
 
 /** Creates a tree location, using defaults for the names that are omitted. */

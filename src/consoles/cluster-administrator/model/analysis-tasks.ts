@@ -52,7 +52,7 @@ function aggregateStatus(children: readonly DisplayedAnalysisTask[]): DisplayedA
   return has('warning') ? 'warning' : 'ok';
 }
 
-/** Hides the descendants of a task that have not started yet. */
+/** Removes from a task's subtree all tasks that have not started yet. */
 function withoutWaiting(task: DisplayedAnalysisTask): DisplayedAnalysisTask {
   const children = task.children.filter((child) => child.status !== 'waiting').map(withoutWaiting);
   return { ...task, children };

@@ -130,7 +130,7 @@ function missingFields(page: ApplicationWizardPageId, fields: ApplicationWizardF
   }
 }
 
-/** Reports an empty address as invalid, because the engine's message would show the raw parameter name. */
+/** Rejects an empty IP address as invalid. The engine's own message would show the raw parameter name. */
 function missingAddress(address: string): Reason | null {
   return address === '' ? { reason: 'address.invalid', params: { address } } : null;
 }
@@ -168,7 +168,7 @@ function findPageForRejection(
   }
 }
 
-/** A missing group must be selected again. Preferred owners are fixed in the advanced properties. */
+/** Returns the page for a group error: Resource Group if the group is unknown, else Advanced Properties. */
 const ownerPage = (reason: ReasonCode): ApplicationWizardPageId =>
   reason === 'group.unknown' ? 'resourceGroup' : 'advanced';
 

@@ -53,7 +53,7 @@ export interface ApplicationWizardFields {
   readonly application: NewResourceFields;
 }
 
-/** The type-specific pages that follow Dependencies in the New Resource wizard. */
+/** The IDs of the type-specific pages that follow Dependencies in the New Resource wizard, except Summary. */
 export type TypeSpecificPageId = Exclude<
   ReturnType<typeof listNewResourcePageIds>[number],
   'resource' | 'owners' | 'dependencies' | 'summary'
@@ -79,7 +79,7 @@ function isTypePage(page: ReturnType<typeof listNewResourcePageIds>[number]): pa
   return page !== 'resource' && page !== 'owners' && page !== 'dependencies' && page !== 'summary';
 }
 
-/** Returns the wizard's pages for the current selections. */
+/** Returns the IDs of the wizard's pages for the current selections, in order. */
 export function listApplicationWizardPages(
   fields: ApplicationWizardFields,
 ): readonly ApplicationWizardPageId[] {

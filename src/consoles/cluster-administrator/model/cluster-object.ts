@@ -43,7 +43,7 @@ export function objectKey(object: ClusterObject): string {
 /** A status overlay on an icon (U-7). Badges differ in shape as well as color. */
 export type StatusBadge = 'error' | 'offline' | 'warning' | 'paused' | 'pending';
 
-/** Either literal text from the simulation or a translation key. */
+/** An object's display name: literal text from the simulation, or the translation key of a folder name. */
 export type ObjectLabel = { readonly text: string } | { readonly key: `folder.${FolderName}` };
 
 /** The fixed folders in the tree. */

@@ -25,7 +25,7 @@ export type ConnectionResult =
   | { readonly ok: true; readonly connection: ClusterConnectionTarget }
   | { readonly ok: false; readonly problem: ConnectionProblem };
 
-/** Connects by node name or cluster name. `.` means the local computer (U-20). */
+/** Returns a connection to the named node or cluster, or why it fails. `.` is the local computer (U-20). */
 export function connectToCluster(world: World, from: ComputerNode, typed: string): ConnectionResult {
   const name = typed.trim();
   const node = name === '.' ? from : findNodeByName(world, name);

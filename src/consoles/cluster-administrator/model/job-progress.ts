@@ -14,7 +14,7 @@ export interface JobProgress {
   readonly state: Job['state'];
 }
 
-/** Returns the ID of the latest job of this kind on a computer. Call it after a command starts a job. */
+/** Returns the ID of the latest job of this kind on a computer, or null if there is none. */
 export function findLatestJobId(world: World, kind: Job['jobKind'], nodeName: string): JobId | null {
   const found = rows(world, 'job').filter(
     (job) => job.jobKind === kind && world.entities.node[job.node]?.name === nodeName,

@@ -57,7 +57,7 @@ export interface Confirmation {
     | 'removeEvs'
     | 'upgradeEvs';
   readonly name: string;
-  /** The names of other affected objects. */
+  /** The other names in the message: the affected resources or groups, or the destination group. */
   readonly others: readonly string[];
 }
 

@@ -188,7 +188,7 @@ function firstType(world: World): ResourceTypeName {
   );
 }
 
-/** Lists the names of the group's resources, because dependencies cannot cross groups. */
+/** Lists a resource's possible dependencies: the names of all resources in its group. */
 export function listDependencyOptions(world: World, group: string): readonly string[] {
   const found = findGroupByName(world, group);
   return found === undefined ? [] : listGroupResources(world, found).map((resource) => resource.name);
@@ -217,7 +217,8 @@ export function withDependentFields(
 }
 
 /**
- * Returns a folder on the System Attendant's first disk dependency, or an empty string if it has none (E-32).
+ * Returns the default data directory, on the System Attendant's first disk dependency, or an empty string if
+ * it has none (E-32).
  */
 function proposedDirectory(world: World, dependsOn: readonly string[]): string {
   const disks = dependsOn.flatMap((name) => findResourceByName(world, name)?.parameters.disk ?? []);
@@ -288,7 +289,7 @@ function programOf({ resourceType, program }: NewResourceFields): ResourceParame
   return page === undefined ? {} : getPageParameters(page, program);
 }
 
-/** Whether a name error refers to the resource name. Network name errors use the same reason codes. */
+/** Whether a name error refers to the resource name rather than the network name (15 characters at most). */
 export function isResourceNameError(resource: string, params: ReasonParams): boolean {
   return params['longest'] === undefined ? params['name'] === resource : params['longest'] !== 15;
 }

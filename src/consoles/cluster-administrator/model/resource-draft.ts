@@ -19,7 +19,7 @@ export interface ResourceDraft {
   readonly restartThreshold: number;
   readonly restartPeriodS: number;
   readonly pendingTimeoutS: number;
-  /** Null uses the resource type's interval (R-33). */
+  /** The LooksAlive poll interval, or null to use the resource type's interval (R-33). */
   readonly looksAliveMs: number | null;
   readonly isAliveMs: number | null;
   readonly parameters: ResourceParameterFields;
@@ -83,12 +83,12 @@ export const registryReplicationTypes: readonly ResourceTypeName[] = [
   'Generic Service',
 ];
 
-/** Registry keys are case-insensitive. */
+/** Whether the list contains a registry key, ignoring case. */
 function hasKey(keys: readonly string[], key: string): boolean {
   return keys.some((one) => one.toLowerCase() === key.toLowerCase());
 }
 
-/** Adds `key` to the list without duplicating it, and removes the edited key `before` if it is present. */
+/** Appends `key` to the list, removing any duplicate and the key `before` that it replaces. */
 export function upsertRegistryKey(keys: readonly string[], before: string, key: string): readonly string[] {
   if (key === '') return keys;
   return [...keys.filter((one) => one !== before && !hasKey([key], one)), key];

@@ -52,19 +52,19 @@ function toDisplayState(state: StateName): DisplayState {
   return { key, badge: badges[key] ?? null };
 }
 
-/** Node states are defined by facts N-1 to N-5. */
+/** Returns the label key and icon badge for a node's state (N-1 to N-5). */
 export const nodeDisplayState = (world: World, id: NodeId): DisplayState =>
   toDisplayState(nodeState(world, id));
-/** Group states are defined by facts G-1 to G-6. */
+/** Returns the label key and icon badge for a group's state (G-1 to G-6). */
 export const groupDisplayState = (world: World, group: Group): DisplayState =>
   toDisplayState(groupState(world, group));
-/** Resource states are defined by facts. */
+/** Returns the label key and icon badge for a resource's state. */
 export const resourceDisplayState = (world: World, id: ResourceId): DisplayState =>
   toDisplayState(resourceState(world, id));
-/** Network states are defined by facts W-7 to W-11. */
+/** Returns the label key and icon badge for a network's state (W-7 to W-11). */
 export const networkDisplayState = (world: World, id: NetworkId): DisplayState =>
   toDisplayState(networkState(world, id));
-/** Network interface states are defined by facts W-12 to W-15. */
+/** Returns the label key and icon badge for a network interface's state (W-12 to W-15). */
 export const interfaceDisplayState = (world: World, node: NodeId, network: NetworkId): DisplayState =>
   toDisplayState(interfaceState(world, node, network));
 

@@ -10,7 +10,7 @@ import { usePropertySheet } from './use-property-sheet.ts';
 
 const enabledRoles: readonly NetworkRole[] = ['client', 'internal', 'all'];
 
-/** A network's property sheet, which sets its role in the cluster (U-34, W-1 to W-4). */
+/** A network's property sheet, which sets its name, description and cluster role (U-34, W-1 to W-4). */
 export function NetworkSheet({
   world,
   commands,

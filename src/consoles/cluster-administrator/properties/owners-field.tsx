@@ -6,8 +6,8 @@ import { Button, Dialog, DualListBox, TextField } from '#ui';
 
 export interface OwnersFieldProps {
   /**
-   * A group's preferred owners are ordered and optional (P-5). A resource's possible owners are unordered and
-   * required (R-52).
+   * The list to edit: a group's preferred owners, which are ordered and optional (P-5), or a resource's
+   * possible owners, which are unordered and required (R-52).
    */
   readonly kind: 'preferred' | 'possible';
   readonly world: World;

@@ -7,7 +7,7 @@ import { clusterInterfaces } from '../model/interfaces.ts';
 import { interfaceDisplayState, nodeDisplayState } from '../model/states.ts';
 import { ReadOnlyProperties } from './read-only-properties.tsx';
 
-/** A node's property sheet, which shows its state and Windows version (U-33). */
+/** A node's read-only property sheet: name, state, node number and Windows edition (U-33). */
 export function NodeSheet({
   world,
   computer,
@@ -29,7 +29,7 @@ export function NodeSheet({
   );
 }
 
-/** A network interface's property sheet. */
+/** A network interface's read-only property sheet: node, network, adapter, address and state. */
 export function InterfaceSheet({
   world,
   nodeId,

@@ -68,7 +68,10 @@ export function DependenciesPage({ world, resource, draft, change }: ResourceShe
   );
 }
 
-/** The private properties that appear on the Parameters tab. The rest require the command line. */
+/**
+ * The Parameters tab's keys for IP Address, Network Name, Physical Disk and System Attendant resources. Their
+ * other private properties require the command line.
+ */
 export const visibleParameterKeys = [
   'address',
   'mask',

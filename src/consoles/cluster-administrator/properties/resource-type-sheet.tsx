@@ -8,7 +8,7 @@ import { resourceTypeLabel } from '../views/texts.ts';
 import { ReadOnlyProperties } from './read-only-properties.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
-/** A resource type's property sheet, which sets the default poll intervals for its resources. */
+/** A resource type's property sheet, which sets its description and default poll intervals. */
 export function ResourceTypeSheet({
   commands,
   resourceType,

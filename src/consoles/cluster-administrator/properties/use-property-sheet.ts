@@ -18,9 +18,7 @@ export interface PropertySheetState<Draft> {
   };
 }
 
-/**
- * Holds a property sheet's edits until the user clicks OK or Apply, and validates them against the engine.
- */
+/** Holds a property sheet's edits, validates them against the engine, and submits them on OK or Apply. */
 export function usePropertySheet<Draft extends object>(
   initial: () => Draft,
   commandsOf: (draft: Draft) => readonly Command[],

@@ -14,7 +14,7 @@ export interface ViewOptions {
 /** The state and callbacks that the menu bar and toolbar need. */
 export interface MenuContext {
   readonly t: ClusterAdminTranslator;
-  /** Items for the selected object. */
+  /** The menu items for the selected object. */
   readonly items: readonly MenuItemModel[];
   readonly run: (action: MenuAction) => void;
   readonly isConnected: boolean;

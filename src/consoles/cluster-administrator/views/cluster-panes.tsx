@@ -20,7 +20,7 @@ export interface ClusterSelection {
 
 export type ClusterPaneId = 'tree' | 'list';
 
-/** The root is selected when the console opens. */
+/** The selection when the console opens: the cluster at the root of the tree. */
 export const initialSelection: ClusterSelection = {
   treeKey: 'cluster',
   listKey: null,

@@ -119,7 +119,7 @@ export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
   );
 }
 
-/** A dialog that displays the setup log. */
+/** The View Log dialog of the New Server Cluster and Add Nodes wizards, which shows the given log lines. */
 export function LogDialog({ lines, onClose }: { lines: readonly string[]; onClose: () => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (

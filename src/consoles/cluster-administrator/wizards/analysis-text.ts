@@ -70,7 +70,7 @@ export function analysisLabel({ code, params }: TaskMessage): string {
   return translate(analysisMessageKey(code), { ...params });
 }
 
-/** Returns advice on how to fix a finding, or null if no action is needed. */
+/** Returns advice on how to fix a finding, or null if there is no advice for it. */
 export function getFindingAdvice(t: ClusterAdminTranslator, { code, params }: TaskMessage): string | null {
   return hasHelp(code) ? t(`analysis.detail.${code}`, { ...params }) : null;
 }
@@ -93,7 +93,7 @@ export function toTaskListItems(
   });
 }
 
-/** The setup log: one line for each task, indented by depth. */
+/** Formats the analysis as log lines: one for each task, marked with its severity and indented by depth. */
 export function formatAnalysisLogLines(tasks: readonly AnalysisTask[], depth = 0): readonly string[] {
   return tasks.flatMap((task) => {
     const mark = { ok: 'INFO', warning: 'WARN', error: 'ERR ' }[task.status];

@@ -42,7 +42,7 @@ export function VirtualServerPage({ world, fields, change }: ApplicationPageProp
   );
 }
 
-/** The Resource Group for the Virtual Server page. */
+/** The Resource Group for the Virtual Server page, which selects a new or an existing group. */
 export function ResourceGroupPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -89,7 +89,7 @@ export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNo
   );
 }
 
-/** The Virtual Server Access Information page. */
+/** The Virtual Server Access Information page, which asks for the network name and IP address. */
 export function NetworkNameAndAddressPage({ world, fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
@@ -109,7 +109,7 @@ export function NetworkNameAndAddressPage({ world, fields, change }: Application
   );
 }
 
-/** The Create Application Cluster Resource page. */
+/** The Create Application Cluster Resource page, which asks whether to create an application resource. */
 export function CreateApplicationResourcePage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (

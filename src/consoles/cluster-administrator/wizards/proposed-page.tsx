@@ -17,7 +17,7 @@ export interface ProposedConfigurationPageProps {
   readonly account: string;
   readonly quorumDisk: string;
   readonly minimum?: boolean;
-  /** Omit this if the quorum can no longer be changed. */
+  /** Called when the user selects a quorum. If omitted, the quorum and its button are hidden. */
   readonly onQuorum?: (choice: string) => void;
   readonly log: readonly string[];
 }

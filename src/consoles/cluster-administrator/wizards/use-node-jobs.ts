@@ -18,7 +18,7 @@ export interface NodeJobsProgress {
   readonly hasFailed: boolean;
 }
 
-/** Submits one command per computer, waiting for each job to finish before starting the next. */
+/** Runs an `addNode` job for each computer in turn while `isActive` is true, and returns the progress. */
 export function useSequentialNodeJobs(
   session: Session,
   world: World,

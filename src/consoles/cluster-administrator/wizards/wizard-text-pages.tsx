@@ -5,7 +5,7 @@ export function WelcomePage({ lines }: { lines: string }): ReactNode {
   return <Paragraphs lines={lines} />;
 }
 
-/** A wizard's final page, which reports the result. */
+/** A wizard's final page. Each line of `lines` becomes a paragraph, followed by `children`. */
 export function CompletingPage({ lines, children }: { lines: string; children?: ReactNode }): ReactNode {
   return (
     <>
