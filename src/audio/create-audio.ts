@@ -28,7 +28,7 @@ export interface AudioOptions {
 export interface GameAudio {
   /** Plays and captions the cues for these events. Do not pass past events that are only being reviewed. */
   handle(events: readonly DomainEvent[]): void;
-  /** The volume is clamped to the range 0 to 1. */
+  /** Sets the volume, clamped to the range 0 to 1. */
   setVolume(volume: number): void;
   setMuted(muted: boolean): void;
   settings(): AudioSettings;

@@ -3,7 +3,7 @@ import type { CueName } from './sprite-ranges.ts';
 /** The minimal interface that the game requires from an audio library. */
 export interface SoundPlayer {
   play(sound: CueName): void;
-  /** The volume ranges from 0 to 1. */
+  /** Sets the volume, from 0 to 1. */
   setVolume(volume: number): void;
   setMuted(muted: boolean): void;
 }

@@ -8,25 +8,32 @@ import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
 import { randomId, readSyncState, SYNC_STATE_STORAGE_KEY, unpackSuspendEntries } from './suspend-data.ts';
 
-/** Starts the ID of an attempt that began in release 8a3d0fce, which used one store for all attempts and activities. */
+/**
+ * The ID prefix of attempts from release 8a3d0fce, which shared one store among all attempts and activities.
+ */
 const LEGACY_PREFIX = '_';
 const GRADED_KEY = /^(?:progress$|(?:run|exam|exam-room):)/;
 
 interface Attempt {
   readonly id: string;
   readonly store: KeyValueStore;
-  /** Records that the LMS knows the ID. From then on, empty suspend data means a new attempt. */
+  /**
+   * Records that the LMS has saved this attempt's ID. From then on, empty suspend data means a new attempt.
+   */
   markCommitted(): void;
 }
 
-/** The store that belongs to no particular attempt. */
+/** Returns the learner's package-wide store, which holds legacy data and is used when no LMS is found. */
 export const createCrossAttemptStore = (
   browser: KeyValueStore,
   learner: string,
   lmsPackage: LmsPackageConfig,
 ): KeyValueStore => createPrefixedStore(browser, `lms:${learner}:${getPackageHomeHref(lmsPackage)}:`);
 
-/** Opens the store of the attempt that the suspend data names. An ungraded session gets a temporary copy. */
+/**
+ * Opens the browser store for the attempt named in the suspend data, or for a new attempt if that data is
+ * empty. An ungraded session gets a temporary copy.
+ */
 export async function openLmsAttempt(
   browser: KeyValueStore,
   connection: ScormConnection,
@@ -76,7 +83,10 @@ async function copy(
   for (const key of (await from.keys()).filter(includes)) await to.write(key, await from.read(key));
 }
 
-/** Copies the legacy store, except for results that would raise the grade and may come from a different activity. */
+/**
+ * Copies the legacy store into the attempt's store. Skips results that would raise the grade and may come
+ * from a different activity.
+ */
 async function adoptLegacyStore(
   legacy: KeyValueStore,
   store: KeyValueStore,

@@ -20,7 +20,7 @@ import { importSuspendData } from './suspend-data.ts';
 const SEND_EVERY_MS = 30_000;
 const CHECK_TIMEOUT_MS = 10_000;
 
-/** Connects to the LMS and returns the game's store for the current attempt. Changes to it are reported to the LMS. */
+/** Connects to the LMS and returns the current attempt's store, which reports its changes to the LMS. */
 export async function connectToLms(lmsPackage: LmsPackageConfig): Promise<KeyValueStore> {
   const connection = ScormConnection.open(
     window,
@@ -56,7 +56,7 @@ export async function connectToLms(lmsPackage: LmsPackageConfig): Promise<KeyVal
     });
   };
 
-  // Progress is safe if either the browser or the LMS has it.
+  // The store counts as persistent if browser storage works or the LMS can hold the whole run.
   const isLasting = createStore(true);
   const updatePersistence = () => isLasting.set(browser.isPersistent.get() || !lmsStatusStore.get().isLong);
   lmsStatusStore.subscribe(updatePersistence);

@@ -26,7 +26,7 @@ stayInside();
 window.addEventListener('hashchange', stayInside);
 window.clusterRoomKeeper = connectToLms(lmsPackage);
 
-// The first `languageChanged` event signals that translations can be loaded.
+// Show the status bar after the first `languageChanged` event, when translations can be loaded.
 const stopWaiting = () => i18n.off('languageChanged', showStatusBar);
 async function showStatusBar(): Promise<void> {
   stopWaiting();

@@ -28,7 +28,9 @@ interface SyncedRecord {
 export class LmsSyncedRecords {
   private readonly records = new Map<string, SyncedRecord>();
 
-  /** Packed runs that could not be replayed, by key. They stay in the suspend data until a new run replaces them. */
+  /**
+   * Packed runs that failed to replay, by key. They stay in the suspend data until a new run replaces them.
+   */
   private readonly unreadable = new Map<string, string>();
 
   static async read(
@@ -53,7 +55,10 @@ export class LmsSyncedRecords {
     return before?.fingerprint !== fingerprint;
   }
 
-  /** The packed parts, most important first. `required` lists the runs needed to resume; null is one that cannot be packed. */
+  /**
+   * Returns the records packed for the suspend data, most important first. `required` lists the runs needed
+   * to resume, with null for any that cannot be packed.
+   */
   packed(): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
     const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
     const others = [...this.records].filter(([key]) => !RUN_KEY.test(key));

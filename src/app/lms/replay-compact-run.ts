@@ -4,7 +4,7 @@ import { type CompactRun, expandToRecordedRun } from '#lms';
 import { findPlayedLevel, replayRun } from '#released';
 import { restoreSession, type SaveFile } from '#session';
 
-/** Replays a run from suspend data with the level and rules that it was played with. Returns null if that fails. */
+/** Replays a run from suspend data with its original level and rules. Returns null if that fails. */
 export async function replayCompactRun(compact: CompactRun): Promise<SaveFile | null> {
   const [levelId, levelHash, , seed, , , takenBack] = compact;
   const run = expandToRecordedRun(compact);

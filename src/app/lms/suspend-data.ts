@@ -43,7 +43,7 @@ export function unpackSuspendEntries(suspendData: string): readonly Entry[] {
   });
 }
 
-/** Merges suspend data from another browser into the store, and retries runs that could not be replayed before. */
+/** Merges another browser's suspend data into the store, and retries runs that failed to replay before. */
 export async function importSuspendData(store: KeyValueStore, suspendData: string): Promise<SyncState> {
   const before = await readSyncState(store);
   const isNew = parseSuspendData(suspendData).writer !== before.writer && suspendData !== before.taken;
@@ -75,7 +75,7 @@ async function importRun(
   return true;
 }
 
-/** Medals and exam results that were earned here while offline are kept. */
+/** Returns the LMS value, merged with any medals and exam results that were earned here while offline. */
 function merge(key: string, local: unknown, remote: unknown): unknown {
   if (key === 'progress') return mergeProgress(parseProgress(local), parseProgress(remote));
   return key.startsWith('exam:') && isRecord(local) && isRecord(remote) ? mergeExam(local, remote) : remote;

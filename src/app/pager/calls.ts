@@ -12,7 +12,7 @@ const managerCalls = [
   [minutes(3), 'howLong'],
   [minutes(6), 'restartAll'],
 ] as const;
-/** The manager's follow-up calls after the first, second and third outages. Later outages get none. */
+/** Text keys of the manager's follow-up calls after the first three outages. Later outages get none. */
 const followUpCalls = ['whatWasThat', 'twice', 'report'] as const;
 const FOLLOW_UP_DELAY = seconds(45);
 

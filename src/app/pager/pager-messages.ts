@@ -19,7 +19,7 @@ export interface PagerMessage {
   readonly isOutage: boolean;
 }
 
-/** Message sources in addition to the cluster and its users. */
+/** Selects the optional pager messages: help desk tickets, manager calls and redundancy alerts. */
 export interface PagerOptions {
   readonly tickets?: TicketsByFault | undefined;
   readonly hasManager?: boolean;
@@ -89,7 +89,7 @@ export function createPagerMessageSelector(
   };
 }
 
-/** Detects duplicates, because the cluster can report the same group failure several times at once. */
+/** Whether two messages have the same time and text, as when one group failure is reported several times. */
 const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolean =>
   one.at === other?.at && one.title === other.title && one.body === other.body;
 

@@ -30,7 +30,9 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   );
 }
 
-/** A separate component because the `exam` translations are loaded only during exams. */
+/**
+ * The note about the exam clock. It is a separate component because `exam` translations load only in exams.
+ */
 function ExamClockNote() {
   return useTranslation('exam').t('run.clocks');
 }

@@ -10,7 +10,7 @@ import { parseAuthoringMode } from '../store/custom-level-index.ts';
 
 const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
 
-/** Returns the coach's on/off state and a toggle, or null if the coach is unavailable, as in a test. */
+/** Returns the coach's on/off state and a toggle, or null in a skills test, a sandbox or the level editor. */
 export function useCoachToggle({
   session,
   isTrial,

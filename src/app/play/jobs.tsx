@@ -25,7 +25,7 @@ function listRunningJobs(world: World) {
   return [...jobs.map((job) => ({ ...job, words: describeJob(job, translate) })), ...runs];
 }
 
-/** Shows progress bars for long-running operations, with a button to skip ahead. */
+/** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */
 export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
   const pace = usePace(game.pacer);

@@ -16,7 +16,7 @@ import {
 import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 
-/** Older messages go into a collapsed section. */
+/** The number of pager messages shown. Older ones go into a collapsed section. */
 const MAX_VISIBLE_MESSAGES = 5;
 const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
   alarm: 'alarm',
@@ -120,7 +120,7 @@ interface MessageProps {
   readonly startsAtMs: number;
 }
 
-/** Memoized because the world changes many times per second, but messages are immutable. */
+/** One pager message card. It is memoized because the world changes often, but messages never do. */
 const Message = memo(function Message({ message, startsAtMs }: MessageProps) {
   const { t } = useTranslation('room');
   return (

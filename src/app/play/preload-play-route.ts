@@ -7,7 +7,7 @@ import { isCustomLevelId } from '../store/custom-level-index.ts';
 /** The maximum delay before the first render, so that a slow connection does not leave the page blank. */
 const TIMEOUT_MS = 600;
 
-/** Waits for preloading to finish, so that the rack room appears without a loading screen. */
+/** Opens the game and waits up to `TIMEOUT_MS` for preloading, so that no loading screen is needed. */
 type FinishPreload = (services: AppServices, preloadScreen: () => Promise<void>) => Promise<void>;
 
 /**

@@ -33,7 +33,9 @@ export function RunEndedNotice({ game: { session, tasks } }: { readonly game: Ga
   );
 }
 
-/** A separate component because the `exam` translations are loaded only during exams. */
+/**
+ * The label of the link to the exam's tasks. It is separate because `exam` translations load only in exams.
+ */
 function BackToTasksLabel() {
   const { t } = useTranslation('exam');
   return t('run.back');

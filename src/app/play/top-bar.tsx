@@ -86,9 +86,7 @@ export function TopBar({
   );
 }
 
-/**
- * Shows a dash until users have connected for the first time, because availability is undefined until then.
- */
+/** Shows the availability percentage and its SLA band, or a dash until users have first connected. */
 function Availability({ session }: { readonly session: Game['session'] }) {
   const { t } = useTranslation('room');
   const world = useWorld(session);

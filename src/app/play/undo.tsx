@@ -7,11 +7,11 @@ import { notify } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 import { useWorld } from './use-frame.ts';
 
-/** Ctrl+Z does not undo game actions while focus is in a form field or dialog. */
+/** Matches the form fields and dialogs in which Ctrl+Z does not undo game actions. */
 const IGNORED_TARGETS =
   'input:not([type=checkbox], [type=radio]), textarea, select, dialog, [contenteditable=true]';
 
-/** Undoes the trainee's last action. Also handles Ctrl+Z. */
+/** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   useWorld(game.session);

@@ -2,7 +2,9 @@ import { useEffect, useRef } from 'react';
 import type { Settings } from '../store/settings.ts';
 import { findShortcutAction, type ShortcutAction } from '../store/shortcuts.ts';
 
-/** Shortcuts are ignored inside elements that handle keys themselves, including server screens. */
+/**
+ * Matches elements that handle keys themselves, such as server screens. Shortcuts are ignored inside them.
+ */
 const IGNORED_TARGETS = [
   'input',
   'textarea',

@@ -15,7 +15,7 @@ export interface QuestionRouteState {
   readonly objective: string | null;
 }
 
-/** The first path segment. It must not be used as an exam ID. */
+/** The first path segment of a practice question URL. It must not be used as an exam ID. */
 const PATH_PREFIX = 'question';
 /** A placeholder for a missing value. It is not a valid option ID. */
 const NONE = '_';
@@ -31,10 +31,10 @@ export const questionRoute = ({ id, seed, answer, objective }: QuestionRouteStat
   ],
 });
 
-/** Whether a path leads to practice questions rather than to an exam. */
+/** Whether a path leads to a practice question or the overview (an empty path), rather than to an exam. */
 export const isQuestionPath = ([prefix = PATH_PREFIX]: readonly string[]): boolean => prefix === PATH_PREFIX;
 
-/** Returns null if the path does not identify a question. */
+/** Parses a question's state from a route path. Returns null if the path does not identify a question. */
 export function parseQuestionPath(path: readonly string[]): QuestionRouteState | null {
   const [prefix, id, seed = NONE, answer = NONE, objective = null] = path as readonly (string | undefined)[];
   if (prefix !== PATH_PREFIX || id === undefined) return null;

@@ -28,7 +28,7 @@ export function isProgressFile(value: unknown): boolean {
   return isRecord(value) && value['format'] === 'cluster-room-progress';
 }
 
-/** Returns null if the version is not supported. Runs are validated later, when they are opened. */
+/** Parses a progress file, or returns null for an unsupported version. Runs are validated when opened. */
 export function parseProgressFile(value: unknown): ProgressFile | null {
   if (!isRecord(value) || value['version'] !== 1) return null;
   const runs = Array.isArray(value['runs']) ? value['runs'] : [];

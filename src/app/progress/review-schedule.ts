@@ -29,8 +29,8 @@ export function parseReviewSchedule(value: unknown): ReviewSchedule {
 const timeOf = (date: Date | null | undefined): number => new Date(date ?? Number.NaN).getTime();
 
 /**
- * A card answered after the clock was set back may be stored with NaN, which JSON turns into null. Its memory state cannot
- * be recovered, so scheduling starts over. The due date and the answer counts are kept.
+ * Returns a valid card unchanged and resets a corrupt one, keeping its due date and answer counts. A card
+ * answered after the clock was set back may have been stored with NaN, which JSON turns into null.
  */
 function repaired(card: Card): Card {
   const { stability, difficulty, reps, lapses, scheduled_days, learning_steps, state } = card;
@@ -63,7 +63,7 @@ export function recordReview(
   return { version: 1, cards: { ...reviews.cards, [id]: card } };
 }
 
-/** A set of questions divided into due and new ones. `known` counts those that are not due yet. */
+/** Questions that are due for review or new (`fresh`). `known` counts answered ones that are not due yet. */
 export interface ReviewQueue {
   readonly due: readonly ExamQuestion[];
   readonly fresh: readonly ExamQuestion[];

@@ -79,7 +79,7 @@ export function RoomToolbar(props: RoomToolbarProps) {
   );
 }
 
-/** Zooms to a device. No selection is retained, because the user can pan away afterward. */
+/** A drop-down list that zooms to a device. It keeps no selection, because the user can pan away. */
 function ZoomToDeviceSelect(props: {
   readonly devices: readonly { readonly id: DeviceId; readonly name: string }[];
   readonly onZoomToDevice: (device: DeviceId) => void;

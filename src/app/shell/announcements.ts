@@ -9,7 +9,7 @@ export interface Announcement {
 /** The queue of pending announcements, oldest first. */
 export const announcementQueueStore = createStore<readonly Announcement[]>([]);
 
-/** Any further messages in a batch are reported only as a count. */
+/** The most messages that are read out per batch. Any further ones are reported only as a count. */
 const MAX_PER_BATCH = 3;
 let nextId = 1;
 

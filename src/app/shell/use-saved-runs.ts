@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react';
 import { useServices } from '../services/services.ts';
 import { type RunRecord, readLatestRuns } from '../store/runs.ts';
 
-/** Returns the saved runs, newest first, or null while they are loading. */
+/** Returns each level's latest run, newest first, or null while they are loading. */
 export function useSavedRuns(): readonly RunRecord[] | null {
   const { storage } = useServices();
   const [runs, setRuns] = useState<readonly RunRecord[] | null>(null);

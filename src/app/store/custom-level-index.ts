@@ -13,7 +13,7 @@ export interface CustomLevelSummary {
 /** Custom level metadata by ID, stored under the key `own-levels`. */
 export type CustomLevelIndex = Readonly<Record<string, CustomLevelSummary>>;
 
-/** Built-in level IDs contain no period, so a prefixed ID never shadows one. */
+/** The prefix of custom level IDs. Built-in IDs contain no period, so the two never collide. */
 const PREFIX = 'own.';
 
 /** Adds the custom level prefix to the ID declared in `level.yaml`. */

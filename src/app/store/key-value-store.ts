@@ -36,7 +36,7 @@ const migrations: readonly ((database: IDBPDatabase<Schema>) => void)[] = [
   },
 ];
 
-/** In some browsers, opening IndexedDB hangs without reporting an error. */
+/** How long to wait for IndexedDB to open. In some browsers, it hangs without reporting an error. */
 const TIMEOUT_MS = 5000;
 /** Errors that mean another tab or the browser closed the connection. Reconnecting may fix them. */
 const CONNECTION_ERRORS: readonly string[] = ['InvalidStateError', 'UnknownError'];

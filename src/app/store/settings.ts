@@ -14,7 +14,7 @@ export interface Settings {
   readonly language: LanguageId | null;
   readonly theme: ThemeChoice;
   readonly motion: MotionChoice;
-  /** 0 to 100. */
+  /** The sound volume, from 0 to 100. */
   readonly volume: number;
   readonly muted: boolean;
   readonly captions: boolean;
@@ -28,7 +28,7 @@ export interface Settings {
   readonly planOpen: boolean;
   /** Whether the manager's calls are hidden in on-call levels. */
   readonly managerMuted: boolean;
-  /** Single-key shortcuts can be disabled because speech input or a hand tremor can trigger them. */
+  /** Whether single-key shortcuts are enabled. Speech input or a hand tremor can trigger them by accident. */
   readonly shortcutsOn: boolean;
   readonly shortcuts: ShortcutBindings;
 }

@@ -21,7 +21,7 @@ export interface Sandbox {
   readonly lab: ScenarioLab;
 }
 
-/** Progress is kept in session storage, so it survives a reload but is not shared with other tabs. */
+/** Sandbox progress in session storage, where it survives a reload but is not shared with other tabs. */
 interface StoredProgress extends SandboxProgress {
   /** A hash of the starting state and the rules version. */
   readonly key: string;
@@ -66,7 +66,9 @@ export async function enterSandbox(
   return { game, about, lab };
 }
 
-/** Discards the progress, so that the next visit starts from the initial state. */
+/**
+ * Discards the sandbox's progress and stops saving it, so that the next visit starts from the initial state.
+ */
 export function leaveSandbox(): void {
   activeToken = null;
   writeProgress(null);

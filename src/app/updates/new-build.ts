@@ -9,12 +9,12 @@ export const beforeReloadHooks = new Set<() => Promise<void>>();
 /** The minimum time between checks, so that frequent tab switching does not send a request each time. */
 const CHECK_INTERVAL_MS = 60_000;
 const TIMEOUT_MS = 5000;
-/** If files are missing this soon after loading, another reload will not help. */
+/** How long after page load automatic reloads are suppressed, because another reload would not help. */
 const JUST_LOADED_MS = 10_000;
 
 let canPersist = () => false;
 
-/** Fetches the page from the server and checks whether it still references the running entry script. */
+/** Fetches the page and sets `newBuildAvailableStore` if it no longer references the running entry script. */
 async function checkForNewBuild(): Promise<void> {
   const script = document.querySelector<HTMLScriptElement>('script[type=module][src]');
   const name = script?.src.split('/').at(-1);

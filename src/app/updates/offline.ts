@@ -1,4 +1,4 @@
-/** Delay registration so that the first screens and the rack room download first. */
+/** The delay before the service worker is registered, so that the screens and rack room download first. */
 const REGISTER_DELAY_MS = 5000;
 
 /**

@@ -82,8 +82,8 @@ export function createHangingCurve(from: Point, to: Point, segments = 24): reado
 }
 
 /**
- * Routes network cables on the left and storage cables on the right. The second power supply's cable also
- * runs on the right, to keep the power feeds apart.
+ * Picks a cable's side channel: left for network and power cables, right for storage cables. The second power
+ * supply and inlets on the far right also use the right channel, which keeps the power feeds apart.
  */
 function chooseChannel(cable: CableView, from: PlacedPort, to: PlacedPort, layout: RoomLayout): Channel {
   if (cable.cableKind === 'fc' || cable.cableKind === 'scsi') return 'right';

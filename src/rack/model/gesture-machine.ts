@@ -17,7 +17,7 @@ export interface PluggedEnd {
   readonly otherPort: PortId;
 }
 
-/** Pointer events include their hit test result, so the state machine does not need the room layout. */
+/** A pointer's position and hit test result. With these, the state machine does not need the room layout. */
 interface PointerInfo {
   readonly hit: HitTestResult;
   readonly at: Point;
@@ -31,7 +31,7 @@ export type GestureEvent =
   | { readonly type: 'CANCEL' }
   | { readonly type: 'SHELF'; readonly cable: SelectedCableKind };
 
-/** An event that the gesture machine emits. */
+/** An event that the gesture machine emits: a user action, or a plug that a port rejected. */
 export type GestureOutput =
   | { readonly type: 'intent'; readonly intent: RackIntent }
   | { readonly type: 'refused'; readonly port: PortId; readonly note: string };
@@ -55,9 +55,9 @@ const samePort = (hit: HitTestResult, port: PortId | null | undefined): boolean 
   hit.kind === 'port' && hit.port === port;
 
 /**
- * Handles cabling with a single pointer. The user drags between two ports or clicks each in turn. Starting on
- * an occupied port picks up its plug, and releasing the plug away from any port disconnects the cable. Escape
- * cancels the gesture.
+ * The state machine for cabling, panning and device clicks with a single pointer. To connect a cable, the
+ * user drags between two ports or clicks each in turn. Starting on an occupied port picks up its plug, and
+ * releasing the plug away from any port disconnects the cable. Escape cancels the gesture.
  */
 export const gestureMachine = setup({
   types: {
@@ -132,7 +132,9 @@ export const gestureMachine = setup({
           intent: { type: 'disconnect', cable: lifted.cable, port: lifted.port },
         });
     }),
-    /** A rejected move of an existing plug sends no command, so the reason must be reported here. */
+    /**
+     * Reports why a port rejected a moved plug. Such a move sends no command that the engine could reject.
+     */
     reportRejection: enqueueActions(({ context, event, enqueue }) => {
       if (event.type !== 'UP' || event.hit.kind !== 'port' || context.lifted === null) return;
       enqueue.emit({ type: 'refused', port: event.hit.port, note: event.refusal ?? '' });
@@ -177,7 +179,7 @@ export const gestureMachine = setup({
         CANCEL: 'idle',
       },
     },
-    /** As on real hardware, the power turns off while the button is still held. */
+    /** The pointer is down outside any port. Holding a power button forces the power off before release. */
     pressingNonPort: {
       after: { holdMs: { guard: 'onPower', target: 'idle', actions: 'holdPower' } },
       on: {

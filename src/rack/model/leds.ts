@@ -41,7 +41,8 @@ function getLedState(device: DeviceView, ports: ReadonlyMap<string, PortView>, k
 }
 
 /**
- * A failed system disk shows amber even while the server is off, because it must be off for the replacement.
+ * Returns the system disk's LED state. A failed disk shows amber whenever the server has power, even while it
+ * is turned off for the replacement.
  */
 function getSystemDiskLed(device: DeviceView): LedState {
   if (!device.powered || device.systemDisk === 'none') return 'off';

@@ -100,7 +100,10 @@ export function interpolateViewport(from: Viewport, to: Viewport, t: number): Vi
   return { zoom, x: from.x + (to.x - from.x) * fraction, y: from.y + (to.y - from.y) * fraction };
 }
 
-/** `origin` is the room's offset within the whole-room view after that view is enlarged by `scale`. */
+/**
+ * Clamps the pan offset on one axis to the area that the whole-room view covers. `origin` is the room's
+ * offset within that view after it is enlarged by `scale`.
+ */
 function clampAxis(offset: number, origin: number, canvas: number, scale: number): number {
   const min = Math.round(origin + canvas - canvas * scale);
   return Math.min(Math.round(origin), Math.max(min, Math.round(offset)));

@@ -28,7 +28,7 @@ export interface RackSceneOptions {
   /** The initial view model. */
   readonly viewModel: RackViewModel;
   readonly text: RackTranslator;
-  /** A function, so that the setting can change while the scene is displayed. */
+  /** Returns whether motion is reduced. It is a function so that the setting can change at any time. */
   readonly reducedMotion: () => boolean;
   readonly onIntent: (intent: RackIntent) => void;
   /** Called when a plug is dropped on a port that rejects it. `note` gives the reason. */
@@ -95,7 +95,7 @@ export async function createRackScene(options: RackSceneOptions): Promise<RackSc
   return new PhaserRackScene(phaser, options);
 }
 
-/** A GPU reset normally completes within this time. After that, the user needs a fallback. */
+/** How long to wait for a lost WebGL context to be restored before reporting the scene as unavailable. */
 const CONTEXT_RESTORE_TIMEOUT_MS = 5000;
 
 /** Owns the Phaser instance and its canvas, and schedules frames. */
@@ -300,7 +300,8 @@ class PhaserRackScene implements RackScene {
   }
 
   /**
-   * Redraws the room after a lost WebGL context is restored, even though Phaser restores its own textures.
+   * Handles a lost WebGL context: reports the scene as unavailable after a timeout, and redraws the room once
+   * the context is restored, even though Phaser restores its own textures.
    */
   #watchContext(canvas: HTMLCanvasElement): void {
     let isUnavailable = false;

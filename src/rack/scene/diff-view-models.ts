@@ -10,7 +10,7 @@ export interface SceneDirtyFlags {
   readonly leds: boolean;
 }
 
-/** Compares two view models device by device. Identical device objects are skipped. */
+/** Compares two view models and returns the parts of the scene that must be redrawn. */
 export function diffViewModels(before: RackViewModel, after: RackViewModel): SceneDirtyFlags {
   if (before === after) return { places: false, resting: false, leds: false };
   const places = JSON.stringify(layoutSignature(before)) !== JSON.stringify(layoutSignature(after));

@@ -33,13 +33,13 @@ export function paintDeviceDrawing(
   drawAt(context, devicePainter(device, side), x, y);
 }
 
-/** Precompiles the drawings for these devices. It can run before the rest of the application has loaded. */
+/** Precompiles the room fixtures and these devices' rear views. It can run before the application loads. */
 export function prepareDrawings(devices: readonly DrawableDevice[]): void {
   for (const name of ROOM_DRAWING_NAMES) fixturePainter(name);
   for (const device of devices) devicePainter(device, 'rear');
 }
 
-/** Always draws vectors, because a cached bitmap would blur unless it was aligned to whole pixels. */
+/** Runs a painter at (x, y). It draws vectors, because a cached bitmap would blur between whole pixels. */
 function drawAt(context: Context, paint: Painter, x: number, y: number): void {
   context.translate(x, y);
   paint(context);

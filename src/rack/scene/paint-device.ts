@@ -6,12 +6,13 @@ type Context = CanvasRenderingContext2D;
 
 /** Text smaller than this would be illegible, so it is not drawn. */
 const MIN_FONT_PX = 5;
-/** A name smaller than this is enlarged to replace the status text. The LED still shows the status. */
+/** A name smaller than this, in pixels, is enlarged to replace the status text. The LED shows the status. */
 const MIN_NAME_PX = 8.5;
 const MAX_NAME_SIZE = 20;
 
 /**
- * Dims an unpowered device and covers any ports that it lacks. The context must use room coordinates (mm).
+ * Dims an unpowered device, matches the drawn sockets to its actual ports (rear), and outlines a failed
+ * system disk (front). The context must use room coordinates (mm).
  */
 export function paintDeviceState(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
   if (!device.powered) {

@@ -25,7 +25,7 @@ export class PaintedTexture {
   readonly context: CanvasRenderingContext2D | null;
   readonly #texture: Textures.Texture | null;
 
-  /** `paint` draws the initial content before it is uploaded to WebGL. */
+  /** Creates the texture. `paint` draws the initial content before it is uploaded to WebGL. */
   constructor(
     scene: Scene,
     key: string,

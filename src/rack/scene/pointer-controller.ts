@@ -44,7 +44,7 @@ export interface PointerControllerHost {
 
 const NO_HIT: HitTestResult = { kind: 'background' };
 
-/** Tracks the hovered object, the cable being dragged and the ports that can accept it. */
+/** Turns pointer input into gestures and draws their feedback: highlights, the dragged cable and tooltips. */
 export class PointerController {
   readonly #host: PointerControllerHost;
   readonly #gesture: GestureTracker;
@@ -111,7 +111,7 @@ export class PointerController {
     this.#gesture.send({ type: 'DOWN', hit, at: this.#css(at), plugged: this.#pluggedAt(hit) });
   }
 
-  /** Returns the distance by which the view should pan. */
+  /** Handles a pointer move and returns the distance by which the view should pan, in canvas pixels. */
   move(at: Point, view: Viewport): Point {
     const before = this.#pointer ?? at;
     const hit = this.#hitAt(at, view);

@@ -2,7 +2,7 @@ import type { Point } from '#rack/model';
 
 /** Pointer event handlers. Points are in CSS pixels relative to the canvas. */
 export interface PointerHandlers {
-  /** `coarse` is true for touch input. */
+  /** Handles a press. `coarse` is true for touch input. */
   down(at: Point, coarse: boolean): void;
   move(at: Point): void;
   up(at: Point): void;

@@ -6,7 +6,7 @@ export interface RoomCanvas {
 
 declare global {
   interface Window {
-    /** The canvas that the preload script creates for the first scene. See `scripts/vite/preload-rack-room.ts`. */
+    /** The canvas that `scripts/vite/preload-rack-room.ts` creates for the first scene. */
     clusterRoomCanvas?: RoomCanvas | null;
   }
 }
@@ -19,7 +19,8 @@ export function acquireWebGlCanvas(): RoomCanvas | null {
 }
 
 /**
- * Returns canvas pixels per CSS pixel. It is serialized into the preload script, so keep it self-contained.
+ * Returns the device pixel ratio, clamped to the range 1 to 2. This function is serialized into the preload
+ * script, so keep it self-contained.
  */
 export function pixelRatio(): number {
   return Math.min(2, Math.max(1, window.devicePixelRatio || 1));

@@ -115,7 +115,7 @@ function getPortTooltip(
   return lines;
 }
 
-/** A link that is down because a device is turned off is not shown as an error. */
+/** Tooltip colors by link state. A link that is down because a device is off is not shown as an error. */
 const linkColors: Readonly<Record<PortView['link'], string>> = {
   up: GOOD,
   down: BAD,

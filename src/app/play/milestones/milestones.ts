@@ -1,7 +1,7 @@
 import type { DomainEvent, Medal, World } from '#domain';
 import { eventsSinceRunStart, getFaultOutcome } from '#domain/selectors';
 
-/** An achievement that is highlighted with a card. */
+/** An achievement that is shown on a card: the first mailbox access, an automatic failover or a medal. */
 export type Milestone =
   | { readonly kind: 'firstMail'; readonly users: number; readonly evs: string }
   /** The cluster failed over from node `hit` to node `taker` without intervention. */

@@ -6,7 +6,10 @@ export function formatRequirementItem(need: StepCondition, name: string, transla
   return need.kind === 'volumesReady' ? translate('room:progress.disk', { name }) : name;
 }
 
-/** Lists the missing items of a partly met requirement. Returns an empty string if a count is enough. */
+/**
+ * Lists the missing items of a partly met requirement, or says that it is waiting for an event. Otherwise
+ * returns an empty string.
+ */
 export function formatMissingItems(
   need: StepCondition,
   progress: ConditionProgress,

@@ -1,7 +1,7 @@
 import type { Command, Device, World } from '#domain';
 import type { Session } from '#session';
 
-/** Shared by all sections of the device dialog. `onSet` submits a command and displays its result. */
+/** The props of each section of the device dialog. `onSet` submits a command and displays its result. */
 export interface DeviceSectionProps {
   readonly world: World;
   readonly device: Device;

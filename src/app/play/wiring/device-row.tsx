@@ -104,7 +104,7 @@ function ComputerButtons(props: {
   );
 }
 
-/** Opens the device's hardware settings. */
+/** A button that opens the device's hardware settings. */
 function SettingsButton(props: { readonly name: string; readonly onPress: () => void }) {
   const { t } = useTranslation('room');
   return (
@@ -116,7 +116,7 @@ function SettingsButton(props: { readonly name: string; readonly onPress: () => 
   );
 }
 
-/** Replaces a server's failed system disk. */
+/** A button that replaces a server's failed system disk. */
 function DiskButton({
   session,
   node,

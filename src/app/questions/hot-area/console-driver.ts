@@ -56,7 +56,7 @@ export async function waitForControl(
   }
 }
 
-/** Waits until no element outside `outside` matches the selector. */
+/** Waits until no element outside `outside` matches the selector. Returns without an error on timeout. */
 export async function waitForRemoval(selector: string, outside: HTMLElement): Promise<void> {
   const until = performance.now() + TIMEOUT_MS;
   const isLeft = () => [...document.querySelectorAll(selector)].some((one) => !outside.contains(one));

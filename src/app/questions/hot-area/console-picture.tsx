@@ -74,7 +74,8 @@ const toolsOf = ({ level }: Session) => level.tools;
 let queue: Promise<unknown> = Promise.resolve();
 
 /**
- * Renders one console at a time, because menus open outside their console's element and could be mixed up.
+ * Queues a rendering task so that only one console renders at a time. Menus open outside their console's
+ * element and could otherwise be mixed up.
  */
 function enqueue(task: () => Promise<void>): Promise<void> {
   const result = queue.then(task);

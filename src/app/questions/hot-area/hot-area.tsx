@@ -64,7 +64,7 @@ export function HotAreaQuestionView({ item, answer, onAnswer, isExplained }: Hot
   );
 }
 
-/** Delays rendering while the window is being resized. */
+/** How long the width must stay unchanged before the console is rendered again. */
 const SETTLED_MS = 250;
 
 /** Returns an element's width after resizing stops, or 0 before it is first measured. */

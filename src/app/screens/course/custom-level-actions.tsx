@@ -59,7 +59,7 @@ export function CustomLevelActions({ levelId }: { readonly levelId: string }) {
   );
 }
 
-/** Deletes the level after confirmation. */
+/** A button that deletes the level after confirmation. */
 function DeleteButton({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('app');
   const services = useServices();

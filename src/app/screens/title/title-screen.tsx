@@ -19,7 +19,7 @@ export function TitleScreen() {
   const runs = useSavedRuns();
   const running = runs?.find((run) => run.outcome === 'running');
   const progress = useStore(useServices().progress);
-  // Decide this without waiting for the runs to load, so that menu items do not shift under the pointer.
+  // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
   const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0;
   const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek();
   return (
@@ -83,7 +83,7 @@ export function TitleScreen() {
   );
 }
 
-/** The class server adds a `data-class` attribute to the page that it serves. */
+/** Whether the class server served this page. That server adds a `data-class` attribute to it. */
 const isFromClassServer = (): boolean => document.documentElement.dataset['class'] !== undefined;
 
 /** Takes a new player directly to the first level, skipping the briefing. */

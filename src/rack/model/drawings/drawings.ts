@@ -95,7 +95,7 @@ export function buildDrawingKey(model: string, slots: readonly string[]): string
   return slots.some((key) => key !== '') ? [model, ...slots].join(SLOT_SEPARATOR) : model;
 }
 
-/** Returns the drawing for one side of a model, or undefined if there is none. */
+/** Returns one side of a device drawing, or undefined if there is none. `model` can be a drawing key. */
 export function getDeviceDrawing(model: string, side: RackSide): SvgDrawing | undefined {
   const [name = '', ...slots] = model.split(SLOT_SEPARATOR);
   const drawn = models[name];

@@ -21,7 +21,7 @@ import {
 } from './parts.ts';
 import { createDrawing, line, rect, type SvgDrawing } from './svg.ts';
 
-/** Cables run along the bottom edge of a 1U device. */
+/** The cable lane along the bottom edge of a 1U device, in mm. */
 const LANE_1U = { y: 35, room: 4 };
 
 /** Draws the rear of a LAN switch, with 16 ports in groups of four and a power inlet on the right. */

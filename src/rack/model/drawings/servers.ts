@@ -24,7 +24,7 @@ import {
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
-/** Cables run in the empty strip along the bottom edge of a 2U device. */
+/** The cable lane in the empty strip along the bottom edge of a 2U device, in mm. */
 const LANE_2U = { y: 69.5, room: 13 };
 
 /** Draws the rear of a 2U server, with two power supplies, two network adapters and its storage adapters. */

@@ -24,7 +24,7 @@ import {
 } from './parts.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
-/** Cables run below each controller of a storage array, and along the bottom edge of other devices. */
+/** The cable lanes below each storage array controller and along the bottom edge of other devices, in mm. */
 const LANE_UPPER = { y: 61.5, room: 6 };
 const LANE_LOWER = { y: 122.5, room: 4 };
 const LANE_2U = { y: 69.5, room: 13 };
