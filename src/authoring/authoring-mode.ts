@@ -24,9 +24,9 @@ export type AuthoringMode = (typeof authoringModes)[number];
 
 /** Minimum rack height in build mode. */
 const MIN_RACK_UNITS = 24;
-/** Longer than any editing session, but within the 30-day limit for saves. */
+/** The level's time limit while authoring: longer than any session, but within the 30-day limit for saves. */
 const DEADLINE = '480h';
-/** Models that can only be added in the level file, not from the parts shelf. */
+/** Models that the parts shelf omits, unless the level already has a removable device of that model. */
 const NOT_ON_SHELF: readonly DeviceModelName[] = ['server-1u', 'server-2u-pci'];
 
 /** Overrides that keep the run going indefinitely: an unreachable objective and no interference. */

@@ -39,7 +39,7 @@ interface SetupProblem {
   readonly because?: Reason;
 }
 
-/** Runs the setup steps once and reports failures with their source location, like any other level error. */
+/** Runs the setup steps on seed 1 and returns any failures as level errors with source locations. */
 export function checkSetupSteps(
   level: CompiledLevel,
   sources: LevelSources,

@@ -11,7 +11,7 @@ import {
   YAMLMap,
 } from 'yaml';
 
-/** Matches the line width of the built-in levels. */
+/** The line width for rewritten YAML, which is the same as in the built-in levels. */
 const LINE_WIDTH = 110;
 
 /**

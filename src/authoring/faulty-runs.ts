@@ -43,9 +43,7 @@ export function recordFaultyRun(
   };
 }
 
-/**
- * Disconnection patterns to try, in increasing severity. The cluster does not detect brief disconnections.
- */
+/** How often and how long to unplug a cable, mildest first. The cluster does not detect brief outages. */
 const DISCONNECT_PATTERNS = [
   { times: 1, seconds: 3 },
   { times: 3, seconds: 3 },

@@ -17,7 +17,7 @@ export interface YamlFile {
   readonly locate: (steps: LevelValuePath) => SourceLocation;
 }
 
-/** Limits the errors reported per file, to keep the output readable. */
+/** The maximum number of errors, and of warnings, that are reported for one file. */
 const MAX_PROBLEMS = 10;
 
 const ambiguities: readonly LevelErrorCode[] = ['yaml.comment', 'yaml.thousands', 'yaml.anchor'];
@@ -101,7 +101,7 @@ function normalizeWhitespace(source: string, kind: YamlContentKind): string {
  * Reports the first control character or U+FFFD (a sign of encoding damage). Returns null if there is none.
  */
 function findInvalidCharacter(text: string): readonly YamlError[] | null {
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern detects control characters
   const found = /[\0-\x08\x0b-\x1f\x7f-\x84\x86-\x9f\ufeff\ufffd]/.exec(text);
   if (found === null) return null;
   const { index: offset } = found;

@@ -70,7 +70,7 @@ export function recordSetupSteps(session: Session): {
   return { steps, lasts: formatSpan(minutes * 60) };
 }
 
-/** Extra time, because the last job can take longer on other seeds. */
+/** Extra time added to the recorded setup duration, because the last job can take longer on other seeds. */
 const MARGIN_MINUTES = 15;
 
 /** Formats seconds as a level file duration, such as `1h30m`. */

@@ -18,7 +18,7 @@ import type {
 } from './validation.ts';
 import { reportMisleadingObjectiveSteps } from './watch-objective-steps.ts';
 
-/** Ordered from worst to best. */
+/** All medals, ordered from worst to best. */
 const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
 
 const isBetter = (medal: Medal, other: Medal): boolean => medals.indexOf(medal) > medals.indexOf(other);
@@ -189,14 +189,14 @@ function validateFaultyRun(
   }
 }
 
-/** The search limit, which is large enough for every variant to be selected. */
+/** The highest seed to try when searching for seeds that select a variant. */
 const MAX_SEEDS = 1000;
-/** Limits the violations reported per run, to keep the output readable. */
+/** The maximum number of invariant violations that are reported for one run. */
 const MAX_VIOLATIONS = 20;
 
 /**
- * Plays a script. `onViolation` reports invariant violations after each time step, and `onStep` reports
- * misleading objective steps.
+ * Plays a script in a new session. `onViolation` receives invariant violations after each time step, and
+ * `onStep` receives findings about misleading objective steps.
  */
 function playOnce(
   level: CompiledLevel,

@@ -28,7 +28,7 @@ export type ValidationCode = (typeof validationCodes)[number];
 export interface ValidationFinding {
   readonly code: ValidationCode;
   readonly params: Readonly<Record<string, string | number>>;
-  /** Null if the finding applies to the runs as a whole. */
+  /** The seed of the run that produced the finding, or null if it applies to the runs as a whole. */
   readonly seed: number | null;
   /** The ID of the faulty run. Null for the reference solution and for the run without any commands. */
   readonly blunder: string | null;

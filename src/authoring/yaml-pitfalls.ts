@@ -1,7 +1,7 @@
 import { isScalar, type Pair, type Scalar } from 'yaml';
 import type { YamlContentKind, YamlError } from './yaml-error.ts';
 
-/** Matches German thousands separators. YAML parses 1.000 as 1. */
+/** Matches a number with German thousands separators, such as 1.000, which YAML parses as 1. */
 const thousands = /^[-+]?[1-9]\d{0,2}(?:\.\d{3})+$/;
 const typographic = /^[“”„‟«»‘’‚‹›].*[“”‟«»‘’‹›]$/s;
 

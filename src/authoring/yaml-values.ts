@@ -18,7 +18,7 @@ import {
   findUnquotedScalarError,
 } from './yaml-pitfalls.ts';
 
-/** Limits alias expansion, because a few nested aliases could otherwise exhaust memory. */
+/** The maximum number of values that aliases can expand to. Nested aliases could otherwise exhaust memory. */
 const MAX_ALIASED_VALUES = 10_000;
 
 /** Converts a YAML document to plain values and collects errors and likely mistakes. */

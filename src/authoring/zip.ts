@@ -3,7 +3,7 @@ import { findSizeError, yamlLimits, zipLimits } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 
-/** Enough for a course of several dozen levels with five files each. */
+/** The maximum number of files in one import, enough for several dozen levels with five files each. */
 export const MAX_LEVEL_FILES = 500;
 
 /** Whether the path is a YAML file, excluding hidden files and macOS metadata. */
@@ -52,5 +52,5 @@ export function writeLevelZip(files: ReadonlyMap<string, string>): Uint8Array<Ar
   return new Uint8Array(zipSync(Object.fromEntries([...files].map(([path, text]) => [path, strToU8(text)]))));
 }
 
-/** Some Windows programs write ZIP paths with backslashes. */
+/** Converts backslashes, which some Windows programs write in ZIP paths, to forward slashes. */
 const normalizePath = (name: string): string => name.replaceAll('\\', '/');

@@ -80,7 +80,7 @@ export function clusterLogLevelKey(level: ClusterLogLevel): `cluster-log:meaning
   return completeLevels && `cluster-log:meaning.${level}`;
 }
 
-/** In every language, cluster.log writes states in PascalCase, such as `OnlinePending`. */
+/** Capitalizes a state name. In every language, cluster.log uses PascalCase, such as `OnlinePending`. */
 function capitalize(state: string): string {
   return state.charAt(0).toUpperCase() + state.slice(1);
 }

@@ -9,7 +9,8 @@ export interface LevelErrorText {
 }
 
 /**
- * Localizes a level error. If it has a `format` parameter, the text can include an example of a valid value.
+ * Returns a level error's localized message and suggested fix. If the error has a `format` parameter, the
+ * text can include an example of a valid value.
  */
 export function describeLevelError(
   error: {

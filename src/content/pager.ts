@@ -3,7 +3,7 @@ import type { Translate } from '#i18n';
 import { localizeEventParams } from './event-text.ts';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
-/** A pager card's severity. Alarms play a sound, warnings stay visible, and the other tones are transient. */
+/** A pager card's severity. Alarms play a sound, warnings stay visible, and the others are transient. */
 export type PagerSeverity = 'alarm' | 'warning' | 'good' | 'info';
 
 /** A pager message. It describes the symptom from the users' point of view and never reveals the cause. */

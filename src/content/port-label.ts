@@ -31,7 +31,7 @@ export function formatPortLabel(id: string, translate: Translate): string {
 /** Replaces adapter IDs, such as `nic1`, with the labels printed on the server, such as NIC1. */
 export const formatAdapterLabel = (text: string): string => text.replace(/\bnic(?=\d+\b)/g, 'NIC');
 
-/** Localizes every port ID in the data of an event or rejection reason. */
+/** Replaces the port and adapter IDs in the data of an event or rejection with their display labels. */
 export function localizePortIds<T extends Readonly<Record<string, string | number | boolean>>>(
   values: T,
   translate: Translate,

@@ -1,7 +1,7 @@
 import { t } from './instance.ts';
 
 /**
- * Translates a key that is built at run time. The caller must ensure that the key exists (see
+ * A function that translates a key built at run time. The caller must ensure that the key exists (see
  * `AssertTranslated` in `content`).
  */
 export type Translate = (key: string, params: Readonly<Record<string, string | number>>) => string;

@@ -9,7 +9,8 @@ import { checkVariants, listFaultsAndColleagueActions, listLevelFaults } from '.
 type Step = string | number;
 
 /**
- * Checks rules that the schema cannot express: name references, ports, rack positions and objective order.
+ * Checks the rules for `level.yaml` that the schema cannot express: unique and known names, ports, cables,
+ * rack positions, objective order, variants and faults.
  */
 export function checkReferences(level: LevelFile, errors: LevelErrorCollector): void {
   const at = (...steps: Step[]): LevelValuePath => ['level', ...steps];
@@ -264,10 +265,13 @@ function checkSchedules(level: LevelFile, errors: LevelErrorCollector): void {
   }
 }
 
-/** Shorter phases would add simulation load without being visible to the player. */
+/** The shortest failed or healthy phase of an intermittent fault. Shorter ones would only add load. */
 const MIN_FLAPPING_PHASE = '1s';
 
-/** Only faults that a technician repairs can be intermittent, because nothing else would end the cycle. */
+/**
+ * Checks an intermittent fault: its phases must be long enough, and its kind must be one that a technician
+ * repairs, because nothing else would end the cycle.
+ */
 function checkFlapping(
   { kind, flapping }: LevelFile['faults'][number],
   path: LevelValuePath,

@@ -8,10 +8,13 @@ import { listFaultsAndColleagueActions, listLevelFaults, listVariants } from './
 /** Languages that every level must have. */
 export const requiredLanguages = ['en', 'de'] as const;
 
-/** Each objective has three hints: a nudge, the approach and the exact steps. */
+/** The number of hints per objective: a general clue, the approach and the exact steps. */
 const HINT_STAGES = 3;
 
-/** Checks that the text in each language is complete and matches the level's objectives. */
+/**
+ * Parses a level's text files and returns them by language. Reports missing languages and text that does not
+ * match the level's objectives, variants or faults.
+ */
 export function parseLevelTextsOrReport(
   sources: LevelSources,
   level: LevelFile,
@@ -66,8 +69,8 @@ function checkObjectiveTexts(
 }
 
 /**
- * Checks that each variant has debrief text and that each ticket refers to a fault, colleague action or
- * variant that causes one.
+ * Checks that the variants and their debrief texts match one to one, and that each ticket refers to a fault,
+ * a colleague action or a variant that contains one.
  */
 function checkVariantTexts(
   language: string,

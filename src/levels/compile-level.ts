@@ -139,7 +139,7 @@ function toDisk({
   return { array, number, sizeMb: sizeToMb(size), ...kind };
 }
 
-/** `exchangePrepared` is shorthand for both ForestPrep and DomainPrep (E-39b). */
+/** Builds the Active Directory setup. `exchangePrepared` covers both ForestPrep and DomainPrep (E-39b). */
 function toDirectory({
   exchangePrepared,
   controller,

@@ -89,13 +89,13 @@ export interface ScriptedCommand {
   readonly waitMs: number;
   /** The maximum time to wait for the command to be allowed. After that, a rejection is final. */
   readonly patienceMs: number;
-  /** Wait until this objective is met. */
+  /** The ID of an objective that must be met before the step runs. */
   readonly untilObjective: string | null;
-  /** Wait until this fault or colleague action has occurred. */
+  /** The ID of a fault or colleague action that must occur before the step runs. */
   readonly untilFault?: string;
   /**
-   * Can contain `{hit}` (the latest fault's target) and `{survivor}` (the other node), which resolve at run
-   * time.
+   * The command to submit. Its fields can contain `{hit}` (the latest fault's target) and `{survivor}` (the
+   * other node), which resolve at run time.
    */
   readonly command: Command;
 }

@@ -7,9 +7,7 @@ export interface DeviceModel {
   readonly ports: readonly PartPort[];
   /** Whether the device has its own external connection, such as the wall outlet of a power strip or UPS. */
   readonly uplink: boolean;
-  /**
-   * Its status on the hardware compatibility list (L-49). Defaults to listed as part of a cluster solution.
-   */
+  /** The status on the hardware compatibility list (L-49). Defaults to certified for use in clusters. */
   readonly listing?: HardwareCertification;
   /** The number of accessible PCI slots. Defaults to none. */
   readonly slots?: number;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { durationPattern } from './units.ts';
 
-/** The second argument of `regex` is a format name, which is used to build the error message. */
+/** A duration string, such as `1h30m`. The second argument of `regex` names the format in error messages. */
 export const durationSchema = z
   .string()
   .regex(durationPattern, 'duration')

@@ -6,7 +6,7 @@ import { faultTargetSchema } from './fault-schema.ts';
 /** A form field in the level editor. */
 export interface FormField {
   readonly name: string;
-  /** `texts` is a list of strings. */
+  /** The kind of value that the field accepts. `texts` is a list of strings. */
   readonly type: 'number' | 'text' | 'texts' | 'choice';
   readonly choices: readonly string[];
   readonly optional: boolean;
@@ -40,7 +40,7 @@ function formsOf(union: z.ZodType): FormFieldsByKind {
   );
 }
 
-/** Returns null for fields that can be edited only in YAML, such as the sides of a network partition. */
+/** Returns a field's form type, or null if it can be edited only in YAML, such as a partition's sides. */
 function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] | null {
   if (choices !== undefined) return 'choice';
   if (type === 'integer' || type === 'number') return 'number';

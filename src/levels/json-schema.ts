@@ -14,7 +14,7 @@ export function levelJsonSchema(): Readonly<Record<string, unknown>> {
 /** A human-readable description of a field in an object schema. */
 export interface FieldDescription {
   readonly name: string;
-  /** For example `string`, `"NTFS" | "FAT32"`, `string[]`. */
+  /** The field's type as text, for example `string`, `"NTFS" | "FAT32"` or `string[]`. */
   readonly type: string;
   readonly optional: boolean;
 }

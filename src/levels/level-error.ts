@@ -96,7 +96,7 @@ export type SourceLocator = (path: LevelValuePath) => SourceLocation;
 
 /** An error in a level file. The code selects the message and the suggested fix. */
 export interface LevelError extends SourceLocation {
-  /** For example `devices[3].model`. */
+  /** The path of the invalid value within its file, for example `devices[3].model`. */
   readonly path: string;
   readonly code: LevelErrorCode;
   readonly params: Readonly<Record<string, string | number>>;

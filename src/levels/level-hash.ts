@@ -1,7 +1,7 @@
 import { hashOf } from '#kernel';
 import type { CompiledLevel } from './compiled-level.ts';
 
-/** Hashes the parts of a level that determine a run. Its id, texts and solution are not included. */
+/** Hashes the parts of a level that determine a run. Its texts and solution are not included. */
 export function levelHashOf({
   setup,
   horizonMs,

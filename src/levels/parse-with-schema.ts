@@ -5,7 +5,7 @@ import { kindsByUnion } from './level-schema.ts';
 import { suggestValue } from './suggest-value.ts';
 
 type Issue = z.core.$ZodIssue;
-/** The core types cover schemas from both `zod` and `zod/mini`. */
+/** Any schema, from either `zod` or `zod/mini`. */
 type Schema = z.core.$ZodType;
 
 /** Parses a value with a schema. On failure, adds an error for each issue and returns null. */

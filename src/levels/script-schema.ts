@@ -4,7 +4,7 @@ import { durationPattern } from './units.ts';
 const slug = z.string().regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug');
 const duration = z.string().regex(durationPattern, 'duration');
 
-/** Checks only for a `type`. The other fields are checked later against the command registry. */
+/** A script command. Only `type` is checked here. The command registry checks the other fields later. */
 export const scriptCommandSchema = z
   .looseObject({ type: z.string() })
   .describe('The command to run, including its type and fields.');

@@ -47,8 +47,8 @@ function checkIncidentIds(level: LevelFile, errors: LevelErrorCollector): void {
 }
 
 /**
- * Checks that variant IDs are unique, that the level has a `past` section if a variant adds setup steps, and
- * that each pool has enough variants.
+ * Checks that variant, fault and colleague action IDs are unique, that the level has a `past` section if a
+ * variant adds setup steps, and that each pool has enough variants.
  */
 export function checkVariants(level: LevelFile, errors: LevelErrorCollector): void {
   const seen = new Set<string>();

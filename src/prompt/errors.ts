@@ -95,7 +95,7 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'switch.nodesMissing': 87,
   'node.nothingToCleanUp': 5023,
   'quorum.typeCannot': 5021,
-  'quorum.localNeedsOneNode': 87,
+  'quorum.localNeedsOneNode': 87, // A local quorum requires a single-node cluster.
   'quorum.databaseFull': 112,
   'cluster.startedWithoutQuorum': 5023,
   'backup.mediaInvalid': 161,

@@ -19,8 +19,8 @@ export function findFilterByName(name: string): Program | undefined {
 }
 
 /**
- * Pipes a run's complete output through a filter. Only the filter's output is shown, and window effects are
- * suppressed.
+ * Returns a plan that pipes the complete output of `run` through a filter, such as `find`. Only the filter's
+ * output is shown, and window effects are suppressed.
  */
 export function pipeThrough(
   run: CommandLinePlan,

@@ -57,7 +57,7 @@ export type PromptEffect = 'none' | 'clear' | 'exit' | 'openBackup';
 
 /** An interpreted command line: the engine commands to submit, and how to report their result. */
 export interface CommandLinePlan {
-  /** Submit these in order, and stop at the first rejection. */
+  /** The engine commands. Submit them in order, and stop at the first rejection. */
   readonly commands: readonly Command[];
   /** Output to print before the commands are submitted. */
   readonly opening: readonly PromptOutputItem[];

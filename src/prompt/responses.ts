@@ -71,7 +71,7 @@ export interface CommandResponseOptions {
   readonly mapErrorCode?: (code: WindowsErrorCode) => WindowsErrorCode;
 }
 
-/** Creates the response for a command line that changes the world. */
+/** Creates a response that issues engine commands, optionally waits, and then prints the result or error. */
 export function commandResponse(plan: CommandResponseOptions): ProgramResponse {
   const { commands, opening = [], wait = null, getOutput, getFailureCode } = plan;
   const { formatError = systemErrorLines, mapErrorCode = (code) => code } = plan;

@@ -33,8 +33,8 @@ const untranslatedFormatter: PromptFormatter = {
 };
 
 /**
- * Interprets a command line without side effects. The caller submits the returned commands, waits if
- * required, and then calls `outcome`.
+ * Converts a typed command line to a plan, without side effects. The caller submits the plan's commands,
+ * waits if required, and then calls `outcome`.
  */
 export function interpretCommandLine(
   world: World,

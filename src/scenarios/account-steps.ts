@@ -20,8 +20,8 @@ type StepHandlers = {
 };
 
 /**
- * Converts logon and permission steps to commands (E-35, L-47, L-48). `logOn` defaults to the correct
- * password.
+ * Converts account, logon and permission steps to commands (E-35, L-47, L-48). `logOn` defaults to the
+ * correct password.
  */
 export const accountStepHandlers: StepHandlers = {
   createAccount: (name) => [

@@ -59,7 +59,7 @@ export function buildInitialLab(
   }
 }
 
-/** Base clusters from earlier scenarios. Worlds are immutable, so they are safe to reuse. */
+/** Caches base clusters by lab plan and seed. Worlds are immutable, so scenarios can share them. */
 const clusterCache = new Map<string, World>();
 const MAX_CACHED_CLUSTERS = 24;
 

@@ -51,8 +51,8 @@ function isWithin(mb: number, { atLeast, atMost }: Expectation['free'] = {}): bo
 }
 
 /**
- * Checks a shared volume's size, file system and mount path, and the computers that have it mounted (L-41,
- * L-57).
+ * Checks a shared volume's size, free space, file system and mount path, and the computers that have it
+ * mounted (L-41, L-57).
  */
 export function checkVolume(
   world: World,

@@ -158,7 +158,7 @@ function checkBackup(
   return isRight ? null : `the backup contains ${contents.join(', ')}`;
 }
 
-/** Checks the computer properties that are independent of cluster membership. */
+/** Checks a computer's power state, Exchange installation and domain membership. */
 function checkComputer(
   world: World,
   node: ComputerNode,
@@ -311,7 +311,7 @@ function checkStartOrder(
   return inOrder ? null : `the resources started in this order: ${order.join(', ')}`;
 }
 
-/** Checks a mailbox store, which defaults to the EVS's first store. */
+/** Checks a store's mount state and mailbox count. Defaults to the EVS's first mailbox store. */
 function checkStore(world: World, { store: where, mounted, mailboxes }: Expectation): ExpectationCheckResult {
   const evs = findEvsByName(world, where?.evs ?? '');
   const name = where?.store ?? `Mailbox Store (${where?.evs})`;

@@ -32,9 +32,7 @@ export type ScenarioFault = z.output<typeof faultSchema>;
 
 type Field = 'node' | 'network' | 'resource' | 'evs' | 'between';
 
-/**
- * The fields that identify each kind of target. For example, a port is identified by its node and network.
- */
+/** The scenario fields that identify each kind of fault target, such as `node` and `network` for a port. */
 const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
   node: ['node'],
   ownerOfEvs: [],

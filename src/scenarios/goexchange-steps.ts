@@ -74,8 +74,8 @@ const resultLabels: Readonly<Record<MaintenanceResult, Expectation['result']>> =
 };
 
 /**
- * Checks a run in a node's GOexchange history, selected by 1-based number. Defaults to the latest run
- * (GX-39).
+ * Checks the result of a run in a node's GOexchange history, selected by 1-based number. Defaults to the
+ * latest run (GX-39).
  */
 export function checkMaintenanceRun(
   world: World,

@@ -30,7 +30,10 @@ export type ExpectationCheckResult = string | null;
 /** The name that scenarios use for the storage array. */
 const ARRAY_ALIAS = 'array';
 
-/** Sets identical zones on both fabrics. Each zone contains the switch ports of its members (T-17). */
+/**
+ * Returns the commands that set identical zones on both Fibre Channel switches. Each zone contains the switch
+ * ports of its members (T-17).
+ */
 export function zoneCommands(
   zones: NonNullable<ScenarioStep['zones']>,
   { nodes }: LabPlan,

@@ -32,7 +32,7 @@ import type { GivenResource } from './scenario-schema.ts';
 const hourMs = 3_600_000;
 const account = { name: 'svc-cluster', password: 'Heart-8eat' };
 export const quorumLetter = 'Q';
-/** Drive letters for shared disks, excluding local drives and the quorum disk. */
+/** The drive letters available for shared data disks. Local drives and the quorum's letter are excluded. */
 const letters = [...'EFGHIJKLMNOPRSTUVWXYZ'];
 
 /** The Cluster service account password. */

@@ -17,7 +17,7 @@ export interface LabDefinition {
   readonly checks: readonly ScenarioStep[];
 }
 
-/** Builds the initial state, including the hardware for all steps, actions and checks. */
+/** Builds a definition's initial state, with the hardware that its steps need, but does not run them. */
 export function buildScenarioLab({
   given,
   steps,

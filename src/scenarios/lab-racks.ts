@@ -9,12 +9,12 @@ const RACK_UNITS = 42;
 /** Placeholder values for a device that has not been assigned a rack position. */
 export const defaultPlacement = { model: 'lab', rack: FIRST_RACK_NAME, unit: 1, heightUnits: 1 } as const;
 
-/** Bottom to top. Heavy devices go at the bottom, and cables run from above. */
+/** The order of device kinds in a rack, from bottom to top. Heavy devices go at the bottom. */
 const order: readonly DeviceSetup['deviceKind'][] = [
   ...(['storageArray', 'domainController', 'server', 'fcHub', 'fcSwitch', 'hub', 'lanSwitch'] as const),
 ];
 
-/** Assigns rack positions, grouping devices by kind. Power strips go in an adjacent rack. */
+/** Assigns rack positions, grouping devices by kind. The power strips (`feeds`) go in an adjacent rack. */
 export function assignRackPositions(
   machines: readonly DeviceSetup[],
   feeds: readonly DeviceSetup[],

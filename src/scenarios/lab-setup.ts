@@ -20,9 +20,9 @@ import { assignRackPositions, defaultPlacement } from './lab-racks.ts';
 import type { InitialState } from './scenario-schema.ts';
 
 const dayMs = 86_400_000;
-/** The lab is built at negative times, so that the scenario always starts at time 0. */
+/** The time at which building the lab begins. It is negative so that the scenario starts at time 0. */
 export const LAB_BUILD_START_MS = -6 * 3_600_000;
-/** Longer than any scenario. */
+/** The lab's time limit, which is longer than any scenario. */
 const deadlineMs = 400 * dayMs;
 
 /** The stages of preparing Active Directory for Exchange (E-39b). */
@@ -35,7 +35,7 @@ const preparedParts = {
 /** The contents of a lab. `networks` is in adapter order, and `disks` includes the quorum disk. */
 export interface LabPlan {
   readonly nodes: readonly string[];
-  /** The first `members` entries in `nodes` belong to the cluster when the scenario starts. */
+  /** The number of computers, from the start of `nodes`, that are cluster members initially. */
   readonly members: number;
   readonly networks: readonly string[];
   readonly quorum: 'disk' | 'local' | 'mns';
@@ -49,7 +49,7 @@ export interface LabPlan {
   /** Computers that are not joined to the domain. */
   readonly outsideDomain: readonly string[];
   readonly exchange: boolean;
-  /** Selects Exchange 2000. Null selects Exchange 2003 (E-77). */
+  /** The Exchange version to install: `2000`, or null for Exchange 2003 (E-77). */
   readonly version: '2000' | null;
   /** SMTP domains of recipient policies (E-36). */
   readonly recipientPolicies: readonly string[];
@@ -83,14 +83,14 @@ export function getPublicNetworkName({ networks }: LabPlan): string {
 }
 
 export const switchNameFor = (network: string): string => `SW-${network}`;
-/** Each device has a dedicated power strip, so that it can lose power independently. */
+/** Returns the name of a device's dedicated power strip, which lets it lose power independently. */
 export const powerStripNameFor = (device: string): string => `FEED-${device}`;
 /** Returns the port name of the adapter that connects each computer to `network`. */
 export const adapterNameFor = ({ networks }: LabPlan, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;
-/** The domain controller is also the DNS server and hosts the file share witness. */
+/** The name of the domain controller, which is also the DNS server and hosts the file share witness. */
 export const DOMAIN_CONTROLLER_NAME = 'DC';
-/** The file share witness (Q-37). */
+/** The UNC path of the file share witness (Q-37). */
 export const witnessShare = `\\\\${DOMAIN_CONTROLLER_NAME}\\witness`;
 /** The storage array that provides all shared disks. */
 export const STORAGE_ARRAY_NAME = 'ARRAY';
@@ -327,7 +327,7 @@ const labShelf: Shelf = {
   cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
 };
 
-/** One port per computer plus one for the array, with a minimum of eight. */
+/** The port count of a Fibre Channel switch or hub: one per computer plus the array, and at least eight. */
 const fibrePortCount = ({ nodes }: LabPlan): number => Math.max(8, nodes.length + 1);
 
 function lanSwitch(plan: LabPlan, network: string): DeviceSetup {

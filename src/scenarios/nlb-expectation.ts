@@ -2,10 +2,10 @@ import { findNlbHostByName, hostTrafficShare, nlbHostStatus, type World } from '
 import type { ExpectationCheckResult } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
-/** Values up to 1 are fractions. Larger values are percentages. */
+/** Converts a share to a fraction. Values up to 1 are already fractions, and larger ones are percentages. */
 const toFraction = (number: number): number => (number > 1 ? number / 100 : number);
 
-/** Allows for floating-point error in shares such as one third. */
+/** The tolerance for comparing traffic shares, which absorbs floating-point error. */
 const EPSILON = 1e-9;
 
 /**

@@ -38,7 +38,7 @@ const loads = perHost(z.union([z.number().int(), z.literal('equal')]));
 
 const portRule = z.strictObject({
   port: port.optional(),
-  /** `443` or `80-443`. */
+  /** A port or a port range, such as `443` or `80-443`. */
   ports: z.union([port, z.string().regex(/^\d{1,5}-\d{1,5}$/)]).optional(),
   from: port.optional(),
   to: port.optional(),
@@ -57,7 +57,7 @@ const host = z.union([
   name,
   z.strictObject({
     name,
-    /** For example, `{name: "H{n}", count: 3}` expands to three hosts. */
+    /** The number of hosts to generate. For example, `{name: "H{n}", count: 3}` yields H1, H2 and H3. */
     count: z.number().int().min(1).max(33).optional(),
     priority: z.number().int().optional(),
     initialState: initialState.optional(),
@@ -127,7 +127,7 @@ function rangeOf({ port: one, ports, from, to }: GivenPortRule): readonly [numbe
 
 /**
  * Converts a port rule to the engine's format. Omitted fields match the default port rule (B-15), except that
- * a rule without affinity defaults to TCP only (B-16).
+ * a rule with affinity None defaults to TCP only (B-16).
  */
 export function toNlbPortRule(given: GivenPortRule, common: GivenNlb['affinity'] = undefined): NlbPortRule {
   const [first, last] = rangeOf(given);

@@ -82,7 +82,7 @@ function toFailback(value: NonNullable<GroupSettings['failback']>): FailbackPoli
   return typeof value === 'string' ? { kind: value } : { kind: 'window', ...value };
 }
 
-/** Maps two flags to the three restart options on the property sheet (R-39). */
+/** Maps `restart` and `affectGroup` to one of the three restart options on the property sheet (R-39). */
 function restartAction({ restart, affectGroup }: ResourceSettings): RestartAction | undefined {
   if (restart === undefined && affectGroup === undefined) return undefined;
   if (restart === false) return 'doNotRestart';

@@ -172,7 +172,10 @@ class StepRunner {
     };
   }
 
-  /** Also accepts a transient state that the previous step entered and left at the current time. */
+  /**
+   * Runs a `within` step: advances time until the expectation is met or the time limit expires. Also accepts
+   * a transient state that the previous step entered and left at the current time.
+   */
   #within({ time, expect }: NonNullable<ScenarioStep['within']>): ExpectationCheckResult {
     const { events, now } = this.#world;
     const sinceEvent = now === this.#lastRequest ? this.#eventsBefore : events.length;
@@ -228,7 +231,7 @@ class StepRunner {
     return null;
   }
 
-  /** Takes a few simulated seconds, because the network name and disk must come online first (E-29). */
+  /** Creates an EVS. This advances time, because the network name and disk must come online first (E-29). */
   #createEvs(evs: GivenEvs): ExpectationCheckResult {
     try {
       buildEvs(new LabBuilder(this.#lab.stage, this.#lab.plan), evs);
@@ -239,7 +242,7 @@ class StepRunner {
     }
   }
 
-  /** Runs the step on a copy of the lab, so that commands accepted before the rejection have no effect. */
+  /** Checks that a step is rejected. It runs on a copy of the lab, so accepted commands have no effect. */
   #expectRejection({ step, code }: NonNullable<ScenarioStep['refused']>): ExpectationCheckResult {
     const trial: ScenarioLab = { ...this.#lab, stage: worldToScriptTarget(this.#world) };
     if (step.run !== undefined) return expectCommandLineFailure(trial, step.run, code);

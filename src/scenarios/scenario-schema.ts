@@ -117,7 +117,7 @@ const givenSchema = z.strictObject({
   profile: z.enum(['exchange2003', 'exchange2000']).optional(),
   startsAt: clock.optional(),
   seed: z.number().int().min(0).max(0xffffffff).optional(),
-  /** Empty if the scenario has only an NLB cluster. */
+  /** The cluster nodes. Empty if the scenario has only an NLB cluster or non-clustered computers. */
   nodes: z.array(nodeSchema).max(8),
   quorum: quorumSchema.optional(),
   prepared: z.enum(['none', 'forest', 'all']).optional(),

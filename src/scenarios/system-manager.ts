@@ -49,7 +49,7 @@ const fields = z.strictObject({
 /** An Exchange System Manager action as written in a scenario. */
 export type SystemManagerStep = z.output<typeof fields>;
 
-/** Requires each action to have all of its required fields and no others. */
+/** The schema for an Exchange System Manager step, which must have exactly the fields of its action. */
 export const systemManagerStepSchema = fields.refine(
   (step) => parseCommand(commandValue(step, 'A')).ok,
   'Include all required fields and remove any that do not apply to this action.',
@@ -72,7 +72,7 @@ const storeActions: readonly string[] = [
   'setDefaultPublicStore',
 ];
 
-/** Omitted names default to a new server's first storage group and mailbox store. */
+/** Builds a step's unvalidated command. Omitted names default to the first storage group and store. */
 function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string): unknown {
   const { server, toServer = server } = rest;
   const group = { storageGroup: firstGroup };

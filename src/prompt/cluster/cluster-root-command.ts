@@ -39,12 +39,12 @@ const properties: readonly PropertySpec<Cluster, never>[] = [
   { name: 'Description', kind: 'S', read: () => '' },
   { name: 'DefaultNetworkRole', kind: 'D', read: () => 3 },
   { name: 'EnableEventLogReplication', kind: 'D', read: () => 1 },
-  { name: 'QuorumArbitrationTimeMax', kind: 'D', read: () => 20 }, // Q-19
-  { name: 'QuorumArbitrationTimeMin', kind: 'D', read: () => 7 }, // Q-16
+  { name: 'QuorumArbitrationTimeMax', kind: 'D', read: () => 20 }, // Seconds (Q-19)
+  { name: 'QuorumArbitrationTimeMin', kind: 'D', read: () => 7 }, // Seconds (Q-16)
 ];
 
 const privateProperties: readonly PropertySpec<Cluster, never>[] = [
-  { name: 'ClusSvcHeartbeatTimeout', kind: 'D', read: () => 60 }, // N-34
+  { name: 'ClusSvcHeartbeatTimeout', kind: 'D', read: () => 60 }, // Seconds (N-34)
   { name: 'HangRecoveryAction', kind: 'D', read: () => 2 }, // N-36
 ];
 
@@ -105,8 +105,8 @@ export const clusterRootCommand: SubcommandSpec = {
 };
 
 /**
- * Parses `CORP\clussvc`, `clussvc@corp.example` or `clussvc`. In the local domain, all three resolve to the
- * same account.
+ * Splits `CORP\clussvc`, `clussvc@corp.example` or `clussvc` into an account and a domain. In the local
+ * domain, all three resolve to the same account.
  */
 function parseAccountName(world: World, user: string): { readonly account: string; readonly domain: string } {
   const [before = '', after] = user.split('\\');

@@ -41,7 +41,7 @@ export interface SubcommandCall {
 /** Defines the options and actions of a cluster.exe subcommand. */
 export interface SubcommandSpec {
   readonly options: OptionSpecs;
-  /** The default action. */
+  /** The ID of the action that runs if the command line does not specify one. */
   readonly fallback: string;
   /** Actions that can be combined on one command line and are merged into a single engine command. */
   readonly together: readonly string[];

@@ -16,7 +16,7 @@ export interface PropertySpec<Row, Patch> {
   /** The type code shown in listings: DWORD, string or multi-string. */
   readonly kind: 'D' | 'S' | 'M';
   readonly read: (world: World, row: Row) => PropertyValue;
-  /** Omitted for read-only properties. Returns null if the value is out of range. */
+  /** Converts a new value to a patch, or to null if it is out of range. Omitted for read-only properties. */
   readonly write?: (value: never) => Patch | null;
   /** The default value, which `=usedefault` restores. */
   readonly usual?: PropertyValue;

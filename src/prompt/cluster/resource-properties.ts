@@ -25,8 +25,8 @@ function driveOf(world: World, id: DiskId | undefined): string {
 }
 
 /**
- * Defines a polling interval. "Use the resource type's value" is the maximum DWORD in cluster.exe and 0 in
- * the engine command (R-33).
+ * Defines a LooksAlive or IsAlive poll interval property. "Use the resource type's value" is the maximum
+ * DWORD in cluster.exe and 0 in the engine command (R-33).
  */
 const intervalProperty = (
   name: string,
@@ -157,7 +157,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
   ],
   'Network Name': [
     stringProperty('Name', 'networkName'),
-    booleanProperty('RequireDNS', 'requireDns', 0),
+    booleanProperty('RequireDNS', 'requireDns', 0), // Whether DNS registration must succeed
     booleanProperty('RequireKerberos', 'requireKerberos', 0),
   ],
   'Physical Disk': [
@@ -201,7 +201,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
     booleanProperty('UseNetworkName', 'useNetworkName', 0),
   ],
   'Generic Script': [stringProperty('ScriptFilepath', 'scriptFilePath')],
-  'Majority Node Set': [stringProperty('MNSFileShare', 'mnsFileShare')],
+  'Majority Node Set': [stringProperty('MNSFileShare', 'mnsFileShare')], // File share witness
   'Microsoft Exchange System Attendant': [
     stringProperty('AdministrativeGroup', 'administrativeGroup'),
     stringProperty('RoutingGroup', 'routingGroup'),

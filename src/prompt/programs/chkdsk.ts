@@ -3,7 +3,7 @@ import type { Program } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
-/** The reported size of drive C. */
+/** The size that chkdsk reports for the system drive, C:. */
 const SYSTEM_DRIVE_MB = 34_700;
 
 /** Simulates `chkdsk [drive:] [/f]`. A volume that is online in the cluster cannot be locked for repair. */

@@ -57,7 +57,7 @@ function nameOn(world: World, address: Resource): string | null {
 export const isDottedQuad = (text: string): boolean =>
   /^\d{1,3}(\.\d{1,3}){3}$/.test(text) && text.split('.').every((part) => Number(part) <= 255);
 
-/** Resolves a host name from the given node. Returns null if resolution fails. */
+/** Resolves a host name to an IP address, as the given node would. Returns null if resolution fails. */
 export function resolveTypedHostName(world: World, from: ComputerNode, typed: string): string | null {
   const host = typed.toLowerCase();
   if (isDottedQuad(host)) return host;
@@ -78,7 +78,7 @@ export function resolveTypedHostName(world: World, from: ComputerNode, typed: st
   return addresses?.find((address) => address !== undefined) ?? null;
 }
 
-/** A computer's own name resolves to the first connection in its binding order (W-37). */
+/** Returns the first address in a computer's binding order, which its own name resolves to (W-37). */
 function firstBound(world: World, node: ComputerNode): string | null {
   return nicsInBindingOrder(world, node).find((nic) => nic.address !== '')?.address ?? null;
 }
@@ -143,8 +143,8 @@ function canCommunicate(world: World, mine: Nic, theirs: Nic): boolean {
 }
 
 /**
- * An unanswered request times out if the sender has a working adapter. Otherwise, the destination is
- * unreachable.
+ * Returns the result of an unanswered ping: a timeout if the sender has a working adapter, otherwise
+ * "destination unreachable".
  */
 function noReplyResult(world: World, localNics: readonly Nic[]): IcmpEchoResult {
   return localNics.some((nic) => isNicOperational(world, nic)) ? 'timedOut' : 'unreachable';

@@ -72,7 +72,7 @@ function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean):
   ];
 }
 
-/** The first WINS server is the primary one; all others are secondary. */
+/** Lists an adapter's WINS servers. The first is the primary server, and all others are secondary. */
 function winsLines({ wins = [] }: Nic): readonly PromptOutputItem[] {
   return wins.map((server, index) =>
     field(index === 0 ? 'ipconfig.primaryWins' : 'ipconfig.secondaryWins', server),

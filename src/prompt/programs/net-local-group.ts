@@ -11,7 +11,7 @@ import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from
 import { stripQuotes } from '../tokens.ts';
 import { netErrorResponse } from './net-service.ts';
 
-/** The group names in German Windows. They are always accepted, so scripts work in any interface language. */
+/** Maps German group names to English. Both are always accepted, so scripts work in any language. */
 const englishByGermanName: Readonly<Record<string, string>> = {
   administratoren: localAdministratorsGroup,
   'domänen-admins': 'Domain Admins',

@@ -101,8 +101,8 @@ function isStarted(world: World, name: string): boolean {
 }
 
 /**
- * Handles services other than the Cluster service. They are always running and cannot be stopped, because
- * other services depend on them (C-13).
+ * Returns the error for starting or stopping any service other than the Cluster service. Known services are
+ * always running and cannot be stopped, because others depend on them (C-13).
  */
 function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): ProgramResponse {
   const known = [

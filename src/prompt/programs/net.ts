@@ -65,7 +65,7 @@ function listStartedServices({ world, at }: ProgramCall): ProgramResponse {
   ]);
 }
 
-/** The simulated `net use` only checks that the share is reachable. It does not store a mapping. */
+/** Simulates `net use`. It only checks that the share is reachable and does not store a mapping. */
 function netUse({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
   const plain = words.map(stripQuotes);
   if (plain.length === 0) return outputResponse([messageLine('net.noEntries')]);

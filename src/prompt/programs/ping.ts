@@ -8,7 +8,7 @@ import { isDottedQuad, resolveTypedHostName, sendEchoRequest } from './hosts.ts'
 const numericOptions = ['n', 'l', 'i', 'v', 'r', 's', 'w'];
 const flags = ['t', 'a', 'f'];
 const DEFAULT_COUNT = 4;
-/** Caps `-n` so that the output does not flood the window. */
+/** The maximum number of echo requests (`-n`), so that the output does not flood the window. */
 const MAX_COUNT = 100;
 
 interface Request {

@@ -120,7 +120,7 @@ function tree(node: ComputerNode, key: string): readonly PromptOutputItem[] {
   return [...listing(node, key), ...childrenOf(node, key).flatMap((child) => tree(node, child))];
 }
 
-/** The real reg.exe prompts before overwriting a value. This version cannot prompt, so it requires `/f`. */
+/** Handles `reg add`. Overwriting a value requires `/f`, because this version cannot ask for confirmation. */
 function add(node: ComputerNode, { key, name, valueType, data, force }: RegOptions): ProgramResponse {
   if (name === null) return errorResponse(messageLine('reg.incomplete'));
   const exists = listRegistryKeyValues(node, key).some((one) => sameName(one.name, name));

@@ -32,7 +32,7 @@ export const shellBuiltins = {
   'cd\\': ({ at }) => changeFolder(at, '\\'),
 } as const satisfies Readonly<Record<string, Program>>;
 
-/** Creates a drive change command, such as `Q:`. The drive must be mounted on this server. */
+/** Creates the program that switches to a drive, such as `Q:`. The drive must be mounted on this server. */
 export const changeDrive =
   (letter: string): Program =>
   ({ world, at }) => {
