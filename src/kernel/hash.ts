@@ -83,8 +83,8 @@ interface HashedMember {
 const OBJECT_START = absorb(INITIAL_STATE, '{');
 
 /**
- * Computes `hashOf` for successive versions of an object, and reuses the work for unchanged members. Members must not be
- * modified in place, except that an array may grow.
+ * Computes `hashOf` for successive versions of an object, and reuses the work for unchanged members. Members
+ * must not be modified in place, except that an array may grow.
  */
 export class IncrementalHasher {
   private readonly members = new Map<string, HashedMember>();

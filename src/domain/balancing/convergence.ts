@@ -50,8 +50,8 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
 }
 
 /**
- * Detects NLB membership changes. Administrative changes start convergence immediately. An unreachable host
- * is detected only after five missed heartbeats.
+ * Starts convergence if the set of active hosts has changed: immediately after an administrative change, or
+ * after five missed heartbeats if a host is unreachable. Also resets the state of restarted hosts.
  */
 export function detectNlbMembershipChanges(tx: Tx): void {
   if (tx.world.nlb === undefined) return;

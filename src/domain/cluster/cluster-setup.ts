@@ -68,7 +68,10 @@ function grantServiceAccountRights(tx: Tx, id: NodeId, account: string): void {
   tx.patch('node', id, { userRights: granted });
 }
 
-/** Marks the node as a member and assigns its node number. Numbers are never reused (N-31). */
+/**
+ * Makes the node a member, assigns it a node number that is never reused (N-31), and grants the Cluster
+ * service account its rights on the node.
+ */
 export function markNodeAsMember(tx: Tx, node: NodeId): void {
   const { cluster } = tx.world;
   if (cluster === null) return;

@@ -123,7 +123,7 @@ export function listClusterPartitions(world: World): readonly (readonly NodeId[]
   return parts;
 }
 
-/** Whether the cluster is running but is partitioned or has a failed member. */
+/** Whether the cluster is partitioned or has a failed member that a regroup has not removed yet. */
 export function hasUnreachableMembers(world: World): boolean {
   const agreed = listAgreedMemberIds(world);
   const serving = listOperationalMemberIds(world);
@@ -145,7 +145,7 @@ export function diagnoseInterface(
   if (!agreed.includes(node) || network.role === 'disabled')
     return { verdict: 'unavailable', mediaLost: false }; // W-4
   const nic = findNicOnNetwork(world, node, network);
-  if (nic === undefined) return { verdict: 'unavailable', mediaLost: false }; // I-5: it has no interface there
+  if (nic === undefined) return { verdict: 'unavailable', mediaLost: false }; // I-5: no adapter there
   const serving = isNodeOperational(world, node);
   const linked = serving && nicHasLink(world, nic);
   const mediaLost = serving && !linked;

@@ -72,9 +72,9 @@ export interface Group {
   readonly description: string;
   readonly owner: NodeId;
   readonly preferredOwners: readonly NodeId[];
-  /** P-1. */
+  /** The maximum number of failovers within the failover period (P-1). */
   readonly failoverThreshold: number;
-  /** In hours, as on the property sheet (P-2). */
+  /** The period over which failovers are counted, in hours as on the property sheet (P-2). */
   readonly failoverPeriodHours: number;
   readonly failback: FailbackPolicy;
   readonly antiAffinityClasses: readonly string[];
@@ -115,7 +115,7 @@ export type ResourceTypeName =
   | 'Microsoft Exchange POP3 Server Instance'
   | 'Microsoft Exchange IMAP4 Server Instance';
 
-/** Overrides for a scripted resource's normal behavior. */
+/** Overrides for how a resource starts and stops in a test scenario. */
 export interface ScriptedResourceBehavior {
   readonly onlineAfterMs?: number;
   /** The interval between status reports while pending. If absent, it sends none. */
@@ -171,20 +171,20 @@ export interface Resource {
   readonly resourceType: ResourceTypeName;
   readonly group: GroupId;
   readonly dependsOn: readonly ResourceId[];
-  /** In the order in which the nodes were added. */
+  /** The nodes that can host the resource, in the order in which they were added. */
   readonly possibleOwners: readonly NodeId[];
   readonly restartAction: RestartAction;
-  /** */
+  /** The maximum number of restarts on one node within the restart period. */
   readonly restartThreshold: number;
-  /** */
+  /** The period over which failures are counted toward the restart threshold. */
   readonly restartPeriodMs: number;
-  /** Null disables the retry, which is the Windows Server 2003 default (Z-4). */
+  /** The delay before a failed resource is tried again. Null, the 2003 default, means never (Z-4). */
   readonly retryPeriodMs: number | null;
-  /** */
+  /** How long the resource can stay pending without reporting its status. */
   readonly pendingTimeoutMs: number;
-  /** Null selects the resource type's interval. */
+  /** The LooksAlive polling interval. Null selects the resource type's interval. */
   readonly looksAliveMs: number | null;
-  /** Null selects the resource type's interval. */
+  /** The IsAlive polling interval. Null selects the resource type's interval. */
   readonly isAliveMs: number | null;
   readonly separateMonitor: boolean;
   /**

@@ -23,8 +23,8 @@ type Parsed<T> = T extends readonly (infer E)[]
 type OptionalOf<T, K extends keyof T> = Record<never, never> extends Pick<T, K> ? undefined : never;
 
 /**
- * Requires a schema for every field, including optional ones. Otherwise, a field would work during play but
- * be lost from saves.
+ * Maps every command field, including optional ones, to its schema. A field without a schema would work
+ * during play but be lost from saves.
  */
 type FieldSchemas<C extends BaseCommand> = {
   readonly [K in Exclude<keyof C, 'type'>]-?: z.ZodMiniType<Parsed<C[K]> | OptionalOf<C, K>>;

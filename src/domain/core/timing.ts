@@ -4,9 +4,9 @@ export interface TimingProfile {
   readonly bootMs: number;
   /** The duration of a clean Windows shutdown [SIM]. */
   readonly shutdownMs: number;
-  /** An interface is considered lost after two missed heartbeats (W-5). */
+  /** The time until an interface is considered lost: two missed heartbeats (W-5). */
   readonly interfaceLostMs: number;
-  /** A node is considered lost after six missed heartbeats (W-6). */
+  /** The time until a node is considered lost: six missed heartbeats (W-6). */
   readonly nodeLostMs: number;
   /** The duration of each of the five regroup stages (W-24). */
   readonly regroupMs: number;
@@ -24,7 +24,7 @@ export interface TimingProfile {
   readonly formMs: number;
   /** The time to stop the Cluster service after its groups have moved [SIM]. */
   readonly serviceStopMs: number;
-  /** N-34: ClusSvcHeartbeatTimeout. */
+  /** How long the Cluster service can hang before it is terminated: ClusSvcHeartbeatTimeout (N-34). */
   readonly serviceHangMs: number;
   /** How long a Fibre Channel loop is unavailable after a device joins or leaves (T-16). */
   readonly loopInitialisationMs: number;

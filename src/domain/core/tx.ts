@@ -79,7 +79,7 @@ export class Tx {
   private readonly stepped = new Map<string, Set<string>>();
   private readonly own: CopyOnWriteTables;
 
-  /** `own` holds the tables that earlier transactions in the same batch have already copied. */
+  /** Starts a transaction. `own` holds the tables that earlier transactions in the batch already copied. */
   constructor(world: World, cause: Cause, own = new CopyOnWriteTables()) {
     this.world = world;
     this.before = world;

@@ -78,7 +78,10 @@ export function advanceWorldTo(world: World, until: SimTime, own = new CopyOnWri
   return { ...next, now: until };
 }
 
-/** Executes a logged command or records its rejection. `world.now` must equal the envelope's timestamp. */
+/**
+ * Validates and executes a logged command, or records its rejection, and returns the new world and the
+ * verdict. `world.now` must equal the entry's timestamp.
+ */
 export function executeCommand(
   world: World,
   envelope: CommandLogEntry<Command>,

@@ -10,7 +10,7 @@ export type Migration = (world: OldWorld) => OldWorld;
 /** A target rules version and the migrations that lead to it. */
 export interface MigrationTarget {
   readonly version: number;
-  /** Keyed by source version. Never change a released migration; add a new one instead. */
+  /** The migrations, keyed by source version. Never change a released one; add a new one instead. */
   readonly migrations: Readonly<Record<number, Migration>>;
 }
 

@@ -28,8 +28,8 @@ function needsSourceComputer(command: Command, node: string): boolean {
 }
 
 /**
- * Records the computer that issues a command, so that the permissions of its logged-on user apply (E-35,
- * L-47).
+ * Returns the command with `from` set to the issuing computer, so that its logged-on user's permissions apply
+ * (E-35, L-47). Commands that need no source computer, or already have one, are returned unchanged.
  */
 export function withSourceComputer(command: Command, node: string): Command {
   if ('from' in command || !needsSourceComputer(command, node)) return command;

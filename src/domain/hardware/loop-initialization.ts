@@ -20,8 +20,8 @@ function hubsOnLoop(world: World, hub: DeviceId): readonly DeviceId[] {
 }
 
 /**
- * Reinitializes a Fibre Channel loop after a device joins or leaves it. I/O pauses for every device on the
- * loop until initialization finishes (T-16).
+ * Reinitializes a Fibre Channel loop after a link on a hub port changes, and ignores other ports. I/O pauses
+ * for every device on the loop until initialization finishes (T-16).
  */
 export function startLoopInitialization(tx: Tx, port: PortId): void {
   const row = tx.find('port', port);

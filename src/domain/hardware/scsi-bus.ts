@@ -6,7 +6,7 @@ import type { Cable, Device, Port } from './world.ts';
 /** The reason a SCSI bus does not work: a duplicate ID or incorrect termination (T-15). */
 export type ScsiBusProblem = 'scsiId' | 'termination';
 
-/** All controllers ship with the highest-priority ID, so two unconfigured controllers on a bus conflict. */
+/** The factory SCSI ID of every controller, so two unconfigured controllers on a bus conflict. */
 const DEFAULT_CONTROLLER_ID = 7;
 const DEFAULT_ARRAY_ID = 0;
 

@@ -24,7 +24,7 @@ export interface WiringGraph {
   readonly reach: ReadonlyMap<PortId, ReadonlySet<DeviceId>>;
 }
 
-/** The graph depends only on three immutable tables, so it is cached until one of them is replaced. */
+/** Caches the wiring graph until the device, port or cable table is replaced. */
 const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: WiringGraph }>();
 
 /** Returns the current power, link and segment state (L-60 to L-65). */
@@ -47,7 +47,7 @@ export function isPowerSource(device: Device): boolean {
   return device.deviceKind === 'powerStrip' || device.deviceKind === 'ups';
 }
 
-/** Servers and storage arrays have a power button. Other devices run whenever they have power. */
+/** Whether the device has a power button, as servers, domain controllers and storage arrays do. */
 export function hasPowerButton(device: Device): boolean {
   return (
     device.deviceKind === 'server' ||

@@ -8,7 +8,7 @@ import { findNlbHostByName, getHostPortSettings, nlbPortActions, ruleForPort } f
 import type { NlbHostPort, NlbPortAction, NlbPortRule } from '../world.ts';
 import { checkNlbHostExists, checkPortHasRule, getNlbCluster } from './nlb-support.ts';
 
-/** Applies to the rule that covers `port`, or to every rule if `port` is `all`. */
+/** Enables, disables or drains the rule that covers `port`, or every rule if `port` is `all`. */
 export interface ControlNlbPort {
   readonly type: 'controlNlbPort';
   readonly node: string;

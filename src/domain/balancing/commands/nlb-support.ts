@@ -55,7 +55,7 @@ export function findNlbAdapter(world: World, { node: name, adapter }: NlbHostFie
 
 /**
  * Checks that a computer can become an NLB host. It must be running, must not be a server cluster node
- * (L-59), and needs an adapter with a static IP address (L-58).
+ * (L-59), and needs an unused host priority and a static IP address in the cluster's subnet (L-58).
  */
 export function checkNewNlbHost(
   world: World,

@@ -7,7 +7,10 @@ import { findNlbHostByName, getHostPortSettings, ruleForPort } from '../hosts.ts
 import type { NlbHostPort } from '../world.ts';
 import { checkNlbHostExists, checkPortHasRule, getNlbCluster, MAX_NLB_HOSTS } from './nlb-support.ts';
 
-/** Applies to the rule that covers `port`. A null `load` means equal load. Omitted fields are unchanged. */
+/**
+ * A host's new settings for the rule that covers `port`. A null `load` means equal load. Omitted fields are
+ * unchanged.
+ */
 export interface SetNlbHostPort {
   readonly type: 'setNlbHostPort';
   readonly node: string;

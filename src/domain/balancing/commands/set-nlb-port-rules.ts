@@ -7,7 +7,7 @@ import { findNlbHostByName } from '../hosts.ts';
 import type { NlbHost, NlbPortRule } from '../world.ts';
 import { checkNlbHostExists, checkPortRules, getNlbCluster, portRulesSchema } from './nlb-support.ts';
 
-/** Applies to all hosts, or only to `node` if it is specified (B-9). */
+/** Replaces the port rules on all hosts, or only on `node` if it is specified (B-9). */
 export interface SetNlbPortRules {
   readonly type: 'setNlbPortRules';
   readonly rules: NlbPortRule[];

@@ -14,7 +14,7 @@ import {
   createParentAnalysisTask,
 } from './task.ts';
 
-/** L-3, L-4. */
+/** The maximum number of nodes in a cluster (L-3, L-4). */
 const maxNodes = 8;
 
 /** Returns the nodes whose Cluster service is running and that can therefore sponsor a joining node. */
@@ -57,7 +57,10 @@ function membershipTask(world: World, name: string): AnalysisTask {
   });
 }
 
-/** Checks that a new cluster's name is available, or that the existing cluster can accept the nodes. */
+/**
+ * Checks that a new cluster's name is available, or that the existing cluster is running and has room for the
+ * nodes. In both cases, also checks that none of the computers is already a cluster node.
+ */
 export function analyzeExistingCluster(world: World, request: AnalysisRequest): AnalysisTask {
   const children = [
     clusterNameTask(world, request),
@@ -95,7 +98,7 @@ function connectionTasks(world: World, request: AnalysisRequest, name: string): 
   return [reached, directoryTask(world, node)];
 }
 
-/** Checks that each computer exists and is reachable. */
+/** Checks that each computer exists, is running and reachable, and can reach the domain controller. */
 export function analyzeConnectivity(world: World, request: AnalysisRequest): AnalysisTask {
   const children = request.nodes.map((name) =>
     createParentAnalysisTask('node', { node: name }, connectionTasks(world, request, name)),
@@ -115,7 +118,7 @@ function editionTask(world: World, node: ComputerNode): AnalysisTask {
     : createAnalysisFinding('edition.fits', 'ok', params);
 }
 
-/** All nodes should have the same service pack (F-30). The check is skipped if none has one. */
+/** Compares the node's service pack with the other nodes' (F-30). Reports nothing if none has one. */
 function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTask[] {
   const own = node.servicePack ?? 0;
   const others = listClusterNodes(world).filter((other) => other.id !== node.id);

@@ -19,7 +19,7 @@ import {
   createParentAnalysisTask,
 } from './task.ts';
 
-/** */
+/** The minimum size of a quorum disk. */
 const minimumQuorumMb = 50;
 
 /**
@@ -41,7 +41,7 @@ export function suitableQuorumDisks(world: World, nodeNames: readonly string[]):
   );
 }
 
-/** Returns the wizard's default: the smallest NTFS disk that is larger than 50 MB. */
+/** Returns the wizard's default quorum disk: the smallest suitable disk larger than 50 MB. */
 export function defaultQuorumDisk(world: World, nodeNames: readonly string[]): Disk | null {
   const large = suitableQuorumDisks(world, nodeNames).filter(
     ({ sizeMb, volume }) => sizeMb > minimumQuorumMb && volume?.letter !== '',

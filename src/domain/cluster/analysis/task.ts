@@ -47,7 +47,7 @@ export const analysisCodes = [
 
   /** Heading for the node eligibility checks. */
   'feasibility',
-  /** L-3, L-4: Enterprise or Datacenter. */
+  /** The Windows edition supports clustering: Enterprise or Datacenter (L-3, L-4). */
   'edition.fits',
   /** L-1, L-2: this edition has no Cluster service. */
   'edition.cannotCluster',
@@ -81,19 +81,19 @@ export const analysisCodes = [
   'connection',
   /** The connection passed all checks. */
   'connection.fits',
-  /** W-29: no static address. */
+  /** The connection has no static IP address (W-29). */
   'address.notStatic',
   /** V-54: another computer has the address. */
   'address.conflict',
   /** There is no link, because the cable or the link partner is missing (W-20). */
   'connection.noLink',
-  /** W-30: a gateway on the private connection. */
+  /** The private connection has a default gateway, but should not (W-30). */
   'private.gateway',
-  /** W-31: a DNS server on the private connection. */
+  /** The private connection has a DNS server, but should not (W-31). */
   'private.dns',
   /** W-32: the private connection registers in DNS. */
   'private.registersInDns',
-  /** W-33: NetBIOS on the private connection. */
+  /** NetBIOS is enabled on the private connection, but should not be (W-33). */
   'private.netbios',
   /** W-36: the private connection is a team of adapters. */
   'private.teamed',
@@ -148,7 +148,7 @@ export const analysisCodes = [
   'disk.dynamic',
   /** A GPT disk cannot be a cluster disk (L-33). */
   'disk.gpt',
-  /** L-32: no volume yet; params: disk. */
+  /** The disk has no formatted volume yet (L-32); params: disk. */
   'disk.notFormatted',
   /** The volume does not use NTFS (L-32); params: node, disk, volume, fileSystem. */
   'disk.notNtfs',
@@ -161,7 +161,7 @@ export const analysisCodes = [
   'disk.exposed',
   /** A suitable quorum disk was found (Q-7); params: letter. */
   'quorum.found',
-  /** Q-7: no NTFS disk of 50 MB or more; a local quorum would allow one node only. */
+  /** No disk is suitable for the quorum, so a local quorum is used, which allows only one node (Q-7). */
   'quorum.noSharedDisk',
   'quorum.withoutDisk',
   /** The selected disk cannot be the quorum disk (Q-7); params: letter. */
@@ -172,7 +172,7 @@ export const analysisCodes = [
 
 export type AnalysisCode = (typeof analysisCodes)[number];
 
-/** ✓, ! or ✗. Errors stop the wizard, warnings do not. */
+/** A check's result, shown as ✓, ! or ✗. Errors stop the wizard, but warnings do not. */
 export type AnalysisStatus = 'ok' | 'warning' | 'error';
 
 /** Values for the placeholders in a finding's message. */
@@ -196,9 +196,9 @@ export interface AnalysisRequest {
   readonly nodes: readonly string[];
   readonly cluster: string;
   readonly domain: string;
-  /** A drive letter. If empty, the smallest suitable disk is used (Q-7). */
+  /** A drive letter, `Local Quorum` or `Majority Node Set`. If empty, the default disk is used (Q-7). */
   readonly quorumDisk: string;
-  /** Skips the storage checks (C-1). */
+  /** Minimum configuration, which skips the storage checks unless `quorumDisk` is set (C-1). */
   readonly minimum?: boolean | undefined;
 }
 

@@ -89,7 +89,7 @@ export function finishAddNode(tx: Tx, job: JobOf<'addNode'>): string | null {
   return null;
 }
 
-/** Add Nodes wizard, for one computer (U-22). */
+/** Starts a job that adds one computer to the cluster, as the Add Nodes wizard does (U-22). */
 export const addNode: CommandSpec<AddNode> = {
   type: 'addNode',
   writesDatabase: true,

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { addCheckpoint, checkNewRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
-/** `key` is relative to HKEY_LOCAL_MACHINE, for example `Software\Vendor\App` (R-59). */
+/** Adds a registry checkpoint (R-59). `key` is relative to HKEY_LOCAL_MACHINE, as in `Software\Vendor`. */
 export interface AddRegistryCheckpoint {
   readonly type: 'addRegistryCheckpoint';
   readonly resource: string;

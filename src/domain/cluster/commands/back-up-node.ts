@@ -15,7 +15,7 @@ import type { BackupKind, JobOf } from '../../windows/world.ts';
 import { listBackupContents, snapshotComputer } from '../computer-snapshot.ts';
 import { isClusterServiceActive } from '../states.ts';
 
-/** `media` is `Tape` or a file path such as `C:\Backup.bkf` (A-1, A-10). */
+/** Backs up a computer to `media`, which is `Tape` or a file path such as `C:\Backup.bkf` (A-1, A-10). */
 export interface BackUpNode {
   readonly type: 'backUpNode';
   readonly node: string;

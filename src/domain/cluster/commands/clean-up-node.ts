@@ -12,8 +12,8 @@ export interface CleanUpNode {
 }
 
 /**
- * A member can be cleaned up only if it is the last node and is down. This is the way to remove a cluster
- * that can no longer form and therefore cannot evict the node.
+ * Allows a member to be cleaned up only if it is the last node and is down. This is the way to remove a
+ * cluster that can no longer form and therefore cannot evict the node.
  */
 function checkMemberCleanup(world: World, name: string): CheckResult {
   const { id } = getNodeByName(world, name);

@@ -259,7 +259,7 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
   return null;
 }
 
-/** New Server Cluster wizard (U-21). Validates the settings and starts a job that takes a few minutes. */
+/** Starts a job that creates a one-node cluster, as the New Server Cluster wizard does (U-21). */
 export const createCluster: CommandSpec<CreateCluster> = {
   type: 'createCluster',
   schema: () =>

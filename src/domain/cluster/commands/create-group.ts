@@ -43,7 +43,7 @@ export function addGroup(
   return id;
 }
 
-/** New Group wizard (E-25, U-23). */
+/** Creates an empty cluster group, as the New Group wizard does (E-25, U-23). */
 export const createGroup: CommandSpec<CreateGroup> = {
   type: 'createGroup',
   writesDatabase: true,

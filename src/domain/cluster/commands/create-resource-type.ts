@@ -14,7 +14,7 @@ export interface CreateResourceType {
   readonly dll: string;
 }
 
-/** Exchange resource type names are reserved even before Exchange Setup has run. */
+/** Whether a type has this name. Exchange type names are reserved even before Exchange Setup has run. */
 const isTaken = (world: World, name: string): boolean =>
   findResourceTypeByName(world, name) !== undefined ||
   builtInResourceTypeNames.some((known) => sameName(known, name));

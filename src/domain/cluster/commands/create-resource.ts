@@ -134,8 +134,8 @@ function checkRegistryKeys(world: World, command: CreateResource): CheckResult {
 }
 
 /**
- * Creating a System Attendant adds a virtual server to the organization, which requires Exchange permissions
- * (E-29, E-35).
+ * Requires Exchange Full Administrator permissions to create a System Attendant, because this adds a virtual
+ * server to the organization (E-29, E-35).
  */
 function checkAttendantPermissions(world: World, { resourceType, group, from }: CreateResource): CheckResult {
   if (resourceType !== SYSTEM_ATTENDANT_TYPE) return null;

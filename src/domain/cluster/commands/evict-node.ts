@@ -41,8 +41,8 @@ function canBeNotified(world: World, id: NodeId): boolean {
 }
 
 /**
- * Removes the node from the cluster database (N-28, N-29, U-16). It can rejoin only through Add Nodes, with a
- * new ID (N-31).
+ * Evicts a node, which must be down unless it is the last one (N-28, N-29, U-16). Evicting the last node
+ * deletes the cluster. A node can rejoin only through Add Nodes, with a new ID (N-31).
  */
 export const evictNode: CommandSpec<EvictNode> = {
   type: 'evictNode',

@@ -8,7 +8,7 @@ export interface FailResource {
   readonly resource: string;
 }
 
-/** The Initiate Failure command. The cluster treats it as a real failure. */
+/** Makes an online resource fail (Initiate Failure). The cluster treats it as a real failure. */
 export const failResource: CommandSpec<FailResource> = {
   type: 'failResource',
   schema: () => singleNameCommandSchema('resource'),

@@ -13,7 +13,7 @@ import {
   getGroupByName,
 } from './cluster-checks.ts';
 
-/** An empty `to` selects the Best Possible node. */
+/** Moves a group to the node named in `to`. An empty `to` selects the Best Possible node. */
 export interface MoveGroup {
   readonly type: 'moveGroup';
   readonly group: string;

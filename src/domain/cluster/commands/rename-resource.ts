@@ -10,7 +10,7 @@ export interface RenameResource {
   readonly name: string;
 }
 
-/** Renames a resource without changing its network name. */
+/** Changes a resource's display name. A Network Name resource keeps its name on the network. */
 export const renameResource: CommandSpec<RenameResource> = {
   type: 'renameResource',
   writesDatabase: true,

@@ -10,7 +10,10 @@ import { startJob } from '../../windows/jobs.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { restoreComputerSnapshot } from '../computer-snapshot.ts';
 
-/** `floppy` and `media` are the backup numbers of the inserted ASR floppy disk and backup media (A-2). */
+/**
+ * Restores a computer with ASR. `floppy` and `media` are the backup numbers of the inserted floppy disk and
+ * backup media (A-2).
+ */
 export interface RestoreNode {
   readonly type: 'restoreNode';
   readonly node: string;

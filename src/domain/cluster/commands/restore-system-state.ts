@@ -14,7 +14,7 @@ import type { JobOf } from '../../windows/world.ts';
 import { restoreComputerSnapshot } from '../computer-snapshot.ts';
 import { isClusterServiceActive } from '../states.ts';
 
-/** `backup` is the number of the backup set to restore. */
+/** Restores a computer's System State from the backup set whose number is `backup`. */
 export interface RestoreSystemState {
   readonly type: 'restoreSystemState';
   readonly node: string;

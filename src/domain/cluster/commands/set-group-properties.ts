@@ -18,9 +18,9 @@ export interface SetGroupProperties {
   readonly failoverThreshold?: number;
   readonly failoverPeriodHours?: number;
   readonly failback?: FailbackPolicy;
-  /** AntiAffinityClassNames (P-6). */
+  /** AntiAffinityClassNames: groups that share a class are kept on different nodes if possible (P-6). */
   readonly antiAffinityClasses?: string[];
-  /** PersistentState (G-11); null = unset. */
+  /** PersistentState: whether the group comes online when the cluster forms (G-11). Null clears it. */
   readonly persistentState?: boolean | null;
 }
 

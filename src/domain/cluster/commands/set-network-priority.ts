@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNetworkByName, rows } from '../../core/tables.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
 
-/** `networks` lists every network, highest priority first (W-38). */
+/** Orders the networks for internal traffic. `networks` lists all of them, highest priority first (W-38). */
 export interface SetNetworkPriority {
   readonly type: 'setNetworkPriority';
   readonly networks: string[];

@@ -32,12 +32,12 @@ export interface SetResourceProperties {
   readonly restartThreshold?: number;
   readonly restartPeriodMs?: number;
   readonly pendingTimeoutMs?: number;
-  /** RetryPeriodOnFailure; null = never. */
+  /** RetryPeriodOnFailure: the delay before a failed resource is tried again. Null means never. */
   readonly retryPeriodMs?: number | null;
-  /** Zero selects the resource type's interval. */
+  /** The LooksAlive and IsAlive polling intervals. Zero selects the resource type's interval. */
   readonly looksAliveMs?: number;
   readonly isAliveMs?: number;
-  /** PersistentState. If null, the group's value applies (G-11). */
+  /** Whether the resource comes online with its group. If null, the group's value applies (G-11). */
   readonly persistentState?: boolean | null;
   /** Turns maintenance mode on or off for an online Physical Disk resource (C-4). */
   readonly maintenance?: boolean;
@@ -77,7 +77,8 @@ function checkDependencies(world: World, row: Resource, names: readonly string[]
 
 function currentFields(world: World, row: Resource): ResourceParameterFields {
   const { network, disk, ...rest } = row.parameters;
-  const networkName = network === undefined ? undefined : world.entities.network[network]?.name; // I-3: the network may have been deleted
+  // The network may have been deleted (I-3).
+  const networkName = network === undefined ? undefined : world.entities.network[network]?.name;
   return {
     ...rest,
     ...(networkName === undefined ? {} : { network: networkName }),
@@ -85,7 +86,7 @@ function currentFields(world: World, row: Resource): ResourceParameterFields {
   };
 }
 
-/** Private properties that may be set at any time; they are read when the resource next comes online (E-42, Q-37). */
+/** Private properties that can be changed while online, and apply at the next start (E-42, Q-37). */
 const deferredParameters: readonly string[] = ['isAliveTimeoutMs', 'mnsFileShare'];
 
 function checkParameterChange(world: World, row: Resource, parameters: ResourceParameterFields): CheckResult {
@@ -103,7 +104,7 @@ function checkParameterChange(world: World, row: Resource, parameters: ResourceP
   );
 }
 
-/** Maintenance mode is available only for online disks (C-4). */
+/** Rejects a maintenance mode change unless the resource is an online Physical Disk (C-4). */
 function checkMaintenanceMode(world: World, row: Resource): CheckResult {
   const isSupported = row.resourceType === 'Physical Disk' && resourceState(world, row.id) === 'Online';
   return rejectIf(!isSupported, 'resource.noMaintenance', { resource: row.name });

@@ -9,7 +9,10 @@ import { quorumKind } from '../membership/quorum-kind.ts';
 import { parseStartSwitches } from '../membership/start-switches.ts';
 import { checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 
-/** `switches` contains the arguments to `net start clussvc`, such as `/forcequorum A,B` (Q-41 to Q-45). */
+/**
+ * Starts a node's Cluster service. `switches` contains the arguments to `net start clussvc`, such as
+ * `/forcequorum A,B` (Q-41 to Q-45).
+ */
 export interface StartClusterService {
   readonly type: 'startClusterService';
   readonly node: string;

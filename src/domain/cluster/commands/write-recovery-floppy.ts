@@ -7,7 +7,7 @@ import {
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
 
-/** Completes an Automated System Recovery backup set. */
+/** Writes the floppy disk that completes an Automated System Recovery backup set. */
 export interface WriteRecoveryFloppy {
   readonly type: 'writeRecoveryFloppy';
   readonly node: string;

@@ -22,8 +22,8 @@ export function isQuorumGroup(world: World, group: Group): boolean {
 }
 
 /**
- * Returns the members that can agree on a new owner: the current owner's partition, or the quorum owner's if
- * the current owner has failed (W-26).
+ * Returns the members from which a new owner is chosen: the current owner's partition, or the quorum owner's
+ * if the current owner has failed (W-26).
  */
 function voters(world: World, group: Group): readonly NodeId[] {
   const serving = listOperationalMemberIds(world);
@@ -83,7 +83,7 @@ export function countRecentFailovers(world: World, group: Group): number {
   return group.failovers.filter((at) => at > from).length;
 }
 
-/** Resets the failure counts, because the restart threshold applies separately on each node (P-12). */
+/** Clears the failure history of the group's resources, because restart thresholds apply per node (P-12). */
 function resetFailureCounts(tx: Tx, group: Group): void {
   for (const { id, failures } of listGroupResources(tx.world, group))
     if (failures.length > 0) tx.patch('resource', id, { failures: [] });

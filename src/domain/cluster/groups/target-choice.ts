@@ -22,7 +22,7 @@ export type TargetSelectionResult =
   | { readonly kind: 'anyOf'; readonly nodes: readonly NodeId[] }
   | { readonly kind: 'none' };
 
-/** Preferred owners in order, then the others by node id (P-13). */
+/** Returns the failover order: the preferred owners first, then the other nodes by node ID (P-13). */
 function nodeList(input: TargetSelectionInput): readonly NodeId[] {
   const { preferred, nodes } = input;
   return [

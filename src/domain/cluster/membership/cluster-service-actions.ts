@@ -73,7 +73,8 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
 }
 
 /**
- * An evicted node's stale configuration counts only while the cluster exists. After that, it stops retrying.
+ * Whether the node has a cluster configuration to start with. An evicted node's stale configuration counts
+ * only while the cluster exists.
  */
 function hasConfiguration({ cluster }: World, node: ComputerNode | undefined): boolean {
   if (node === undefined) return false;
@@ -167,12 +168,12 @@ function tooLate(tx: Tx, chartId: string): void {
   couldNotStart(tx, chartId);
 }
 
-/** Startup switches apply to a single start. */
+/** Resets the node's start mode to normal, because startup switches apply to a single start. */
 function clearStartSwitches(tx: Tx, node: NodeId): void {
   if (tx.get('node', node).startMode !== 'normal') tx.patch('node', node, { startMode: 'normal' });
 }
 
-/** The Service Control Manager could not log the service on (V-50, V-53). */
+/** Logs a failed Cluster service logon, or the missing rights that prevented it (V-50, V-53). */
 function logonFailed(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   const row = tx.get('node', node);
@@ -202,7 +203,10 @@ function setMembers(tx: Tx, members: readonly NodeId[]): void {
   tx.ask('membership', { type: 'SET_MEMBERS', members });
 }
 
-/** Handles the loss of a node's resources. Any remaining members detect the loss later, through a regroup. */
+/**
+ * Marks a stopped node's pending resources as lost, or all resources if no member is left. Any remaining
+ * members detect the loss later, through a regroup.
+ */
 function loseNode(tx: Tx, node: NodeId): void {
   const noMembersLeft = listOperationalMemberIds(tx.world).length === 0;
   for (const group of rows(tx.world, 'group').filter((row) => noMembersLeft || row.owner === node)) {
@@ -223,7 +227,7 @@ function join(tx: Tx, chartId: string): void {
   tx.ask('cluster', { type: 'NODE_UP', node });
 }
 
-/** The quorum resource comes online before any other resource (Q-22, N-24 step 4). */
+/** Brings the quorum resource online before any other, if this node owns it (Q-22, N-24 step 4). */
 function mountQuorum(tx: Tx, node: NodeId): void {
   const resource = quorumResource(tx.world);
   if (resource === undefined || tx.get('group', resource.group).owner !== node) return;
@@ -281,9 +285,7 @@ function startUnblockedResources(tx: Tx, group: Group): void {
       tx.ask(resourceChartId(resource.id), { type: 'ONLINE' });
 }
 
-/**
- * With `/fixquorum`, the node owns all groups, and only the cluster IP address and name come online (Q-41).
- */
+/** Gives the node all groups and starts only the cluster IP address and name, as `/fixquorum` does (Q-41). */
 function bringUpCoreOnly(tx: Tx, node: NodeId): void {
   for (const group of rows(tx.world, 'group'))
     if (group.owner !== node) tx.patch('group', group.id, { owner: node });

@@ -19,7 +19,9 @@ export interface ClusterServiceFacts {
    * Joining is blocked by `/fixquorum`, a forced quorum that excludes this node (Q-39, Q-41), or clock skew.
    */
   readonly joinBarred: boolean;
-  /** The service was started with `/fixquorum` and skips arbitration (Q-41). */
+  /**
+   * The service was started with `/fixquorum` and no other node is active, so it skips arbitration (Q-41).
+   */
   readonly leavesQuorum: boolean;
   /** Another node is active, and arbitration cannot decide between the two because one uses `/fixquorum`. */
   readonly secondCluster: boolean;
@@ -63,7 +65,7 @@ const leaving = {
   EVICTED: { target: 'stopped', actions: 'leave' },
 } as const;
 
-/** A node that was not notified of its eviction keeps retrying until it reaches a member. */
+/** Transitions on eviction: the service stops, or keeps retrying if the node was not notified. */
 const evicted = [
   { guard: 'staleConfiguration', target: 'waitingForRestart' },
   { target: 'stopped' },

@@ -27,7 +27,7 @@ function effectivePartition(world: World, node: NodeId): readonly NodeId[] {
   return isClusterServiceActive(world, node) ? listNodeIdsInSamePartition(world, node) : [node];
 }
 
-/** Whether the owner renews its reservation. */
+/** Whether the quorum owner is active and can access the quorum, so it renews its reservation. */
 export function isQuorumDefended(world: World): boolean {
   const owner = quorumOwner(world);
   return owner !== null && isClusterServiceActive(world, owner) && canAccessQuorum(world, owner);

@@ -24,7 +24,8 @@ function canReachShare(world: World, from: NodeId, of: NodeId): boolean {
 }
 
 /**
- * The file share witness is colocated with the domain controller. It votes only in two-node clusters (Q-37).
+ * Whether the node can reach a configured file share witness, which is colocated with the domain controller
+ * (Q-37).
  */
 function canReachWitness(world: World, from: NodeId): boolean {
   const share = quorumResource(world)?.parameters.mnsFileShare;

@@ -5,7 +5,7 @@ import { isServiceAccountLocalAdmin, missingServiceRights } from '../../windows/
 import type { ComputerNode } from '../../windows/world.ts';
 import { findClusterServiceAccount } from '../members.ts';
 
-/** Whether logon fails because the stored password is out of date or must be changed (F-25, L-47). */
+/** Whether the Cluster service's stored password is out of date or must be changed (F-25, L-47). */
 export function isLogonRejected(world: World, node: ComputerNode): boolean {
   return node.servicePasswordStale || findClusterServiceAccount(world)?.mustChangePassword === true;
 }
@@ -19,7 +19,10 @@ export function missingStartupRights(world: World, node: ComputerNode): readonly
   return isServiceAccountLocalAdmin(world, node) ? rights : ['administrator', ...rights];
 }
 
-/** Records the service's rights at startup. Later changes require a restart (F-26). */
+/**
+ * Records whether the Cluster service starts with the "Act as part of the operating system" right. Later
+ * changes to the right take effect only after a restart (F-26).
+ */
 export function captureRights(tx: Tx, id: NodeId): void {
   const { actsAsSystem, ...node } = tx.get('node', id);
   const lacks = missingServiceRights(tx.world, node).includes('actAsSystem');

@@ -7,7 +7,7 @@ export interface StartSwitches {
   readonly forcedNodes: readonly string[];
 }
 
-/** Long and short spellings (Q-41 to Q-44; Z-6: FQ means FixQuorum on 2003). */
+/** Maps long and short switch names to start modes. On 2003, FQ means FixQuorum (Z-6). */
 const modes: Readonly<Record<string, StartMode>> = {
   fixquorum: 'fixQuorum',
   fq: 'fixQuorum',

@@ -24,7 +24,7 @@ export function findMissingDependencyType({
   return (isOld ? needsIn2000 : needs).find((type) => !dependsOn.some((row) => row.resourceType === type));
 }
 
-/** Returns the first required parameter that has no value. */
+/** Returns the name of the first required parameter that has no value. */
 export function findMissingParameterName({
   resourceType,
   parameters,

@@ -12,7 +12,7 @@ interface Names {
 
 type Report = (tx: Tx, resource: Resource, names: Names) => void;
 
-/** Whether the resource has been online before. If so, its computer object has already been created. */
+/** Whether the resource has been online at any earlier time, according to the event log. */
 function wasOnline({ world }: Tx, id: ResourceId): boolean {
   return world.events.some(
     (event) => event.type === 'resource.stateChanged' && event.subject === id && event.data.to === 'online',

@@ -72,14 +72,14 @@ function exchangeProblem(world: World, _resource: Resource, owner: NodeId): Prob
   return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
 }
 
-/** POP3 and IMAP4 need the listener checks to pass and their Windows service to be enabled (E-23). */
+/** Checks POP3 and IMAP4: the listener checks must pass, and the Windows service must be enabled (E-23). */
 function protocolProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const node = world.entities.node[owner];
   const disabled = node !== undefined && isServiceDisabled(node, resource.resourceType);
   return listenerProblem(world, resource, owner) ?? (disabled ? 'serviceDisabled' : null);
 }
 
-/** SMTP and HTTP need Exchange to be installed and a binding that no other listener uses (E-74). */
+/** Checks that Exchange is installed and that no other listener uses the protocol's binding (E-74). */
 function listenerProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const conflict = hasBindingConflict(world, resource, owner) ? 'bindingConflict' : null;
   return exchangeProblem(world, resource, owner) ?? conflict;
@@ -184,8 +184,8 @@ function faultDetectionTime(world: World, resource: Resource, ailment: ResourceP
 }
 
 /**
- * Whether a health check could fail. Without a process fault, only IP addresses and disks can fail, because
- * their checks depend on external conditions.
+ * Whether a health check could currently fail: the resource has a process fault, or is an IP address or disk,
+ * whose checks depend on external conditions.
  */
 export function canFailHealthCheck({ ailment, resourceType }: Resource): boolean {
   return ailment !== null || resourceType === 'IP Address' || resourceType === 'Physical Disk';
@@ -222,8 +222,8 @@ export function predictHealthFailure(
 }
 
 /**
- * An online IP address fails if its node no longer has an adapter on the network (I-3) or the interface is
- * Failed (W-18, W-20). An Unreachable interface does not cause a failure (W-19).
+ * Returns why an online IP address fails: its network or adapter is gone (I-3), the interface is Failed
+ * (W-18, W-20), or another computer has the address. An Unreachable interface is not a failure (W-19).
  */
 function onlineAddressProblem(world: World, { parameters }: Resource, owner: NodeId): Problem {
   const { network, address = '' } = parameters;

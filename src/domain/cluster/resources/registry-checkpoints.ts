@@ -111,7 +111,7 @@ export function setCheckpointsLost(tx: Tx, lost: boolean): void {
     );
 }
 
-/** Replaces a computer's registry and saves the checkpointed keys of resources that are online on it. */
+/** Replaces a computer's registry and saves any changed checkpointed keys of its online resources. */
 function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryValue[]): void {
   const before = listAllRegistryValues(node);
   tx.patch('node', node.id, { registry: values });
@@ -123,7 +123,10 @@ function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryVa
   }
 }
 
-/** Sets a registry value. An existing value keeps the case of its key and name. */
+/**
+ * Sets a registry value and updates any checkpoint that covers it. An existing value keeps the case of its
+ * key and name.
+ */
 export function writeRegistryValue(tx: Tx, node: ComputerNode, value: RegistryValue): void {
   const before = listAllRegistryValues(node);
   const existing = before.find((one) => sortKeyOf(one) === sortKeyOf(value));

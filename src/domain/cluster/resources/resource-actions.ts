@@ -140,7 +140,7 @@ function cameOnline(tx: Tx, chartId: string): void {
   reportMountPoint(tx, chartId, resource);
   if (resource.resourceType === 'Network Name') ensureComputerObject(tx, resource);
   if (resource.resourceType === 'Network Name' && tx.world.surroundings.dnsDown)
-    // F-23
+    // DNS registration failed, but it is not required, so the name stays online (F-23).
     tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');
   const core = isFixQuorumMode(tx.world); // only core resources start automatically
   for (const other of listDirectDependents(tx.world, resourceIdFromChartId(chartId))) {

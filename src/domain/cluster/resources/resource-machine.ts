@@ -32,7 +32,9 @@ const failHere = {
 /** The resource life cycle (R-10 to R-19), including dependency ordering (R-20 to R-26). */
 export const resourceMachine = setup({
   types: {
-    /** `unclean` means that the resource did not stop cleanly, so a store must replay its logs (E-48). */
+    /**
+     * In the context, `unclean` means that the last stop was not clean, so a store replays its logs (E-48).
+     */
     context: {} as {
       onlineSince: SimTime | null;
       unclean: boolean;

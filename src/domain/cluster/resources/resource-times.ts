@@ -3,7 +3,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { Resource } from '../world.ts';
 import { isInformationStore } from './resource-types.ts';
 
-/** Each resource has its own random stream, so operating on one does not change the timing of others. */
+/** Names a resource's own random stream, so that operating on one does not change the timing of others. */
 const streamOf = (purpose: string, { resourceType, serial }: Resource): string =>
   `${purpose}:${resourceType}#${serial}`;
 
@@ -35,8 +35,8 @@ export function sampleStopDurationMs(tx: Tx, resource: Resource): number | null 
 }
 
 /**
- * The pending timeout limits the gap between status reports, so a resource that keeps reporting can stay
- * pending indefinitely (R-47).
+ * Whether a scripted resource reports its status often enough to stay pending indefinitely. The pending
+ * timeout limits only the gap between reports (R-47).
  */
 function keepsReporting({ behaviour, pendingTimeoutMs }: Resource): boolean {
   const reports = behaviour?.reportsEveryMs;

@@ -10,9 +10,9 @@ export interface RegisteredResourceType {
   /** The resource DLL that implements the type. */
   readonly dll: string;
   readonly description: string;
-  /** */
+  /** The default LooksAlive polling interval. */
   readonly looksAliveMs: number;
-  /** */
+  /** The default IsAlive polling interval. */
   readonly isAliveMs: number;
   /** True for Windows and Exchange types, and false for types that an administrator registered. */
   readonly isBuiltIn: boolean;

@@ -16,7 +16,7 @@ import {
 import type { Device } from '../../hardware/world.ts';
 import { addCardPort, startMissingStatecharts } from '../hardware-lifecycle.ts';
 
-/** Slot numbers start at 1. */
+/** Installs an expansion card from the parts shelf in a device's slot. Slot numbers start at 1. */
 export interface FitCard {
   readonly type: 'fitCard';
   readonly device: string;

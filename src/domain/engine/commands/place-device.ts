@@ -17,7 +17,7 @@ import { addComputer } from '../../windows/clean-install.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { startMissingStatecharts } from '../hardware-lifecycle.ts';
 
-/** `unit` is the lowest rack unit that the device occupies. The device starts powered off and uncabled. */
+/** Installs a device in a rack, powered off and uncabled. `unit` is the lowest rack unit it occupies. */
 export interface PlaceDevice {
   readonly type: 'placeDevice';
   readonly model: string;

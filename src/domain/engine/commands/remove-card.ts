@@ -22,7 +22,7 @@ export interface RemoveCard {
 const cardIn = ({ cards = [] }: Device, slot: number): InstalledCard | undefined =>
   cards.find((card) => card.slot === slot);
 
-/** Removes a card from a server that is powered off, and deletes the card's Windows network connection. */
+/** Returns a powered-off server's card to the parts shelf, and deletes its port and network connection. */
 export const removeCard: CommandSpec<RemoveCard> = {
   type: 'removeCard',
   schema: () => z.strictObject({ device: z.string().check(z.minLength(1)), slot: z.int() }),

@@ -9,7 +9,7 @@ export interface DisconnectCable {
   readonly port: PortId;
 }
 
-/** Unplugs the cable at a port and returns it to the parts shelf. */
+/** Removes the cable that is plugged into a port, which frees the ports at both ends. */
 export const disconnectCable: CommandSpec<DisconnectCable> = {
   type: 'disconnectCable',
   schema: () => z.strictObject({ port: portIdSchema }),

@@ -5,7 +5,7 @@ import type { PortId } from '../../core/ids.ts';
 import { getPortHoldingScsiSettings } from '../scsi-bus.ts';
 import { checkScsiConfigurable } from './shelf-support.ts';
 
-/** `port` identifies the SCSI controller or storage array to configure (T-15). */
+/** Sets the SCSI ID of the controller or storage array that `port` belongs to (T-15). */
 export interface SetScsiId {
   readonly type: 'setScsiId';
   readonly port: PortId;

@@ -7,7 +7,10 @@ import { isDeviceOn } from '../devices.ts';
 import type { Device, Zone } from '../world.ts';
 import { checkDeviceExists } from './shelf-support.ts';
 
-/** Port names omit the device prefix. An empty `zones` list disables zoning (T-17). */
+/**
+ * Replaces a Fibre Channel switch's zones. Port names omit the device prefix. An empty `zones` list disables
+ * zoning (T-17).
+ */
 export interface SetZones {
   readonly type: 'setZones';
   readonly device: string;
