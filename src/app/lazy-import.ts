@@ -44,7 +44,7 @@ function fetchOnce(href: string): Promise<void> {
 }
 
 async function fetchScript(href: string): Promise<void> {
-  // Skip this during startup: there is no interface to retry from, and it would add a round trip.
+  // Skip the fetch during startup: there is no interface to retry from, and it would add a round trip.
   if (document.getElementById('app')?.hasChildNodes() === true) {
     const response = await fetch(href);
     if (!response.ok) throw new Error(`${response.status} ${response.statusText}: ${href}`);

@@ -13,7 +13,7 @@ const { node: NODE, gap: GAP, array: ARRAY } = TOPOLOGY_DIMENSIONS;
 const MIN_WIDTH = 400;
 const MARGIN = 10;
 
-/** Lays out the topology diagram, which shows logical connections rather than individual cables. */
+/** Computes the positions of the computers, storage arrays and logical links in the topology diagram. */
 export function layOutTopology(setup: WorldSetup) {
   const ofKind = (...kinds: readonly DeviceSetup['deviceKind'][]) =>
     setup.devices.filter((device) => kinds.includes(device.deviceKind));

@@ -5,7 +5,7 @@ import { useStore } from '../store/external-store.ts';
 import type { ActiveSeat } from './open-seat.ts';
 import { TraineeName } from './trainee-name.tsx';
 
-/** A sync delay is shown only if it lasts longer than this. */
+/** How long changes can wait to be synced before the panel reports a delay. */
 const LATE_MS = 3000;
 
 /**

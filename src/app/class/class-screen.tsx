@@ -14,7 +14,7 @@ import { renderLtiLaunchPage } from './lti-launch.tsx';
 import { abandonSeat, type OpenSeatResult, openSeat } from './open-seat.ts';
 import './class.css';
 
-/** Loaded on demand, so that only candidates download the exam code and texts. */
+/** The hosted exam screen, loaded on demand so that only candidates download the exam code and texts. */
 const HostedExamScreen = lazyView(async () => {
   const [{ HostedExamScreen: screen }] = await Promise.all([
     import('../hosted-exam/hosted-exam-screen.tsx'),

@@ -65,7 +65,7 @@ export class InstructorControlledPacer implements Pacer {
     this.listeners.clear();
   }
 
-  /** Syncs with the class clock. A shared clock keeps running while the page is hidden. */
+  /** Applies the instructor's pause and catches up with a shared clock, even while the page is hidden. */
   private sync(): void {
     const { pace, at } = this.desk.classTime();
     const isPaused = pace === 'paused';

@@ -3,7 +3,10 @@ import type { AppServices } from '../services/services.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { readSeat, storeSeatToken } from './stored-seat.ts';
 
-/** A request for a taken seat is stored separately, so that it cannot replace a seat that this browser already has. */
+/**
+ * The storage key for a request to take over a seat. It is separate from the seat's key, so that a request
+ * cannot replace a seat that this browser already has.
+ */
 const requestKey = (pin: string): string => `seat-request:${pin}`;
 
 /** Joins a class, or requests the seat if the name is taken. A returning trainee can rejoin offline. */
@@ -23,7 +26,10 @@ export async function joinClass({ storage }: AppServices, pin: string, name: str
   return response;
 }
 
-/** The state of this browser's seat request. Returns null if there is none, or if it has been granted. */
+/**
+ * Asks the server whether this browser's seat request is pending or denied. Returns null if there is no
+ * request, or if it has been granted, in which case the seat token is stored.
+ */
 export async function fetchSeatRequestStatus(
   storage: KeyValueStore,
   pin: string,

@@ -93,7 +93,7 @@ function NameField({ field }: { readonly field: RefObject<HTMLInputElement | nul
   );
 }
 
-/** Shown when the server reports that the exam session requires a password. */
+/** The password field, shown when the server reports that the exam session requires one. */
 function PasswordField() {
   const { t } = useTranslation('class');
   const id = useId();

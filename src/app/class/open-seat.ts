@@ -192,7 +192,7 @@ async function activateSeat(
   };
 }
 
-/** Also saves a finished class run as a personal run, so that it remains after the class is deleted. */
+/** Wraps `save` to also store a finished class run as a personal run, which outlasts the class. */
 function withPersonalCopy({ storage, ownLevels }: AppServices, save: (run: RunRecord) => Promise<void>) {
   let isCopied = false;
   return async (run: RunRecord) => {

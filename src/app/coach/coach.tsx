@@ -10,13 +10,13 @@ import { nextGuidance } from './next-guidance.ts';
 import { boundingBox, cornerPositions, type PageRect, placeBubble } from './place-bubble.ts';
 import './coach.css';
 
-/** The target is located repeatedly because windows move and wizard pages change. */
+/** How often the highlighted control is located again, because windows move and wizard pages change. */
 const POLL_MS = 200;
 /** How long to wait for a window to open before showing a text-only instruction. */
 const TARGET_TIMEOUT_MS = 1500;
 /** How long the target blinks before "Show me" activates it. */
 const SHOW_MS = 700;
-/** Moves focus to the highlighted control. No console or browser uses this key within a page. */
+/** The key that moves focus to the highlighted control. No console or browser uses it within a page. */
 const JUMP_KEY = 'F9';
 
 /** Highlights the next control to use, with an instruction and a reason. */
@@ -123,7 +123,10 @@ function Bubble({ guidance, children }: { readonly guidance: Guidance; readonly 
   );
 }
 
-/** Returns the corners of the rack room, or only the top corners while a panel covers the room. */
+/**
+ * Returns bubble positions in the rack room's corners, or only the top ones while a panel covers the room.
+ * Returns none if a control is highlighted.
+ */
 function preferredPositions(
   { element, boxes }: Guidance,
   size: { readonly width: number; readonly height: number },

@@ -29,7 +29,7 @@ type Control =
   /** A list item whose button opens a child dialog. It is skipped once the parent dialog shows the value. */
   | { readonly kind: 'open'; readonly line: string; readonly button: string; readonly value: string };
 
-/** A control and the reason for its value. */
+/** A dialog control that the coach asks the trainee to set, and the reason for its value. */
 export type GuidedField = Control & { readonly why: string };
 
 /** The Start menu folder of each console. */
@@ -134,7 +134,7 @@ const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly 
   ];
 };
 
-/** Commands without an entry get a text-only instruction. */
+/** Builds the console path for each command type. Other commands get a text-only instruction. */
 const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   configureConnection: ({ node, adapter, ...settings }, world) => {
     const computer = findNodeByName(world, node);

@@ -49,10 +49,12 @@ export function elementText(element: Element | null | undefined): string {
   return copy?.textContent.trim() ?? '';
 }
 
-/** Controls that need the space bar, because Enter would activate the default button or open the item. */
+/**
+ * Selects controls that need the space bar, because Enter would press the default button or open the item.
+ */
 const CHOSEN_BY_SPACE = '[type=radio], [type=checkbox], [role=row], .c-dual [role=option]';
 
-/** Asks the trainee to activate a control. */
+/** Returns guidance that highlights a control and asks the trainee to activate it. */
 export function pointAtControl(element: HTMLElement, why: string, name = visibleLabel(element)): Guidance {
   const focused = document.activeElement;
   const isByKey = element.contains(focused) && focused?.matches(`:focus-visible:is(${CHOSEN_BY_SPACE})`);

@@ -2,7 +2,10 @@ import type { CommandOf, Device, World } from '#domain';
 import { findCableAtPort, rows } from '#domain/selectors';
 import { t } from '#i18n';
 
-/** Explains a cable. A device's second power cord or storage path is there for redundancy. */
+/**
+ * Returns the coach's reason for connecting a cable. For a second power cord or storage path, it is
+ * redundancy.
+ */
 export function explainCablePurpose(
   world: World,
   { from, to, cableKind }: CommandOf<'connectCable'>,

@@ -9,7 +9,7 @@ import { getNextSolutionStep } from './next-step.ts';
 import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPowerButton } from './point-in-room.ts';
 
-/** The button for the fastest speed at which a failover can still be followed. */
+/** The selector of the button for the fastest speed at which a failover can still be followed. */
 const FASTER = '.top-pace [role=radio]:nth-of-type(3)';
 
 /** Returns the guidance for the trainee's next action. */

@@ -15,7 +15,7 @@ import { isStepComplete } from './step-completion.ts';
 /** The trainee's next action: submit a command, wait, or nothing because the run has ended. */
 export type NextSolutionStep =
   | { readonly kind: 'give'; readonly command: Command }
-  /** `isBusy` means that an operation is in progress and can be fast-forwarded. */
+  /** The trainee must wait. `isBusy` means that an operation is in progress and can be fast-forwarded. */
   | { readonly kind: 'wait'; readonly isBusy: boolean }
   | { readonly kind: 'ended' };
 

@@ -91,7 +91,7 @@ function pointAtInput(
   };
 }
 
-/** Use for field labels only: the colon in a drive name is significant. */
+/** Removes a trailing colon. Use it for field labels only: the colon in a drive name is significant. */
 const withoutColon = (label: string): string => label.replace(/:$/, '');
 
 /** Finds the control in the field with this label. */

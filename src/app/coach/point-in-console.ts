@@ -42,7 +42,7 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   return inDialog(window, path) ?? inWindow(window, path);
 }
 
-/** An open drop-down list makes the rest of the page inert. */
+/** Points at the option to choose in an open drop-down list, which makes the rest of the page inert. */
 function inOpenList({ fields = [] }: ConsolePath): Guidance | null {
   const options = [...document.querySelectorAll<HTMLElement>('.c-drop-list [role=option]')].filter(
     isElementInteractive,
@@ -55,8 +55,8 @@ function inOpenList({ fields = [] }: ConsolePath): Guidance | null {
 }
 
 /**
- * An open context menu makes the page inert. It must be closed if it lacks the command or belongs to another
- * item.
+ * Points at the command in an open context menu, which makes the page inert. Asks the trainee to close the
+ * menu if it lacks the command or belongs to another item.
  */
 function inContextMenu(
   desktop: HTMLElement,

@@ -4,7 +4,7 @@ export interface ChosenFile {
   readonly file: File;
 }
 
-/** A folder with more entries than this was probably selected by mistake. */
+/** The most files to read from a drop. A folder with more was probably selected by mistake. */
 const MAX_ENTRIES = 5_000;
 
 /** Returns the files of an `<input>`, with relative paths if a folder was selected. */
@@ -37,7 +37,7 @@ const isFolder = (entry: FileSystemEntry): entry is FileSystemDirectoryEntry => 
 const fileOf = (entry: FileSystemFileEntry): Promise<File> =>
   new Promise((resolve, reject) => entry.file(resolve, reject));
 
-/** `readEntries` returns a folder's entries in batches, ending with an empty batch. */
+/** Reads a folder's entries. `readEntries` returns them in batches, ending with an empty batch. */
 async function entriesOf(folder: FileSystemDirectoryEntry): Promise<readonly FileSystemEntry[]> {
   const reader = folder.createReader();
   const all: FileSystemEntry[] = [];

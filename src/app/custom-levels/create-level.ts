@@ -5,7 +5,7 @@ import { isCustomLevelId, stripCustomPrefix, toCustomLevelId } from '../store/cu
 import { compileCustomLevel, encodeFilesAsUtf8, summarizeCustomLevel } from './compile-custom-level.ts';
 import { type LevelFileContents, readCustomLevelFiles, saveCustomLevel } from './level-store.ts';
 
-/** Lower numbers are reserved for built-in levels. */
+/** The first number that can start a custom level's ID. Lower numbers are reserved for built-in levels. */
 const FIRST_NUMBER = 30;
 
 /** Creates a blank custom level, or a copy of the level `from`. Returns the new ID. */

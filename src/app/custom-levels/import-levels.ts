@@ -39,7 +39,9 @@ export interface LevelImportResult {
   readonly problems: readonly LocalizedLevelError[];
 }
 
-/** The full level ID must fit within the 80 characters that a save allows. */
+/**
+ * The longest ID in an imported level. With its prefix and suffix, it must fit the 80 characters in a save.
+ */
 const MAX_ID_LENGTH = 60;
 
 /** Reads and checks the levels in a folder or ZIP file without saving them. */
@@ -74,7 +76,7 @@ export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<Le
   return { levels, problems };
 }
 
-/** Imports the levels from a progress file. Existing levels are not overwritten. */
+/** Saves the custom levels from a progress file, skipping those that this browser already has. */
 export async function importMissingLevels(
   services: AppServices,
   levels: readonly LevelFileContents[],

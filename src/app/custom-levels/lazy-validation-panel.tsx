@@ -1,7 +1,7 @@
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 
-/** Loaded on demand, because the panel needs the engine and its rejection messages. */
+/** The level validation panel, loaded on demand because it needs the engine and its rejection messages. */
 export const LazyValidationPanel = lazyView(async () => {
   const [{ ValidationPanel }] = await Promise.all([
     import('./validation-panel.tsx'),

@@ -25,7 +25,7 @@ export async function readLevelWithUndoHistory(
   };
 }
 
-/** Returns null if the level does not exist. */
+/** Returns a custom level's files, or null if the level does not exist. */
 export async function readCustomLevelFiles(
   storage: KeyValueStore,
   levelId: string,

@@ -6,7 +6,7 @@ import {
 } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
 
-/** The worker sends progress updates, followed by the result. */
+/** A message from the validation worker: progress updates, followed by the result (`proof`). */
 export type ValidationWorkerMessage =
   | { readonly kind: 'progress'; readonly progress: ValidationProgress }
   | { readonly kind: 'proof'; readonly proof: LevelValidationResult };

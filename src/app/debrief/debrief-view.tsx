@@ -137,7 +137,9 @@ function useSelectedTime(world: World) {
 const firstFaultAt = ({ events, now }: World): number =>
   eventsSinceRunStart(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
 
-/** For a run that was migrated to newer rules, shows the earliest time that can be inspected. */
+/**
+ * For a run that was migrated to newer rules, shows a notice with the earliest time that can be inspected.
+ */
 function MigrationNotice({ session: { base } }: { readonly session: Session }) {
   const { t } = useTranslation('debrief');
   if (base === null) return null;

@@ -47,7 +47,7 @@ function playReferenceRun({ level, seed }: Session): ReferenceRun {
   };
 }
 
-/** Replays a save off the main thread so that the page stays responsive. */
+/** Receives a save, plays the reference solution and searches for avoidable downtime, off the main thread. */
 self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
   const opened = openSave(data, () => null);
   if (!opened.ok) {

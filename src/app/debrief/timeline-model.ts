@@ -55,7 +55,7 @@ const laneByPrefix: Readonly<Record<string, TimelineLane>> = {
   level: 'users',
 };
 
-/** Normal startups and shutdowns do not belong in the fault lane with the other `computer` events. */
+/** Overrides the lane for normal startups and shutdowns. Other `computer` events go in the fault lane. */
 const laneByType: Partial<Record<DomainEventType, TimelineLane>> = {
   'computer.started': 'cluster',
   'computer.shutDown': 'cluster',

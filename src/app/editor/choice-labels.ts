@@ -11,7 +11,7 @@ type EnumValues<T> = T extends unknown
 /** A value in a drop-down list for a condition or fault target. */
 export type FieldChoice = EnumValues<StepCondition | Target>;
 
-/** The translation key for each choice. A choice without a key causes a compile error. */
+/** The translation key for each drop-down choice. A choice without a key causes a compile error. */
 export const choiceLabelKeys = {
   'IP Address': 'consoles-cluadmin:resourceType.ipAddress',
   'Network Name': 'consoles-cluadmin:resourceType.networkName',

@@ -88,7 +88,7 @@ export interface DraftState {
 type UndoEntry = LevelFileContents;
 
 const MAX_UNDO_STEPS = 100;
-/** The check simulates the level's setup steps, so it is debounced to keep typing responsive. */
+/** The delay between an edit and the error check, which simulates the setup steps and would slow typing. */
 const CHECK_AFTER_MS = 500;
 
 /** The level being edited. Applies and undoes edits, saves after each change, and checks for errors. */

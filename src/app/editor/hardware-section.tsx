@@ -9,7 +9,7 @@ import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** Summarizes the level's devices and cables, which the author places in the rack room. */
+/** Counts the level's devices and cables, and lets the author change them in the rack room. */
 export function HardwareSection() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
@@ -41,7 +41,7 @@ export function HardwareSection() {
   );
 }
 
-/** Opens the rack room in an authoring mode, or lists the errors that prevent it. */
+/** A button that opens the rack room in an authoring mode, or lists the errors that prevent it. */
 export function AuthoringModeButton(props: { readonly mode: AuthoringMode; readonly text: string }) {
   const { t } = useTranslation('editor');
   const { draft } = useDraft();

@@ -21,7 +21,7 @@ const skills = [
   'balancing',
 ] as const;
 
-/** Edits the level's start time, time limit, user count and available consoles. */
+/** Edits the level's start time, time limit, user count, course map details, coach setting and consoles. */
 export function LevelSettingsSection() {
   const { t } = useTranslation(['editor', 'common', 'consoles-cluadmin']);
   const { draft, state } = useDraft();

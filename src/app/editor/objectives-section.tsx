@@ -23,7 +23,7 @@ export function nextUnusedId(prefix: string, taken: readonly string[]): string {
 const forObjectives = getObjectiveFormFields();
 const forSteps = getStepFormFields();
 
-/** Edits the level's objectives and their hints. */
+/** Edits the level's objectives, with their conditions, titles, hints and steps. */
 export function ObjectivesSection() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
@@ -114,7 +114,7 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
   );
 }
 
-/** A hint that is a list of steps is edited as one step per line. */
+/** Converts a hint to editable text. A list of steps becomes one step per line. */
 const hintText = (hint: string | readonly string[] | undefined): string =>
   typeof hint === 'string' ? hint : (hint ?? []).join('\n');
 

@@ -25,7 +25,7 @@ export function EditorSection(props: {
   );
 }
 
-/** Removes an item and moves focus to its section's heading. */
+/** A button that removes an item and moves focus to its section's heading. */
 export function RemoveButton(props: {
   readonly name: string;
   readonly section: string;

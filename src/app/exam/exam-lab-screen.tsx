@@ -48,7 +48,7 @@ function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
   return <GameLayout onRestart={enterAgain} aside={panel} game={game} showsBriefing={showsBriefing} />;
 }
 
-/** The side panel with the exam timer and a link back to the task list. */
+/** The side panel with the exam timer, a link to the task list and a button that ends the lab. */
 function ExamPanel(props: { readonly game: Game; readonly time: ReactNode; readonly onEnd: () => void }) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamEnvironment();

@@ -14,7 +14,7 @@ import type { ExamEnvironment, LabStorage } from './exam-environment.ts';
 
 export type LabTask = Extract<ExamTask, { kind: 'room' }>;
 
-/** Disables the level's coach, hints, step list and undo. */
+/** Returns a copy of the level with the coach, hints, step list and undo disabled. */
 function toExamLevel({ coach: _, ...level }: CompiledLevel): CompiledLevel {
   return { ...level, isTest: true, objectives: level.objectives.map(({ id }) => ({ id, hints: 0 })) };
 }

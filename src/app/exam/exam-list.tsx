@@ -9,7 +9,7 @@ import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { useExamSummaryWithAttempts } from './exam-summary.ts';
 
-/** The shortest exam is listed first, because it serves as a quick self-assessment. */
+/** The exams, sorted by duration. The shortest is first, because it serves as a quick self-assessment. */
 const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
 
 /** Lists the available exams and the attempts remaining for each. */

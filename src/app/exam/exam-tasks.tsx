@@ -11,7 +11,7 @@ const ANNOUNCE_AT_MINUTES: readonly number[] = [10, 5, 1];
 
 const ExamLabScreen = lazyView(async () => (await import('./exam-lab-screen.tsx')).ExamLabScreen);
 
-/** Shows the current task, the task list and the timer of an exam in progress. */
+/** Shows an exam in progress with its timer: either the open lab, or the current task and the task list. */
 export function ExamAttemptView(props: {
   readonly attempt: ExamAttempt;
   readonly remainingMs: number;
@@ -35,7 +35,7 @@ export function ExamAttemptView(props: {
   return <TasksPage attempt={sitting} task={task} time={time} act={act} />;
 }
 
-/** Shows the remaining time. It is announced only at the thresholds above. */
+/** Shows the remaining time, and announces it to screen readers at each of `ANNOUNCE_AT_MINUTES`. */
 function TimeLeft({ remainingMs: leftMs }: { readonly remainingMs: number }) {
   const { t } = useTranslation('exam');
   const minutes = Math.ceil(leftMs / 60_000);

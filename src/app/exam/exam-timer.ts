@@ -3,13 +3,13 @@ import { type ElapsedExamTime, type Exam, getElapsedOnResume } from '#exam';
 /** Measures elapsed exam time in this page. */
 export interface ExamTimer {
   usedMs(): number;
-  /** Call when the candidate navigates away from the exam without closing the app. */
+  /** Keeps the elapsed time for resuming. Call it when the candidate leaves the exam but not the app. */
   leave(): void;
 }
 
 /**
- * Timers in a background tab still fire once a minute. A gap longer than this means that the computer was
- * asleep.
+ * A gap between timer ticks that is longer than this means that the computer was asleep. Timers in a
+ * background tab still fire once a minute.
  */
 const ASLEEP_MS = 90_000;
 

@@ -15,10 +15,10 @@ async function findBank(matches: (bank: QuestionBank) => boolean): Promise<Quest
   return (await findArchivedQuestions(matches)) ?? stock;
 }
 
-/** The questions, keys and exam rules that were current when the exam started. */
+/** Loads the question bank, with its keys and exam rules, that was current when the exam started. */
 export const loadBankForRunningExam = ({ bank = UNRECORDED_BANK }: RunningExam): Promise<QuestionBank> =>
   findBank((candidate) => hashQuestionBank(candidate) === bank);
 
-/** The bank that a finished exam was graded with. */
+/** Loads the question bank that a finished exam was graded with. */
 export const loadBankForGradedExam = (evidence: ExamEvidence): Promise<QuestionBank> =>
   findBank((candidate) => wasGradedWith(evidence, candidate));

@@ -13,7 +13,7 @@ interface ResultProps {
   readonly missing: ReactNode;
 }
 
-/** The result of a self-administered exam. */
+/** Shows a self-administered exam's result, its certificate or the debrief of one of its labs. */
 export function ResultPage({ evidence, number, part, missing }: ResultProps) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamEnvironment();

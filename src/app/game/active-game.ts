@@ -106,7 +106,7 @@ export async function activateSession(services: AppServices, session: Session): 
   return game;
 }
 
-/** Makes a class or exam session the active game. */
+/** Makes a session the active game, saved and paced as `context` defines, such as for a class or an exam. */
 export async function activateSessionWithContext(
   services: AppServices,
   session: Session,
@@ -118,7 +118,7 @@ export async function activateSessionWithContext(
   return current;
 }
 
-/** Archives the level's saved run, so that the level starts from the beginning next time. */
+/** Closes the active game and archives the level's saved run, so that the level starts over next time. */
 export async function closeAndArchiveRun(services: AppServices, levelId: string): Promise<void> {
   await closeActiveGame();
   await forceAcquireRunLock(levelId);

@@ -107,7 +107,10 @@ export function startGame(
   };
 }
 
-/** Records the result once, when the run ends. Ignores runs that have already ended. */
+/**
+ * When the run ends, adds its result to the user's progress and schedules a review. Ignores runs that have
+ * already ended. Returns a function that unsubscribes.
+ */
 function recordResultOnEnd(services: AppServices, session: Session, autosaver: Autosaver): () => void {
   const isRunning = () => session.frame().world.goal.outcome === 'running';
   // Runs started from the level editor do not earn medals.

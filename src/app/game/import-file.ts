@@ -62,7 +62,9 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
   return { kind: 'run', levelId, hasEnded: outcome !== 'running' };
 }
 
-/** Always imports medals and settings. Each run is accepted or rejected individually. */
+/**
+ * Imports a progress file's settings, medals and custom levels. Each run is accepted or rejected separately.
+ */
 async function importProgress(value: unknown, services: AppServices): Promise<ImportResult> {
   const file = parseProgressFile(value);
   if (file === null) return { kind: 'refused', text: t('app:import.progressVersion') };

@@ -1,7 +1,10 @@
 import type { World } from '#domain';
 import { getFaultOutcome } from '#domain/selectors';
 
-/** Matches `{hit:fault|fallback}` and `{taker:fault|fallback}`, placeholders for names that vary by run. */
+/**
+ * Matches `{hit:fault|fallback}`, the object that a fault hit, and `{taker:fault|fallback}`, the node that
+ * took over.
+ */
 const PLACEHOLDER = /\{(hit|taker):([a-z0-9-]+)\|([^{}]*)\}/g;
 
 /** Replaces placeholders with names from the run, or with their fallback text if a name is not yet known. */

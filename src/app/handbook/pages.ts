@@ -34,63 +34,63 @@ const inSection = (section: SectionId, list: readonly Omit<HandbookPage, 'sectio
  */
 export const handbookPages: readonly HandbookPage[] = [
   ...inSection('terms', [
-    // A-55, L-60 to L-65
+    // Facts about clusters: A-55, L-60 to L-65
     {
       id: 'cluster',
       room: 'move',
       see: ['node', 'group', 'quorum', 'cluster-or-balancing'],
       drawn: ['wiring', 'failover'],
     },
-    // L-58, L-59, B-29
+    // Facts about clustering versus load balancing: L-58, L-59, B-29
     {
       id: 'cluster-or-balancing',
       room: 'frontEnds',
       see: ['cluster', 'balancing', 'front-end'],
       drawn: ['frontEnds'],
     },
-    // G-20, L-45 to L-53
+    // Facts about nodes: G-20, L-45 to L-53
     { id: 'node', room: 'nodes', see: ['node-states', 'cluster', 'owners', 'building'] },
-    // N-1 to N-9
+    // Facts about node states: N-1 to N-9
     { id: 'node-states', room: 'nodes', see: ['node', 'failover'], drawn: ['nodeStates'] },
-    // G-21, R-27
+    // Facts about resources: G-21, R-27
     { id: 'resource', room: 'states', see: ['group', 'dependency', 'resource-states', 'restart'] },
-    // R-1 to R-12, R-29
+    // Facts about resource states: R-1 to R-12, R-29
     {
       id: 'resource-states',
       room: 'states',
       see: ['resource', 'restart', 'group-states'],
       drawn: ['resourceStates'],
     },
-    // G-22, R-26
+    // Facts about groups: G-22, R-26
     {
       id: 'group',
       room: 'move',
       see: ['resource', 'virtual-server', 'failover', 'cluster-group', 'group-states'],
     },
-    // G-1 to G-9, D-66
+    // Facts about group states: G-1 to G-9, D-66
     { id: 'group-states', room: 'states', see: ['group', 'resource-states'], drawn: ['groupStates'] },
-    // A-33, P-19
+    // Facts about the Cluster Group: A-33, P-19
     { id: 'cluster-group', room: 'core', see: ['group', 'quorum', 'msdtc'] },
-    // G-23
+    // Facts about virtual servers: G-23
     { id: 'virtual-server', room: 'move', see: ['group', 'evs', 'dependency', 'name-and-address'] },
-    // E-26, E-27, R-58, V-16, V-19, V-45
+    // Facts about Network Name and IP Address resources: E-26, E-27, R-58, V-16, V-19, V-45
     { id: 'name-and-address', room: 'address', see: ['virtual-server', 'dependency', 'directory'] },
-    // G-24, R-20 to R-25
+    // Facts about resource dependencies: G-24, R-20 to R-25
     {
       id: 'dependency',
       room: 'dependency',
       see: ['resource', 'group', 'evs-resources'],
       drawn: ['dependencies'],
     },
-    // G-31, P-13, P-20
+    // Facts about possible and preferred owners: G-31, P-13, P-20
     { id: 'owners', room: 'owners', see: ['failover', 'failback', 'anti-affinity'] },
-    // N-20 to N-36
+    // Facts about the Cluster service: N-20 to N-36
     {
       id: 'cluster-service',
       room: 'service',
       see: ['resource-monitor', 'cluster-log', 'heartbeat', 'service-account'],
     },
-    // G-29, R-31 to R-38, R-54
+    // Facts about the Resource Monitor: G-29, R-31 to R-38, R-54
     {
       id: 'resource-monitor',
       room: 'monitor',
@@ -98,141 +98,141 @@ export const handbookPages: readonly HandbookPage[] = [
     },
   ]),
   ...inSection('tools', [
-    // A-7, A-50, X-6
+    // Facts about Cluster Administrator: A-7, A-50, X-6
     {
       id: 'cluster-administrator',
       room: 'move',
       see: ['cluster-exe', 'building', 'group-states', 'node-states'],
     },
-    // C-1 to C-4
+    // Facts about cluster.exe: C-1 to C-4
     { id: 'cluster-exe', room: 'prompt', see: ['cluster-administrator', 'rescue'] },
-    // V-25, V-58, A-16
+    // Facts about event logs: V-25, V-58, A-16
     { id: 'events', room: 'logs', see: ['cluster-log', 'failover-minute'] },
-    // Q-12
+    // Facts about the cluster log: Q-12
     { id: 'cluster-log', room: 'logs', see: ['cluster-service', 'regroup', 'events'] },
   ]),
   ...inSection('voting', [
-    // G-26, Q-1 to Q-9
+    // Facts about quorum: G-26, Q-1 to Q-9
     {
       id: 'quorum',
       room: 'split',
       see: ['majority', 'single-quorum', 'arbitration', 'rescue'],
       drawn: ['splitDisk', 'splitMajority'],
     },
-    // Q-2, Q-6, Q-7, Q-46
+    // Facts about single quorum device clusters: Q-2, Q-6, Q-7, Q-46
     { id: 'single-quorum', room: 'quorumDisk', see: ['quorum', 'arbitration'], drawn: ['quorumDevice'] },
-    // Q-3, Q-31 to Q-37
+    // Facts about Majority Node Set clusters: Q-3, Q-31 to Q-37
     { id: 'majority', room: 'majority', see: ['quorum', 'rescue'], drawn: ['nodeSet', 'splitMajority'] },
-    // Q-13 to Q-20
+    // Facts about quorum arbitration: Q-13 to Q-20
     { id: 'arbitration', room: 'split', see: ['quorum', 'regroup'], drawn: ['splitDisk'] },
-    // G-27, W-5, W-6
+    // Facts about cluster heartbeats: G-27, W-5, W-6
     { id: 'heartbeat', room: 'split', see: ['regroup', 'networks'] },
-    // G-28, Q-21 to Q-30
+    // Facts about regrouping: G-28, Q-21 to Q-30
     { id: 'regroup', room: 'split', see: ['heartbeat', 'arbitration', 'failover'] },
-    // W-1 to W-4, W-29, W-40 to W-42
+    // Facts about cluster networks: W-1 to W-4, W-29, W-40 to W-42
     { id: 'networks', room: 'roles', see: ['heartbeat', 'requirements-networks'], drawn: ['wiring'] },
-    // Q-38 to Q-45
+    // Facts about quorum recovery: Q-38 to Q-45
     { id: 'rescue', room: 'quorumLog', see: ['quorum', 'majority', 'single-quorum'] },
   ]),
   ...inSection('moving', [
-    // G-25, P-10 to P-16
+    // Facts about failover: G-25, P-10 to P-16
     {
       id: 'failover',
       room: 'move',
       see: ['failover-minute', 'owners', 'failover-limits', 'failback'],
       drawn: ['failover'],
     },
-    // W-6, Q-15 to Q-18, E-20
+    // Facts about the stages of a failover: W-6, Q-15 to Q-18, E-20
     {
       id: 'failover-minute',
       room: 'seconds',
       see: ['failover', 'heartbeat', 'arbitration', 'evs-resources'],
       drawn: ['seconds'],
     },
-    // R-30, R-39, R-40
+    // Facts about resource restarts: R-30, R-39, R-40
     { id: 'restart', room: 'restart', see: ['failover', 'failover-limits', 'resource-states'] },
-    // P-1, P-2, P-7 to P-12
+    // Facts about the failover threshold and period: P-1, P-2, P-7 to P-12
     { id: 'failover-limits', room: 'threshold', see: ['failover', 'restart'] },
-    // P-3, P-4, P-24 to P-30
+    // Facts about failback: P-3, P-4, P-24 to P-30
     { id: 'failback', room: 'failback', see: ['failover', 'owners'] },
   ]),
   ...inSection('designs', [
-    // T-1 to T-3
+    // Facts about cluster models: T-1 to T-3
     {
       id: 'designs',
       room: 'majority',
       see: ['single-quorum', 'majority', 'modes'],
       drawn: ['singleNode', 'quorumDevice', 'nodeSet'],
     },
-    // T-4 to T-8, T-11, T-12
+    // Facts about failover patterns: T-4 to T-8, T-11, T-12
     {
       id: 'modes',
       room: 'ring',
       see: ['owners', 'anti-affinity', 'active-active'],
       drawn: ['pairs', 'standby', 'ring', 'random'],
     },
-    // T-9, T-10, L-8 to L-13, G-30
+    // Facts about active/active clusters: T-9, T-10, L-8 to L-13, G-30
     {
       id: 'active-active',
       room: 'active',
       see: ['evs-limits', 'modes'],
       drawn: ['activePassive', 'activeActive'],
     },
-    // P-6, P-21, E-64
+    // Facts about anti-affinity: P-6, P-21, E-64
     { id: 'anti-affinity', room: 'spare', see: ['owners', 'evs-limits'] },
   ]),
   ...inSection('before', [
-    // L-45 to L-57
+    // Facts about cluster requirements: L-45 to L-57
     {
       id: 'requirements',
       room: 'joining',
       see: ['requirements-storage', 'requirements-networks', 'before-exchange', 'hardware'],
     },
-    // L-60 to L-65, T-15 to T-18, F-15
+    // Facts about cluster hardware: L-60 to L-65, T-15 to T-18, F-15
     {
       id: 'hardware',
       room: 'paths',
       see: ['requirements', 'requirements-storage', 'networks'],
       drawn: ['wiring'],
     },
-    // L-31 to L-44
+    // Facts about storage requirements: L-31 to L-44
     { id: 'requirements-storage', room: 'dynamic', see: ['single-quorum', 'requirements', 'hardware'] },
-    // W-28 to W-39, L-54
+    // Facts about network requirements: W-28 to W-39, L-54
     { id: 'requirements-networks', room: 'roles', see: ['networks', 'requirements'] },
-    // L-46, A-43, V-85, F-31
+    // Facts about Active Directory: L-46, A-43, V-85, F-31
     { id: 'directory', room: 'directory', see: ['service-account', 'name-and-address'] },
-    // L-47, L-48, C-1, V-50
+    // Facts about the Cluster service account: L-47, L-48, C-1, V-50
     { id: 'service-account', room: 'password', see: ['cluster-service', 'directory'] },
-    // L-56, Q-1, Q-7, N-29
+    // Facts about creating a cluster: L-56, Q-1, Q-7, N-29
     { id: 'building', room: 'joining', see: ['requirements', 'service-account', 'designs'] },
-    // E-33 to E-40
+    // Facts about Exchange prerequisites: E-33 to E-40
     { id: 'before-exchange', room: 'setup', see: ['msdtc', 'evs', 'requirements'] },
-    // E-34
+    // Facts about MSDTC: E-34
     { id: 'msdtc', room: 'setup', see: ['cluster-group', 'before-exchange'] },
   ]),
   ...inSection('mail', [
-    // E-1 to E-7, G-32
+    // Facts about Exchange Virtual Servers: E-1 to E-7, G-32
     {
       id: 'evs',
       room: 'move',
       see: ['evs-resources', 'evs-limits', 'virtual-server', 'rolling-upgrade', 'evs-checks', 'evs-settings'],
       drawn: ['failover'],
     },
-    // E-8 to E-20
+    // Facts about Exchange resources: E-8 to E-20
     { id: 'evs-resources', room: 'dependency', see: ['evs', 'dependency'], drawn: ['dependencies'] },
-    // E-37, E-40 to E-45, A-54
+    // Facts about Exchange health checks: E-37, E-40 to E-45, A-54
     { id: 'evs-checks', room: 'hang', see: ['resource-monitor', 'restart', 'log-drive'] },
-    // E-23, E-72 to E-75
+    // Facts about Exchange Virtual Server settings: E-23, E-72 to E-75
     { id: 'evs-settings', room: 'mta', see: ['evs', 'storage-groups', 'not-clustered'] },
-    // L-5 to L-10, E-60 to E-62
+    // Facts about Exchange Virtual Server limits: L-5 to L-10, E-60 to E-62
     { id: 'evs-limits', room: 'spare', see: ['active-active', 'evs', 'storage-groups'], drawn: ['standby'] },
-    // L-7, A-37, D-6
+    // Facts about storage groups: L-7, A-37, D-6
     { id: 'storage-groups', room: 'stores', see: ['evs-limits', 'log-drive', 'goexchange'] },
-    // D-18, D-66, V-82
+    // Facts about a full log drive: D-18, D-66, V-82
     { id: 'log-drive', room: 'logDrive', see: ['storage-groups', 'backup'] },
-    // L-17 to L-28
+    // Facts about components that cannot be clustered: L-17 to L-28
     { id: 'not-clustered', room: 'mta', see: ['evs-limits', 'front-end'] },
-    // E-76, E-77, N-11, Y-10 to Y-20
+    // Facts about rolling upgrades: E-76, E-77, N-11, Y-10 to Y-20
     {
       id: 'rolling-upgrade',
       room: 'upgrade',
@@ -241,26 +241,26 @@ export const handbookPages: readonly HandbookPage[] = [
     },
   ]),
   ...inSection('nlb', [
-    // B-1, B-2, B-34
+    // Facts about Network Load Balancing: B-1, B-2, B-34
     {
       id: 'balancing',
       room: 'hosts',
       see: ['filtering', 'nlb-heartbeat', 'convergence', 'front-end', 'nlb-setup'],
       drawn: ['filtering', 'converged'],
     },
-    // L-58, L-59, B-18 to B-20
+    // Facts about NLB setup: L-58, L-59, B-18 to B-20
     { id: 'nlb-setup', room: 'hosts', see: ['balancing', 'filtering', 'host-priority', 'convergence'] },
-    // B-12 to B-16
+    // Facts about NLB filtering: B-12 to B-16
     { id: 'filtering', room: 'ports', see: ['host-priority', 'affinity', 'balancing'], drawn: ['filtering'] },
-    // B-11, B-12
+    // Facts about NLB host priority: B-11, B-12
     { id: 'host-priority', room: 'ports', see: ['filtering', 'convergence'] },
-    // B-3 to B-7
+    // Facts about NLB heartbeats: B-3 to B-7
     { id: 'nlb-heartbeat', room: 'hosts', see: ['convergence', 'heartbeat'] },
-    // B-8 to B-10, J-25
+    // Facts about NLB convergence: B-8 to B-10, J-25
     { id: 'convergence', room: 'rules', see: ['nlb-heartbeat', 'host-priority'], drawn: ['converged'] },
-    // B-15 to B-17
+    // Facts about NLB affinity: B-15 to B-17
     { id: 'affinity', room: 'frontEnds', see: ['filtering', 'front-end'] },
-    // B-29 to B-33
+    // Facts about front-end servers: B-29 to B-33
     {
       id: 'front-end',
       room: 'frontEnds',
@@ -269,20 +269,20 @@ export const handbookPages: readonly HandbookPage[] = [
     },
   ]),
   ...inSection('rescue', [
-    // A-1 to A-7
+    // Facts about Automated System Recovery: A-1 to A-7
     { id: 'asr', room: 'asr', see: ['backup', 'rescue'] },
-    // A-6, D-18 to D-24
+    // Facts about backups: A-6, D-18 to D-24
     { id: 'backup', room: 'backup', see: ['asr', 'log-drive', 'storage-groups'] },
-    // X-1 to X-7, GX-35, GX-38, GX-43 to GX-47
+    // Facts about GOexchange: X-1 to X-7, GX-35, GX-38, GX-43 to GX-47
     {
       id: 'goexchange',
       room: 'maintenance',
       see: ['active-active', 'storage-groups', 'backup'],
       drawn: ['maintainedEach', 'maintainedOne'],
     },
-    // A-30 to A-46
+    // Facts about best practices: A-30 to A-46
     { id: 'best-practice', room: 'careless', see: ['rolling-upgrade', 'failback', 'requirements'] },
-    // [GK]
+    // The comparison with current products is general knowledge [GK].
     { id: 'then-and-now', room: 'move', see: ['cluster', 'evs', 'quorum'], drawn: ['failover', 'copies'] },
   ]),
 ];

@@ -65,7 +65,9 @@ const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
   'nlb.converging': 'convergence',
 };
 
-/** Returns the pages relevant to a run: first for its weaknesses, then its faults, then other events. */
+/**
+ * Returns the pages for a run's weaknesses, then its faults, then other events, and finally best practices.
+ */
 export function recommendPagesForRun(world: World, weaknesses: readonly WeaknessId[]): readonly PageId[] {
   const events = eventsSinceRunStart(world.events);
   return [

@@ -32,7 +32,7 @@ import {
 /** How often the exam timer is updated. */
 const TICK_MS = 1000;
 const SYNC_INTERVAL_MS = 5000;
-/** Short enough that a stalled sync is retried within the grace period at the end of an exam. */
+/** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */
 const SYNC_TIMEOUT_MS = 8000;
 
 type SeatResponse = CandidateExamData<CompiledLevel>;
@@ -62,7 +62,9 @@ export class HostedExamClient {
   private unsentRuns: Map<string, LabRun>;
   /** The latest run of each lab. */
   private readonly runs: Map<string, LabRun>;
-  /** The first tick syncs, because the previous page may have left work unsent. */
+  /**
+   * When the last sync started. The first tick syncs, because the previous page may have left work unsent.
+   */
   private syncedAt = Number.NEGATIVE_INFINITY;
   private pendingSync: Promise<void> | null = null;
   private pendingAction: Promise<void> | null = null;

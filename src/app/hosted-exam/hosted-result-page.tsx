@@ -114,7 +114,9 @@ function useResult(held: HostedExamClient): {
   return { known, pending, look: () => setRound((count) => count + 1) };
 }
 
-/** Notifies the candidate of late submissions, and of any regrading since they last saw the result. */
+/**
+ * Notifies the candidate of answers that arrived too late, and of regrading since they last saw the result.
+ */
 function ResultNotices({
   client: held,
   result,

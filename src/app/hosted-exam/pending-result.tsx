@@ -11,7 +11,10 @@ export type PendingResultState =
   | { readonly kind: 'grading' | 'labUnverified' }
   | { readonly kind: 'reviewHeld'; readonly score: ExamScore };
 
-/** Interprets a rejected request for the result. Returns null if the cause is temporary. */
+/**
+ * Returns why a request for the result was rejected, with the score if only the review is withheld. Returns
+ * null if the cause is temporary.
+ */
 export async function fetchPendingState(
   held: HostedExamClient,
   { code }: ApiError,

@@ -6,7 +6,10 @@ import { formatApiError } from '../api/error-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 
-/** `onToken` receives the new session token, which is empty after signing out. */
+/**
+ * Buttons for changing the instructor's password and signing out. `onToken` receives the new session token,
+ * which is empty after signing out.
+ */
 export function AccountMenu({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();

@@ -4,7 +4,7 @@ import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import { useInstructorApi } from './instructor-api.ts';
 
-/** A button that posts to the server and reports a failure next to itself. The page's polling shows the effect. */
+/** A button that posts to the instructor API and shows any error. The page's polling shows the effect. */
 export function ApiPostButton(props: {
   readonly label: string;
   /** Completes the accessible name when a table has one such button per row. */

@@ -216,7 +216,9 @@ function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
   );
 }
 
-/** Replays the runs one at a time so that the page stays responsive. */
+/**
+ * Returns the seats' run summaries as they load. Runs are replayed one by one to keep the page responsive.
+ */
 function useSeatRuns(seats: readonly string[]): readonly SeatRunSummary[] {
   const api = useInstructorApi();
   const [runs, setRuns] = useState<readonly SeatRunSummary[]>([]);

@@ -195,8 +195,8 @@ function NewClassForm(props: NewClassProps) {
 }
 
 /**
- * Lists the built-in levels, the instructor's custom levels, and the levels in the server's data folder
- * (`beside`).
+ * A drop-down list of the built-in levels, the instructor's custom levels, and the levels in the server's
+ * data folder (`beside`).
  */
 function LevelChoice({ serverLevels: beside }: { readonly serverLevels: readonly string[] }) {
   const { t } = useTranslation('class');

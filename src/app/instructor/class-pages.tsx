@@ -8,7 +8,7 @@ import { ProjectorView } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 
-/** Routes to a class's dashboard, a single desk, the debrief or the projector view. */
+/** Shows the class or exam dashboard, a single desk, a debrief or the projector view, depending on `view`. */
 export function ClassViewRouter({
   classId,
   view,

@@ -22,7 +22,10 @@ import { useInstructorCommandList } from './use-instructor-commands.ts';
 
 const speeds = ['paused', '1', '10', '60'] as const;
 
-/** The instructor's controls. They apply to the selected desks, or to all desks if none is selected. */
+/**
+ * The instructor's toolbar. Faults and messages go to the selected desks, or to all if none is selected.
+ * Speed changes always apply to the whole class.
+ */
 export function ClassToolbar({
   snapshot: now,
   seats,
@@ -153,7 +156,7 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
     </a>
   );
   const api = useInstructorApi();
-  // The live table may still be waiting for a verification. It is exported only if the server cannot be reached.
+  // Fetch verified results. The live table may be incomplete, so it is exported only if the request fails.
   const exportResults = async () => {
     const complete = await api<ClassSnapshot>('GET', `classes/${snapshot.class.id}/desks`);
     downloadClassResults(complete.ok ? complete.value : snapshot, t);

@@ -18,7 +18,7 @@ export class DeskRemoteControl {
   private requestNumber: number | null = null;
   private readonly sendCommand: (body: Partial<InstructorCommandBody>) => Promise<number | null>;
 
-  /** @param sendCommand sends a command to the desk and resolves to its number, or to null if it fails */
+  /** `sendCommand` sends a command to the desk and resolves to its number, or to null if it fails. */
   constructor(sendCommand: DeskRemoteControl['sendCommand'], state: ReportedControlState | null) {
     this.status = this.statusStore;
     this.sendCommand = sendCommand;

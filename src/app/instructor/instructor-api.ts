@@ -9,7 +9,7 @@ export type InstructorApi = <T>(
   body?: unknown,
 ) => Promise<Result<T, ApiError>>;
 
-/** @param onSignedOut called when the server rejects the token and the instructor must sign in again */
+/** Creates an API client that authenticates with `token`. Calls `onSignedOut` if the server rejects it. */
 export function createInstructorApi(token: string, onSignedOut: () => void): InstructorApi {
   return async <T>(method: 'GET' | 'POST' | 'DELETE', path: string, body?: unknown) => {
     const response = await apiRequest<T>(method, `trainer/${path}`, { token, body });

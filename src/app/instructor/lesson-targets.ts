@@ -12,11 +12,11 @@ export interface LessonDiagnostics {
 const nameFields = ['node', 'device', 'port', 'letter', 'group', 'resource', 'network', 'evs'] as const;
 type NameField = (typeof nameFields)[number];
 
-/** Seeds that are searched for the level's variants. Only a seed with a new variant is played. */
+/** How many seeds are searched for the level's variants. Only a seed with a new variant is played. */
 const MAX_SEEDS = 100;
 const MAX_LISTED = 12;
 
-/** Checks fault targets against what a level contains at the start, and after its solution, in any variant. */
+/** Checks fault targets against what any variant of a level contains at the start or after its solution. */
 export class FaultTargetChecker {
   readonly #level: CompiledLevel;
   readonly #report: LessonDiagnostics;
@@ -70,7 +70,10 @@ export class FaultTargetChecker {
     return name;
   }
 
-  /** Simulates only as far as the caller iterates. Most names are in the first world. */
+  /**
+   * Yields the level's start and solved worlds, simulating each only when needed. Most names are in the
+   * first.
+   */
   *#eachWorld(): Generator<World> {
     yield* this.#worlds;
     for (let next = this.#remaining.next(); next.done !== true; next = this.#remaining.next()) {
@@ -80,7 +83,7 @@ export class FaultTargetChecker {
   }
 }
 
-/** Whether a trainee can introduce a name that the level does not have. Windows Setup asks for a computer name. */
+/** Whether a trainee can introduce a name that the level lacks, such as a computer name in Windows Setup. */
 function canTraineeName({ setup }: CompiledLevel, field: NameField): boolean {
   if (field === 'node') return (setup.windowsCds ?? []).length > 0;
   return field === 'device' || field === 'port' ? setup.shelf !== undefined : true;

@@ -12,7 +12,7 @@ import type { LessonStep } from './lesson-file.ts';
 
 const FILE = 'level.yaml';
 
-/** A level file gives a duration with a unit, where the engine uses milliseconds. */
+/** Converts a fault target to level file format, in which a duration has a unit (`takes`, not `takesMs`). */
 function levelTarget(target: FaultTarget) {
   if (target.kind !== 'evs' || target.takesMs === undefined) return target;
   return { kind: target.kind, evs: target.evs, takes: `${target.takesMs}ms` };

@@ -38,7 +38,10 @@ const stepSchema = z.strictObject({
 const messageSchema = createTextLineSchema(MAX_TEXT_LENGTH);
 const durationSchema = z.string().check(z.regex(durationPattern, 'duration'));
 
-/** Reads a lesson for a class that plays `level`: a YAML list of steps, each with a minute and a message, a fault, or both. */
+/**
+ * Reads a lesson file and checks it against `level`. The file is a YAML list of steps, each with a minute and
+ * a message, a fault, or both.
+ */
 export async function readLesson(source: File, level: CompiledLevel): Promise<LessonParseResult> {
   const file = await parseFile(source);
   if (file.problems.length > 0) return { orders: [], errors: file.problems, warnings: [] };
@@ -94,7 +97,7 @@ function readStep(
   return [...messages, { ...schedule, do: { type: 'injectFault', fault: parsed.fault, target: checked } }];
 }
 
-/** A level file says `takes: 5m` where the engine and exported lessons say `takesMs`. A lesson can use either. */
+/** Converts a target's `takes: 5m`, as in level files, to the engine's `takesMs`. A lesson can use either. */
 function withTakesMs(target: unknown, path: LevelValuePath, errors: LevelErrorCollector): unknown {
   if (!isRecord(target) || target['kind'] !== 'evs' || !('takes' in target) || 'takesMs' in target)
     return target;

@@ -12,7 +12,7 @@ export function formatCsvCell(value: string | number): string {
   return `"${text.replaceAll('"', '""')}"`;
 }
 
-/** One row per trainee with the current attempt, followed by a summary of the earlier ones. */
+/** Formats a class's results as CSV: one row per trainee, with the current attempt and earlier ones. */
 export function formatClassResultsCsv({ desks, clock }: ClassSnapshot, t: TFunction<'class'>): string {
   const columns = [
     'name',

@@ -4,7 +4,7 @@ import { MAX_TEXT_LENGTH } from '#classroom';
 import { t as anyText } from '#i18n';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
-/** Sends a message to the selected desks or the whole class. */
+/** Prompts for a message to send to the selected desks or the whole class. */
 export function SendMessageDialog(props: {
   readonly recipientLabel: string;
   readonly onSend: (text: string) => void;

@@ -8,9 +8,11 @@ export interface HandbookDemo {
   readonly given: Given;
   /** Setup steps that run before the demo opens. */
   readonly before?: readonly ScenarioStep[];
-  /** Assertions that the initial state matches the demo's `state` text. */
+  /** Assertions that the initial state matches its description in the demo's `state` translation. */
   readonly holds: readonly Expectation[];
-  /** One entry per line of the `acts` text: the steps that its button runs, and the expected results. */
+  /**
+   * For each button (a line of the `acts` translation), the steps that it runs and their expected results.
+   */
   readonly acts: readonly (readonly ScenarioStep[])[];
 }
 

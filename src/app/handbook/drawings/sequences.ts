@@ -1,8 +1,8 @@
 import { arrow, box, disk, note, type ShapeLabel, type Shapes, type ShapeTone } from './shapes.ts';
 
 /**
- * The failover stages in the `seconds` demo, with their end times in seconds (W-6, Q-18; later stages are
- * [SIM]).
+ * The stages of a failover and their end times in seconds, as in the `seconds` demo. The first two follow W-6
+ * and Q-18, and the later ones are the simulator's own values [SIM].
  */
 export const failoverStages = [
   ['silence', 7],

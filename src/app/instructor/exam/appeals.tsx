@@ -5,7 +5,7 @@ import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { useExamSession } from './use-exam-session.ts';
 
-/** The dialog shows questions and labs, so it also needs the exam translations. */
+/** The appeal dialog, loaded on demand with the exam translations that its questions and labs need. */
 const AppealDialog = lazyView(async () => {
   const [{ AppealDialog: dialog }] = await Promise.all([
     import('./appeal-dialog.tsx'),

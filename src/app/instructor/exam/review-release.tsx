@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
-/** Releases a withheld review before the exam session closes. */
+/** A button that lets candidates review their answers before the exam session closes. */
 export function ReleaseReviewButton({
   overview: now,
   onRelease,
