@@ -72,7 +72,7 @@ export function countAllAffectedUsers(world: World): number {
   return Object.values(world.ledger.open).reduce((sum, loss) => sum + loss.users, 0);
 }
 
-/** Returns the weighted user count of a ledger interval. */
+/** Returns a ledger interval's user count, weighted by how much service those users lost. */
 export function getIntervalWeightedUsers(loss: {
   readonly users: number;
   readonly counted?: number;

@@ -38,7 +38,7 @@ export function beginMoveDatabase(tx: Tx, paths: NewPaths, durationMs: number): 
   startJob(tx, 'moveDatabase', node.id, durationMs, ['database.dismount', 'database.copy'], { ...paths });
 }
 
-/** Applies the new paths. Moving the logs off a full drive lets a halted storage group resume (F-19). */
+/** Applies the new log and system paths. Moving the logs off a full drive resumes a halted group (F-19). */
 function withNewLogs(group: StorageGroup, { logPath, systemPath }: NewPaths): StorageGroup {
   const { halted, ...rest } = group;
   const next = { ...rest, logPath: logPath ?? group.logPath, systemPath: systemPath ?? group.systemPath };

@@ -10,10 +10,10 @@ import type { ExchangeVirtualServer } from './world.ts';
 
 const minuteMs = 60_000;
 /** Thresholds, in minutes since a domain controller was last reachable [SIM]. */
-const FIRST_LOOKUP_MINUTES = 1; // O-52
-const RETRY_MINUTES = 5; // O-53, O-47: also the retry interval
-const REDISCOVERY_MINUTES = 15; // O-55, O-56
-const TICKET_LIFETIME_MINUTES = 600; // O-57
+const FIRST_LOOKUP_MINUTES = 1; // O-52: The first directory lookup fails.
+const RETRY_MINUTES = 5; // O-53, O-47: The first retry, and the interval between retries.
+const REDISCOVERY_MINUTES = 15; // O-55, O-56: Topology discovery fails, and new mail is queued.
+const TICKET_LIFETIME_MINUTES = 600; // O-57: Kerberos tickets expire.
 /** The fraction of users who start a new session each hour (O-53). */
 const NEW_SESSIONS_PER_HOUR = 0.1;
 
@@ -98,8 +98,8 @@ function emitOutageEvents(tx: Tx, evs: ExchangeVirtualServer, minutes: number): 
 }
 
 /**
- * Advances a directory outage by one minute. A restored domain controller is not detected until the next
- * retry (O-58).
+ * Advances a directory outage by one minute and emits its error events. If the domain controller is reachable
+ * again, the outage ends at the next retry (O-58).
  */
 export function tickDirectoryOutage(tx: Tx, event: QueuedEvent): void {
   const evs = tx.find('evs', event.evs as EvsId);

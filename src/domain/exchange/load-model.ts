@@ -6,7 +6,7 @@
 export const serverLoadParameters = {
   /** The connection count at which `cpuAtLimit` applies (L-10). CPU use grows linearly with connections. */
   connectionLimit: 1_900,
-  /** These total 38%. Adding `cpuIdle` gives the documented 40% (L-11). */
+  /** CPU use per process at the connection limit. With `cpuIdle`, it totals the documented 40% (L-11). */
   cpuAtLimit: { store: 28, web: 4, attendant: 2, system: 4 },
   /** The CPU use of an idle Windows installation. */
   cpuIdle: { system: 1, services: 1 },
@@ -43,8 +43,8 @@ export const serverLoadParameters = {
   pageFileKb: 2_097_152,
   kernelKb: 68_000,
   /**
-   * Store memory per connected user. At the connection limit (L-10), the total approaches the level that L-12
-   * warns about.
+   * Store memory per connected user. At the connection limit (L-10), the total approaches the documented
+   * memory warning level (L-12).
    */
   storeKbPerUser: 500,
   linkSpeedMbps: 100,

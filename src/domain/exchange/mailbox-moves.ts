@@ -31,7 +31,7 @@ interface Move {
 }
 
 interface MoveState extends Move {
-  /** No further mailbox is started from this time on. Null if there is no time limit. */
+  /** The time from which no further mailbox move is started. Null if there is no time limit. */
   readonly stopsAt: number | null;
   /** Whether a mailbox is currently in transit and therefore unavailable to its user. */
   readonly onTheWay: boolean;

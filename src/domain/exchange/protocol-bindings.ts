@@ -41,8 +41,8 @@ export function findProtocolLogNode(
 }
 
 /**
- * Resumes logging when a protocol comes online. Warns if the earlier log is on another node's local drive
- * (E-73).
+ * Records the group's owner as the node that writes a protocol's log when the protocol comes online. Warns if
+ * the earlier log is on another node's local drive (E-73).
  */
 export function continueProtocolLog(tx: Tx, resource: Resource, group: Group): void {
   const protocol = protocolForResourceType(resource.resourceType);

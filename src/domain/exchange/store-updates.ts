@@ -6,8 +6,8 @@ import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.
 const groupNames = ['First', 'Second', 'Third', 'Fourth'].map((word) => `${word} Storage Group`);
 
 /**
- * Creates the storage groups of a new server in its data directory. The first has a mailbox store and the
- * public folder store (E-4, E-30). If a level specifies more groups, mailboxes are distributed evenly.
+ * Returns `count` storage groups for a new server, each with one mailbox store and an even share of the
+ * mailboxes. The first group also has the public folder store (E-4, E-30).
  */
 export function createInitialStorageGroups(
   server: string,

@@ -3,7 +3,7 @@ import type { EvsId, NodeId } from '../core/ids.ts';
 
 /** A mailbox or public folder database (L-7). */
 export interface MessageStore {
-  /** Unique within its storage group. */
+  /** The store name, which is unique within its storage group. */
   readonly name: string;
   readonly storeKind: 'mailbox' | 'public';
   /** The path of the `.edb` file. The streaming file is in the same folder (E-4). */
@@ -42,7 +42,7 @@ export interface MessageStore {
 
 /** A storage group: databases that share one set of transaction logs (L-5, L-7). */
 export interface StorageGroup {
-  /** Unique on its server. */
+  /** The storage group name, which is unique on its server. */
   readonly name: string;
   /** Transaction log location. */
   readonly logPath: string;
@@ -95,7 +95,7 @@ export interface ExchangeVirtualServer {
   readonly dataDirectory: string;
   /** The total number of mailboxes in all stores. */
   readonly users: number;
-  /** In creation order, which is also the mount order (L-5). */
+  /** The storage groups in creation order, which is also the mount order (L-5). */
   readonly storageGroups: readonly StorageGroup[];
   /** Protocol settings. Absent until one is changed. */
   readonly protocols?: Readonly<Partial<Record<MailProtocol, ProtocolSettings>>>;

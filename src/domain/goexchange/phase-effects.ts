@@ -16,8 +16,8 @@ export const unusedDatabaseMb = (store: MessageStore): number =>
   store.defragmented === true || store.mailboxes === 0 ? 0 : Math.trunc((databaseMb(store) * 15) / 100);
 
 /**
- * A database accumulates one error per GB per month since its last correction, for up to three months. Damage
- * from an interrupted correction adds 200 [SIM].
+ * Counts the errors in a database: one per GB per month since its last correction, for up to three months.
+ * Damage from an interrupted correction adds 200 [SIM].
  */
 function errorsIn(store: MessageStore, now: SimTime): number {
   const days = store.correctedAt === undefined ? 90 : Math.min(90, (now - store.correctedAt) / hours(24));
@@ -25,8 +25,8 @@ function errorsIn(store: MessageStore, now: SimTime): number {
 }
 
 /**
- * Repeats passes until one finds no errors (GX-29). Each pass finds one-eighth as many as the previous pass
- * corrected [SIM].
+ * Returns the passes of a phase. Correction repeats until a pass finds no errors (GX-29), and each pass finds
+ * one-eighth as many as the previous one [SIM]. Diagnosis makes a single pass.
  */
 function passesOver(phase: MaintenancePhase, errors: number): readonly MaintenancePass[] {
   const corrections = phase === 'diagnose' ? 0 : errors;

@@ -18,8 +18,8 @@ import { estimateMaintenanceImpact } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceResult, MaintenanceScript, StoreName } from './world.ts';
 
 /**
- * Defragmentation needs free space equal to 110% of the database size (D-78). A partial file from an earlier
- * run counts as free because it is overwritten.
+ * Whether the store's disk has the free space that defragmentation needs: 110% of the database size (D-78). A
+ * partial file from an earlier run counts as free because it is overwritten.
  */
 function hasSpaceToDefragment(world: World, store: MessageStore): boolean {
   const disk = findDiskContainingPath(world, store.database);
@@ -30,8 +30,8 @@ function hasSpaceToDefragment(world: World, store: MessageStore): boolean {
 }
 
 /**
- * Performs the resource check. Returns the reason that a script cannot run on these stores now, or null if it
- * can (GX-26, GX-47, GX-50).
+ * Returns the reason that a maintenance script cannot run on these stores now, or null if it can. GOexchange
+ * calls this its resource check (GX-26, GX-47, GX-50).
  */
 export function findMaintenanceBlocker(
   world: World,

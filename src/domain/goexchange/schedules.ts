@@ -9,7 +9,7 @@ import { beginMaintenance } from './runs.ts';
 import { estimateMaintenanceImpact } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceSchedule, RepeatInterval } from './world.ts';
 
-/** The engine has no calendar, so a month is always 30 days [SIM]. */
+/** The length of each repeat interval in days. The engine has no calendar, so a month has 30 days [SIM]. */
 const intervalDays: Readonly<Record<RepeatInterval, number>> = { day: 1, week: 7, month: 30 };
 
 /** Users are notified this many minutes before a scheduled run (GX-24). */
@@ -56,8 +56,8 @@ export function announceMaintenance(tx: Tx, node: ComputerNode, job: Maintenance
 }
 
 /**
- * Starts a job at its scheduled time. If the node is down or busy, the job waits for the next cycle (GX-6). A
- * recurring schedule continues regardless of the result (GX-47).
+ * Starts a job at its scheduled time, or records a missed start if the node is down or busy (GX-6). Either
+ * way, a recurring schedule then advances to its next cycle (GX-47).
  */
 export function startScheduledJob(tx: Tx, node: ComputerNode, job: MaintenanceJob): void {
   if (isWindowsRunning(tx.world, node.id) && findActiveMaintenanceRun(node) === undefined)

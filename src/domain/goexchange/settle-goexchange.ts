@@ -7,7 +7,8 @@ import { abortInterruptedMaintenance, endMaintenance, finishMaintenancePhase } f
 import { announceMaintenance, resumeSchedules, startScheduledJob } from './schedules.ts';
 
 /**
- * Updates every agent's run and schedules after a change. Returns early if GOexchange was never installed.
+ * Aborts maintenance runs that have lost their node or disks, and queues any missing schedule timers. Does
+ * nothing if GOexchange was never installed.
  */
 export function settleGoExchange(tx: Tx): void {
   if (tx.world.issuedLicences === undefined) return;

@@ -46,7 +46,7 @@ export interface StoreName {
 /** The schedule of a maintenance job (GX-6). */
 export interface MaintenanceSchedule {
   readonly nextAt: SimTime;
-  /** If absent, the job runs once. */
+  /** The repeat interval. If absent, the job runs once. */
   readonly every?: RepeatInterval;
   /** The maximum duration before a run is canceled. If absent, there is no limit. */
   readonly limitMs?: number;
@@ -107,13 +107,13 @@ export interface GoExchangeAgent {
   /** The name of the only EVS that this agent maintains. */
   readonly evs: string;
   readonly jobs: readonly MaintenanceJob[];
-  /** Oldest first; only the last can be running. */
+  /** The maintenance history, oldest first. Only the last run can be in progress. */
   readonly runs: readonly MaintenanceRun[];
 }
 
 declare module '../windows/world.ts' {
   interface ComputerNode {
-    /** Absent if GOexchange Server is not installed (GX-2). */
+    /** The node's GOexchange agent. Absent if GOexchange Server is not installed (GX-2). */
     readonly goexchange?: GoExchangeAgent;
   }
 }

@@ -1,6 +1,9 @@
 import type { DomainEventData, DomainEventType } from '../core/event-types.ts';
 
-/** The Cluster service component that writes a line. `resource` means a resource DLL. */
+/**
+ * The tag of the Cluster service component that writes a line, such as `FM` (Failover Manager) or `NM` (Node
+ * Manager). `resource` means a resource DLL.
+ */
 export type ClusterLogComponent =
   | 'FM'
   | 'NM'

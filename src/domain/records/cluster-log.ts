@@ -23,7 +23,7 @@ export type { ClusterLogComponent, ClusterLogLevel, ClusterLogMessageKey };
 /** The capacity of the circular log. The real file is limited by size, not by line count [SIM]. */
 export const MAX_CLUSTER_LOG_LINES = 5000;
 
-/** The cluster database is checkpointed periodically. The interval is general knowledge [GK]. */
+/** The interval between cluster database checkpoints. The value is general knowledge [GK]. */
 const CHECKPOINT_INTERVAL_MS = hours(4);
 
 /** A line of cluster.log. */

@@ -9,8 +9,9 @@ const stoppedStates: readonly string[] = ['stopped', 'waitingForRestart'];
 const memberStates: readonly string[] = ['up', 'paused', 'stopping'];
 
 /**
- * Tracks when a node's Cluster service can write to its log. Call {@link before} and {@link after} for each
- * event, so that both startup and clean shutdown events are logged. A power loss ends logging immediately.
+ * Follows the event history to track a node's Cluster service: whether it can write to its log, whether the
+ * node is a member, and how often it has started. Call {@link before} and {@link after} for each event, so
+ * that both startup and clean shutdown events are logged. A power loss ends logging immediately.
  */
 export class ClusterServiceTracker {
   readonly node: string;

@@ -9,7 +9,7 @@ const PID_STEP = 4;
 const PIDS_PER_SLOT = 25;
 const PID_OFFSET = 60;
 
-/** Lower slots are reserved for Windows programs. */
+/** The process ID slot of the Cluster service. Lower slots are reserved for Windows programs. */
 const CLUSTER_SERVICE_SLOT = 29;
 const MONITOR_SLOT = 30;
 

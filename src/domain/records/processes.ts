@@ -23,8 +23,8 @@ import {
 export type ProcessUser = 'system' | 'networkService' | 'localService' | 'administrator' | 'cluster';
 
 /**
- * Determines whether a process can be ended. A `clustered` process belongs to a cluster resource, and `self`
- * is Task Manager.
+ * The category of a process, which determines whether it can be ended. A `clustered` process belongs to a
+ * cluster resource, and `self` is Task Manager.
  */
 export type ProcessCategory = 'core' | 'windows' | 'cluster' | 'clustered' | 'self';
 
@@ -227,7 +227,7 @@ function hostedResources(world: World, node: NodeId): readonly Resource[] {
   return rows(world, 'resource').filter(({ group }) => world.entities.group[group]?.owner === node);
 }
 
-/** A resource has no process while it waits for dependencies, but keeps one until it has fully stopped. */
+/** Whether a resource has a process: from when it starts until it has fully stopped, unless it crashed. */
 function hasProcess(world: World, resource: Resource): boolean {
   const path = chartStatePath(world, resourceChartId(resource.id));
   const hasStarted = path.startsWith('online')
@@ -260,7 +260,7 @@ function clusterServiceCpu({ clusterPath, pending }: ProcessFacts): number {
   return pending.length > 0 ? serverLoadParameters.cpuClusterWork : 0;
 }
 
-/** A hung store uses no CPU (E-45). A starting store uses extra CPU to replay its logs (E-48). */
+/** Returns the CPU use of store.exe: none if it is hung (E-45), and extra while it replays logs (E-48). */
 function storeCpu(facts: ProcessFacts): number {
   const stores = facts.live.filter(isInformationStore);
   if (stores.every(({ ailment }) => ailment?.kind === 'hung')) return 0;

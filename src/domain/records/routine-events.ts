@@ -41,7 +41,7 @@ export const routineEventDefinitions = [
 ] as const satisfies readonly RoutineEventDefinition[];
 
 const DAY = hours(24);
-/** Shorter histories get no routine events, because they represent a newly built cluster. */
+/** The minimum history length for routine events. A shorter history represents a newly built cluster. */
 const MIN_HISTORY_MS = 5 * DAY;
 
 /** Whether the event history starts early enough for the logs to include routine events. */

@@ -35,7 +35,10 @@ const error = { level: 'error' } as const;
 const onNode = { loggedOn: 'node' } as const;
 const onMember = { loggedOn: 'on' } as const;
 
-/** Maps domain events to Windows events (V-3 to V-73). Unlisted types do not appear in Event Viewer. */
+/**
+ * Maps domain events to Windows events (V-3 to V-73). Unlisted types do not appear in Event Viewer. The
+ * trailing comments cite the documented fact behind each event.
+ */
 const catalog = {
   // Windows
   'computer.started': [

@@ -92,7 +92,7 @@ function toWindowsEvent(
   };
 }
 
-/** A communication failure within this period after a node fails is attributed to that node. */
+/** How long after a node fails a communication failure is still attributed to that node. */
 const ATTRIBUTION_WINDOW_MS = 60_000;
 const communicationFailures: readonly DomainEventType[] = [
   'network.communicationLost',

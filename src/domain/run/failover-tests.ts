@@ -18,7 +18,7 @@ export interface FailoverTest {
   readonly userMs: number;
 }
 
-/** A fault that occurs within this time of a test's start is considered to have interrupted the test. */
+/** The maximum duration of a failover test. A fault within this time of its start has interrupted it. */
 const MAX_TEST_MS = 180_000;
 
 /**

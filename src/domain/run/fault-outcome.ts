@@ -1,7 +1,7 @@
 import { findGroupByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 
-/** The outcome of a planned fault, expressed with display names. */
+/** The names of the object that a planned fault affected and of the node that then took over the EVS. */
 export interface FaultOutcome {
   /** The name of the affected object, or null if the fault has not occurred. */
   readonly hit: string | null;
@@ -9,7 +9,7 @@ export interface FaultOutcome {
   readonly taker: string | null;
 }
 
-/** Returns the outcome of the planned fault that has this ID in the level. */
+/** Returns the object that the planned fault with this ID affected, and the node that took over the EVS. */
 export function getFaultOutcome(world: World, fault: string): FaultOutcome {
   const row = world.entities.fault[`fault:${fault}`];
   const hit = row?.hit ?? null;

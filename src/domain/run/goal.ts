@@ -10,7 +10,7 @@ export type Predicate =
   | { readonly kind: 'evsOnline'; readonly count: number }
   | { readonly kind: 'everyoneServed' }
   | { readonly kind: 'shiftOver' }
-  /** `on` lists the acceptable owner nodes by name. If it is absent, any node is acceptable. */
+  /** The group is online. If `on` is present, its owner must be one of the nodes named there. */
   | { readonly kind: 'groupOnline'; readonly group: string; readonly on?: readonly string[] | undefined }
   /** All the groups are online. `atMost` limits how many of them one node can host (T-7, T-8, T-13). */
   | {
@@ -60,7 +60,7 @@ export interface Objective {
 /** The objectives, deadline and outcome of a run. */
 export interface Goal {
   readonly objectives: readonly Objective[];
-  /** The run fails if the objectives are not met by this time. */
+  /** The deadline. The run fails if the objectives are not met by this time. */
   readonly deadlineMs: number;
   readonly outcome: 'running' | 'won' | 'lost';
   readonly endedAt: SimTime | null;
@@ -81,7 +81,7 @@ export type FaultTarget =
   | { readonly kind: 'disk'; readonly letter: string }
   | { readonly kind: 'resource'; readonly resource: string; readonly seenBy?: 'looksAlive' | 'isAlive' }
   | { readonly kind: 'network'; readonly network: string; readonly between?: readonly (readonly string[])[] }
-  /** `takesMs` is the time needed to replay the outstanding transaction logs. */
+  /** An EVS. For the `replay` fault, `takesMs` is the time needed to replay its transaction logs. */
   | { readonly kind: 'evs'; readonly evs: string; readonly takesMs?: number }
   /** A cluster-wide target that needs no name: the quorum, DNS or Active Directory. */
   | { readonly kind: 'cluster' };
@@ -99,7 +99,7 @@ export interface DelayedTrigger {
 /** A scripted command that a colleague issues during the run. It may be a mistake (O-59). */
 export interface ColleagueAction extends DelayedTrigger {
   readonly id: FaultId;
-  /** Typed loosely because the full `Command` union is defined in the engine layer. */
+  /** The command to issue. Typed loosely because the full `Command` union is in the engine layer. */
   readonly command: { readonly type: string };
 }
 
@@ -107,7 +107,7 @@ export interface ColleagueAction extends DelayedTrigger {
 export interface FlappingCycle {
   readonly badMs: number;
   readonly goodMs: number;
-  /** The fault clears after this many failure periods. If absent, it repeats until it is repaired. */
+  /** The number of failure periods before the fault clears. If absent, it repeats until it is repaired. */
   readonly times?: number;
 }
 
@@ -116,7 +116,7 @@ export interface PlannedFault extends DelayedTrigger {
   readonly id: FaultId;
   readonly faultKind: FaultKind;
   readonly target: FaultTarget;
-  /** Absent if the fault is continuous. */
+  /** The failure cycle of an intermittent fault. Absent if the fault is continuous. */
   readonly flapping?: FlappingCycle;
   /** `resting` means that an intermittent fault is between two failure periods. */
   readonly state: 'waiting' | 'scheduled' | 'active' | 'resting' | 'healed';

@@ -6,14 +6,14 @@ import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
-/** The monitoring modes, which report all risks, only risks that raise an alarm, or no risks. */
+/** The modes that select which risks are reported to the trainee: all, only those with an alarm, or none. */
 export const monitoringModes = ['full', 'alarms', 'none'] as const;
 
 export type MonitoringMode = (typeof monitoringModes)[number];
 
 /**
- * Hardware failures and cluster state changes raise alarms. Settings do not, because they are assumed to be
- * intentional [SIM].
+ * Tests whether each kind of risk currently raises an alarm. Hardware failures and cluster state changes do.
+ * Settings do not, because they are assumed to be intentional [SIM].
  */
 const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
   node: (world) => listClusterNodes(world).some(({ id }) => nodeState(world, id) !== 'Up'),

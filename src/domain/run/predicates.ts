@@ -81,7 +81,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   },
   evsRemoved: (world, { evs }) => world.cluster !== null && findEvsByName(world, evs) === undefined, // E-69, E-70
   exchangeRemoved: (world, { node }) => findNodeByName(world, node)?.exchange === null, // E-71
-  // N-28
+  // N-28: An evicted node is no longer a cluster member.
   nodeEvicted: (world, { node }) =>
     world.cluster !== null && findNodeByName(world, node)?.clusterMember === false,
   nodesBackedUp: (world, { nodes }) => listClusterNodes(world).filter(hasCompleteAsrSet).length >= nodes,

@@ -22,7 +22,7 @@ import {
   volumeProgressItems,
 } from './step-prerequisites.ts';
 
-/** The completion condition of a step: either an objective predicate or a prerequisite. */
+/** The completion condition of a step: either an objective predicate or a step-only condition. */
 export type StepCondition = Predicate | StepPrerequisite;
 
 /** Progress toward a condition. `done` equals `wanted` if and only if the condition is met. */

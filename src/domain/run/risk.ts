@@ -105,7 +105,8 @@ function lacksRedundantPath(world: World): boolean {
   if (quorum !== undefined && hasSinglePath(quorum, allNodes)) return true;
   return listScoredEvss(world).some((evs) => {
     const group = world.entities.group[evs.group];
-    const owners = group === undefined ? allNodes : listGroupPossibleOwners(world, group); // T-4
+    // T-4: Only the group's possible owners need paths to its disks.
+    const owners = group === undefined ? allNodes : listGroupPossibleOwners(world, group);
     return disksOf(world, evs).some((disk) => hasSinglePath(disk, owners));
   });
 }
@@ -146,7 +147,7 @@ export function listCurrentRiskReasons(world: World): readonly RiskReason[] {
   const found: Readonly<Record<RiskReason, boolean>> = {
     node: serving.some((evs) => lacksFailoverTarget(world, evs)) || lacksSpareFrontEnd(world),
     path: lacksRedundantPath(world),
-    network: independentNetworks(world) < 2, // W-41, W-42
+    network: independentNetworks(world) < 2, // W-41, W-42: Heartbeats need two independent networks.
     power: singlePowerFeedWeakness.standing(world).length > 0,
     quorum: quorumAtRisk(world),
     load: isOverloaded(world),

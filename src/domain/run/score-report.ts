@@ -20,7 +20,7 @@ export interface DowntimeCauseRow {
   readonly toMs: number;
 }
 
-/** The result of a run. */
+/** The score of a run so far: its outcome, downtime, availability, time at risk and medal. */
 export interface ScoreReport {
   readonly outcome: 'running' | 'won' | 'lost';
   readonly seed: number;

@@ -17,7 +17,7 @@ export interface ScoreInput {
   readonly horizonMs: number;
   /** The unavoidable downtime (par) in user-ms, or null if unknown. */
   readonly floorUserMs: number | null;
-  /** Defaults to the margins of the current rules. */
+  /** The medal margins. Defaults to those of the current rules. */
   readonly margins?: MedalMargins | undefined;
 }
 
@@ -90,7 +90,7 @@ function reportedEvsIds(world: World): readonly EvsId[] {
   return [...new Set([...rows(world, 'evs').map(({ id }) => id), ...entries])];
 }
 
-/** Derives the name from the ID, because the EVS may have been removed. */
+/** Returns an EVS's name. It is derived from the ID, because the EVS may have been removed. */
 const nameOf = (id: EvsId): string => id.slice('evs:'.length);
 
 /** Builds the score report for the run so far. The rows in `causes` add up to exactly `lostUserMs`. */

@@ -186,7 +186,10 @@ function settleRisk(tx: Tx): void {
   if (isNew && reasons.length === 0) tx.emit('risk.ended', 'risk', { minutes: Math.round(ended / 60_000) });
 }
 
-/** Updates the ledger with the outages and risks that have started, changed or ended. */
+/**
+ * Marks each EVS that is up for the first time as in service. Then updates the ledger with the outages and
+ * risks that have started, changed or ended.
+ */
 export function settleLedger(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {
     if (evs.inServiceSince !== null || mailServiceState(tx.world, evs.id) === 'down') continue;

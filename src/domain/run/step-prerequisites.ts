@@ -10,8 +10,8 @@ import { storagePorts } from '../windows/storage.ts';
 import type { ComputerNode } from '../windows/world.ts';
 
 /**
- * An intermediate condition on the way to an objective. Only steps use prerequisites, to show progress. They
- * do not affect the outcome and are not stored in the world.
+ * An intermediate condition on the way to an objective. Only steps use these conditions, to show progress.
+ * They do not affect the outcome and are not stored in the world.
  */
 export type StepPrerequisite =
   /**
@@ -110,7 +110,8 @@ export function volumeProgressItems(world: World): readonly ProgressItem[] {
 }
 
 /**
- * Whether an account has been created that the Cluster service could use, or a cluster already exists (F-26).
+ * Whether the Cluster service could have an account: one other than the built-in Administrator has been
+ * created, or a cluster already exists (F-26). The account's rights are not checked.
  */
 export function hasUsableServiceAccount(world: World): boolean {
   return (

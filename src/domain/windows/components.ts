@@ -14,7 +14,7 @@ const dependencies: Readonly<Partial<Record<WindowsComponent, readonly WindowsCo
   aspNet: ['dotNet', 'www'],
 };
 
-/** Returns the selected components and their dependencies, in `windowsComponents` order. */
+/** Returns the selected components and their dependencies, in `exchangePrerequisiteComponents` order. */
 export function withComponentDependencies(chosen: readonly WindowsComponent[]): readonly WindowsComponent[] {
   const required = new Set(chosen.flatMap((component) => [component, ...(dependencies[component] ?? [])]));
   return exchangePrerequisiteComponents.filter((component) => required.has(component));

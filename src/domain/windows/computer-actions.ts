@@ -40,8 +40,8 @@ function applyPendingServicePack(tx: Tx, id: NodeId): void {
 }
 
 /**
- * Requires an interactive logon if a user has ever logged off. Otherwise, Windows logs on automatically as
- * Administrator.
+ * Clears the logged-on user at startup, so that an interactive logon is required. If no user has ever logged
+ * off, Administrator is logged on automatically instead.
  */
 function awaitLogon(tx: Tx, { id, loggedOn }: ComputerNode): void {
   if (loggedOn != null) tx.patch('node', id, { loggedOn: null });
@@ -90,7 +90,7 @@ function rebootIntoSetup(tx: Tx, node: ComputerNode): void {
   tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
 }
 
-/** After a power loss, the BIOS keeps the server off until the power button is pressed. */
+/** Turns the server's power switch off, so that it stays off until the power button is pressed. */
 function switchOff(tx: Tx, node: ComputerNode): void {
   if (tx.get('device', node.device).switchedOn) tx.patch('device', node.device, { switchedOn: false });
 }

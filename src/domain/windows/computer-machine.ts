@@ -29,8 +29,8 @@ export type ComputerEvent = {
 };
 
 /**
- * `restart` means that a boot follows the current shutdown. `unclean` means that Windows last stopped
- * unexpectedly.
+ * The context of the computer state machine. `restart` means that a boot follows the current shutdown.
+ * `unclean` means that Windows last stopped unexpectedly.
  */
 export interface ComputerContext {
   readonly startsRunning: boolean;

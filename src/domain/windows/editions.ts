@@ -1,6 +1,6 @@
 import type { WindowsEdition } from './world.ts';
 
-/** Only Enterprise Edition and Datacenter Edition include the Cluster service (L-1 to L-4). */
+/** Whether the edition includes the Cluster service. Only Enterprise and Datacenter do (L-1 to L-4). */
 export function supportsClustering(edition: WindowsEdition | 'none'): boolean {
   return edition === 'enterprise' || edition === 'datacenter';
 }

@@ -50,7 +50,10 @@ export function isNicOperational(world: World, nic: Nic): boolean {
   );
 }
 
-/** In unicast mode, NLB adapters share a MAC address and cannot communicate with each other (B-18, J-5). */
+/**
+ * Whether both are NLB adapters in unicast mode, which share a MAC address and therefore cannot communicate
+ * with each other (B-18, J-5).
+ */
 function shareMacAddress({ nlb }: World, a: Nic, b: Nic): boolean {
   if (nlb?.mode !== 'unicast' || a.id === b.id) return false;
   return [a, b].every(({ id }) => nlb.hosts.some(({ nic }) => nic === id));

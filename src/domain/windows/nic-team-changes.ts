@@ -36,8 +36,8 @@ export function dissolveNicTeam(tx: Tx, id: Nic['id']): void {
 }
 
 /**
- * Emits the event for a link change. Windows sees a team's link change only when the last adapter loses its
- * link or the first adapter regains one.
+ * Emits the event for a port's link change. A team member emits a team event instead, unless it is the last
+ * adapter to lose its link or the first to regain one.
  */
 export function emitLinkEvent(tx: Tx, port: PortId, isUp: boolean): void {
   const nic = findTeamByPort(tx.world, port);

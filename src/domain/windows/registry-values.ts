@@ -7,7 +7,7 @@ export type RegistryValueType = 'REG_SZ' | 'REG_EXPAND_SZ' | 'REG_MULTI_SZ' | 'R
 export interface RegistryValue {
   /** The path relative to HKEY_LOCAL_MACHINE, such as `Software\Vendor\App`. */
   readonly key: string;
-  /** Empty for the key's default value. */
+  /** The value name. Empty for the key's default value. */
   readonly name: string;
   readonly valueType: RegistryValueType;
   readonly data: string;

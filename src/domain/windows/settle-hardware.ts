@@ -14,7 +14,7 @@ export interface InitialStatechart {
   readonly input: Readonly<Record<string, unknown>>;
 }
 
-/** Only data ports raise link events. Power changes are reported per device. */
+/** Whether the port carries data rather than power. Only data ports raise link events. */
 function isDataPort(port: Port): boolean {
   return port.portKind !== 'inlet' && port.portKind !== 'outlet';
 }

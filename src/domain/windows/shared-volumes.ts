@@ -31,8 +31,8 @@ function corruptVolume(tx: Tx, disk: DiskId, nodes: readonly NodeId[]): void {
 }
 
 /**
- * Records a write to the volume, which also mounts it on this computer (Windows does not mount it
- * automatically, L-57). If another running computer has the volume mounted, its cached writes corrupt it.
+ * Mounts the volume on this computer, which Windows does not do automatically (L-57), and simulates a write.
+ * The write corrupts the volume if another running computer also has it mounted.
  */
 export function recordVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherMountingNodes(tx, node, disk);
@@ -42,8 +42,8 @@ export function recordVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
 }
 
 /**
- * Records a write to a newly formatted volume. Mounts of the old volume are cleared, except on computers that
- * are still using it (L-56).
+ * Mounts a newly formatted volume on this computer and clears the mounts of the old volume. If another
+ * running computer still has the old volume mounted, the new one is corrupted (L-56).
  */
 export function recordNewVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherMountingNodes(tx, node, disk);

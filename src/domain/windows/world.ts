@@ -21,7 +21,7 @@ export interface ComputerNode {
    * hardware clock, so the offset survives a Windows reinstallation.
    */
   readonly clockOffsetMs?: number;
-  /** Null if the computer is not a domain member. */
+  /** The domain that the computer belongs to, or null if it is not a domain member. */
   readonly domain: string | null;
   /** The workgroup name entered in Windows Setup, if Setup has run. */
   readonly workgroup?: string;
@@ -83,7 +83,7 @@ export interface ComputerNode {
 export interface InstalledExchange {
   readonly path: string;
   readonly components: readonly ExchangeComponent[];
-  /** Set for Exchange 2000 and absent for Exchange 2003 (E-77). */
+  /** The Exchange version: set for Exchange 2000 and absent for Exchange 2003 (E-77). */
   readonly version?: '2000';
 }
 
@@ -212,7 +212,7 @@ export type JobOf<K extends JobKind> = {
     /** The steps in order, each with its start time. The last step ends when the job ends. */
     readonly steps: readonly { readonly code: JobStep; readonly at: SimTime }[];
     readonly state: 'running' | 'done' | 'failed';
-    /** Usually the fields of the command that started the job. */
+    /** The data needed to complete the job, usually the fields of the command that started it. */
     readonly payload: JobPayloads[T];
   };
 }[K];
@@ -290,7 +290,7 @@ export interface BackupSet {
   /** A per-computer sequence number, starting at 1. */
   readonly number: number;
   readonly backupKind: BackupKind;
-  /** `Tape` or a file path. */
+  /** The backup destination: `Tape` or a file path. */
   readonly media: string;
   readonly madeAt: SimTime;
   /** Whether the ASR floppy disk, which holds disk signatures and partition layouts, was created (A-1). */

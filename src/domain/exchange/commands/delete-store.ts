@@ -20,8 +20,8 @@ export interface DeleteStore extends StoreRefFields {
 }
 
 /**
- * A public folder store can be deleted only if it is empty, is not a default public store, and is not the
- * last one in its administrative group (E-68).
+ * Checks that a public folder store is empty, is not a default public store, and is not the last one in its
+ * administrative group (E-68).
  */
 function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore): CheckResult {
   const evs = getEvsByName(world, server);
@@ -38,8 +38,8 @@ function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore)
 }
 
 /**
- * Deletes a store from Active Directory. Its files remain on disk. The order of the checks is based on
- * general knowledge [GK].
+ * Deletes an empty, dismounted store from Active Directory. Its files remain on disk. The order of the checks
+ * is based on general knowledge [GK].
  */
 export const deleteStore: CommandSpec<DeleteStore> = {
   type: 'deleteStore',

@@ -25,7 +25,7 @@ export interface DirectoryPrepConfig {
   readonly sets: keyof Pick<Directory, 'forestPrepared' | 'domainPrepared'>;
   readonly duration: keyof Pick<TimingProfile, 'prepareForestMs' | 'prepareDomainMs'>;
   readonly steps: readonly JobStep[];
-  /** An extra precondition. The computer must also be a domain member that can reach a domain controller. */
+  /** An extra precondition, checked after the domain membership, connectivity and permission checks. */
   readonly first: (world: World) => CheckResult;
   /** The domain groups that the logged-on user must belong to. */
   readonly groups: readonly DomainGroup[];
@@ -40,7 +40,7 @@ export interface DirectoryPrepCommand {
   readonly administrator?: string;
 }
 
-/** Only one computer at a time can prepare Active Directory. */
+/** Checks that no other computer is running ForestPrep or DomainPrep. */
 function checkNoConcurrentPrep(world: World, nodeName: string): CheckResult {
   const other = rows(world, 'job').find(
     ({ jobKind, state, node }) =>
@@ -53,8 +53,8 @@ function checkNoConcurrentPrep(world: World, nodeName: string): CheckResult {
 }
 
 /**
- * Checks the account named as the first Exchange administrator. It is ignored if ForestPrep has already run
- * (E-35).
+ * Checks that the account named as the first Exchange administrator exists. The account is ignored if
+ * ForestPrep has already run (E-35).
  */
 function checkAdministratorAccount(world: World, administrator: string | undefined): CheckResult {
   if (administrator === undefined || world.directory.forestPrepared) return null;

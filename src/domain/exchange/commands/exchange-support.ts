@@ -128,7 +128,7 @@ export function logPlacementWarnings(
   return [{ reason: 'storageGroup.logsBesideData', params: { letter, storageGroup: group.name } }];
 }
 
-/** Checks that `database` is a valid `.edb` path that no other store uses. */
+/** Checks that `database` is an `.edb` path on one of the server's disks, used by no store but `self`. */
 export function checkDatabasePath(
   world: World,
   server: string,

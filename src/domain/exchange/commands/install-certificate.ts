@@ -3,7 +3,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 
-/** `node` is the computer whose default website receives the certificate (E-75). */
+/** The command to install an SSL certificate on the default website of `node` (E-75). */
 export interface InstallCertificate {
   readonly type: 'installCertificate';
   readonly node: string;

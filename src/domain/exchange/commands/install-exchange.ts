@@ -22,8 +22,8 @@ import { listEvssWithResources } from '../exchange-resources.ts';
 import { checkNoConcurrentSetup, checkNoEvsOnNode, checkSetupOptions } from './setup-support.ts';
 
 /**
- * On an Exchange 2000 node, this command performs an upgrade (E-77). A level's setup steps can set `version`
- * to install Exchange 2000 instead.
+ * The command to install Exchange 2003 on `node`, or to upgrade the node from Exchange 2000 (E-77). A level's
+ * setup steps can set `version` to install Exchange 2000 instead.
  */
 export interface InstallExchange {
   readonly type: 'installExchange';
@@ -51,14 +51,14 @@ function checkExistingInstallation(
   return rejectIf(exchange !== null && !isUpgrade, 'exchange.alreadyInstalled', { node: name });
 }
 
-/** The computer's fully qualified name must not match an SMTP domain in a recipient policy (E-36). */
+/** Rejects a computer whose fully qualified name matches an SMTP domain in a recipient policy (E-36). */
 function checkSmtpDomainConflict({ directory }: World, { name, domain }: ComputerNode): CheckResult {
   const fqdn = `${name}.${domain ?? ''}`;
   const isTaken = (directory.smtpDomains ?? []).some((other) => sameName(other, fqdn));
   return rejectIf(isTaken, 'exchange.nameIsSmtpDomain', { name: fqdn.toLowerCase() });
 }
 
-/** A cluster with three or more nodes must keep at least one passive node (E-38, E-61). */
+/** Rejects a cluster of three or more nodes that has too many EVSs to keep one node passive (E-38, E-61). */
 function checkEvsCount(world: World): CheckResult {
   const nodes = listClusterNodes(world).length;
   return rejectIf(nodes >= 3 && listEvssWithResources(world).length > nodes - 1, 'exchange.tooManyEvs');
@@ -81,7 +81,7 @@ function validateInstall(world: World, command: CommandPayload<InstallExchange>)
     () =>
       rejectIf(!isClusterServiceActive(world, getNodeByName(world, node).id), 'exchange.serviceNotRunning', {
         node,
-      }), // E-37
+      }), // E-37: The Cluster service must be running.
     () =>
       rejectIf(
         !rows(world, 'resource').some(
@@ -90,11 +90,11 @@ function validateInstall(world: World, command: CommandPayload<InstallExchange>)
             resourceState(world, row.id) === 'Online',
         ),
         'exchange.noMsdtc',
-      ), // E-34
+      ), // E-34: An MSDTC resource must be online.
     () => checkSetupOptions(world, { components, path }),
-    () => checkNoEvsOnNode(world, getNodeByName(world, node)), // E-76
+    () => checkNoEvsOnNode(world, getNodeByName(world, node)), // E-76: Move any EVS off the node first.
     () => checkEvsCount(world),
-    () => checkNoConcurrentSetup(world, getNodeByName(world, node)), // E-39a
+    () => checkNoConcurrentSetup(world, getNodeByName(world, node)), // E-39a: One node at a time.
   ]);
 }
 

@@ -7,7 +7,7 @@ import { beginMoveReplicas, isPublicStoreMounted, moveReplicasMs } from '../role
 import { hasServerRole, publicStoreOf } from '../server-roles.ts';
 import { checkServerManageable, getEvsByName } from './exchange-support.ts';
 
-/** `server` hosts the source public folder store. */
+/** The command to move all public folder replicas from `server` to `toServer`. */
 export interface MoveReplicas {
   readonly type: 'moveReplicas';
   readonly node: string;

@@ -6,7 +6,9 @@ import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer
 import type { AnswerFile, ExchangeComponent } from '../../windows/world.ts';
 import { checkSetupOptions } from './setup-support.ts';
 
-/** `file` is the answer file to write, and `path` is the installation folder to record in it. */
+/**
+ * The command to save Exchange Setup options to the answer file `file`. `path` is the installation folder.
+ */
 export interface RecordSetup {
   readonly type: 'recordSetup';
   readonly node: string;
@@ -15,7 +17,7 @@ export interface RecordSetup {
   readonly path: string;
 }
 
-/** The answer file must be in the root of drive C or in its Windows folder. */
+/** Checks that the answer file is in the root of drive C or in its Windows folder. */
 function checkAnswerFilePath(file: string): CheckResult {
   return rejectIf(!/^c:\\(windows\\)?[^\\/:*?"<>|]+$/i.test(file), 'exchange.fileInvalid', { file });
 }

@@ -28,8 +28,8 @@ function isLastExchangeNode(world: World, { id }: ComputerNode): boolean {
 }
 
 /**
- * Uninstalling from the last node unregisters the Exchange resource types, so every EVS must be removed
- * first.
+ * Rejects uninstalling from the last Exchange node while any EVS exists, because that would unregister the
+ * Exchange resource types.
  */
 function checkNoEvsRemains(world: World, node: ComputerNode): CheckResult {
   const [remaining] = listEvssWithResources(world);

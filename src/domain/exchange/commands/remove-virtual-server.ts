@@ -19,13 +19,13 @@ import {
 import type { ExchangeVirtualServer } from '../world.ts';
 import { evsRemovalOrUpgradeChecks, getEvsByAttendant } from './virtual-server-support.ts';
 
-/** `resource` names the System Attendant, whose context menu offers this command (E-69). */
+/** The command to remove an EVS. `resource` names the EVS's System Attendant (E-69). */
 export interface RemoveVirtualServer {
   readonly type: 'removeVirtualServer';
   readonly resource: string;
 }
 
-/** The EVS that hosts the cluster's only MTA must be removed last (E-67). */
+/** Rejects removing the EVS that hosts the cluster's only MTA while other EVSs exist (E-67). */
 function checkMtaRemovedLast(world: World, evs: ExchangeVirtualServer): CheckResult {
   const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
   const isNeeded = ownsMta(world, evs) && others.length > 0;

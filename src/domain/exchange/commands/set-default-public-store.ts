@@ -12,7 +12,7 @@ import {
   storeRefSchemaFields,
 } from './exchange-support.ts';
 
-/** `publicServer` hosts the public folder store that becomes the default. */
+/** The command to make the public folder store on `publicServer` the default for a mailbox store. */
 export interface SetDefaultPublicStore extends StoreRefFields {
   readonly type: 'setDefaultPublicStore';
   readonly publicServer: string;

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { isMonitoredServiceRunning } from '../exchange-servers.ts';
 import { checkServerManageable, getEvsByName } from './exchange-support.ts';
 
-/** `watchMta` turns MTA monitoring on or off (E-72). */
+/** The command to turn monitoring of a server's Message Transfer Agent (MTA) on or off (E-72). */
 export interface SetMonitoring {
   readonly type: 'setMonitoring';
   readonly node: string;

@@ -18,9 +18,9 @@ export interface SetProtocolProperties {
   readonly protocol: MailProtocol;
   /** Whether to listen on (All Unassigned) instead of the EVS address (E-74). */
   readonly unassigned?: boolean;
-  /** Null disables logging (E-73). */
+  /** The SMTP log folder. Null disables logging (E-73). */
   readonly logDirectory?: string | null;
-  /** Applies only to HTTP (E-75). */
+  /** Whether browsers must use SSL. Applies only to HTTP (E-75). */
   readonly requireSsl?: boolean;
 }
 

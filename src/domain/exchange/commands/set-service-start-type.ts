@@ -5,7 +5,7 @@ import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer
 import type { ProtocolService, ServiceStartType } from '../../windows/world.ts';
 import { protocolServices, serviceStartTypes } from '../protocol-services.ts';
 
-/** The setting applies only to `node` (E-23). */
+/** The command to set the startup type of the POP3 or IMAP4 service on one node (E-23). */
 export interface SetServiceStartType {
   readonly type: 'setServiceStartType';
   readonly node: string;

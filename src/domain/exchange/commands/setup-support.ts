@@ -4,7 +4,7 @@ import type { World } from '../../core/world.ts';
 import type { ComputerNode, ExchangeComponent } from '../../windows/world.ts';
 import { findSystemAttendant } from '../exchange-resources.ts';
 
-/** Setup can install or remove Exchange on only one cluster node at a time (E-39a). */
+/** Checks that Setup is not installing or removing Exchange on another node (E-39a). */
 export function checkNoConcurrentSetup(world: World, { id }: ComputerNode): CheckResult {
   const isBusy = rows(world, 'job').some(
     ({ jobKind, state, node }) =>
@@ -13,7 +13,7 @@ export function checkNoConcurrentSetup(world: World, { id }: ComputerNode): Chec
   return rejectIf(isBusy, 'exchange.otherNodeInstalling');
 }
 
-/** Setup cannot replace or remove program files while the node hosts an EVS (E-71, E-76). */
+/** Checks that the node hosts no EVS, so that Setup can replace or remove program files (E-71, E-76). */
 export function checkNoEvsOnNode(world: World, { id, name }: ComputerNode): CheckResult {
   const evs = rows(world, 'evs').find(
     (row) => findSystemAttendant(world, row) !== undefined && world.entities.group[row.group]?.owner === id,

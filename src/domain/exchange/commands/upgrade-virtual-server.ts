@@ -11,13 +11,13 @@ import type { World } from '../../core/world.ts';
 import { upgradeEvsTo2003 } from '../exchange-upgrade.ts';
 import { evsRemovalOrUpgradeChecks, getEvsByAttendant } from './virtual-server-support.ts';
 
-/** `resource` names the System Attendant of the EVS to upgrade (E-77). */
+/** The command to upgrade an EVS to Exchange 2003. `resource` names the EVS's System Attendant (E-77). */
 export interface UpgradeVirtualServer {
   readonly type: 'upgradeVirtualServer';
   readonly resource: string;
 }
 
-/** The node that hosts the EVS must be upgraded first. */
+/** Rejects the upgrade if the node that hosts the EVS still runs Exchange 2000. */
 function checkOwnerUpgraded(world: World, resource: string): CheckResult {
   const group = assertDefined(world.entities.group[getResourceByName(world, resource).group]);
   const owner = assertDefined(world.entities.node[group.owner]);

@@ -39,7 +39,7 @@ export function evsRemovalOrUpgradeChecks(world: World, resource: string): reado
   ];
 }
 
-/** The operation runs on the group's owner node, which needs Exchange and access to Active Directory. */
+/** Checks that the group's owner node has Exchange installed and can reach Active Directory. */
 function checkOwnerNode(world: World, resource: string): CheckResult {
   const group = world.entities.group[getResourceByName(world, resource).group];
   const owner = assertDefined(group === undefined ? undefined : world.entities.node[group.owner]);

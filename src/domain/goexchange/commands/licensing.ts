@@ -13,9 +13,9 @@ import type { LicenseTerms } from '../world.ts';
 /** The input that Setup and the License Wizard have in common (GX-43). */
 export interface LicensingFields {
   readonly node: string;
-  /** Can be omitted if the node hosts only one EVS. */
+  /** The EVS to maintain. Can be omitted if the node hosts only one. */
   readonly evs?: string;
-  /** Defaults to the purchased mailbox limit, or else to the number of mailboxes on the EVS. */
+  /** The number of mailboxes to license. Defaults to the purchased limit, or else to the EVS's count. */
   readonly mailboxes?: number;
 }
 

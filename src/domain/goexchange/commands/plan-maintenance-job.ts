@@ -20,7 +20,7 @@ export interface PlanMaintenanceJob extends MaintenanceJobRefFields {
   readonly beginsAt: string;
   /** Delays the first start by this many days. */
   readonly daysLater?: number;
-  /** If absent, the job runs once. */
+  /** The repeat interval. If absent, the job runs once. */
   readonly every?: RepeatInterval;
   /** The time of day at which a run that is still in progress is canceled. */
   readonly endsAt?: string;

@@ -8,7 +8,7 @@ import { needsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultCommandSchema } from './inject-fault.ts';
 
-/** The suspected fault and its location, as reported to the technician. */
+/** The command to call a technician for a suspected fault at `target`. */
 export interface CallTechnician {
   readonly type: 'callTechnician';
   readonly fault: FaultKind;

@@ -7,7 +7,7 @@ import type { Tx } from '../../core/tx.ts';
 import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 
-/** Only instructors and scripts can issue this command. */
+/** The command to inject a fault at `target`. Only instructors and scripts can issue it. */
 export interface InjectFault {
   readonly type: 'injectFault';
   readonly fault: FaultKind;
@@ -56,8 +56,8 @@ interface InjectionEvent extends QueuedEvent {
 }
 
 /**
- * Up to this rules version, the effects of a scripted fault are attributed to the script's command instead of
- * the fault. Older worlds keep that behavior so that their hashes do not change.
+ * The last rules version that attributes a scripted fault's effects to the script's command instead of the
+ * fault. Older worlds keep that behavior so that their hashes do not change.
  */
 const LAST_COMMAND_CAUSE_VERSION = 9;
 

@@ -32,7 +32,10 @@ const cutFault: FaultSpec = {
   healed: (world, hit) => !world.surroundings.cuts.some((cut) => cut.subnet === subnetOf(world, hit)),
 };
 
-/** External hosts on a network stop responding, so the cluster's ping test is inconclusive (W-17, W-19). */
+/**
+ * External hosts on a network stop responding, so the cluster's ping test is inconclusive (W-17, W-19). Mail
+ * users cannot reach the cluster over that network.
+ */
 const gatewayFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['network'],

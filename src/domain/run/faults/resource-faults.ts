@@ -29,7 +29,8 @@ function healthFaultBase(
 }
 
 /**
- * The process keeps running but is unhealthy. `seenBy` selects the health check that detects it (R-34, R-38).
+ * A resource's process keeps running but is unhealthy. `seenBy` selects the health check that detects it
+ * (R-34, R-38).
  */
 const sickFault: FaultSpec = {
   ...healthFaultBase('sick'),

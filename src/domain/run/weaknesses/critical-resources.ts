@@ -12,12 +12,12 @@ export function listCriticalGroups(world: World): readonly Group[] {
     .flatMap(({ group }) => world.entities.group[group] ?? []);
 }
 
-/** Lists all resources in the critical groups. */
+/** Lists all resources in the groups of the EVSs that have entered service and have users. */
 export function listCriticalResources(world: World): readonly Resource[] {
   return listCriticalGroups(world).flatMap((group) => listGroupResources(world, group));
 }
 
-/** Lists the disks in the critical groups, and the quorum disk. */
+/** Lists the quorum disk and the disks of the EVSs that have entered service and have users. */
 export function listCriticalDisks(world: World): readonly DiskId[] {
   const quorum = quorumResource(world);
   const all = [...listCriticalResources(world), ...(quorum === undefined ? [] : [quorum])];

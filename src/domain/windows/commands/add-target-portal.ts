@@ -6,14 +6,14 @@ import type { World } from '../../core/world.ts';
 import { allPortals, initiatorOf, reachablePortals } from '../iscsi.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
-/** `address` is the IP address of a storage array's iSCSI port (T-18). */
+/** The command to add an iSCSI target portal. `address` belongs to a storage array's iSCSI port (T-18). */
 export interface AddTargetPortal {
   readonly type: 'addTargetPortal';
   readonly node: string;
   readonly address: string;
 }
 
-/** The portal must be reachable, because the initiator runs target discovery immediately. */
+/** Checks that the computer can reach the portal, because the initiator runs discovery immediately. */
 function checkPortalReachable(world: World, node: string, address: string): CheckResult {
   const { id } = getNodeByName(world, node);
   const isReachable = allPortals(world).some(

@@ -26,7 +26,8 @@ export interface ConfigureConnection {
   readonly netbios: boolean;
 }
 
-const isValidServerAddress = (text: string): boolean => isValidAddress(text) || text === '127.0.0.1'; // W-31
+/** Whether the text is a valid DNS or WINS server address. The loopback address is allowed (W-31). */
+const isValidServerAddress = (text: string): boolean => isValidAddress(text) || text === '127.0.0.1';
 
 function checkNameServers({ dns, wins = [] }: ConfigureConnection): CheckResult {
   const invalidDns = dns.find((server) => !isValidServerAddress(server));
@@ -37,7 +38,7 @@ function checkNameServers({ dns, wins = [] }: ConfigureConnection): CheckResult 
   );
 }
 
-/** Additional addresses require a static primary address. Each must be unique and valid for its mask. */
+/** Checks that any additional addresses are unique, are valid, and accompany a static primary address. */
 function checkAdditionalAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): CheckResult {
   const invalid = moreAddresses.find(
     ({ address, mask }) => !isValidAddress(address) || !isUsableHostAddress(address, mask),

@@ -21,7 +21,7 @@ export interface ConvertDisk {
   readonly to: 'basic' | 'dynamic' | 'mbr';
 }
 
-/** Converting to a dynamic disk preserves the volume. Converting to basic or MBR requires an empty disk. */
+/** Checks that the disk is not already of the target type and, for basic or MBR, that it has no volume. */
 function checkConvertible(world: World, { disk, to }: ConvertDisk): CheckResult {
   const row = getDiskByNumber(world, disk);
   const { dynamic = false, gpt = false, volume } = row;

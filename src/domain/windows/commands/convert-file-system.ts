@@ -12,7 +12,7 @@ import {
   getDiskByNumber,
 } from './disk-support.ts';
 
-/** The target file system is always NTFS. */
+/** The command to convert a disk's volume from FAT32 to NTFS. */
 export interface ConvertFileSystem {
   readonly type: 'convertFileSystem';
   readonly node: string;

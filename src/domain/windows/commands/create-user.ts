@@ -18,7 +18,7 @@ export interface CreateUser extends SourceComputerFields {
 /** The maximum length of a pre-Windows 2000 logon name (sAMAccountName). */
 const MAX_NAME_LENGTH = 20;
 
-/** A logon name cannot contain path or list separators, or end with a period. */
+/** Checks that a logon name has 1 to 20 characters, no reserved characters and no trailing period. */
 function checkLogonName(name: string): CheckResult {
   return (
     rejectIf(name.trim() === '', 'name.empty') ??

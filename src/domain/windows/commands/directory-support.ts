@@ -12,11 +12,14 @@ import { checkUserInGroups } from './permission-checks.ts';
 
 /** Identifies the computer from which a command is issued. The logged-on user's permissions apply. */
 export interface SourceComputerFields {
-  /** Defaults to the target computer. If there is none, the command runs as the domain Administrator. */
+  /**
+   * The issuing computer. Defaults to the target computer or, if there is none, runs the command as the
+   * domain Administrator.
+   */
   readonly from?: string;
 }
 
-/** From the Windows Server 2003 default domain policy. */
+/** The minimum password length in the Windows Server 2003 default domain policy. */
 const MIN_PASSWORD_LENGTH = 7;
 
 export function checkDomainControllerOn(world: World): CheckResult {
@@ -36,7 +39,7 @@ export function checkAccountExists(world: World, name: string): CheckResult {
   return rejectIf(findAccountByName(world, name) === undefined, 'account.unknown', { account: name });
 }
 
-/** Checks a password against the domain password policy. */
+/** Checks that a password has the minimum length that the domain requires. Complexity is not checked. */
 export function checkPasswordPolicy(password: string): CheckResult {
   return rejectIf(password.length < MIN_PASSWORD_LENGTH, 'password.tooShort', { least: MIN_PASSWORD_LENGTH });
 }

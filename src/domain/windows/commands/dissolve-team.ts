@@ -9,7 +9,7 @@ import { findTeamByPort } from '../nic-teams.ts';
 import type { Nic } from '../world.ts';
 import { checkNodeRunning } from './computer-checks.ts';
 
-/** `adapter` can be any member of the team. */
+/** The command to dissolve a NIC team. `adapter` can be any member of the team. */
 export interface DissolveTeam {
   readonly type: 'dissolveTeam';
   readonly node: string;

@@ -28,9 +28,9 @@ export interface FormatVolume {
   readonly disk: number;
   readonly fileSystem: 'NTFS' | 'FAT32';
   readonly label: string;
-  /** Empty if the volume uses a mount point instead of a drive letter. */
+  /** The drive letter. Empty if the volume uses a mount point instead. */
   readonly letter: string;
-  /** A folder on another shared disk, such as `S:\Logs` (L-14). */
+  /** The mount point: a folder on another shared disk, such as `S:\Logs` (L-14). */
   readonly mountPath?: string;
 }
 
@@ -123,7 +123,9 @@ declare module '../world.ts' {
   }
 }
 
-/** Completes a format job. Returns null on success, or an error code. */
+/**
+ * Completes a format job by replacing the volume and mounting the new one. Returns null or a failure code.
+ */
 export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string | null {
   const fields = job.payload as CommandPayload<FormatVolume>;
   const { disk: number, fileSystem, label, letter, mountPath } = fields;

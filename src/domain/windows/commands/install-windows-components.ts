@@ -11,7 +11,7 @@ import { startJob } from '../jobs.ts';
 import type { JobOf, WindowsComponent } from '../world.ts';
 import { checkNodeRunning, checkNoRunningJob, getNodeByName } from './computer-checks.ts';
 
-/** Dependencies of the selected components are installed automatically (E-33). */
+/** The command to install Windows components and their dependencies on `node` (E-33). */
 export interface InstallWindowsComponents {
   readonly type: 'installWindowsComponents';
   readonly node: string;

@@ -22,7 +22,7 @@ export interface InstallWindows {
   readonly password: string;
 }
 
-/** Setup requires a server that has booted from CD or is running Windows, and is not a cluster member. */
+/** Checks that the server has booted from CD or is running Windows, and is not a cluster member. */
 function checkSetupCanRun(world: World, name: string): CheckResult {
   const node = getNodeByName(world, name);
   const state = computerState(world, node.id);

@@ -7,7 +7,7 @@ import { canReachDomainController } from '../network.ts';
 import type { Directory } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
-/** `domain` is the domain's DNS name or NetBIOS name. */
+/** The command to join `node` to a domain. `domain` is its DNS name or NetBIOS name. */
 export interface JoinDomain {
   readonly type: 'joinDomain';
   readonly node: string;
@@ -45,7 +45,7 @@ export const joinDomain: CommandSpec<JoinDomain> = {
           exceedsKerberosSkew(getNodeByName(world, node)),
           'clock.skewed',
           clockSkewErrorParams(getNodeByName(world, node)),
-        ), // F-31
+        ), // F-31: Kerberos rejects a computer whose clock is too far off.
       () => rejectIf(!matchesDomainName(world.directory, domain.trim()), 'domain.unknown', { domain }),
     ]),
   execute(tx, { node: name }) {

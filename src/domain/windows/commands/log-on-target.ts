@@ -10,7 +10,7 @@ import {
   setIscsiTargetState,
 } from './iscsi-support.ts';
 
-/** If `persistent` is true, the connection is restored when Windows starts. */
+/** The command to log on to an iSCSI target. A `persistent` connection is restored when Windows starts. */
 export interface LogOnTarget {
   readonly type: 'logOnTarget';
   readonly node: string;

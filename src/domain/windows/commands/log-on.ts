@@ -12,20 +12,23 @@ import type { Account, ComputerNode } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import { checkPasswordPolicy, invalidateServicePassword, updateAccount } from './directory-support.ts';
 
-/** `account` is a domain account (`clussvc` or `CORP\clussvc`) or a local one (`NODE1\Administrator`). */
+/**
+ * The command to log on to Windows. `account` is a domain account (`clussvc` or `CORP\clussvc`) or a local
+ * one (`NODE1\Administrator`).
+ */
 export interface LogOn {
   readonly type: 'logOn';
   readonly node: string;
   readonly account: string;
   readonly password: string;
-  /** Required if the user must change their password at logon. */
+  /** The new password. Required only if the user must change their password at logon. */
   readonly newPassword?: string;
 }
 
 const isLocal = (node: ComputerNode, account: string): boolean =>
   sameName(account, localAdministratorName(node));
 
-/** Windows caches the credentials of previous users. Administrator is cached from the initial setup. */
+/** Whether the computer has cached the user's credentials. Administrator is cached from the initial setup. */
 function hasCachedCredentials({ knownUsers = [] }: ComputerNode, name: string): boolean {
   return ['Administrator', ...knownUsers].some((user) => sameName(user, name));
 }
@@ -59,7 +62,10 @@ function checkLogon(world: World, command: LogOn): CheckResult {
   return rejectIf(command.password !== DEFAULT_ADMIN_PASSWORD, 'logon.failed', { account: command.account });
 }
 
-/** Changes the password in Active Directory, which also affects a Cluster service that uses it (F-25). */
+/**
+ * Applies a password change that is required at logon. If the Cluster service uses the account, the password
+ * stored on each node becomes outdated (F-25).
+ */
 function changePassword(tx: Tx, account: Account, newPassword: string | undefined): void {
   if (!account.mustChangePassword || newPassword === undefined) return;
   invalidateServicePassword(tx, account);

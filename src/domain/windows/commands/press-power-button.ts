@@ -18,7 +18,10 @@ export interface PressPowerButton {
   readonly device: string;
 }
 
-/** Windows ignores a short press while it is starting, shutting down or hung. */
+/**
+ * Checks that a short press has an effect. A device that is off needs power, and a server that is on must be
+ * running Windows normally.
+ */
 function checkButtonResponds(world: World, device: Device): CheckResult {
   if (!isDeviceOn(world, device.id)) {
     return rejectIf(!hasPower(world, device.id), 'device.noPower', { device: device.name });

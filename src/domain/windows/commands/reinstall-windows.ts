@@ -7,7 +7,7 @@ import type { JobOf } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import { checkReadyForTextSetup } from './text-setup-support.ts';
 
-/** Reinstalls only the operating system and restores no configuration (A-15). */
+/** The command to reinstall Windows on `node` without restoring any configuration (A-15). */
 export interface ReinstallWindows {
   readonly type: 'reinstallWindows';
   readonly node: string;
@@ -19,7 +19,7 @@ declare module '../world.ts' {
   }
 }
 
-/** Completes the job. The computer has no domain, IP, Exchange or cluster configuration (A-15). */
+/** Completes the reinstallation and boots Windows with no domain, IP, Exchange or cluster settings (A-15). */
 export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): null {
   const node = getNodeByName(tx.world, String(job.payload.node));
   const { id, name, device, edition, clusterMember, nodeNumber, paused, backups, clockOffsetMs } = node;

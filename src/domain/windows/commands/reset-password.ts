@@ -12,7 +12,7 @@ import {
   updateAccount,
 } from './directory-support.ts';
 
-/** Changes the password only in Active Directory (F-25). */
+/** The command to reset an account's password. It changes the password only in Active Directory (F-25). */
 export interface ResetPassword extends SourceComputerFields {
   readonly type: 'resetPassword';
   readonly name: string;

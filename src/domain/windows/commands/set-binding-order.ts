@@ -8,7 +8,9 @@ import { nicsOf } from '../computers.ts';
 import type { Nic } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
-/** `adapters` lists all of the computer's LAN port names, highest priority first (W-37). */
+/**
+ * The command to set the binding order. `adapters` lists all LAN port names, highest priority first (W-37).
+ */
 export interface SetBindingOrder {
   readonly type: 'setBindingOrder';
   readonly node: string;

@@ -11,7 +11,7 @@ export interface SetClock {
   readonly aheadSeconds: number;
 }
 
-/** Only the time of day can be set, so the offset cannot exceed 12 hours. */
+/** The largest clock offset. It is 12 hours, because only the time of day can be set. */
 const MAX_OFFSET_SECONDS = 43_200;
 
 /** Sets a computer's clock to `aheadSeconds` ahead of domain time, or behind it if negative (F-31). */

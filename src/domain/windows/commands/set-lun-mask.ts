@@ -7,7 +7,7 @@ import { storagePorts } from '../storage.ts';
 import { checkNodeExists, getNodeByName } from './computer-checks.ts';
 import { findDiskByNumber, getDiskByNumber } from './disk-support.ts';
 
-/** `nodes` lists the servers that can see the disk. Null means all servers (T-17). */
+/** The command to set which servers can see a disk. If `nodes` is null, all servers can (T-17). */
 export interface SetLunMask {
   readonly type: 'setLunMask';
   readonly disk: number;

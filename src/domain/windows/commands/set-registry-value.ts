@@ -6,7 +6,7 @@ import { findCanonicalRegistryKey } from '../registry.ts';
 import type { RegistryValueType } from '../registry-values.ts';
 import { checkNodeRunning, checkRegistryKeyPath, getNodeByName } from './computer-checks.ts';
 
-/** An empty `name` selects the key's default value. */
+/** The command to set a registry value on `node`. An empty `name` selects the key's default value. */
 export interface SetRegistryValue {
   readonly type: 'setRegistryValue';
   readonly node: string;

@@ -9,7 +9,7 @@ import { isPrincipal, listUserRightHolders, normalizePrincipalName } from '../se
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import { checkLocalAdmin } from './permission-checks.ts';
 
-/** `account` can name a user or a group. */
+/** The command to grant or revoke a user right on `node`. `account` can name a user or a group. */
 export interface SetUserRight {
   readonly type: 'setUserRight';
   readonly node: string;

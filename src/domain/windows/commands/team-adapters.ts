@@ -11,7 +11,7 @@ import type { Nic } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import { checkConnectionName } from './connection-names.ts';
 
-/** `adapters` lists LAN port names. The team inherits the first adapter's settings (W-36). */
+/** The command to team the LAN ports in `adapters`. The team inherits the first one's settings (W-36). */
 export interface TeamAdapters {
   readonly type: 'teamAdapters';
   readonly node: string;
