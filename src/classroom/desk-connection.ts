@@ -28,7 +28,7 @@ export interface ConnectionCallbacks {
  * The initial and maximum reconnect delays. Jitter is added so that a class does not reconnect all at once.
  */
 const RECONNECT_MS = { first: 200, longest: 5000 };
-/** Less than 2, because doubling would make the last delay as long as the outage itself. */
+/** Multiplies each reconnect delay. Doubling would make the last delay as long as the outage itself. */
 const BACKOFF_FACTOR = 1.5;
 /** The socket is closed if a message is not acknowledged within this time. */
 const TIMEOUT_MS = 10_000;
@@ -50,7 +50,7 @@ export class DeskConnection {
   private waitMs = RECONNECT_MS.first;
   /** The log position that the server has stored, or null until the server reports it. */
   private ack: LogAck | null = null;
-  /** When the unacknowledged message was sent, or null if there is none. */
+  /** When the message that awaits acknowledgment was sent, or null if there is none. */
   private pendingSince: number | null = null;
   private lastSent = { text: '', at: 0 };
   private state: ConnectionState = { isUp: false, waitsSince: null };

@@ -14,7 +14,7 @@ export interface DeskProgress {
   readonly objective: string | null;
   readonly met: number;
   readonly objectives: number;
-  /** The number of commands that the instructor issued while controlling the desk. */
+  /** The number of commands that the instructor issued in this run, not counting injected faults. */
   readonly helped: number;
 }
 

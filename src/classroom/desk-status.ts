@@ -17,10 +17,10 @@ export type DeskStatus = (typeof DESK_STATUSES)[number];
 
 /** A desk that has sent no message for this long is considered offline. */
 const OFFLINE_AFTER_MS = 25_000;
-/** A trainee who has done nothing for this long may be stuck. */
+/** A trainee who has done nothing for this long is shown as idle, because they may be stuck. */
 const IDLE_MS = 5 * 60_000;
 
-/** @param clock the server's wall-clock time in ms */
+/** Returns the status that the instructor dashboard shows. `clock` is the server's wall-clock time in ms. */
 export function getDeskStatus(desk: DeskOverview, clock: number): DeskStatus {
   if (desk.isHandRaised) return 'hand';
   if (desk.doubt !== null) return 'doubt';

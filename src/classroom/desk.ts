@@ -21,14 +21,14 @@ import {
 
 /** The desk state that is saved together with the run. */
 export interface SavedDeskState {
-  /** The instructor commands for this seat. `have` is the last class-wide command number received. */
+  /** The instructor commands received for this seat. `have` is the number of the last one in the class. */
   readonly orders: readonly InstructorCommand[];
   readonly have: number;
   /** The number of attempts that had ended as of the last restart. */
   readonly restarts: number;
   /** Earlier attempts that the server has not fully acknowledged, oldest first. */
   readonly unsent?: readonly AttemptLog[];
-  /** The single unsent attempt that release 8a3d0fce stored. */
+  /** The legacy form of `unsent`: release 8a3d0fce stored only one unsent attempt. */
   readonly ended?: LogUploadMessage;
 }
 
@@ -58,7 +58,7 @@ function takeFirstChunk(entries: readonly LogEntry[]): readonly LogEntry[] {
 /** A trainee's side of a class. Applies instructor commands to the run and builds updates for the server. */
 export class Desk {
   readonly session: Session;
-  /** The session wrapper that the pacer advances. */
+  /** Wraps the session to run instructor commands on time. The pacer advances this, not the session. */
   readonly timed: InstructorCommandRunner;
   isHandRaised = false;
   isLent = false;
@@ -131,7 +131,7 @@ export class Desk {
     return { ...this.saved, restarts: this.attempt(), unsent: [...this.saved.unsent, this.currentLog()] };
   }
 
-  /** Records how much the server has committed. */
+  /** Drops the queued earlier attempts that the server has now stored in full. */
   acknowledge(ack: LogAck): void {
     const unsent = this.saved.unsent.filter(
       ({ attempt, entries }) =>
@@ -155,7 +155,7 @@ export class Desk {
     return { ...message, ...truncateRun(log, seen + entries.length), from: seen + 1, entries };
   }
 
-  /** The entire current attempt. */
+  /** Returns the current attempt's whole log and the desk's status, before it is split into chunks. */
   private currentLog(): AttemptLog {
     return {
       t: 'log',

@@ -67,7 +67,7 @@ export class InstructorCommandRunner implements AdvanceableSession {
     const orders = this.getCommands();
     if (this.cache?.orders !== orders) {
       this.cache = { orders, scheduled: listScheduledCommands(orders) };
-      // A browser that takes over a seat receives the log before the instructor commands that appear in it.
+      // Recompute `applied`: after a seat takeover, the log arrives before the instructor commands in it.
       const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
       if (this.applied?.size !== logged) this.applied = null;
     }

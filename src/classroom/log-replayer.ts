@@ -4,7 +4,9 @@ import { createSession, replaySegment, type Session } from '#session';
 import type { InstructorCommand, LogEntry, VerificationFailure } from './messages.ts';
 import { listScheduledCommands, markCommandApplied } from './scheduled-commands.ts';
 
-/** Replays a trainee's log as it arrives, and checks that each command came from someone entitled to issue it. */
+/**
+ * Replays a trainee's log as it arrives, and checks that each command came from someone entitled to issue it.
+ */
 export class LogReplayer {
   readonly session: Session;
   /** The numbers of the instructor commands that have appeared in the log. */

@@ -2,10 +2,7 @@ import type { Command } from '#domain';
 import { serializeCanonical } from '#kernel';
 import type { InstructorCommand, LogEntry } from './messages.ts';
 
-/**
- * An instructor command that changes the simulation. Messages and speed changes are not logged and are
- * excluded.
- */
+/** An instructor command that changes the simulation and is logged, unlike a message or a speed change. */
 export interface ScheduledCommand {
   readonly n: number;
   /** The earliest simulated time at which the command runs. 0 means immediately. */

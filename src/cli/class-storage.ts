@@ -11,7 +11,10 @@ export interface StorageOptions {
 export const dataFolderOf = ({ data }: StorageOptions): string =>
   resolve(data ?? join(homedir(), '.cluster-room'));
 
-/** Opens the database for `work`, which must close it unless it throws. Storage errors are reported in one line. */
+/**
+ * Opens the database for `work`, which must close it unless it throws. Storage errors are reported in one
+ * line.
+ */
 export async function withStorage(
   options: StorageOptions,
   access: 'exclusive' | 'shared',

@@ -19,7 +19,7 @@ import { readLtiFile } from './lti-file.ts';
 import { exitCodes, type Output, reportUsageError, type UsageError } from './output.ts';
 import { createExamSource } from './questions/exam-source.ts';
 
-/** The default host, because every computer in the classroom must be able to connect. */
+/** The default address to listen on, because every computer in the classroom must be able to connect. */
 const ALL_INTERFACES = '0.0.0.0';
 const SHUTDOWN_TIMEOUT_MS = 20_000;
 

@@ -14,7 +14,9 @@ export function customLevelFolders(dataFolder: string): ReadonlyMap<string, stri
   );
 }
 
-/** The custom levels that a class server offers. Errors in their files are reported on the server's console. */
+/**
+ * The custom levels that a class server offers. Errors in their files are reported on the server's console.
+ */
 export function createCustomLevelSource(dataFolder: string, output: Output) {
   return {
     ids: () => [...customLevelFolders(dataFolder).keys()],

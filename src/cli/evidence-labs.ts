@@ -12,7 +12,8 @@ export interface ReplayedEvidenceLab {
 }
 
 /**
- * Replays a lab on the level and under the rules that it was played with. Returns null for a question or an unplayed lab.
+ * Replays a lab on the level and under the rules that it was played with. Returns null for a question or an
+ * unplayed lab.
  *
  * @param isTrusted the evidence has a valid signature, which vouches for the level stored in it
  */

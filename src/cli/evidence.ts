@@ -46,7 +46,8 @@ export async function runEvidenceCommand(
   const original = matches(current) ? current : await findArchivedQuestionBank(matches);
   const questionBank = original ?? current;
   const signature = checkEvidenceSignature(evidenceFile, expectedKey.value);
-  // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer available.
+  // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer
+  // available.
   const isTrusted = signature.isGood && expectedKey.value !== null;
   const checked = await Promise.all(
     evidenceFile.sitting.tasks.map((task) => replayEvidenceLab(evidenceFile, task, folder, isTrusted)),

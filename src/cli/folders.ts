@@ -5,7 +5,7 @@ import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { fileError } from './text-file.ts';
 
-/** Treats a missing folder as empty. */
+/** Returns a folder's sorted entries, or an error if it is unreadable. A missing folder counts as empty. */
 function listFolder(folder: string): Result<readonly string[], LevelError> {
   try {
     return ok(readdirSync(folder).sort());
@@ -15,20 +15,22 @@ function listFolder(folder: string): Result<readonly string[], LevelError> {
   }
 }
 
-/**
- * Returns a folder's sorted entries, or an empty list if it is unreadable. `findSkippedFiles` reports that
- * error.
- */
+/** Returns a folder's sorted entries, or an empty list if the folder is missing or unreadable. */
 export function listFolderEntries(folder: string): readonly string[] {
   const names = listFolder(folder);
   return names.ok ? names.value : [];
 }
 
-/** Like `join`, but uses the spelling that the entry has on disk, so a folder copied from Windows works on Linux. */
+/**
+ * Like `join`, but uses the spelling that the entry has on disk, so a folder copied from Windows works on
+ * Linux.
+ */
 export const joinIgnoringCase = (folder: string, name: string): string =>
   join(folder, findFileName(listFolderEntries(folder), name) ?? name);
 
-/** Files named `.yaml` come first, so they take precedence over a copy with another extension. */
+/**
+ * Lists a folder's YAML files. Those named `.yaml` come first, so they take precedence over `.yml` copies.
+ */
 export const listYamlFiles = (folder: string): readonly string[] =>
   listFolderEntries(folder)
     .filter(isYamlName)
@@ -36,7 +38,7 @@ export const listYamlFiles = (folder: string): readonly string[] =>
     .map((name) => join(folder, name));
 
 /**
- * Reports files that would be silently ignored because the folder is unreadable or an editor appended `.txt`.
+ * Returns errors for files that would be ignored because an editor added `.txt` or the folder is unreadable.
  */
 export function findSkippedFiles(folder: string, isWanted: (name: string) => boolean): readonly LevelError[] {
   const names = listFolder(folder);

@@ -6,11 +6,11 @@ import sirv from 'sirv';
 
 /** The build output folder. The relative path is the same from the sources and from the packaged program. */
 export const DIST_FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../../dist');
-/** The strictest policy that the game supports. */
+/** The Content-Security-Policy header: the strictest policy that the game supports. */
 const CONTENT_SECURITY_POLICY = "default-src 'self'";
 /** Accept local connections only. */
 const HOST = '127.0.0.1';
-/** Identifies a running instance of any release. */
+/** The page title, which shows that a port is in use by any release of this game. */
 const TITLE = '<title>Cluster Room</title>';
 const TIMEOUT_MS = 3000;
 
@@ -52,8 +52,8 @@ export function createClassroomStaticHandler() {
 }
 
 /**
- * Serves the built game. Never falls back to another port, where the player's progress would appear to be
- * lost.
+ * Serves the built game on localhost, or returns why it cannot. It never falls back to another port, where
+ * the player's progress would appear to be lost.
  */
 export async function serveGame(port: number): Promise<Server | ListenFailure> {
   const server = createServer(createGameStaticHandler());

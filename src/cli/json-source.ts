@@ -2,12 +2,15 @@ import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
 import { yamlLimits } from '#files';
 import { displayPath, readJsonText } from './text-file.ts';
 
-/** Reads a JSON file that people edit, with the limits of a level file. JSON is a subset of YAML, so that parser locates its values. */
+/**
+ * Reads a JSON file, keeping source locations for error messages. JSON is a subset of YAML, so the YAML
+ * parser supplies the locations, and the limits for YAML files apply.
+ */
 export function readJsonWithLocations(path: string): YamlFile {
   const file = displayPath(path);
   const read = readJsonText(path, yamlLimits);
   if (!read.ok) return createUnreadableYamlFile(file, read.error);
-  // Text copied from a web page is often indented with no-break spaces.
+  // Replace no-break spaces, with which text copied from a web page is often indented.
   const text = read.value.replaceAll('\u00a0', ' ').replace(/\r\n?/g, '\n');
   const parsed = parseYaml(text.replaceAll('\t', ' '), file);
   const message = syntaxError(text);
@@ -37,7 +40,10 @@ function syntaxError(text: string): string | null {
   }
 }
 
-/** Node gives no position for an unexpected token. In that case, the shortest prefix with that error ends at the token. */
+/**
+ * Returns the offset of a JSON syntax error. Node gives no position for an unexpected token, so that case
+ * searches for the shortest prefix with the same error.
+ */
 function errorOffset(text: string, message: string): number {
   const position = / at position (\d+)/.exec(message)?.[1];
   if (position !== undefined) return Number(position);

@@ -8,7 +8,10 @@ import { type Output, reportLevelErrors } from './output.ts';
 
 const NAME = 'lti.json';
 
-/** Reads `lti.json` in the data folder; null if there is none. On failure, it reports the errors and returns the exit code. */
+/**
+ * Reads `lti.json` in the data folder; null if there is none. On failure, it reports the errors and returns
+ * the exit code.
+ */
 export function readLtiFile(folder: string, output: Output): Result<LtiSettings | null, number> {
   const names = listFolderEntries(folder);
   if (findFileName(names, NAME) === undefined) {

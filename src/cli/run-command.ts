@@ -27,7 +27,7 @@ export async function runCliCommand(
   }
 }
 
-/** The manifest is two folders up, both in the sources and in the package. */
+/** The version in package.json, which is two folders up both in the sources and in the package. */
 export const programVersion: string = JSON.parse(
   readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
 ).version;
@@ -37,7 +37,7 @@ function configure(command: Command, output: Output): void {
   command
     .exitOverride()
     .enablePositionalOptions()
-    // `checkArguments` reports them instead, because Commander's message does not name the argument.
+    // `checkArguments` reports excess arguments instead, because Commander's message does not name them.
     .allowExcessArguments()
     .helpCommand(false)
     .helpOption('-h, --help', 'show this help')
@@ -52,7 +52,9 @@ function configure(command: Command, output: Output): void {
   for (const subcommand of command.commands) configure(subcommand, output);
 }
 
-/** Rejects what Commander would silently accept: a repeated option, `--data --no-open` and `--port 80 class`. */
+/**
+ * Rejects what Commander would silently accept: a repeated option, `--data --no-open` and `--port 80 class`.
+ */
 function checkOptions(command: Command): void {
   const given = new Set<string>();
   for (const option of command.options) {
@@ -77,7 +79,10 @@ function checkArguments(command: Command): void {
     command.error(`error: ${commands.length > 0 ? 'unknown command' : 'unexpected argument'} '${extra}'`);
 }
 
-/** The command meant by `help sim play`, `sim help play` or `sim play help`. Commander's own `help` goes only one level deep. */
+/**
+ * The command meant by `help sim play`, `sim help play` or `sim play help`. Commander's own `help` goes only
+ * one level deep.
+ */
 function helpTopic(root: Command, args: readonly string[]): Command | null {
   let command = root;
   let isHelp = false;

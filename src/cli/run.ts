@@ -7,7 +7,7 @@ import { createScormCliCommand } from './scorm-command.ts';
 import type { ServeOptions } from './serve.ts';
 import { createSimCliCommand } from './sim-command.ts';
 
-/** Browsers store progress per origin, so changing this port would hide every player's progress. */
+/** The game's default port. Browsers store progress per origin, so changing it would hide all progress. */
 const DEFAULT_PORT = 5173;
 
 function rootCommand(invocation: CliInvocation): Command {

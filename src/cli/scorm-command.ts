@@ -2,7 +2,7 @@ import { Command, Option } from 'commander';
 import { type CliInvocation, programVersion } from './run-command.ts';
 import type { ScormOptions } from './scorm.ts';
 
-/** `version` is true when the option has no value. */
+/** The options as Commander parses them. `version` is true if `--version` has no value. */
 type ParsedOptions = Omit<ScormOptions, 'version'> & { readonly version: ScormOptions['version'] | true };
 
 export function createScormCliCommand(invocation: CliInvocation): Command {

@@ -16,7 +16,9 @@ export interface ScormOptions {
 }
 
 const PAGE = 'index.html';
-/** A package does not need WOFF fallback fonts, editor schemas, documentation or the service worker. */
+/**
+ * The files that a package omits: WOFF fallback fonts, editor schemas, documentation and the service worker.
+ */
 const EXCLUDED_FILES = /\.(?:woff|schema\.json|md)$|^offline-worker\.js$/;
 
 interface Content {

@@ -10,7 +10,7 @@ import type { ScenarioOptions } from './scenario.ts';
 const json = () => new Option('--json', 'print the result as JSON');
 const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
 
-/** Each action imports its own code, so that help and usage errors do not load the engine. */
+/** Defines the `sim` command. Each action imports its code lazily, so that help does not load the engine. */
 export function createSimCliCommand(invocation: CliInvocation): Command {
   const sim: Command = new Command('sim')
     .summary('run the simulator without a browser')

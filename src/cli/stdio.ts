@@ -1,6 +1,6 @@
 import type { Output } from './output.ts';
 
-/** The process's output. A closed pipe (`| head`) is not an error, and it does not stop a server. */
+/** Creates an output that writes to stdout and stderr. A closed pipe, as with `head`, is not an error. */
 export function createStdioOutput(): Output {
   process.stdout.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') throw error;

@@ -9,7 +9,7 @@ export const listCaseStudyIds = (items: readonly ExamQuestion[], objective: stri
   ...new Set(items.flatMap((item) => (item.objective === objective && item.study ? [item.study] : []))),
 ];
 
-/** Picks `count` questions. A topic (`point`) is repeated only if there are too few distinct ones. */
+/** Picks `count` questions, repeating a topic (`point`) from `before` or `items` only if it must. */
 function pickDistinctTopics(
   items: readonly ExamQuestion[],
   count: number,
@@ -22,8 +22,8 @@ function pickDistinctTopics(
 }
 
 /**
- * Draws an exam's tasks deterministically from the seed. The questions in a case study stay together, and
- * labs come last.
+ * Creates an attempt by drawing the exam's tasks deterministically from the seed. The questions in a case
+ * study stay together, and labs come last.
  */
 export function createExamAttempt(
   exam: Exam,

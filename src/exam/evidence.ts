@@ -31,7 +31,7 @@ const contentShape = {
   }),
 };
 
-/** Detects corruption but not tampering, because anyone who edits the file can recompute it. */
+/** A hash of the file's content. It detects corruption but not tampering, because anyone can recompute it. */
 const checksum = hash;
 
 /** The fields that the class server adds for a hosted exam. */
@@ -190,7 +190,7 @@ export function wasGradedWith(evidence: ExamEvidence, { exams, items }: Question
   );
 }
 
-/** Whether the draw can be reproduced with this question bank. Another release may contain more questions. */
+/** Whether the tasks were drawn from this question bank. If not, the draw cannot be reproduced. */
 export const matchesQuestionBank = (evidence: ExamEvidence, bank: QuestionBank): boolean =>
   evidence.stock === hashOfBank(bank);
 

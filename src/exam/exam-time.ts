@@ -19,14 +19,16 @@ export function getElapsedOnResume(
   return exam.saveAndReturn ? usedMs : usedMs + Math.max(0, now - seenAt);
 }
 
-/** Advances the exam timer and applies an action. At the time limit, the exam ends and the action is ignored. */
+/**
+ * Advances the exam timer and applies an action. At the time limit, the exam ends and the action is ignored.
+ */
 export function advanceExam(
   current: ElapsedExamTime & { readonly sitting: ExamAttempt },
   exam: Pick<Exam, 'minutes'>,
   time: ElapsedExamTime,
   action: ExamAction | null,
 ): ElapsedExamTime & { readonly sitting: ExamAttempt } {
-  // Another tab may be ahead.
+  // Never move the timer back, because another tab may be ahead.
   const usedMs = Math.min(getTimeLimitMs(exam), Math.max(current.usedMs, time.usedMs));
   const done = usedMs === getTimeLimitMs(exam) ? ({ act: 'finish' } as const) : action;
   const sitting = done === null ? current.sitting : applyExamAction(current.sitting, done, usedMs);
@@ -39,7 +41,7 @@ export interface AttemptAllowance {
   readonly againAt: number | null;
 }
 
-/** @param startTimes the wall-clock start times of earlier attempts */
+/** Returns how many attempts remain, given the wall-clock start times of earlier attempts. */
 export function getAttemptAllowance(
   { attempts: { count, waitHours } }: Pick<Exam, 'attempts'>,
   startTimes: readonly number[],

@@ -39,9 +39,7 @@ const optionSchema = z.strictObject({
    * they describe the result of this option's `do` steps.
    */
   holds: steps.optional(),
-  /**
-   * Steps to run after the question's steps. Only the correct options, or the correct order, reach `goal`.
-   */
+  /** This option's actions, run after the question's steps. Only correct options or orders reach `goal`. */
   do: steps.optional(),
   /** The control that represents this option. */
   at: control.optional(),
@@ -114,7 +112,7 @@ export type QuestionDefinition = z.output<typeof questionSchema> & {
   readonly study?: Pick<z.output<typeof caseSchema>, 'id' | 'text'>;
 };
 export type QuestionOption = z.output<typeof optionSchema>;
-/** A console screen and the simulation state in which to render it. */
+/** The console screen of a hot area question, and the simulation state in which to render it. */
 export type HotAreaScreenSpec = z.output<typeof screenSchema> & Pick<QuestionDefinition, 'given' | 'steps'>;
 export type QuestionText = z.output<typeof textSchema> & { readonly story?: CaseStudyText };
 export type Syllabus = z.output<typeof syllabusSchema>;

@@ -10,5 +10,5 @@ export function findFileName(names: readonly string[], wanted: string): string |
   return names.find((name) => normalizeFileName(name) === normalizeFileName(wanted));
 }
 
-/** Excludes the companion and lock files that macOS, Emacs and Office create next to a document. */
+/** Whether a name is a YAML file, other than the companion and lock files of macOS, Emacs and Office. */
 export const isYamlName = (name: string): boolean => /\.ya?ml$/i.test(name) && !/^(?:\.[_#]|~\$)/.test(name);

@@ -1,7 +1,7 @@
 import { hashOf } from '#kernel';
 import type { RecordedRun, SaveFile, SaveFileV1 } from '#session';
 
-/** This actor issues nearly every command, so it is omitted from compact entries. */
+/** The actor that compact entries omit, because it issues nearly every command. */
 const DEFAULT_ACTOR = 'trainee:1';
 
 /**
@@ -23,7 +23,8 @@ export type CompactRun = readonly [
 /**
  * Reduces a save to what a replay needs.
  *
- * @param migrated the complete record of a run that began under earlier rules. Without it, such a run returns null.
+ * @param migrated the complete record of a run that began under earlier rules. Without it, such a run returns
+ * null.
  */
 export function toCompactRun(save: SaveFile, migrated?: RecordedRun): CompactRun | null {
   if (save.base !== null && migrated === undefined) return null;

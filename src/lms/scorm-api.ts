@@ -38,11 +38,11 @@ export interface ScormDialect {
   /** The maximum length of the suspend data. */
   readonly limit: number;
   readonly standing: (standing: ScormResult, sessionMs: number) => Readonly<Record<string, string>>;
-  /** For each element that an LMS may send only when it changes: a different value that is safe to store briefly. */
+  /** Temporary values that force a resend, for the elements that an LMS may send only when they change. */
   readonly placeholders: Readonly<Record<string, (value: string) => string>>;
 }
 
-/** An unfinished attempt without points has no score yet. Reporting 0 would put a grade in the gradebook. */
+/** Whether there is a score to report. For an unfinished attempt, 0 would put a grade in the gradebook. */
 const hasScore = ({ grade, status }: ScormResult): boolean => grade > 0 || status !== 'incomplete';
 
 const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
@@ -75,7 +75,7 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
       // Moodle compares scores as numbers, so a different spelling is not enough.
       'cmi.core.score.raw': (score) => Math.abs(Number(score) - 0.01).toFixed(2),
       'cmi.core.lesson_status': (status) => (status === 'incomplete' ? 'browsed' : 'incomplete'),
-      // Readers skip the empty part after a trailing separator.
+      // A trailing separator is harmless, because readers skip the empty part after it.
       'cmi.suspend_data': (text) => `${text}.`,
     },
   },
@@ -116,7 +116,7 @@ interface WindowLike {
   readonly opener?: WindowLike | null;
 }
 
-/** Some LMSs nest frames, but none should exceed this depth. */
+/** The maximum number of nested frames to search for the API. */
 const MAX_FRAME_DEPTH = 50;
 
 /** Searches the parent frames and then the opener window for the API. Returns null if it is not found. */
@@ -148,7 +148,7 @@ function searchOpener(page: WindowLike, name: string): ScormApi | null {
   return null;
 }
 
-/** Reading a property of a cross-origin window throws. */
+/** Reads a window's property. Returns undefined if that throws, as it does for a cross-origin window. */
 function read(current: WindowLike, key: string): unknown {
   try {
     return (current as unknown as Readonly<Record<string, unknown>>)[key];

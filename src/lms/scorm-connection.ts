@@ -11,7 +11,7 @@ import { parseSuspendData } from './suspend-data.ts';
 /** Successive retry delays. The last one repeats. */
 const RETRY_DELAYS_MS = [2000, 5000, 15_000, 30_000] as const;
 
-/** A flag that is set on the API object when the session ends. It survives a reload of the content frame. */
+/** The name of a flag set on the API object when the session ends. It survives a reload of the frame. */
 const ENDED = 'clusterRoomEnded';
 
 /** The page functions that the connection depends on. */
@@ -29,15 +29,16 @@ export interface ScormHost {
 /**
  * A SCORM session that resends its data until the LMS has it.
  *
- * Moodle reports a successful commit while offline, so each commit is followed by a connection check. Its SCORM 1.2 runtime
- * also sends a value only once, even if that request fails. To resend a value, we commit a placeholder and then the value.
+ * Moodle reports a successful commit while offline, so each commit is followed by a connection check. Its
+ * SCORM 1.2 runtime also sends a value only once, even if that request fails. To resend a value, we commit a
+ * placeholder and then the value.
  */
 export class ScormConnection {
   /** The learner's ID in the LMS. */
   readonly learner: string;
   /** The suspend data from the previous visit. */
   readonly suspendData: string;
-  /** False in review, browse and no-credit modes, in which nothing is reported. */
+  /** Whether results are reported to the LMS. False in review, browse and no-credit modes. */
   readonly isGraded: boolean;
   /** The result that the LMS had at launch. */
   readonly recorded: ScormResult;
@@ -102,7 +103,7 @@ export class ScormConnection {
 
   /** The maximum length of the suspend data. */
   get limit(): number {
-    // The placeholder is one character longer.
+    // Leave room for the resend placeholder, which is one character longer.
     return this.names.limit - 1;
   }
 
@@ -135,7 +136,10 @@ export class ScormConnection {
     Reflect.set(this.api, ENDED, true);
   }
 
-  /** Keeps the LMS from completing or discarding the attempt when a session ends without having reported anything. */
+  /**
+   * Keeps the LMS from completing or discarding the attempt when a session ends without having reported
+   * anything.
+   */
   private preserveAttempt(): void {
     if (this.values.get(this.names.status) === 'not attempted') this.set(this.names.status, 'browsed');
     if (this.suspendData !== '') this.set(...this.names.stay);
@@ -149,7 +153,7 @@ export class ScormConnection {
     this.host.onStatusChange();
   }
 
-  /** Calls `onDelivered` if the commit succeeds, unless another commit is still being checked. */
+  /** Commits and checks the connection, retrying on failure. The last pending check calls `onDelivered`. */
   private commit(onDelivered: () => void): void {
     if (this.call(this.names.commit, '') !== 'true') {
       this.retryLater();
@@ -213,7 +217,7 @@ export class ScormConnection {
   }
 }
 
-/** Returns an empty string if the call throws, because the window that provides the API may have closed. */
+/** Calls a SCORM API method. Returns an empty string if it throws, for example because its window closed. */
 function callApi(api: ScormApi, name: string, args: readonly string[]): string {
   try {
     return String(api[name]?.(...args) ?? '');

@@ -7,7 +7,9 @@ export interface ScormSuspendData {
   readonly writer: string;
   /** Identifies the LMS attempt, which SCORM itself does not. Absent in data from release 8a3d0fce. */
   readonly attempt?: string;
-  /** No points have been reported yet. In SCORM 2004, it is an error to read a score that was never set. */
+  /**
+   * Whether no score has been reported yet. In SCORM 2004, reading a score that was never set is an error.
+   */
   readonly isUnscored?: boolean;
   readonly parts: readonly string[];
 }

@@ -4,12 +4,12 @@ import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import type { InstructorAccount } from './instructor-account.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 
-/** A hook that admits only a signed-in instructor. Tokens cannot be guessed, so an expired one is not rate limited. */
+/** Creates a hook that admits only a signed-in instructor. It has no rate limit: tokens cannot be guessed. */
 export const createInstructorAuthHook = (account: InstructorAccount) => async (request: FastifyRequest) => {
   if (!(await account.hasSession(getBearerToken(request)))) throw new HttpError(403, 'notTrainer');
 };
 
-/** Sign-in, sign-out and password changes. */
+/** Adds the instructor's routes for signing in, signing out and changing the password. */
 export function addAccountRoutes(app: FastifyInstance, account: InstructorAccount): void {
   const limiter = new GuessRateLimiter();
   const checkPassword = (request: FastifyRequest, password: string) =>

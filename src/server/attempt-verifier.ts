@@ -16,7 +16,7 @@ interface SeatCache {
   readonly levelKey: string;
   /** The results of attempts that have ended, by attempt number. */
   readonly ended: Map<number, AttemptResult>;
-  /** The state that the verifier process last replayed. */
+  /** The desk state that the verifier process last replayed, and its result. */
   latest: { readonly state: ReportedDeskState; readonly result: AttemptResult } | null;
   /** Serializes verification, because the verifier follows one attempt per seat. */
   queue: Promise<unknown>;
@@ -24,7 +24,7 @@ interface SeatCache {
   lastResults: readonly AttemptResult[];
 }
 
-/** Verifies class attempts. Once an attempt has ended, its result is stored and is never computed again. */
+/** Verifies class attempts by replaying them. A verified attempt that has ended is never replayed again. */
 export class AttemptVerifier {
   private readonly store: ClassStore;
   private readonly verifier: VerifierProcess;
@@ -39,7 +39,7 @@ export class AttemptVerifier {
     this.log = log;
   }
 
-  /** The results of a seat's attempts, from the first through the one that `state` describes. */
+  /** Verifies a seat's attempts, up to and including the one in `state`, and returns their results. */
   verifyThrough(seat: Seat, state: ReportedDeskState): Promise<readonly AttemptResult[]> {
     const cache = this.cacheOf(seat);
     const results = cache.queue.then(() => this.collect(seat, state, cache));
@@ -106,7 +106,7 @@ export class AttemptVerifier {
     return [...earlier.sort((a, b) => a.attempt - b.attempt), current];
   }
 
-  /** A failed verification is not stored, so that a later release can try again. */
+  /** Records an ended attempt. A failed verification is only cached, so that a later release can retry. */
   private async finalize(seat: Seat, result: AttemptResult, { ended }: SeatCache): Promise<void> {
     if (result.doubt === null) await this.store.results.add(seat, result);
     ended.set(result.attempt, result);
@@ -125,7 +125,7 @@ export class AttemptVerifier {
     const canContinue =
       previous?.result.doubt === null && previous.state.seq <= state.seq && state.simVersion === simVersion;
     const continued = canContinue ? await this.replay(seat, state, previous.state.seq) : null;
-    // A reloaded page resumes from its last autosave, which can be earlier than the state already replayed.
+    // Fall back to a full replay: a reloaded page resumes from its autosave, which can be an earlier state.
     const finding = continued?.doubt === null ? continued : await this.replay(seat, state, null);
     const result = { ...finding, attempt: state.attempt, simVersion: state.simVersion, hints: state.hints };
     cache.latest = { state, result };

@@ -39,7 +39,7 @@ export interface ClassServerOptions extends HttpOptions {
 
 export interface ClassServer {
   readonly app: FastifyInstance;
-  /** The instructor password if this start generated or first hashed it. Otherwise empty, because only a hash is stored. */
+  /** The instructor password, if it was generated or first hashed at this startup. Otherwise empty. */
   readonly password: string;
   close(): Promise<void>;
 }

@@ -20,7 +20,7 @@ const IDLE_TIMEOUT_MS = 30_000;
 
 interface Client {
   readonly socket: WebSocket;
-  /** Published to the other servers, so that they drop any older connection to the same seat. */
+  /** The connection ID. It is published so that other servers drop older connections to the same seat. */
   readonly id: string;
   seat: Seat | null;
   /** The number of the last instructor command that was sent. */
@@ -165,7 +165,7 @@ export class DeskSocketServer {
     this.writing ??= this.write();
   }
 
-  /** Acknowledges only what has been written. */
+  /** Stores the queued log chunks in one batch, then acknowledges them. A failure disconnects their desks. */
   private async write(): Promise<void> {
     await new Promise((done) => setTimeout(done, BATCH_MS));
     const batch = this.waiting;
@@ -214,7 +214,11 @@ export class DeskSocketServer {
     for (const { seat, socket } of this.clients.values()) if (seat?.classId === classId) socket.terminate();
   }
 
-  /** @param cache serialized broadcast messages, keyed by the last command number that the recipient has */
+  /**
+   * Sends a desk the instructor commands for its seat that it has not received yet.
+   *
+   * @param cache serialized broadcast messages, keyed by the last command number that the recipient has
+   */
   private sendNewer(
     client: Client,
     { id }: Seat,
@@ -254,7 +258,7 @@ export class DeskSocketServer {
     for (const { socket, heard } of this.clients.values())
       if (Date.now() - heard > IDLE_TIMEOUT_MS) socket.terminate();
       else socket.ping();
-    // A server can fail between storing a command and publishing the notification.
+    // Also poll for commands, because a server can fail between storing one and publishing its notification.
     const classIds = new Set([...this.clients.values()].flatMap(({ seat }) => seat?.classId ?? []));
     for (const classId of classIds) this.deliverCommands(classId);
   }

@@ -1,8 +1,8 @@
 const WINDOW_MS = 60_000;
 
 /**
- * Counts failed attempts by client address. Successes are not counted, because a whole class may share one
- * address.
+ * Counts failed attempts by client address, and blocks an address that reaches the limit within a minute.
+ * Successes are not counted, because a whole class may share one address.
  */
 export class FailedAttemptCounter {
   private readonly limit: number;

@@ -12,7 +12,10 @@ const MAX_FAILURES_PER_MINUTE = 20;
 export class GuessRateLimiter {
   private readonly failures = new FailedAttemptCounter(MAX_FAILURES_PER_MINUTE);
 
-  /** Returns the result of `guess`. A result of null or false counts as a failure and is rejected with `code`. */
+  /**
+   * Runs `guess` and returns its result. Null or false counts as a failure and throws a 403 error with
+   * `code`. A blocked address gets a 429 error.
+   */
   async check<T>(request: FastifyRequest, code: string, guess: () => Promise<T | null | false>): Promise<T> {
     this.enforceLimit(request);
     const result = await guess();

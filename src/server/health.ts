@@ -1,7 +1,7 @@
 import type { FastifyInstance } from 'fastify';
 import type { Database } from './store/sql.ts';
 
-/** Reports the state of the database connection, to load balancers and in the log. */
+/** Adds the health check route for load balancers, and logs when the database disconnects or reconnects. */
 export function addHealthRoute(app: FastifyInstance, database: Database): void {
   database.subscribe((message) => {
     if (message === 'disconnected') app.log.error('The database connection was lost; reconnecting');

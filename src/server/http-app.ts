@@ -13,7 +13,7 @@ export interface HttpOptions {
   readonly report?: (error: Error) => void;
 }
 
-/** Only these fields are logged. URLs, headers and the drivers' error objects can contain secrets. */
+/** Limits what is logged about requests and errors: URLs, headers and driver errors can contain secrets. */
 const serializers = {
   req: ({ method, routeOptions, ip }: FastifyRequest) => ({ method, route: routeOptions.url, ip }),
   err: (error: Error) => ({

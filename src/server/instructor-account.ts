@@ -9,7 +9,7 @@ interface PasswordHash {
   readonly cost: typeof SCRYPT_COST;
   readonly salt: string;
   readonly hash: string;
-  /** Generated passwords are typed from a screen, so their letter case is ignored. */
+  /** Whether letter case is ignored. True for generated passwords, which are typed from a screen. */
   readonly ignoreCase: boolean;
 }
 
@@ -27,7 +27,10 @@ async function hashPassword(password: string, ignoreCase: boolean): Promise<stri
   return JSON.stringify({ ...parameters, hash: await derive(password, parameters) });
 }
 
-/** The instructor's password and sessions. Both are stored only as hashes, and all servers on a database share them. */
+/**
+ * The instructor's password and sessions. Both are stored only as hashes, and all servers on a database share
+ * them.
+ */
 export class InstructorAccount {
   private readonly database: Database;
 
@@ -36,8 +39,8 @@ export class InstructorAccount {
   }
 
   /**
-   * Generates the first password, or hashes the one that release 8a3d0fce stored in clear text. Returns it so that it
-   * can be shown once, or null if a hash already exists.
+   * Generates the first password, or hashes the one that release 8a3d0fce stored in clear text. Returns it so
+   * that it can be shown once, or null if a hash already exists.
    */
   async initialize(): Promise<string | null> {
     if ((await this.setting('passwordHash')) !== null) return null;

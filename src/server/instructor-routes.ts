@@ -22,10 +22,10 @@ export interface LevelProvider {
   load(id: string): CompiledLevel | null;
 }
 
-/** The live overview waits only this long, so that one slow run does not freeze the whole table. */
+/** How long the live overview waits for verification, so that one slow run does not freeze the table. */
 const LIVE_WAIT_MS = 400;
 
-/** Large enough for a level with all its texts. */
+/** The maximum size of a request to create a class, which can include a level with all its texts. */
 const MAX_LEVEL_BYTES = 2_000_000;
 
 /** Validates an uploaded level by checking its hash and creating a world from it. */
@@ -42,7 +42,10 @@ function validateUploadedLevel(uploaded: unknown): CompiledLevel {
   throw new HttpError(400, 'noLevel', String(level.id).slice(0, 80));
 }
 
-/** Finds a level by its key. A level hash is also accepted, and selects the level of the newest class with that hash. */
+/**
+ * Finds a level by its key. A level hash is also accepted, and selects the level of the newest class with
+ * that hash.
+ */
 async function storedLevel(store: ClassStore, key: string): Promise<string | null> {
   const level = await store.level(key);
   if (level !== null) return level;
@@ -123,8 +126,8 @@ function addCommandRoutes(app: FastifyInstance, store: ClassStore): void {
       if (planned?.n !== withdraw || planned.at === null) throw new HttpError(400, 'malformed', 'withdraw');
     }
     const n = await store.addCommand(params.id, command, Date.now());
-    // The command is stored and will be delivered anyway. Reporting an error would make the instructor repeat
-    // it.
+    // Only log a failed notification. The stored command will be delivered anyway, and an error would make
+    // the instructor repeat it.
     await store.database
       .publish(`orders ${params.id}`)
       .catch((error: unknown) =>

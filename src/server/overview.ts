@@ -5,7 +5,7 @@ import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
 import type { Grade } from './verifier/run-verifier.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
-/** The instructor's view of a class. Every result comes from verification, never from a browser. */
+/** Provides a class's desk overviews, injectable faults and grades, all computed by replaying the logs. */
 export class ClassOverviewService {
   private readonly store: ClassStore;
   private readonly verifier: VerifierProcess;
@@ -17,7 +17,10 @@ export class ClassOverviewService {
     this.attempts = attempts;
   }
 
-  /** With `maxWaitMs`, a run that takes longer to verify is returned with its previous results and `isVerifying`. */
+  /**
+   * Returns the overview of each desk in a class. A run that takes longer than `maxWaitMs` to verify is
+   * returned with its previous results and `isVerifying`.
+   */
   async desks(classId: string, maxWaitMs?: number): Promise<readonly DeskOverview[]> {
     const [seats, states, requested] = await Promise.all([
       this.store.seatsOf(classId),

@@ -8,7 +8,9 @@ import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-/** Joining with a name that is taken only requests that seat. The instructor grants or denies the request. */
+/**
+ * Adds the route for joining by PIN. A taken name only requests that seat, which the instructor can grant.
+ */
 function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
   const pins = new GuessRateLimiter();
   const examPasswords = new GuessRateLimiter();

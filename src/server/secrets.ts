@@ -3,7 +3,7 @@ import { createHash, randomBytes, randomInt, timingSafeEqual } from 'node:crypto
 /** Generates an unguessable 128-bit ID. */
 export const newId = (): string => randomBytes(16).toString('base64url');
 
-/** Only token hashes are stored, so that a copy of the database does not grant access to any seat. */
+/** Hashes a token with SHA-256. Only hashes are stored, so that a copy of the database grants no access. */
 export const hashToken = (token: string): string => createHash('sha256').update(token).digest('base64url');
 
 /** The exclusive upper bound for seeds, which keeps them short enough to read aloud. */

@@ -203,7 +203,7 @@ class LiveSession implements Session {
   }
 
   hash(): string {
-    // The hasher compares tables by identity, so they must be copied before the next write.
+    // Stop modifying tables in place, because the hasher detects changes by table identity.
     this.writableTables.letGo();
     return this.hasher.hash(this.world, this.world.events);
   }

@@ -37,7 +37,7 @@ export function isFailureEvent(event: DomainEvent): boolean {
   return event.cause.kind === 'fault' && (event.severity === 'warning' || event.severity === 'error');
 }
 
-/** Detects new failures. It does not modify the run, and its state is not saved. */
+/** Detects new failures in a run's events. It does not modify the run, and its state is not saved. */
 export interface FailureDetector {
   /** Returns an unreported failure from these events, or null. Outages take priority. */
   findNewFailure(events: readonly DomainEvent[]): DomainEvent | null;

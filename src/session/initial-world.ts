@@ -26,7 +26,10 @@ const setupStepper = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
   };
 });
 
-/** Simulates one more event of a level's setup steps. Returns null until they are complete; the result is then cached. */
+/**
+ * Simulates one more event of a level's setup steps. Returns null until they are complete; the result is then
+ * cached.
+ */
 export const simulateNextSetupEvent = (level: CompiledLevel, seed: number): SetupResult | null =>
   setupStepper(instantiateLevel(level, seed), seed)();
 
@@ -54,7 +57,7 @@ export const getInitialWorld = memoizeByLevelAndSeed((template: CompiledLevel, s
 export const getWorldAtLogStart = ({ base, level, seed }: Session): World =>
   base?.world ?? getInitialWorld(level, seed);
 
-/** False if the current rules reject a setup step, which can happen to a level stored by an earlier release. */
+/** Whether all of a level's setup steps succeed. The current rules may reject those of an earlier release. */
 export function canStartLevel(level: CompiledLevel, seed: number): boolean {
   if (level.past === null) return true;
   const { run } = runSetupSteps(level, seed);

@@ -56,7 +56,7 @@ export function openSave(
   return replayAndVerify(save, level, { ...save, report: finishedEarlier ? save.report : null });
 }
 
-/** The solution is not part of the level hash, but it sets the loss that medals are measured against. */
+/** Restores the saved reference solution. The level hash does not cover it, but it determines par. */
 function withSavedSolution(current: CompiledLevel, { reference }: CompiledLevel): CompiledLevel {
   // Runs from the editor and from hosted exams may have been saved without a solution.
   const isDifferent =
@@ -91,8 +91,8 @@ function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, stat
 }
 
 /**
- * Resumes from the saved world, because replaying the log under different rules could give a different
- * result.
+ * Migrates the saved world to the current rules and resumes from it. Replaying the log under different rules
+ * could give a different result.
  */
 function migrateSave(save: SaveFile, level: CompiledLevel, rules: MigrationTarget): OpenResult {
   const actualHash = hashOf(save.world);

@@ -36,8 +36,8 @@ const IDLE_STEP_MS = 100;
 /** The maximum simulated time that `nextEvent` can skip. */
 const LOOK_AHEAD_MS = 24 * 3_600_000;
 /**
- * A shorter limit that keeps one click from wasting a simulated day. It applies during an outage with no
- * recovery in progress, and when only the deadline remains.
+ * The maximum skip during an outage with no recovery in progress, or when only the deadline remains. It keeps
+ * one click from wasting a simulated day.
  */
 const SHORT_LOOK_AHEAD_MS = 5 * 60_000;
 

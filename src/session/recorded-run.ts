@@ -1,7 +1,10 @@
 import { simVersion } from '#domain';
 import type { RecordedRun, RunSegment, SaveFile, Session } from './session-types.ts';
 
-/** The oldest rules under which classes, exams and SCORM packages recorded runs. Their logs may lack a version. */
+/**
+ * The oldest rules under which classes, exams and SCORM packages recorded runs. Their logs may lack a
+ * version.
+ */
 export const FIRST_RECORDED_RULES_VERSION = 10;
 
 type RunSource = Pick<SaveFile, 'base' | 'log' | 'at' | 'hash' | 'simVersion'>;
@@ -26,7 +29,7 @@ export function listRunSegments({
   return [...earlier, { simVersion, seq: entries.length, now, hash }];
 }
 
-/** Extracts the run from a save. Migration does not change the record until play continues. */
+/** Extracts the recorded run from a save. A migrated run keeps its original record until play continues. */
 export function saveToRecordedRun(save: RunSource): RecordedRun {
   const history = save.base?.history;
   if (history !== undefined && save.log.length === 0 && save.at === history.now) return history;

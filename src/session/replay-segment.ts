@@ -4,12 +4,13 @@ import type { RecordedRun, RunSegment, Session } from './session-types.ts';
 export interface ReplayFailure {
   /** The first entry that failed, or null if the failure is not tied to an entry. */
   readonly seq: number | null;
-  /** `rules`: this release cannot run the level or the rules version. */
+  /** The check that failed. `rules` means that this release cannot run the level or the rules version. */
   readonly why: 'order' | 'time' | 'command' | 'hash' | 'rules';
 }
 
 /**
- * Applies log entries to a session, advances to the end of the segment and checks the hash.
+ * Applies log entries to a session, advances to the end of the segment and checks the hash. Returns the first
+ * failure, or null.
  *
  * @param offset the number of entries in earlier segments
  */

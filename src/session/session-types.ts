@@ -58,17 +58,17 @@ export interface MigrationBase {
   readonly rules: number;
   /** The run up to this point. Absent if it cannot be replayed from the start of the level. */
   readonly history?: RecordedRun;
-  /** The criteria in force when the run started. Absent if it had already finished. */
+  /** The medal criteria in force when the run started. Absent if it had finished before the migration. */
   readonly criteria?: MedalCriteria;
 }
 
 export interface MedalCriteria {
   readonly margins: MedalMargins;
-  /** The reference solution's loss, or null if the solution did not win. */
+  /** Par under the original rules, in user-milliseconds. Null if the reference solution did not win. */
   readonly floorUserMs: number | null;
 }
 
-/** The end of a part of a run that was played under one rules version. */
+/** A part of a run that was played under one rules version, described by the point at which it ends. */
 export interface RunSegment {
   readonly simVersion: number;
   /** The number of log entries from the start of the run to the end of this segment. */
@@ -109,7 +109,7 @@ export interface SaveFileV1 {
  */
 export interface SaveFile extends Omit<SaveFileV1, 'version'> {
   readonly version: 2;
-  /** Null if the log begins at the start of the level. */
+  /** The point at which the run was migrated to newer rules. Null if the log begins at the level's start. */
   readonly base: MigrationBase | null;
   readonly world: World;
   readonly level: CompiledLevel;

@@ -33,9 +33,9 @@ import versions from './facts/versions.json' with { type: 'json' };
 export interface Fact {
   readonly title: string;
   readonly statement: string;
-  /** Keys of `CONFIDENCE_LABELS`. There are several if parts of the statement have different evidence. */
+  /** How well the statement is supported, as keys of `CONFIDENCE_LABELS`. Its parts can differ. */
   readonly confidence: readonly string[];
-  /** Keys of `publicSources`. */
+  /** The documents that support the statement, as keys of `publicSources`. */
   readonly sources: readonly string[];
   /** Qualifies the evidence, for example by identifying the part that has no source. */
   readonly note?: string;

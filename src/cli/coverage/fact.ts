@@ -28,7 +28,7 @@ export function runFactCommand(args: readonly string[], output: Output): number 
   return ids.length === 0 ? exitCodes.ok : printFacts(ids, output);
 }
 
-/** IDs have an uppercase prefix and a lowercase suffix, as in `E-39a`. */
+/** Normalizes a fact ID to an uppercase prefix and a lowercase suffix, as in `E-39a`. */
 const normalizeId = (id: string): string =>
   id.toLowerCase().replace(/^(?:gx|.)/, (prefix) => prefix.toUpperCase());
 

@@ -3,7 +3,7 @@ import knowledgeBase from './sources/knowledge-base.json' with { type: 'json' };
 import other from './sources/other.json' with { type: 'json' };
 import technet from './sources/technet.json' with { type: 'json' };
 
-/** Details that were not recorded are omitted. */
+/** A published document that a fact cites. Details that were not recorded are omitted. */
 interface PublicSource {
   readonly publisher?: string;
   /** The title or a short description of the document. */

@@ -25,14 +25,20 @@ export function readCustomObjectives(folder: string): ReturnType<typeof readExam
 }
 
 interface CustomContent {
-  /** The valid custom exams and everything they draw from. Null if questions or objectives have errors, because any exam might use them. */
+  /**
+   * The valid custom exams and everything they draw from. Null if questions or objectives have errors,
+   * because any exam might use them.
+   */
   readonly stock: QuestionBank | null;
   readonly errors: readonly LevelError[];
   /** Files and entries that were left out, with the reason for each. */
   readonly skipped: readonly LevelError[];
 }
 
-/** Reads the custom exams in a data folder. They draw from both custom and built-in questions and levels. */
+/**
+ * Reads a data folder's custom exams, questions, objectives and labs, with any errors. Custom exams draw from
+ * both custom and built-in questions and levels.
+ */
 export function readCustomContent(builtIn: QuestionBank, folder: string): CustomContent {
   const skipped = [...skippedFiles(folder)];
   const added = readCustomObjectives(folder);
@@ -59,13 +65,16 @@ export function readCustomContent(builtIn: QuestionBank, folder: string): Custom
   return { stock: { ...stock, exams }, errors, skipped };
 }
 
-/** Like `readCustomContent`, but fails if any file has an error. */
+/** Reads the question bank for a data folder's custom exams. Fails if any file has an error. */
 export function readCustomQuestionBank(builtIn: QuestionBank, folder: string): ReadResult<QuestionBank> {
   const { stock, errors } = readCustomContent(builtIn, folder);
   return stock === null || errors.length > 0 ? err(errors) : ok(stock);
 }
 
-/** Returns a function that claims an id. If the id is taken, it adds the reason to `skipped` and returns false. */
+/**
+ * Returns a function that claims an id. If the id is taken, it adds the reason to `skipped` and returns
+ * false.
+ */
 function idRegistry(builtIn: readonly { readonly id: string }[], skipped: LevelError[]) {
   const taken = new Map<string, LevelError['code']>(builtIn.map(({ id }) => [id, 'name.builtIn']));
   return (name: string, locate: () => SourceLocation): boolean => {

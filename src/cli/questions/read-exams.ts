@@ -35,7 +35,7 @@ export function readExamLab(folder: string): readonly ExamLab[] {
 export const listExamFiles = (folder: string): readonly string[] =>
   listYamlFiles(folder).filter((path) => normalizeFileName(basename(path)) !== OBJECTIVES_FILE);
 
-/** The built-in exams, or their errors. */
+/** Reads and checks the built-in exams, or returns all of their errors. */
 export function readBuiltInExams(stock: Omit<QuestionBank, 'exams'>): ReadResult<readonly Exam[]> {
   const exams: Exam[] = [];
   const errors: LevelError[] = [];

@@ -18,7 +18,7 @@ import { joinIgnoringCase, listYamlFiles } from '../folders.ts';
 import { levelsRoot } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
 
-/** The question folder is next to the level folder, both in the repository and in the package. */
+/** The parent of the `levels`, `items` and `exams` folders, both in the repository and in the package. */
 const root = dirname(levelsRoot);
 
 /** The folder that contains the built-in exams and their objectives. */

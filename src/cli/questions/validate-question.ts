@@ -31,7 +31,7 @@ const trialsByKind: Readonly<Record<QuestionKind, (item: QuestionDefinition) => 
   single: choiceTrials,
   multiple: choiceTrials,
   hotArea: choiceTrials,
-  /** Only the listed order must reach the goal. */
+  /** Tries every order. The listed order must reach the goal, and all others must fail. */
   sequence: ({ options, goal = [] }) =>
     permutations(options).map((order) => ({
       option: order.map(({ id }) => id).join(', '),

@@ -16,7 +16,7 @@ export type CandidateState = (typeof candidateStates)[number];
 /** A browser that has not synced for this long is considered offline. */
 const OFFLINE_AFTER_MS = 15_000;
 
-/** @param clock the server's wall-clock time in ms */
+/** Returns the state that the instructor dashboard shows. `clock` is the server's wall-clock time in ms. */
 export function getCandidateState(
   { unverified, isAskedFor, now, heard }: CandidateRow,
   clock: number,

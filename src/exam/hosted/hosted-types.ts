@@ -15,7 +15,7 @@ export interface ExamSessionSettings extends ExamAvailabilityWindow {
   readonly draw: 'same' | 'own';
   /** How many days results and certificates are retained after the session closes. */
   readonly keptDays: number;
-  /** Withholds the review and the evidence until the session closes or the instructor releases them. */
+  /** Whether to withhold the review and evidence until the session closes or the instructor releases them. */
   readonly holdReview?: boolean;
 }
 
@@ -61,7 +61,7 @@ export interface ExamPaper<Level = unknown> {
 export interface CandidateExamData<Level = unknown> {
   readonly facts: HostedExamInfo;
   readonly now: HostedExamStatus;
-  /** Null until the candidate starts. */
+  /** The candidate's tasks, or null until they start. */
   readonly paper: ExamPaper<Level> | null;
   /** The actions that the server has already received, possibly from another computer. */
   readonly acts: readonly TimedExamAction[];
@@ -91,7 +91,7 @@ export interface WithdrawnTask {
   readonly why: string;
 }
 
-/** The parts of a result that can change after it is issued. */
+/** The parts of a result that can change after it is issued: its code, appeals and withdrawn tasks. */
 export interface ExamResultUpdate {
   readonly code: string;
   readonly appeals: readonly Appeal[];
@@ -145,10 +145,13 @@ export interface UnverifiedLab {
   readonly titles: Readonly<Record<string, string>>;
 }
 
-/** `exclude` grades the candidate on the remaining tasks. `noCredit` counts the lab as not attempted. */
+/**
+ * The instructor's decision on a lab that could not be verified. `exclude` grades the candidate on the
+ * remaining tasks. `noCredit` counts the lab as not attempted.
+ */
 export type UnverifiedLabDecision = 'exclude' | 'noCredit';
 
-/** All that a candidate can see while the review is withheld. */
+/** The points and the pass result, which is all that a candidate can see while the review is withheld. */
 export type ExamScore = Pick<ExamEvidence['result'], 'points' | 'isPassed'>;
 
 /** An exam session as shown on the instructor dashboard. */

@@ -21,7 +21,10 @@ const recordSchema = z.union([
 /** One line of a backup, which is gzip-compressed JSON Lines. The header comes first. */
 export type BackupRecord = z.infer<typeof recordSchema>;
 
-/** Writes under a temporary name first, so that an interrupted backup is never mistaken for a complete one. */
+/**
+ * Writes the records to a new backup file. It uses a temporary name until it is done, so that an interrupted
+ * backup is never mistaken for a complete one.
+ */
 export async function writeBackupFile(file: string, records: AsyncIterable<BackupRecord>): Promise<void> {
   if (existsSync(file)) throw new StorageError(`${file} already exists. Choose a different file name.`);
   const partial = `${file}.${process.pid}.partial`;
@@ -56,7 +59,7 @@ export async function* readBackupFile(file: string): AsyncGenerator<BackupRecord
       ? invalidBackupError(file)
       : new StorageError(`${file} cannot be read (${code}). Check its path and permissions.`);
   } finally {
-    // Readline re-emits errors from its input, even after the loop has ended.
+    // Ignore further errors, which readline would re-emit even after the loop has ended.
     input
       .removeAllListeners('error')
       .on('error', () => {})

@@ -8,7 +8,10 @@ import { type BackupRecord, CONTENT_PATH_PATTERN, writeBackupFile } from './back
 export const existingDataTables = async (database: Database): Promise<readonly string[]> =>
   (await database.tables()).filter((table) => DATA_TABLES.includes(table));
 
-/** Backs up the database and the data folder's custom content. It changes neither, so the server can keep running. */
+/**
+ * Backs up the database and the data folder's custom content. It changes neither, so the server can keep
+ * running.
+ */
 export async function createBackup(database: Database, folder: string, file: string): Promise<void> {
   const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION;
   const tables = await existingDataTables(database);

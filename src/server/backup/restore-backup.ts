@@ -10,12 +10,12 @@ import { invalidBackupError, readBackupFile } from './backup-file.ts';
 import { existingDataTables } from './create-backup.ts';
 
 /**
- * Browsers may have received instructor commands that were issued after the backup, and would ignore new
- * commands that reused those numbers. Numbering therefore resumes after a gap.
+ * How many instructor command numbers a restore skips. Browsers may have received commands that were issued
+ * after the backup, and would ignore new commands that reused those numbers.
  */
 const COMMAND_NUMBER_GAP = 100_000;
 
-/** Restores a backup into an empty database of either kind. It never overwrites data. */
+/** Restores a backup into an empty SQLite or PostgreSQL database and a data folder. Never overwrites data. */
 export async function restoreBackup(database: Database, folder: string, file: string): Promise<void> {
   const schema = await validate(file, folder);
   await requireEmpty(database, schema);
@@ -36,7 +36,7 @@ export async function restoreBackup(database: Database, folder: string, file: st
   await migrate(database);
 }
 
-/** Reads the whole backup before anything is written. Returns its schema version. */
+/** Checks the whole backup, and that it would overwrite no file. Returns its schema version. */
 async function validate(file: string, folder: string): Promise<string> {
   let schema: string | null = null;
   for await (const record of readBackupFile(file)) {

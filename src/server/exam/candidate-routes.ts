@@ -8,7 +8,7 @@ import type { ExamGrader } from './exam-grader.ts';
 import { appealSchema, progressUpdateSchema } from './exam-messages.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 
-/** The limit is high because each update contains complete lab runs. */
+/** The maximum size of a progress update. It is high because each update contains complete lab runs. */
 const MAX_UPDATE_BYTES = 4_000_000;
 
 /** Adds the routes that a candidate's browser uses to take an exam and get the result. */
@@ -23,7 +23,7 @@ export function addCandidateRoutes(
     if (seat?.settings.exam === undefined) throw new HttpError(404, 'noSeat');
     return seat;
   };
-  // The review, the evidence, the instructor's answers and even the real question ids can all reveal answer keys.
+  // Rejects the request while the review is withheld, because results and appeals can reveal answer keys.
   const reviewSeatOf = async (request: FastifyRequest): Promise<Seat> => {
     const seat = await seatOf(request);
     if (await exams.isReviewHeld(seat.classId)) throw new HttpError(409, 'reviewHeld');

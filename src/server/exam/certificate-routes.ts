@@ -29,7 +29,7 @@ export function addCertificateRoutes(
       const id = await exams.store.findSeatByCode(code);
       return id === null ? null : store.seatBy('id', id);
     });
-    // Withdrawing a question may have changed the result since the certificate was printed.
+    // Use the latest result: withdrawing a question may have changed it since the certificate was printed.
     const newest = await marks.requireResult(seat);
     const { finishedAt, result } = newest.evidence;
     return {

@@ -40,7 +40,7 @@ interface Submission {
   readonly acts: readonly ReceivedExamAction[];
   readonly withdrawn: readonly string[];
   readonly decisions: ReadonlyMap<string, UnverifiedLabDecision>;
-  /** A hash of the inputs that can change. It is stored with each result, so its formula must stay compatible. */
+  /** A hash of the inputs that can change. It is stored with each result, so do not change its formula. */
   readonly basis: string;
 }
 
@@ -70,7 +70,7 @@ export class ExamGrader {
     return grading;
   }
 
-  /** The signed result. Rejects the request, with the reason, if there is none yet. */
+  /** Returns the signed result, grading the exam if needed. Throws a 409 error if there is no result yet. */
   async requireResult(seat: ExamSeat): Promise<ResultRecord> {
     const { result, unverified } = await this.gradingOf(seat);
     if (result === null) throw new HttpError(409, unverified.length > 0 ? 'labUnverified' : 'noResult');
@@ -89,7 +89,7 @@ export class ExamGrader {
     return this.issueResult(seat, submission, previous);
   }
 
-  /** Null if the candidate has not started or is still working. */
+  /** Collects the inputs for grading. Returns null if the candidate has not started or is still working. */
   private async submissionOf(seat: ExamSeat): Promise<Submission | null> {
     const { store } = this.exams;
     const [candidate, settings, { exam }, arrived] = await Promise.all([
@@ -150,7 +150,7 @@ export class ExamGrader {
     );
     const record = { version: (previous?.version ?? 0) + 1, code: newVerificationCode(), basis, evidence };
     await store.addResult({ classId: seat.classId, seat: seat.id }, record, this.exams.now());
-    // Another server may have stored its result first.
+    // Read the result back, because another server may have stored its own first.
     return { result: await store.result(seat.id), unverified: [] };
   }
 }
@@ -158,7 +158,10 @@ export class ExamGrader {
 const undecided = (labs: readonly string[], { withdrawn, decisions }: Submission): readonly string[] =>
   labs.filter((lab) => !withdrawn.includes(lab) && !decisions.has(lab));
 
-/** Labs that were submitted but are missing from the evidence. Release 8a3d0fce scored them 0 without a warning. */
+/**
+ * Labs that were submitted but are missing from the evidence. Release 8a3d0fce scored them 0 without a
+ * warning.
+ */
 function omittedLabs(evidence: ExamEvidence): readonly string[] {
   const arrived = evidence.version === 2 ? evidence.held.arrived : {};
   return Object.keys(evidence.result.rooms).filter((lab) => lab in arrived && !(lab in evidence.rooms));

@@ -23,7 +23,7 @@ export interface CandidateRecord {
   readonly countsLate: boolean;
 }
 
-/** Records when the server received a run of a lab. */
+/** The time at which the server received a run of a lab. `room` is the lab's level ID. */
 export interface LabRunReceipt {
   readonly room: string;
   readonly arrived: number;
@@ -74,7 +74,7 @@ const resultOf = (row: SqlRow): ResultRecord => ({
   evidence: JSON.parse(text(row, 'evidence')) as ExamEvidence,
 });
 
-/** Enrolls a seat as a candidate. It has no effect if the seat does not exist or is already enrolled. */
+/** Builds the SQL that enrolls a seat as a candidate. It does nothing for a missing or enrolled seat. */
 export const insertCandidateStatement = (seat: string, seed: number, salt: number): Statement => ({
   text: `insert into exam_seats (seat, class, seed, salt, extra, late)
     select id, class, cast($2 as bigint), cast($3 as bigint), 0, 0 from seats where id = $1 on conflict do nothing`,
@@ -227,7 +227,7 @@ export class ExamStore {
     );
   }
 
-  /** Returns false if the candidate has already appealed this task. */
+  /** Stores an appeal. Returns false if the candidate has already appealed this task. */
   async appeal(
     { classId, seat }: { readonly classId: string; readonly seat: string },
     { task, said }: Pick<Appeal, 'task' | 'said'>,

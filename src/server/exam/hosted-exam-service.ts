@@ -85,7 +85,8 @@ export class HostedExamService {
   }
 
   /**
-   * A withheld review opens when the session has closed and no candidate with extra time is still working.
+   * Whether the review is still withheld. Unless the instructor releases it, it opens when the session has
+   * closed and no candidate with extra time is still working.
    */
   async isReviewHeld(classId: string): Promise<boolean> {
     const settings = await this.settings(classId);

@@ -12,9 +12,7 @@ export interface SigningKey {
 const newKey = (): string =>
   generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }) as string;
 
-/**
- * Loads or creates the key. It is stored in the database, so all servers share it and it survives restarts.
- */
+/** Loads or creates the key that signs exam evidence. All servers share it through the database. */
 export async function loadSigningKey(store: ClassStore): Promise<SigningKey> {
   const privateKey = createPrivateKey(await store.getOrCreateSetting('examKey', newKey));
   const publicKey = String(createPublicKey(privateKey).export({ format: 'jwk' }).x);

@@ -32,7 +32,7 @@ interface Stores {
   readonly secret: string;
 }
 
-/** Each link is a class, which is created at the first launch. Every launch updates the class's grade column. */
+/** Returns the class for an LMS link, creating it at the first launch, and updates its grade column. */
 export async function getOrCreateLtiClass(
   { store, lti }: Stores,
   loadLevel: (id: string) => CompiledLevel | null,

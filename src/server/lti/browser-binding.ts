@@ -3,8 +3,8 @@ import { hashToken, newId } from '../secrets.ts';
 import { LOGIN_TIMEOUT_MS } from './verify-launch.ts';
 
 /**
- * Runs on both pages below. A frame that is denied storage falls back to its window name. Other sites can set that name,
- * so it is ignored wherever storage works.
+ * The browser script that saves the proof at login and posts it back at launch. A frame that is denied
+ * storage uses its window name instead. Other sites can set that name, so it is ignored if storage works.
  */
 export const BINDING_SCRIPT = `const { key, proof, next } = document.currentScript.dataset;
 if (next) {
@@ -31,8 +31,8 @@ const escapeHtml = (text: string): string => text.replace(/[&<>"]/g, (char) => `
 const acceptsHtml = ({ headers }: FastifyRequest): boolean => headers.accept?.includes('text/html') === true;
 
 /**
- * Ties a launch to the browser that started it. At login, the browser receives a random proof whose hash is the nonce. It
- * returns the proof in a cookie or, where cookies are blocked, from session storage.
+ * Ties a launch to the browser that started it. At login, the browser receives a random proof whose hash is
+ * the nonce. It returns the proof in a cookie or, where cookies are blocked, from session storage.
  */
 export class BrowserBinding {
   private readonly address: URL;
@@ -41,7 +41,7 @@ export class BrowserBinding {
     this.address = new URL(address);
   }
 
-  /** Gives the browser a proof and sends it to the platform. */
+  /** Gives the browser a proof and redirects the browser to the platform's login URL. */
   start(reply: FastifyReply, loginUrl: (nonce: string) => string): FastifyReply {
     const proof = newId();
     const nonce = hashToken(proof);
@@ -51,7 +51,10 @@ export class BrowserBinding {
     return this.sendPage(reply, { key: keyOf(nonce), proof, next });
   }
 
-  /** Checks the proof and deletes its cookie. `ask` means that the proof may still be in the browser's storage. */
+  /**
+   * Checks the proof and deletes its cookie. `ask` means that the proof may still be in the browser's
+   * storage.
+   */
   verify(reply: FastifyReply, nonce: string, posted: string | undefined): 'valid' | 'invalid' | 'ask' {
     const { cookie = '', origin } = reply.request.headers;
     const prefix = `${keyOf(nonce)}=`;
@@ -83,7 +86,7 @@ export class BrowserBinding {
 
   private sendPage(reply: FastifyReply, data: Readonly<Record<string, string>>, body = ''): FastifyReply {
     const attributes = Object.entries(data).map(([name, value]) => `data-${name}="${escapeHtml(value)}"`);
-    // If a proxy adds the policy "no-referrer", the browser would otherwise hide the form's origin.
+    // Set a referrer policy, because a proxy's "no-referrer" would make the browser hide the form's origin.
     const head = '<!doctype html><title>Cluster Room</title><meta name="referrer" content="same-origin">';
     return reply
       .headers({ 'cache-control': 'no-store', 'content-security-policy': "default-src 'self'" })

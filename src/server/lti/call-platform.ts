@@ -1,5 +1,5 @@
 const TIMEOUT_MS = 10_000;
-/** Key sets and tokens are small, so larger responses are rejected. */
+/** The maximum size of a platform's response. Key sets and tokens are much smaller. */
 const MAX_RESPONSE_BYTES = 256_000;
 
 /** Sends a request to a platform, with a timeout and a response size limit. Redirects are not followed. */
@@ -25,7 +25,7 @@ export async function callPlatform(address: string, request: RequestInit): Promi
   });
 }
 
-/** The status and the platform's explanation on one line, without the credential that the request contained. */
+/** Formats a response's status and error text as one line for the log, with `credential` redacted. */
 export async function describeResponse(response: Response, credential: string): Promise<string> {
   const body = (await response.text()).replaceAll(credential, '[redacted]');
   // Moodle explains errors in the status line, or in an error page that is mostly navigation.
@@ -37,7 +37,7 @@ export async function describeResponse(response: Response, credential: string): 
     .slice(0, 300);
 }
 
-/** Includes the cause, because `fetch` reports every network error as "fetch failed". */
+/** Returns an error's message and its cause, because `fetch` reports all network errors as "fetch failed". */
 export function describeError(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
   return error.cause instanceof Error ? `${error.message} (${error.cause.message})` : error.message;

@@ -11,9 +11,12 @@ import { buildScoreRequestBody } from './score-message.ts';
 const POLL_MS = 2000;
 /** The initial and maximum retry delays after a failure. */
 const RETRY_MS = { first: 5000, longest: 3_600_000 };
-/** Statuses with which a platform rejects one particular grade. */
+/** The HTTP statuses with which a platform rejects one particular grade. */
 const REJECTED = [400, 403, 404, 409, 410, 422];
-/** Some rejections are temporary, such as an unpublished assignment. After these retries, only a launch triggers another. */
+/**
+ * The delays before resending a rejected grade. Some rejections are temporary, such as an unpublished
+ * assignment. After these retries, only a launch or a new result triggers another.
+ */
 const REJECTION_RETRY_MS = [5000, 600_000, 86_400_000];
 const NEVER = Number.MAX_SAFE_INTEGER;
 
@@ -32,7 +35,7 @@ export class GradePassback {
   private readonly lti: LtiStore;
   private readonly overview: ClassOverviewService;
   private readonly warn: (text: string) => void;
-  /** Keyed by platform, or by seat if the failure affects only one learner. */
+  /** Retry delays after failed deliveries, by platform, or by seat if only one learner is affected. */
   private readonly pauses = new Map<string, Pause>();
   private readonly timer: ReturnType<typeof setInterval>;
   private polling: Promise<void> | null = null;
@@ -64,7 +67,7 @@ export class GradePassback {
     await this.polling;
   }
 
-  /** Clears all retry delays, because an instructor may have just corrected the configuration. */
+  /** Ends the pauses after failed deliveries, because an instructor may have just fixed the configuration. */
   retryNow(): void {
     this.pauses.clear();
   }
@@ -80,7 +83,7 @@ export class GradePassback {
     await Promise.all([...waiting].map(([platform, seats]) => this.sendAll(platform, seats)));
   }
 
-  /** Stores the seat's latest result. The learner may have finished a run and started another since the last poll. */
+  /** Computes and stores the seat's latest score, including runs that have ended since the last poll. */
   private async updateResult(stored: LtiSeat): Promise<LtiSeat> {
     const { seat: id, state, seen } = stored;
     if (seen === state && stored.submittedAt > 0) return stored;

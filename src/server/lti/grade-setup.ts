@@ -9,7 +9,10 @@ interface SetupProblem {
   readonly logMessage: string;
 }
 
-/** Finds out why a link's grades cannot be delivered. Only an instructor's launch waits for a request to the platform. */
+/**
+ * Returns the setup problem that keeps a link's grades from being delivered, or null. Only an instructor's
+ * launch also tests the access token request.
+ */
 export async function findGradePassbackProblem({
   line,
   link,

@@ -52,7 +52,9 @@ const fieldsOf = (value: unknown): Fields =>
 
 const REPEAT_WARNING_MS = 60_000;
 
-/** A whole class usually runs into the same problem, so an identical warning is repeated at most once a minute. */
+/**
+ * Wraps `warn` to drop repeats of the last warning for a minute. A whole class often has the same problem.
+ */
 function withoutRepeats(warn: (text: string) => void): (text: string) => void {
   let last = { text: '', until: 0 };
   return (text) => {
@@ -114,7 +116,7 @@ export async function addLtiRoutes(
   const warn = withoutRepeats(onWarning);
   const grades = new GradePassback(clients, { store, lti, overview }, warn);
 
-  /** Returns the route that a verified launch leads to. */
+  /** Admits a verified launch and returns where to redirect it: a learner's seat or the instructor's page. */
   const admit = async (launch: VerifiedLaunch): Promise<string> => {
     // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
     if (!(await lti.useNonce(launch.nonce, Date.now() + LOGIN_TIMEOUT_MS))) throw new LaunchError('old');

@@ -49,7 +49,7 @@ export class LtiStore {
     return rows.length === 1;
   }
 
-  /** If the class's grade column is new, all its results are sent again. */
+  /** Sets the grade column for a class's seats. If it has changed, their results are sent again. */
   async setGradeColumn(classId: string, lineItem: string): Promise<void> {
     await this.database.all(
       `update lti_seats set line_item = $2, sent = '', ${RETRY} where ${IN_CLASS} and line_item <> $2`,
@@ -124,7 +124,7 @@ export class LtiStore {
     ]);
   }
 
-  /** @param lineItem the column that received the result. The call has no effect if it has since been replaced. */
+  /** Records that `sent` was delivered. It has no effect if the grade column `lineItem` has been replaced. */
   async markSent(seat: string, sent: string, lineItem: string | null = null): Promise<void> {
     await this.database.all(
       'update lti_seats set sent = $2 where seat = $1 and line_item = coalesce($3, line_item)',

@@ -74,7 +74,7 @@ LTI 1.3 tool URLs (platforms registered: ${settings.platforms.length}):
 export const getRegistrationId = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'>): string =>
   JSON.stringify([issuer, clientId]);
 
-/** Hosted Canvas has one login host for all institutions, but accepts grades on each institution's own host. */
+/** Origins of hosted Canvas, which has one login host but accepts grades on each institution's own host. */
 const CANVAS_LOGIN = /^https:\/\/[\w.-]+\.(?:canvaslms|instructure)\.com$/;
 const CANVAS_INSTITUTION = /^https:\/\/[\w.-]+\.instructure\.com$/;
 

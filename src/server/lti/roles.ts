@@ -2,8 +2,8 @@ const COURSE_ROLE = /^(?:http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/membersh
 const STAFF_ROLE = /[#/](?:Administrator|SysAdmin|Faculty|Instructor|Staff)$/;
 
 /**
- * Whether a user gets a seat and a grade. Course roles take precedence, because Canvas also lists the roles that a user
- * has elsewhere in the institution. A user without roles is a learner.
+ * Whether LTI roles identify a learner, who gets a seat and a grade. Course roles take precedence, because
+ * Canvas also lists a user's roles elsewhere in the institution. A user without roles is a learner.
  */
 export function isLearner(roles: readonly string[]): boolean {
   const courseRoles = roles

@@ -18,7 +18,7 @@ export function buildScoreRequestBody(
   if (progress === 'InProgress')
     return {
       ...score,
-      // Moodle counts no attempts, and erases the grade when it receives any other value.
+      // Moodle erases the grade unless it is FullyGraded. This is safe because Moodle counts no attempts.
       gradingProgress: isMoodle(platform) ? 'FullyGraded' : 'Pending',
       [CANVAS_SUBMISSION]: { new_submission: false, preserve_score: true },
     };

@@ -10,7 +10,7 @@ export interface ToolKey {
   readonly secret: KeyObject;
   /** The public key. */
   readonly open: JWK;
-  /** The public key, for platforms that cannot download the keyset. */
+  /** The public key in PEM format, for platforms that cannot download the keyset. */
   readonly pem: string;
 }
 
@@ -20,9 +20,7 @@ const newKey = (): string =>
     format: 'pem',
   }) as string;
 
-/**
- * Loads or creates the key. It is stored in the database, so all servers share it and it survives restarts.
- */
+/** Loads or creates the LTI tool's RSA key pair. All servers share it through the database. */
 export async function loadToolKey(store: ClassStore): Promise<ToolKey> {
   const secret = createPrivateKey(await store.getOrCreateSetting('ltiKey', newKey));
   const jwk = createPublicKey(secret).export({ format: 'jwk' }) as JWK;

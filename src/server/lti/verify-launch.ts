@@ -89,7 +89,9 @@ const signState = (secret: string, platform: Platform, nonce: string, until: str
     .update(JSON.stringify([getRegistrationId(platform), nonce, until]))
     .digest('base64url');
 
-/** Signs the start of a launch, so that the server does not have to store it. */
+/**
+ * Creates the signed, expiring `state` parameter for a login, so that the server need not store the login.
+ */
 export function createLoginState(secret: string, platform: Platform, nonce: string): string {
   const until = String(Date.now() + LOGIN_TIMEOUT_MS);
   return `${until}.${signState(secret, platform, nonce, until)}`;
@@ -153,8 +155,8 @@ async function verifyClaims({ platform, keys }: LtiClient, token: string): Promi
 }
 
 /**
- * Accepts a launch only if the platform signed it for this tool in response to a login that this server
- * started.
+ * Verifies a launch and returns its details. Throws a `LaunchError` unless the platform signed it for this
+ * tool in response to a login that this server started.
  */
 export async function verifyLaunch(
   clients: readonly LtiClient[],

@@ -94,7 +94,7 @@ export class ClassStore {
     return row === undefined ? null : text(row, 'body');
   }
 
-  /** Returns false if a class with this ID or PIN already exists. */
+  /** Adds a class. Returns false if a class with this ID or PIN already exists. */
   async addClass({ id, pin, created, settings }: ClassRecord): Promise<boolean> {
     const rows = await this.database.all(
       'insert into classes (id, pin, created, settings, orders) values ($1, $2, $3, $4, 0) on conflict do nothing returning id',
@@ -156,7 +156,7 @@ export class ClassStore {
     return (await this.seatBy('token', tokenHash))?.id === seat.id;
   }
 
-  /** Returns false if another seat in the class already has this name. */
+  /** Renames a seat. Returns false if a seat in the class already has this name. */
   async renameSeat({ id, classId }: Pick<Seat, 'id' | 'classId'>, name: string): Promise<boolean> {
     const rows = await this.database.all(
       `update seats set name = $3, called = $4 where id = $1
@@ -186,7 +186,9 @@ export class ClassStore {
     return rows.map(seatOf);
   }
 
-  /** Records another browser's request for the seat with this name. Returns false if there is no such seat. */
+  /**
+   * Records another browser's request for the seat with this name. Returns false if there is no such seat.
+   */
   async requestSeat(classId: string, name: string, tokenHash: string): Promise<boolean> {
     const rows = await this.database.all(
       'update seats set asks = $3 where class = $1 and called = $2 returning id',
@@ -274,7 +276,7 @@ export class ClassStore {
         'pieces',
         ['seat', 'attempt', 'first', 'last', 'class', 'entries'],
         [...chunks.values()].map(chunkValues),
-        // After a lost acknowledgment, a desk resends from the same entry and may have added more.
+        // Keep the longer chunk: after a lost acknowledgment, a desk resends it, possibly with more entries.
         `on conflict (seat, attempt, first) do update set last = excluded.last, entries = excluded.entries
           where excluded.last > pieces.last`,
       ),
@@ -310,7 +312,7 @@ export class ClassStore {
       attempt,
       seq,
     );
-    // Resent chunks can overlap.
+    // Remove duplicate entries, because resent chunks can overlap.
     const entries = rows
       .flatMap((row) => parsed<readonly LogEntry[]>(row, 'entries'))
       .filter((entry) => entry.seq > seq);

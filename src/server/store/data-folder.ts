@@ -5,12 +5,12 @@ import { openSqlite } from './sqlite.ts';
 import { connectSqlite } from './sqlite-driver.ts';
 import { StorageError } from './storage-error.ts';
 
-/** Permissions are restricted because the database holds the signing keys and the trainees' names. */
+/** Owner-only file and folder permissions. The database holds the signing keys and the trainees' names. */
 export const OWNER_ONLY_MODES = { file: 0o600, folder: 0o700 };
 
 /**
- * Opens the SQLite database in a data folder. `exclusive` access creates it if necessary and keeps other servers out.
- * `shared` access is for maintenance commands, which may run alongside a server.
+ * Opens the SQLite database in a data folder. `exclusive` access creates it if necessary and keeps other
+ * servers out. `shared` access is for maintenance commands, which may run alongside a server.
  */
 export async function openDataFolder(folder: string, access: 'exclusive' | 'shared'): Promise<Database> {
   const file = join(folder, 'classes.db');
@@ -31,7 +31,10 @@ export async function openDataFolder(folder: string, access: 'exclusive' | 'shar
   }
 }
 
-/** Holds a SQLite lock, which the operating system releases even if the process is killed. */
+/**
+ * Locks the folder against other servers and returns a function that unlocks it. It uses a SQLite lock, which
+ * the operating system releases even if the process is killed.
+ */
 function lockFolder(folder: string): () => void {
   const file = join(folder, 'server.lock');
   restrict(file);
@@ -43,7 +46,10 @@ function lockFolder(folder: string): () => void {
   };
 }
 
-/** Creates the file if necessary. SQLite gives new WAL files the permissions of the database file. */
+/**
+ * Makes a database file and its WAL files owner-only, creating the file if necessary. SQLite gives new WAL
+ * files the permissions of the database file.
+ */
 function restrict(file: string): void {
   if (!existsSync(file)) closeSync(openSync(file, 'a', OWNER_ONLY_MODES.file));
   accessSync(file, constants.R_OK | constants.W_OK);

@@ -12,7 +12,7 @@ export type Migrations = Readonly<Record<string, readonly string[]>>;
 export const BASELINE_MIGRATION = '001-baseline';
 export const MIGRATION_TABLE = 'cluster_room_migrations';
 
-/** Never edit a migration after it has been released. Add a new one. */
+/** All schema migrations, in order. Never edit one after it has been released; add a new one. */
 export const MIGRATIONS: Migrations = {
   [BASELINE_MIGRATION]: baseline,
   '002-verified-results': verifiedResults,
@@ -26,7 +26,10 @@ const toMigration = (statements: readonly string[]): Migration => ({
   },
 });
 
-/** The latest applied migration, or null for an empty or unversioned database. Rejects a newer release's database. */
+/**
+ * The latest applied migration, or null for an empty or unversioned database. Rejects a newer release's
+ * database.
+ */
 export async function readSchemaVersion(database: Database): Promise<string | null> {
   if (!(await database.tables()).includes(MIGRATION_TABLE)) return null;
   const names = (await database.all(`select name from ${MIGRATION_TABLE}`)).map((row) => String(row['name']));
@@ -41,7 +44,9 @@ export function requireKnownSchema(version: string, source: 'database' | 'backup
     );
 }
 
-/** Applies all pending migrations in one transaction. Servers that start simultaneously wait for each other. */
+/**
+ * Applies all pending migrations in one transaction. Servers that start simultaneously wait for each other.
+ */
 export async function migrate(database: Database, migrations = MIGRATIONS): Promise<void> {
   await readSchemaVersion(database);
   const entries = Object.entries(migrations).map(([name, statements]) => [name, toMigration(statements)]);

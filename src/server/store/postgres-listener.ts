@@ -3,7 +3,9 @@ import pg from 'pg';
 export const CHANNEL = 'cluster_room';
 const RECONNECT_MS = 500;
 
-/** Listens for notifications on a dedicated connection, and reconnects until the returned function is called. */
+/**
+ * Listens for notifications on a dedicated connection, and reconnects until the returned function is called.
+ */
 export async function listen(
   config: pg.ClientConfig,
   notify: (message: string) => void,
@@ -14,7 +16,7 @@ export async function listen(
 
   async function connect(): Promise<void> {
     client = new pg.Client(config);
-    // A connection error is always followed by `end`.
+    // Ignore errors here: each is followed by `end`, which reconnects.
     client.on('error', () => {});
     client.on('notification', ({ payload = '' }) => notify(payload));
     try {

@@ -9,10 +9,13 @@ const TIMEOUTS = {
   query_timeout: 60_000,
   keepAliveInitialDelayMillis: 10_000,
 };
-/** SQLSTATE classes: connection, authorization, unknown database, insufficient resources and shutdown. */
+/**
+ * Matches the SQLSTATE codes that mean the database is unavailable: connection, authorization, unknown
+ * database, insufficient resources and shutdown.
+ */
 const UNAVAILABLE = /^(?:08|28|3D|53|57P)/;
 
-// Counts and timestamps are far below Number.MAX_SAFE_INTEGER.
+// Read bigint columns as numbers. Counts and timestamps are far below Number.MAX_SAFE_INTEGER.
 pg.types.setTypeParser(pg.types.builtins.INT8, Number);
 
 /** Opens a database that several servers can share. */
@@ -23,7 +26,8 @@ export async function openPostgres(address: string): Promise<Database> {
     for (const listener of listeners) listener(message);
   }).catch(rethrow);
   const pool = new pg.Pool({ ...config, max: 8 });
-  // An unhandled `error` event would end the process. The failed query reports it, and the pool replaces the connection.
+  // Ignore `error` events, which would otherwise end the process. The failed query reports the error, and the
+  // pool replaces the connection.
   pool.on('error', () => {});
   pool.on('connect', (client) => client.on('error', () => {}));
   const all = async (text: string, ...values: readonly SqlValue[]) =>

@@ -11,9 +11,9 @@ export interface Statement {
 
 /** A minimal interface that lets the same SQL run on SQLite and PostgreSQL. */
 export interface Database {
-  /** For migrations and restores. SQLite has a single connection, so do not use this while serving requests. */
+  /** A query builder for migrations and restores. SQLite has one connection, so never use it in requests. */
   readonly kysely: Kysely<Record<string, SqlRow>>;
-  /** The PostgreSQL schema that holds the tables. */
+  /** The PostgreSQL schema that holds the tables, or null for SQLite. */
   readonly schema: string | null;
   tables(): Promise<readonly string[]>;
   /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
@@ -24,13 +24,14 @@ export interface Database {
   /** Notifies every process that uses this database, including this one. */
   publish(message: string): Promise<void>;
   /**
-   * The listener also receives `disconnected` and `reconnected`. Notifications sent between the two are lost.
+   * Registers a listener for published messages. It also receives `disconnected` and `reconnected`, and
+   * messages sent between the two are lost.
    */
   subscribe(listener: (message: string) => void): void;
   close(): Promise<void>;
 }
 
-/** Databases limit the number of parameters in a statement. */
+/** The batch size for inserts, because databases limit the number of parameters in a statement. */
 const MAX_ROWS_PER_INSERT = 500;
 
 /** Builds batched INSERT statements. `onConflict` is the clause that handles existing rows. */

@@ -9,7 +9,7 @@ export interface SqliteConnection {
 }
 
 export interface SqliteStatement {
-  /** Only libsql has this property, and requires `run` when it is false. */
+  /** Whether the statement returns rows. Only libsql has this property, and requires `run` if it is false. */
   readonly reader?: boolean;
   all(parameters: object): unknown[];
   run(parameters: object): unknown;
@@ -19,7 +19,9 @@ type Driver = new (file: string) => SqliteConnection;
 
 const require = createRequire(import.meta.url);
 
-/** Loads the native driver on first use. Where libsql has no build, as on Windows on Arm, Node's own is used. */
+/**
+ * Loads the native driver on first use. Where libsql has no build, as on Windows on Arm, Node's own is used.
+ */
 function loadDriver(): Driver {
   try {
     return require('libsql') as Driver;

@@ -46,7 +46,7 @@ export function openSqlite(file: string): Database {
       listeners.add(listener);
     },
     async close() {
-      // libsql defers the real close until garbage collection, which would leave the data in the WAL.
+      // Flush the WAL now, because libsql defers the real close until garbage collection.
       execute('pragma wal_checkpoint(truncate)', []);
       connection.close();
     },

@@ -9,15 +9,12 @@ export type LabReplayResult =
   | { readonly ok: true; readonly save: unknown; readonly report: LabReport }
   | { readonly ok: false; readonly doubt: VerificationFailure };
 
-/**
- * Every valid run ends within this time after the level's deadline. Longer runs are rejected without a
- * replay.
- */
+/** How far a run may extend past the level's deadline. Longer runs are rejected without a replay. */
 const MAX_OVERRUN_MS = 3_600_000;
 
 /**
- * Verifies an exam lab, in which only the candidate may act. `oldestRules` is the exam session's rules
- * version.
+ * Verifies an exam lab by replaying it, and returns its save and report. Only the candidate's commands are
+ * allowed. `oldestRules` is the exam session's rules version.
  */
 export async function replayExamLab(
   level: CompiledLevel,

@@ -14,7 +14,7 @@ import {
 export interface LogUpdate extends Omit<VerificationContext, 'level'> {
   readonly seat: string;
   readonly levelKey: string;
-  /** If false, `run.entries` holds only the entries since the previous update for this seat. */
+  /** Whether `run` is complete. If false, it holds only the entries since this seat's previous update. */
   readonly isWhole: boolean;
   readonly run: RecordedRun;
 }

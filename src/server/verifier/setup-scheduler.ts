@@ -8,8 +8,8 @@ const SLICE_MS = 5;
 const waiting: { readonly slices: number; readonly resume: () => void }[] = [];
 
 /**
- * Simulates a level's setup steps in time slices. Most take a few milliseconds, but some variants have weeks of history
- * and take a second, which would otherwise delay every other trainee while a class is starting.
+ * Simulates and caches a level's setup steps in time slices. Most take a few milliseconds, but some variants
+ * take a second, which would otherwise delay every other trainee while a class is starting.
  */
 export async function precomputeInitialWorld(level: CompiledLevel, seed: number): Promise<void> {
   if (level.past === null) return;
@@ -27,7 +27,10 @@ function runSlice(level: CompiledLevel, seed: number): boolean {
   return false;
 }
 
-/** Resumes one setup per turn of the event loop. The one with the fewest slices goes first, so short setups finish first. */
+/**
+ * Resumes one setup per turn of the event loop. The one with the fewest slices goes first, so short setups
+ * finish first.
+ */
 async function resumeNext(): Promise<void> {
   await setImmediate();
   waiting

@@ -3,7 +3,7 @@ import { handleVerifierRequest, type VerifierRequest } from './verifier-requests
 
 const verifier = new RunVerifier();
 
-/** Send errors are ignored, because the server may have been killed. */
+/** Sends a reply to the server process. Errors are ignored, because the server may have been killed. */
 const send = (message: object) => process.send?.(message, undefined, undefined, () => {});
 
 process.on(
@@ -19,5 +19,5 @@ process.on(
 
 // Exit when the server process has exited.
 process.on('disconnect', () => process.exit());
-// Ctrl+C and service managers signal the whole process group. The server stops this process when it is done with it.
+// Ignore signals, which Ctrl+C and service managers send to the whole group. The server stops this process.
 for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => {});

@@ -13,7 +13,7 @@ export interface VerificationContext {
   readonly level: CompiledLevel;
   readonly seed: number;
   readonly orders: readonly InstructorCommand[];
-  /** The rules version when the class or exam session was created. */
+  /** The oldest rules version that a run may use: the one with which the class or exam session began. */
   readonly oldestRules: number;
 }
 
@@ -29,7 +29,7 @@ export async function verifyFromStart(
   if (listRunSegments(run)[0]?.simVersion === simVersion) await precomputeInitialWorld(level, seed);
   const started = await replayEarlierRuleSegments(level, seed, run);
   if (!started.ok) return { follower: null, doubt: started.error };
-  // A hash made under earlier rules has just been checked by the engine for those rules.
+  // Skip a hash from earlier rules, because the engine for those rules has just checked it.
   const hash = run.simVersion === simVersion ? run.hash : null;
   return continueVerification(new LogReplayer(level, seed, started.value), orders, { ...run, hash });
 }

@@ -13,7 +13,7 @@ export interface ExistingWeakness extends Weakness {
 
 /** The whole run's downtime with and without a fix. */
 interface DowntimeComparison {
-  /** The actual downtime. */
+  /** The actual downtime, in user-minutes. */
   readonly lostUserMinutes: number;
   /** The downtime without the weakness, in user-minutes. */
   readonly without: number;
@@ -32,6 +32,7 @@ export interface AllFixesCounterfactual extends Omit<ExistingWeakness, 'weakness
 }
 
 /**
- * Sorted by downtime saved, largest first, with the combined result last. Empty if no fix would have helped.
+ * The downtime that fixing each weakness would have saved, largest saving first, with the combined result
+ * last. Empty if no fix would have helped.
  */
 export type CounterfactualList = readonly (SingleFixCounterfactual | AllFixesCounterfactual)[];

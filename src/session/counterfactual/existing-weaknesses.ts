@@ -89,7 +89,9 @@ export function findWeaknessesBeforeOutages(
   return costliest([...tracker.found.values()], end).toSorted((a, b) => a.since - b.since);
 }
 
-/** Each weakness requires extra replays, so only those that preceded the costliest outages are analyzed. */
+/**
+ * The maximum number of weaknesses to analyze, because each needs replays. The costliest outages come first.
+ */
 const MAX_ANALYZED_WEAKNESSES = 16;
 
 function costliest(all: readonly ExistingWeakness[], { ledger }: World): readonly ExistingWeakness[] {

@@ -14,8 +14,8 @@ import type { Session } from '../session-types.ts';
 import type { ExistingWeakness } from './counterfactual-types.ts';
 
 /**
- * During this period, a fix that cannot be applied yet is retried after every event. Later, it is retried at
- * a fixed interval.
+ * For this long after a weakness arises, a fix that cannot be applied yet is retried after every event.
+ * Later, it is retried at a fixed interval.
  */
 const EAGER_RETRY_PERIOD_MS = 600_000;
 const RETRY_INTERVAL_MS = 60_000;
