@@ -1,7 +1,11 @@
 import { createHash } from 'node:crypto';
 import type { Plugin, Rolldown } from 'vite';
 import type { TranslationChunkName } from '../../src/i18n/text-parts.ts';
-import { createWebGlCanvas, pixelRatio, type RoomCanvas } from '../../src/rack/scene/room-canvas.ts';
+import {
+  createWebGlCanvas,
+  getClampedPixelRatio,
+  type RoomCanvas,
+} from '../../src/rack/scene/room-canvas.ts';
 import { parseTranslationModuleId } from './translations-plugin.ts';
 
 /** Self-contained modules that the page can run before the application has loaded. */
@@ -54,7 +58,7 @@ export function preloadRackRoomPlugin(): Plugin {
     },
     generateBundle(_options, bundle) {
       const files = JSON.stringify(roomFiles(Object.values(bundle)));
-      const source = `(${preloadRackRoom.toString()})(${files}, ${createWebGlCanvas.toString()}, ${pixelRatio.toString()})`;
+      const source = `(${preloadRackRoom.toString()})(${files}, ${createWebGlCanvas.toString()}, ${getClampedPixelRatio.toString()})`;
       const hash = createHash('sha256').update(source).digest('hex').slice(0, 8);
       src = `assets/early-room-${hash}.js`;
       this.emitFile({ type: 'asset', fileName: src, source });

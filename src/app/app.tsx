@@ -14,7 +14,7 @@ import { useServices } from './services/services.ts';
 import { Announcer } from './shell/announcer.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { useLevelTitle } from './shell/level-title.ts';
-import { Loading } from './shell/loading.tsx';
+import { LoadingScreen } from './shell/loading-screen.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
 import { isCustomLevelId, parseAuthoringMode, stripAuthoringSuffix } from './store/custom-level-index.ts';
 import { useStore } from './store/external-store.ts';
@@ -77,7 +77,7 @@ export function App() {
         {t('shell.skip')}
       </a>
       <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
-        <Suspense fallback={<Loading />}>
+        <Suspense fallback={<LoadingScreen />}>
           <Screen route={route} />
         </Suspense>
       </ErrorBoundary>

@@ -59,7 +59,7 @@ const SEEDS = [1, 2, 3] as const;
  * temporarily unplugs a server's network cable or a LAN switch's power cord. Returns none if no users have
  * mailbox access when the level starts.
  */
-export function generateFaultyRuns(level: LevelWithFaultyRuns): readonly FaultyRunEntry[] {
+export function findSilverAndBronzeRuns(level: LevelWithFaultyRuns): readonly FaultyRunEntry[] {
   const found = new Map<Medal, FaultyRunEntry>();
   for (const { cableKind, from, to } of listClientAccessCables(level)) {
     for (const { times, seconds } of DISCONNECT_PATTERNS) {

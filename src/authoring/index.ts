@@ -1,7 +1,7 @@
 export { type AuthoringMode, authoringModes, compileForAuthoringMode } from './authoring-mode.ts';
 export { compileLevelFiles, compileParsedLevel } from './compile-level-files.ts';
 export { editYaml } from './edit-yaml.ts';
-export { generateFaultyRuns, recordFaultyRun } from './faulty-runs.ts';
+export { findSilverAndBronzeRuns, recordFaultyRun } from './faulty-runs.ts';
 export { computeHardwareEdits, type LevelEdit } from './hardware-edits.ts';
 export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 export { createBlankLevelFiles } from './new-level.ts';
@@ -17,4 +17,10 @@ export {
   validationCodes,
 } from './validation.ts';
 export type { YamlContentKind } from './yaml-error.ts';
-export { createTooManyFilesError, isLevelFile, MAX_LEVEL_FILES, readLevelZip, writeLevelZip } from './zip.ts';
+export {
+  createTooManyFilesError,
+  isYamlFilePath,
+  MAX_LEVEL_FILES,
+  readLevelZip,
+  writeLevelZip,
+} from './zip.ts';

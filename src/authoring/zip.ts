@@ -7,7 +7,7 @@ import type { LevelError } from '#levels';
 export const MAX_LEVEL_FILES = 500;
 
 /** Whether the path is a YAML file, excluding hidden files and macOS metadata. */
-export function isLevelFile(path: string): boolean {
+export function isYamlFilePath(path: string): boolean {
   return /(?:^|\/)[^/.][^/]*\.ya?ml$/i.test(path) && !/(?:^|\/)(?:__MACOSX|\.[^/]*)\//.test(path);
 }
 
@@ -26,7 +26,7 @@ export function readLevelZip(
   try {
     const unpacked = unzipSync(bytes, {
       filter({ name: path, originalSize }) {
-        if (errors.length > 0 || !isLevelFile(normalizePath(path))) return false;
+        if (errors.length > 0 || !isYamlFilePath(normalizePath(path))) return false;
         count += 1;
         const large = findSizeError(originalSize, yamlLimits);
         if (large !== null) errors.push({ file: normalizePath(path), path: '', ...large });

@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Database, openDataFolder, openPostgres, StorageError } from '#server';
+import { type Database, openDataFolderDatabase, openPostgres, StorageError } from '#server';
 import { exitCodes, type Output } from './output.ts';
 
 export interface StorageOptions {
@@ -24,7 +24,7 @@ export async function withStorage(
   let database: Database | undefined;
   try {
     database = await (options.postgres === undefined
-      ? openDataFolder(dataFolderOf(options), access)
+      ? openDataFolderDatabase(dataFolderOf(options), access)
       : openPostgres(options.postgres));
     if (access === 'shared' && !(await database.tables()).includes('classes'))
       throw new StorageError(

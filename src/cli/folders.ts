@@ -40,7 +40,10 @@ export const listYamlFiles = (folder: string): readonly string[] =>
 /**
  * Returns errors for files that would be ignored because an editor added `.txt` or the folder is unreadable.
  */
-export function findSkippedFiles(folder: string, isWanted: (name: string) => boolean): readonly LevelError[] {
+export function findMisnamedFileErrors(
+  folder: string,
+  isWanted: (name: string) => boolean,
+): readonly LevelError[] {
   const names = listFolder(folder);
   if (!names.ok) return [names.error];
   return names.value.flatMap((name) => {

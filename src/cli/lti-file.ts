@@ -2,7 +2,7 @@ import { findFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import { LevelErrorCollector, parseWithSchema } from '#levels';
 import { type LtiSettings, ltiSettingsSchema } from '#server';
-import { findSkippedFiles, joinIgnoringCase, listFolderEntries } from './folders.ts';
+import { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries } from './folders.ts';
 import { readJsonWithLocations } from './json-source.ts';
 import { type Output, reportLevelErrors } from './output.ts';
 
@@ -19,7 +19,7 @@ export function readLtiFile(folder: string, output: Output): Result<LtiSettings 
     if (names.length > 0)
       reportLevelErrors(
         output,
-        findSkippedFiles(folder, (name) => name === NAME),
+        findMisnamedFileErrors(folder, (name) => name === NAME),
       );
     return ok(null);
   }

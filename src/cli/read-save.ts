@@ -1,5 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
-import { describeSaveError } from '#content';
+import { describeSaveFileError } from '#content';
 import { translateEnglish } from '#i18n/english';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
@@ -23,7 +23,7 @@ export async function openSaveOrReport(path: string, output: Output): Promise<Se
   const opened = await openAnySave(text.value, findLevel);
   if (opened.ok) return opened.value;
   const place = opened.error.path === '' ? '' : `${opened.error.path}: `;
-  output.error(`${path}: ${place}${describeSaveError(opened.error, translateEnglish)}`);
+  output.error(`${path}: ${place}${describeSaveFileError(opened.error, translateEnglish)}`);
   return null;
 }
 

@@ -1,4 +1,4 @@
-import { describeEvent, getFaultEndMessageParams, lossKindMessageKey } from '#content';
+import { describeEvent, downtimeKindMessageKey, getFaultEndMessageParams } from '#content';
 import { type DomainEvent, eventsSinceRunStart, type ScoreReport } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import type { LevelText } from '#levels';
@@ -38,7 +38,7 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
       cause.kind === 'fault' ? cause.fault : cause.kind === 'command' ? `command ${cause.seq}` : cause.kind;
     const span = `${formatElapsedTime(fromMs)}–${formatElapsedTime(toMs)}`;
     lines.push(
-      `  ${span}  ${formatUserMinutes(userMs).padStart(6)}  ${translateEnglish(lossKindMessageKey(kind), {})} (${from})`,
+      `  ${span}  ${formatUserMinutes(userMs).padStart(6)}  ${translateEnglish(downtimeKindMessageKey(kind), {})} (${from})`,
     );
   }
   return lines;

@@ -1,5 +1,5 @@
 export { ClusterStateView } from './cluster-administrator/cluster-state-view.tsx';
 export { preloadConsoles } from './consoles.ts';
-export { openOnDesktop } from './desktop/desktop-store.ts';
+export { setInitialConsole } from './desktop/desktop-store.ts';
 export { KvmSwitch, type KvmSwitchProps } from './desktop/server-desktop.tsx';
 export type { HelpTopic } from './shared/help.ts';

@@ -53,7 +53,7 @@ export function describeValidationFinding(
 }
 
 /** Returns a localized explanation of why a save cannot be opened. */
-export function describeSaveError(
+export function describeSaveFileError(
   error: { readonly code: string; readonly path: string; readonly detail: string },
   translate: Translate,
 ): string {

@@ -10,7 +10,7 @@ export { clusterLogComponentKey, clusterLogLevelKey, formatClusterLogMessage } f
 export { commandNameKey, describeCommand } from './command-text.ts';
 export {
   describeLevelError,
-  describeSaveError,
+  describeSaveFileError,
   describeValidationFinding,
   type LevelErrorText,
 } from './error-text.ts';
@@ -20,17 +20,17 @@ export {
   getFaultEndMessageParams,
   localizeEventParams,
 } from './event-text.ts';
-export { describeJob } from './job-text.ts';
+export { formatJobName } from './job-text.ts';
 export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts';
 export { formatPortLabel } from './port-label.ts';
-export { analysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
+export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
 export { faultTargetName } from './target-name.ts';
-export { localizeEnumValue, lossKindMessageKey } from './values.ts';
+export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
 export {
   type EventReferenceId,
   explainWindowsEvent,
   findEventReferenceId,
-  listReferencedEvents,
+  listEventsInReferenceEntry,
   type ReferencedEvent,
 } from './windows-event-reference.ts';
 export { describeWindowsEvent, type WindowsEventText } from './windows-event-text.ts';

@@ -3,7 +3,7 @@ import type { Translate } from '#i18n';
 import { localizeEnumValue } from './values.ts';
 
 /** Returns a job's localized name. Format jobs include the disk, because several can run concurrently. */
-export function describeJob(job: Job, translate: Translate): string {
+export function formatJobName(job: Job, translate: Translate): string {
   if (job.jobKind !== 'formatVolume') return localizeEnumValue('jobKind', job.jobKind, translate);
   const { disk, letter, mountPath } = job.payload;
   return translate('events:value.jobOnDisk.formatVolume', {

@@ -42,6 +42,6 @@ function withParameterName(params: Reason['params'], translate: Translate): Reas
  * Returns the translation key for a result on the cluster wizards' Analyzing Configuration page. The analysis
  * task's params fill its placeholders.
  */
-export function analysisMessageKey(code: AnalysisCode): `reasons:analysis.${Dashed<AnalysisCode>}` {
+export function configAnalysisMessageKey(code: AnalysisCode): `reasons:analysis.${Dashed<AnalysisCode>}` {
   return completeAnalysis && `reasons:analysis.${code.replace('.', '-') as Dashed<AnalysisCode>}`;
 }

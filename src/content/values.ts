@@ -130,7 +130,7 @@ export function localizeEnumValue(section: string, value: string, translate: Tra
 }
 
 /** Returns the translation key for a downtime category in the ledger. */
-export function lossKindMessageKey(kind: DowntimeKind): `events:value.loss.${DowntimeKind}` {
+export function downtimeKindMessageKey(kind: DowntimeKind): `events:value.loss.${DowntimeKind}` {
   return `events:value.loss.${kind}`;
 }
 

@@ -113,7 +113,7 @@ export function findEventReferenceId(source: string, eventId: number): EventRefe
 }
 
 /** Returns the events in a reference entry, sorted by event ID. */
-export function listReferencedEvents(id: EventReferenceId): readonly ReferencedEvent[] {
+export function listEventsInReferenceEntry(id: EventReferenceId): readonly ReferencedEvent[] {
   return (Object.keys(referenceIds) as WindowsEventKey[])
     .filter((key) => referenceIds[key] === id)
     .map((key) => {

@@ -7,6 +7,7 @@ export {
   countAffectedEvsUsers as usersAffected,
   /** @deprecated */
   countAllAffectedUsers as usersWithoutMail,
+  countInServiceUsers as totalUsers,
   /** @deprecated */
   countUnavailableMailboxes as mailboxesMissing,
   /** @deprecated */
@@ -70,7 +71,10 @@ export {
   resourceTypeByProtocol as resourceTypeOfProtocol,
 } from './exchange/exchange-servers.ts';
 export { /** @deprecated */ mailServiceState as mailState } from './exchange/mail-state.ts';
-export { /** @deprecated */ serviceForResourceType as serviceBehind } from './exchange/protocol-services.ts';
+export {
+  /** @deprecated */ pop3AndImap4Services as protocolServices,
+  serviceForResourceType as serviceBehind,
+} from './exchange/protocol-services.ts';
 export {
   /** @deprecated */
   assignableRoles as givenRoles,
@@ -78,6 +82,7 @@ export {
   findDefaultPublicStoreServer as publicServerOf,
   /** @deprecated */
   findEvsHoldingRole as roleHolder,
+  hasLastPublicStoreInAdminGroup as isLastPublicStore,
   /** @deprecated */
   hasRoutingGroupConnector as hasConnector,
   /** @deprecated */
@@ -111,7 +116,7 @@ export {
   /** @deprecated */
   isStorageGroupBeingMoved as isBeingMoved,
   /** @deprecated */
-  listDataDriveLetters as dataLettersOf,
+  listAllowedDataDriveLetters as dataLettersOf,
   /** @deprecated */
   logsShareDatabaseDisk as logsBesideData,
   /** @deprecated */

@@ -19,6 +19,7 @@ export { CopyOnWriteTables } from './core/tx.ts';
 export type * from './core/world.ts';
 export * from './deprecated.ts';
 export * from './deprecated-exchange.ts';
+export * from './deprecated-windows.ts';
 export {
   type Command,
   type CommandOf,
@@ -65,7 +66,7 @@ export {
   weaknessIds,
 } from './run/weaknesses/weaknesses.ts';
 export * from './selectors.ts';
-export type { ComputerSetup } from './windows/clean-install.ts';
+export type { InitialComputerConfig } from './windows/clean-install.ts';
 export type * from './windows/directory-roles.ts';
 export type * from './windows/iscsi-world.ts';
 export type * from './windows/principals.ts';

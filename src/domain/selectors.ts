@@ -57,7 +57,7 @@ export {
   domainAdministratorGroups,
   exchangeRoles,
   localAdministratorsGroup,
-  userRights,
+  simulatedUserRights,
 } from './windows/principals.ts';
 export * from './windows/registry.ts';
 export * from './windows/security.ts';

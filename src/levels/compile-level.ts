@@ -1,16 +1,16 @@
 import {
-  type ComputerSetup,
   type Directory,
   type DiskSetup,
   defaultTiming,
   exchangePrerequisiteComponents,
+  type InitialComputerConfig,
   type Shelf,
   type TimingProfile,
   type WorldSetup,
   withComponentDependencies,
 } from '#domain';
 import { err, ok, type Result } from '#kernel';
-import { checkReferences } from './check-references.ts';
+import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileFaultyRuns, compileSteps } from './compile-script.ts';
 import { compileColleagueActions, compileVariants, toScheduledFault } from './compile-variants.ts';
@@ -24,7 +24,7 @@ import { normalizeNameCase } from './normalize-name-case.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
 import { faultyRunsSchema, scriptSchema } from './script-schema.ts';
 import { durationToMs, sizeToMb, timeOfDayToMs, weekdayOffsetMs } from './units.ts';
-import { checkVariantReferences } from './variants.ts';
+import { checkScriptReferences } from './variants.ts';
 
 /**
  * Checks and compiles a level's files. Returns either a complete level or all errors, never a partial level.
@@ -43,7 +43,7 @@ export function compileLevel(
   const blunders = parseWithSchema(faultyRunsSchema, sources.blunders, ['blunders'], errors);
   if (parsed === null || solution === null || blunders === null) return err(errors.list);
   const level = normalizeNameCase(parsed);
-  checkReferences(level, errors);
+  checkLevelConsistency(level, errors);
   const objectives = level.objectives.map((objective) => objective.id);
   const texts = parseLevelTextsOrReport(sources, level, errors);
   const reference = compileSteps(solution.steps, ['solution', 'steps'], errors);
@@ -55,7 +55,7 @@ export function compileLevel(
     .filter((_, index) => blunders.blunders[index]?.tempting)
     .map(({ expect: _, ...answer }) => answer);
   checkMistakeTexts(texts, tempting, errors);
-  checkVariantReferences(level, solution, blunders, errors);
+  checkScriptReferences(level, solution, blunders, errors);
   if (errors.list.length > 0) return err(errors.list);
   const setup = { ...toSetup(level), ...colleagues };
   const horizonMs = durationToMs(level.horizon);
@@ -157,7 +157,7 @@ function toComputer({
   domain,
   clock,
   ...rest
-}: LevelFile['computers'][number]): ComputerSetup {
+}: LevelFile['computers'][number]): InitialComputerConfig {
   const installed = exchangePrerequisites
     ? exchangePrerequisiteComponents
     : withComponentDependencies(components);

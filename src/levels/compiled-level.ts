@@ -1,4 +1,4 @@
-import type { Command, DowntimeKind, Medal, MonitoringMode, StepCondition, WorldSetup } from '#domain';
+import type { Command, DowntimeKind, Medal, RiskReportingMode, StepCondition, WorldSetup } from '#domain';
 import type { ConsoleId } from './console-ids.ts';
 import type { LevelText } from './text-schema.ts';
 
@@ -25,7 +25,7 @@ export interface CompiledLevel {
    */
   readonly coach?: 'on' | 'offered';
   /** How much the "At risk" indicator reports. Defaults to full monitoring. */
-  readonly monitoring?: MonitoringMode;
+  readonly monitoring?: RiskReportingMode;
   readonly reference: readonly ScriptedCommand[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
   readonly tempting?: readonly ScriptedMistake[];

@@ -17,4 +17,4 @@ export const examObjectiveIds = [
 ] as const;
 
 /** IDs of entire exams, which levels from earlier releases use instead of objective IDs. */
-export const legacyExamIds = ['M-1', 'M-2', 'M-3'] as const;
+export const legacyWholeExamIds = ['M-1', 'M-2', 'M-3'] as const;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { clientKinds, exchangePrerequisiteComponents, monitoringModes, windowsEditions } from '#domain';
+import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
 import { chapters, defaultChapter } from './chapters.ts';
 import {
   objectiveConditionKinds,
@@ -10,7 +10,7 @@ import {
 import { consoleIds } from './console-ids.ts';
 import { skills } from './course-metadata.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
-import { examObjectiveIds, legacyExamIds } from './exam-objectives.ts';
+import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
 import { targetKinds } from './fault-schema.ts';
 import { durationSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
@@ -166,7 +166,7 @@ export const levelSchema = z.strictObject({
     .describe('The Outlook Web Access front-end servers, which browsers reach through an NLB cluster.'),
   tools: z.array(z.enum(consoleIds)).min(1),
   certification: z
-    .array(z.enum([...examObjectiveIds, ...legacyExamIds]))
+    .array(z.enum([...examObjectiveIds, ...legacyWholeExamIds]))
     .min(1)
     .describe('The exam objectives that the level covers, specified as IDs from exams/objectives.yaml.'),
   coach: z
@@ -178,7 +178,7 @@ export const levelSchema = z.strictObject({
     .optional()
     .describe('Marks the level as a skills test, which disables undo and the coach.'),
   monitoring: z
-    .enum(monitoringModes)
+    .enum(riskReportingModes)
     .optional()
     .describe(
       'Whether the "At risk" indicator reports all risks (the default), only risks that raise alarms, or none.',

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { findClosestMatch } from '#kernel';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import { kindsByUnion } from './level-schema.ts';
-import { suggestValue } from './suggest-value.ts';
+import { suggestFormatCorrection } from './suggest-format-correction.ts';
 
 type Issue = z.core.$ZodIssue;
 /** Any schema, from either `zod` or `zod/mini`. */
@@ -51,7 +51,7 @@ function addIssue(issue: Issue, value: unknown, base: LevelValuePath, errors: Le
   else if (issue.code === 'invalid_union') addNotOneOf(found, unionKinds(issue.path), path, errors);
   else if (issue.code === 'custom') errors.add(path, 'value.rule', { rule: issue.message });
   else if (issue.code === 'invalid_format') {
-    const meant = suggestValue(issue.message, String(found));
+    const meant = suggestFormatCorrection(issue.message, String(found));
     const params = { format: issue.message, found: formatValue(found) };
     if (meant === null) errors.add(path, 'value.format', params);
     else errors.add(path, 'value.formatMeant', { ...params, meant });

@@ -69,7 +69,7 @@ export function checkVariants(level: LevelFile, errors: LevelErrorCollector): vo
 }
 
 /** Checks that solution steps and faulty runs refer only to existing variants and faults. */
-export function checkVariantReferences(
+export function checkScriptReferences(
   level: LevelFile,
   solution: ScriptFile,
   { blunders }: FaultyRunsFile,

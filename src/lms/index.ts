@@ -3,5 +3,5 @@ export type { LmsPackageConfig } from './lms-package.ts';
 export { computePackageResult, type LmsLevelResult } from './package-result.ts';
 export { packValue, unpackValue } from './packed-text.ts';
 export type { ScormResult, ScormVersion } from './scorm-api.ts';
-export { ScormConnection, type ScormHost } from './scorm-connection.ts';
+export { ScormConnection, type ScormPageEnvironment } from './scorm-connection.ts';
 export { parseSuspendData, serializeSuspendData } from './suspend-data.ts';

@@ -15,7 +15,7 @@ const RETRY_DELAYS_MS = [2000, 5000, 15_000, 30_000] as const;
 const ENDED = 'clusterRoomEnded';
 
 /** The page functions that the connection depends on. */
-export interface ScormHost {
+export interface ScormPageEnvironment {
   /** Returns a monotonic time in ms. */
   now(): number;
   /** Schedules a callback and returns a function that cancels it. */
@@ -50,7 +50,7 @@ export class ScormConnection {
   isSuspendDataSaved = true;
   private readonly api: ScormApi;
   private readonly names: ScormDialect;
-  private readonly host: ScormHost;
+  private readonly host: ScormPageEnvironment;
   private readonly startedAt: number;
   /** The highest grade reported in this attempt. */
   grade: number;
@@ -65,7 +65,7 @@ export class ScormConnection {
   private failures = 0;
   private cancelRetry = () => {};
 
-  private constructor(api: ScormApi, names: ScormDialect, host: ScormHost) {
+  private constructor(api: ScormApi, names: ScormDialect, host: ScormPageEnvironment) {
     this.api = api;
     this.names = names;
     this.host = host;
@@ -89,7 +89,7 @@ export class ScormConnection {
   }
 
   /** Finds the SCORM API and starts a session. Returns null if there is no API or it rejects the session. */
-  static open(page: Window, version: ScormVersion, host: ScormHost): ScormConnection | null {
+  static open(page: Window, version: ScormVersion, host: ScormPageEnvironment): ScormConnection | null {
     const names = SCORM_DIALECTS[version];
     const api = findScormApi(page, names.api);
     if (api === null) return null;

@@ -1,11 +1,11 @@
-import { findExeProgram, moreProgram } from './programs/text-files.ts';
+import { moreProgram, textSearchProgram } from './programs/text-files.ts';
 import type { CommandLinePlan, Program, ProgramResponse, PromptFormatter } from './prompt-types.ts';
 import { renderOutput } from './render.ts';
 import { messageLine, outputResponse } from './responses.ts';
 import { splitOnce } from './tokens.ts';
 
 /** The programs that accept piped input. */
-const filters: Readonly<Record<string, Program>> = { find: findExeProgram, more: moreProgram };
+const filters: Readonly<Record<string, Program>> = { find: textSearchProgram, more: moreProgram };
 
 /** Splits a command line at unquoted pipe characters. */
 export function splitPipeline(line: string): readonly [first: string, ...rest: string[]] {

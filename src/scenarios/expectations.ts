@@ -211,7 +211,7 @@ function checkResource(
  * Checks each state that a resource has entered since event index `sinceEvent`. This includes states with no
  * duration, such as Failed before an immediate restart (R-16, R-17).
  */
-export function checkStateHistory(
+export function checkResourceStateHistory(
   world: World,
   { resource: name, ...expected }: Expectation,
   sinceEvent: number,

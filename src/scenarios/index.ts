@@ -1,5 +1,5 @@
 export type { ScenarioLab } from './build-initial-state.ts';
-export { buildScenarioLab, type LabDefinition, previewStepCommands } from './lab-definition.ts';
+export { buildLabFromDefinition, type LabDefinition, previewStepCommands } from './lab-definition.ts';
 export { parseScenarios } from './parse-scenarios.ts';
 export { createStepRunner, runScenario, type ScenarioResult, type StepFailure } from './run-scenario.ts';
 export { type ScenarioStep, scenarioJsonSchema, type TestScenario } from './scenario-schema.ts';

@@ -18,7 +18,7 @@ export interface LabDefinition {
 }
 
 /** Builds a definition's initial state, with the hardware that its steps need, but does not run them. */
-export function buildScenarioLab({
+export function buildLabFromDefinition({
   given,
   steps,
   deeds,

@@ -7,7 +7,7 @@ export const FIRST_RACK_NAME = 'A';
 const RACK_UNITS = 42;
 
 /** Placeholder values for a device that has not been assigned a rack position. */
-export const defaultPlacement = { model: 'lab', rack: FIRST_RACK_NAME, unit: 1, heightUnits: 1 } as const;
+export const placeholderPlacement = { model: 'lab', rack: FIRST_RACK_NAME, unit: 1, heightUnits: 1 } as const;
 
 /** The order of device kinds in a rack, from bottom to top. Heavy devices go at the bottom. */
 const order: readonly DeviceSetup['deviceKind'][] = [
@@ -51,7 +51,7 @@ function selectModel({ deviceKind, model, ports }: DeviceSetup): Pick<DeviceSetu
         known.ports.some(({ name, portKind }) => name === port.name && portKind === port.portKind),
       ),
   );
-  if (model !== defaultPlacement.model || match === undefined)
+  if (model !== placeholderPlacement.model || match === undefined)
     return { model, heightUnits: plainUnits[deviceKind] ?? 1 };
   return { model: match[0], heightUnits: match[1].heightUnits };
 }

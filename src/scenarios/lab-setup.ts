@@ -16,7 +16,7 @@ import {
   type WorldSetup,
 } from '#domain';
 import { cardModels, deviceModels, timeOfDayToMs } from '#levels';
-import { assignRackPositions, defaultPlacement } from './lab-racks.ts';
+import { assignRackPositions, placeholderPlacement } from './lab-racks.ts';
 import type { InitialState } from './scenario-schema.ts';
 
 const dayMs = 86_400_000;
@@ -233,7 +233,7 @@ function device(
   return {
     name,
     deviceKind,
-    ...defaultPlacement,
+    ...placeholderPlacement,
     ports: ports.map(toPort),
     switchedOn: true,
     uplink,

@@ -1,8 +1,8 @@
 import type { Command, CommandOf, FailbackPolicy, RestartAction, ScriptedResourceBehavior } from '#domain';
-import type { GivenGroup, GivenResource, PropertyChanges } from './scenario-schema.ts';
+import type { GivenGroup, GivenResource, SetStepArgs } from './scenario-schema.ts';
 import { timeSpanToMs } from './time-spans.ts';
 
-type ResourceSettings = Partial<GivenResource> & Pick<PropertyChanges, 'threshold'>;
+type ResourceSettings = Partial<GivenResource> & Pick<SetStepArgs, 'threshold'>;
 type GroupSettings = Pick<GivenGroup, 'preferredOwners' | 'failover' | 'failback' | 'antiAffinity'>;
 
 /** Removes undefined properties, which commands do not accept. */

@@ -15,7 +15,7 @@ import { simulateUntil, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
 import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
 import {
-  checkStateHistory,
+  checkResourceStateHistory,
   type ExpectationBaseline,
   type ExpectationCheckResult,
   findMismatch,
@@ -201,7 +201,7 @@ class StepRunner {
   #checkStates(expect: Expectation, sinceEvent: number): readonly ExpectationCheckResult[] {
     return [
       findMismatch(this.#world, expect, this.#since),
-      ...checkStateHistory(this.#world, expect, sinceEvent),
+      ...checkResourceStateHistory(this.#world, expect, sinceEvent),
     ];
   }
 

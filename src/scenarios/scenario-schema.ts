@@ -6,7 +6,7 @@ import {
   exchangePrerequisiteComponents,
   exchangeRoles,
   localAdministratorsGroup,
-  userRights,
+  simulatedUserRights,
   windowsEditions,
 } from '#domain';
 import { examObjectiveIds, timeOfDayPattern } from '#levels';
@@ -242,7 +242,7 @@ const accountSteps = {
   addToGroup: membership.optional(),
   removeFromGroup: membership.optional(),
   userRight: z
-    .strictObject({ node: name, right: z.enum(userRights), account: name, granted: z.boolean() })
+    .strictObject({ node: name, right: z.enum(simulatedUserRights), account: name, granted: z.boolean() })
     .optional(),
   delegate: z
     .strictObject({ account: name, role: z.enum([...exchangeRoles, 'none']), from: name.optional() })
@@ -376,7 +376,7 @@ export type ScenarioStep = z.output<typeof stepSchema>;
 /** An assertion about the simulation state. */
 export type Expectation = z.output<typeof expectSchema>;
 /** The target and new property values of a `set` step. */
-export type PropertyChanges = z.output<typeof setSchema>;
+export type SetStepArgs = z.output<typeof setSchema>;
 
 /** Returns the JSON Schema that editors use for test scenario files. */
 export function scenarioJsonSchema(): Readonly<Record<string, unknown>> {

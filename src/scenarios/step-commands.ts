@@ -28,14 +28,14 @@ import { configureResourceCommands, groupPropertiesCommand, omitUndefined } from
 import type {
   GivenGroup,
   GivenResource,
-  PropertyChanges,
   ScenarioStep,
+  SetStepArgs,
   VirtualServerStepArgs,
 } from './scenario-schema.ts';
 import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
 import type { StepContext } from './step-context.ts';
 import { systemManagerCommand } from './system-manager.ts';
-import { virtualServerCommands } from './virtual-server.ts';
+import { applicationWizardCommands } from './virtual-server.ts';
 
 type StepHandlers = {
   readonly [W in keyof ScenarioStep]?: (
@@ -184,7 +184,7 @@ function createCommands(
   const { world, plan } = context;
   if (evs !== undefined) return [];
   const server = expandNameShorthand<VirtualServerStepArgs>(virtualServer);
-  if (server !== undefined) return virtualServerCommands(server, context);
+  if (server !== undefined) return applicationWizardCommands(server, context);
   const groupSpec = expandNameShorthand<GivenGroup>(group);
   const resourceSpec = expandNameShorthand<GivenResource>(resource);
   if (resourceSpec !== undefined)
@@ -218,7 +218,7 @@ function newGroupCommands(groupSpec: GivenGroup): readonly Command[] {
 }
 
 function setCommands(
-  { resource, group, network, role, priority, ...settings }: PropertyChanges,
+  { resource, group, network, role, priority, ...settings }: SetStepArgs,
   { world }: StepContext,
 ): readonly Command[] {
   if (resource !== undefined) return configureResourceCommands(resource, settings);

@@ -14,7 +14,7 @@ export const virtualServerResourceNames = (name: string): readonly string[] => [
 /**
  * Returns the Cluster Application Wizard command (U-25), followed by commands that configure the application.
  */
-export function virtualServerCommands(
+export function applicationWizardCommands(
   server: VirtualServerStepArgs,
   { world, plan }: { readonly world: World; readonly plan: LabPlan },
 ): readonly Command[] {

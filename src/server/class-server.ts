@@ -20,7 +20,7 @@ import { InstructorAccount } from './instructor-account.ts';
 import { addClassRoutes, addSeatManagementRoutes, type LevelProvider } from './instructor-routes.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
-import { addSeatRoutes } from './seat-routes.ts';
+import { addTraineeSeatRoutes } from './seat-routes.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
@@ -63,7 +63,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   app.get('/class/about', async () => ({ classServer: 1 }));
   addHealthRoute(app, store.database);
   addAccountRoutes(app, account);
-  addSeatRoutes(app, store, exams);
+  addTraineeSeatRoutes(app, store, exams);
   addCandidateRoutes(app, store, exams, grader);
   addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(

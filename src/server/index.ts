@@ -12,7 +12,7 @@ export {
   parseLtiSettings,
 } from './lti/platforms.ts';
 export { ClassStore } from './store/class-store.ts';
-export { openDataFolder } from './store/data-folder.ts';
+export { openDataFolderDatabase } from './store/data-folder.ts';
 export { openPostgres } from './store/postgres.ts';
 export type { Database } from './store/sql.ts';
 export { openSqlite } from './store/sqlite.ts';

@@ -54,7 +54,11 @@ function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExam
 }
 
 /** The routes that a trainee's browser uses to join a class and open its seat. */
-export function addSeatRoutes(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
+export function addTraineeSeatRoutes(
+  app: FastifyInstance,
+  store: ClassStore,
+  exams: HostedExamService,
+): void {
   addJoinRoute(app, store, exams);
 
   app.delete('/class/seat/request', async (request) => {

@@ -2,9 +2,9 @@
 
 export { AriaLocaleProvider } from './aria-locale-provider.tsx';
 export { findRowKey } from './collection/find-row-key.ts';
-export { LineList, type LineListProps, type TextLine } from './collection/line-list.tsx';
 export { type ListColumn, type ListSort, type RowIcon, sortRows } from './collection/list-model.ts';
 export { ListView, type ListViewProps } from './collection/list-view.tsx';
+export { LogLineList, type LogLineListProps, type TextLine } from './collection/log-line-list.tsx';
 export {
   TaskList,
   type TaskListItem,
@@ -49,7 +49,7 @@ export { SplitPane, type SplitPaneProps } from './layout/split-pane.tsx';
 export { StatusBar, type StatusBarProps } from './layout/status-bar.tsx';
 export { type PropertyTab, TabPages, type TabPagesProps } from './layout/tab-pages.tsx';
 export { ToolBar, type ToolBarItem, type ToolBarProps } from './layout/tool-bar.tsx';
-export { ContextMenu, type ContextMenuProps } from './menu/context-menu.tsx';
+export { ContextMenuArea, type ContextMenuAreaProps } from './menu/context-menu-area.tsx';
 export { MenuBar, type MenuBarProps } from './menu/menu-bar.tsx';
 export { isSeparator, type MenuEntry, type MenuItem, type MenuSeparator } from './menu/menu-model.ts';
 export { StartMenu, type StartMenuProps } from './menu/start-menu.tsx';
@@ -75,7 +75,7 @@ export {
   type WindowDefinition,
 } from './window/desktop.tsx';
 export { Taskbar, type TaskbarProps, type TaskbarWindow } from './window/taskbar.tsx';
-export { flashLists, useRefresh } from './window/use-refresh.ts';
+export { flashLists, useRefreshFlash } from './window/use-refresh-flash.ts';
 export {
   findOpenWindow,
   useWindowManager,

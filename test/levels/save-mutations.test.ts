@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeSaveError } from '#content';
+import { describeSaveFileError } from '#content';
 import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -145,7 +145,7 @@ describe('save validation', () => {
       const opened = open(text);
       expect(opened.ok, where).toBe(false);
       if (opened.ok) continue;
-      expect(describeSaveError(opened.error, translateEnglish), where).not.toMatch(/\{\{|levels-schema:/);
+      expect(describeSaveFileError(opened.error, translateEnglish), where).not.toMatch(/\{\{|levels-schema:/);
       if (!['notJson', 'foreign'].includes(opened.error.code)) expect(opened.error.path, where).not.toBe('');
     }
   }, 600_000);

@@ -5,7 +5,7 @@ import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
-import { type Database, openDataFolder } from '#server';
+import { type Database, openDataFolderDatabase } from '#server';
 import { createSession, type Session } from '#session';
 import { addRunToProgress, parseProgress } from '../../src/app/progress/progress.ts';
 import { openServices } from '../../src/app/services/services.ts';
@@ -43,7 +43,7 @@ beforeAll(async () => {
   await Promise.all([server.start(), platform.open()]);
   instructor = new InstructorClient(server.url);
   await instructor.signIn(server.password);
-  database = await openDataFolder(folder, 'shared');
+  database = await openDataFolderDatabase(folder, 'shared');
   await initI18n('en');
 });
 

@@ -4,7 +4,7 @@ import {
   exchangeRoles,
   findAccountByName,
   rows,
-  userRights,
+  simulatedUserRights,
   type World,
 } from '#domain';
 import { pickFrom } from './pick-from.ts';
@@ -43,7 +43,7 @@ export const accountCommandGenerators = {
     perNode(world, (node) => ({
       type: 'setUserRight',
       node,
-      right: pickFrom(userRights, Math.trunc(pick / 2)),
+      right: pickFrom(simulatedUserRights, Math.trunc(pick / 2)),
       account: pickFrom(['clussvc', 'clussvc', 'Administrators'], pick),
       granted: pick % 2 === 0,
     })),

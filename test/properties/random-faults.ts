@@ -1,7 +1,7 @@
 import { advanceWorldTo, type World } from '#domain';
 import { ms } from '#kernel';
 import { Tx } from '../../src/domain/core/tx.ts';
-import { settle } from '../../src/domain/engine/engine.ts';
+import { settleDerivedState } from '../../src/domain/engine/engine.ts';
 import type { FaultOnTarget } from '../../src/domain/run/faults/possible-faults.ts';
 import { triggerPlannedFault } from '../../src/domain/run/settle-goal.ts';
 
@@ -12,6 +12,6 @@ export function injectFaultNow(world: World, { fault: faultKind, target }: Fault
   const plan = { id, faultKind, target, when: null, delayMs: [0, 0] as const, hit: null };
   tx.put('fault', id, { ...plan, state: 'scheduled', strikesAt: world.now });
   triggerPlannedFault(tx, id);
-  settle(tx);
+  settleDerivedState(tx);
   return advanceWorldTo(tx.world, ms(world.now));
 }

@@ -5,9 +5,9 @@ import { getLocalizedLevelText } from '../game/level-text.ts';
 import { hrefOf, MAX_SEED } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { useLatestRuns } from '../shell/use-latest-runs.ts';
 import { usePromise } from '../shell/use-promise.ts';
-import { useSavedRuns } from '../shell/use-saved-runs.ts';
 import { BriefingText, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
@@ -15,7 +15,7 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
   const { t, i18n } = useTranslation('app');
   const { storage } = useServices();
   const level = usePromise(() => loadAnyLevel(storage, levelId), levelId);
-  if (level === null) return <Loading />;
+  if (level === null) return <LoadingScreen />;
   const text = getLocalizedLevelText(level, i18n.language);
   return (
     <div className="app-screen briefing">
@@ -38,7 +38,7 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
 
 function StartForm({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('app');
-  const runs = useSavedRuns();
+  const runs = useLatestRuns();
   const id = useId();
   const [seed, setSeed] = useState('');
   const isRunning = runs?.some((run) => run.levelId === levelId && run.outcome === 'running') === true;

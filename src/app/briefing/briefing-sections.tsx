@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { getTargetSetup } from './target-setup.ts';
+import { getSetupWithSolutionHardware } from './target-setup.ts';
 import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
 
@@ -43,7 +43,7 @@ export function BriefingTopologyAndObjectives({ level }: { readonly level: Compi
   return (
     <>
       <BriefingCard area="picture" title={t('brief.picture')}>
-        <TopologyDiagram setup={getTargetSetup(level)} />
+        <TopologyDiagram setup={getSetupWithSolutionHardware(level)} />
       </BriefingCard>
       <BriefingCard area="objectives" title={t('brief.objectives')}>
         <ol className="briefing-objectives">

@@ -2,7 +2,10 @@ import type { Command, DeviceSetup, WorldSetup } from '#domain';
 import type { CompiledLevel } from '#levels';
 
 /** Returns the level's setup with all the devices and cards that the reference solution installs. */
-export function getTargetSetup({ setup, reference }: Pick<CompiledLevel, 'setup' | 'reference'>): WorldSetup {
+export function getSetupWithSolutionHardware({
+  setup,
+  reference,
+}: Pick<CompiledLevel, 'setup' | 'reference'>): WorldSetup {
   return reference.reduce((built, { command }) => withPart(built, command), setup);
 }
 

@@ -6,7 +6,7 @@ import { lazyView } from '#ui';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import { JoinForm } from './join-form.tsx';
@@ -68,7 +68,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
 
   switch (entry?.kind) {
     case undefined:
-      return <Loading />;
+      return <LoadingScreen />;
     case 'seat':
       return (
         <GameLayout

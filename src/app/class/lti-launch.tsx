@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { storeLaunchToken } from './open-seat.ts';
 
@@ -36,7 +36,7 @@ function LearnerLaunch({ pin, token }: { readonly pin: string; readonly token: s
   useEffect(() => {
     void storeLaunchToken(services, pin, token).then(() => navigate({ screen: 'class', pin }, 'replace'));
   }, [services, pin, token]);
-  return <Loading />;
+  return <LoadingScreen />;
 }
 
 /** Explains why an LTI launch failed and who can fix it. */

@@ -3,8 +3,8 @@ import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
 import { plugInCable, pressPower } from '../rack-room/hardware-commands.ts';
+import type { PortOrPowerButton } from '../rack-room/port-or-power-button.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
-import type { RackTarget } from '../rack-room/rack-target.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import {
   elementBounds,
@@ -105,7 +105,7 @@ function pointAtRoom(): Guidance | null {
 /** Highlights locations on the canvas, or the button that brings them into view. */
 function onCanvas(
   { room }: RoomGuidanceContext,
-  places: readonly RackTarget[],
+  places: readonly PortOrPowerButton[],
   pointer: Omit<Guidance, 'boxes'>,
 ): Guidance | null {
   if (room === null) return null;

@@ -1,7 +1,7 @@
 import {
   createTooManyFilesError,
   findLevelFolders,
-  isLevelFile,
+  isYamlFilePath,
   MAX_LEVEL_FILES,
   readLevelZip,
 } from '#authoring';
@@ -116,7 +116,7 @@ async function filesIn(
       const zip = readLevelZip(path, new Uint8Array(await file.arrayBuffer()));
       if (!zip.ok) return zip;
       for (const [name, bytes] of zip.value) files.set(name, bytes);
-    } else if (isLevelFile(path)) {
+    } else if (isYamlFilePath(path)) {
       const tooLarge = findSizeError(file.size, yamlLimits);
       if (tooLarge !== null) return err({ file: path, path: '', ...tooLarge });
       if (files.size >= MAX_LEVEL_FILES) return err(createTooManyFilesError(path));

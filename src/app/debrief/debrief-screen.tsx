@@ -4,7 +4,7 @@ import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { DebriefView } from './debrief-view.tsx';
@@ -14,7 +14,7 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
   const opened = usePromise(() => loadLatestRun(services, levelId), levelId);
-  if (opened === null) return <Loading />;
+  if (opened === null) return <LoadingScreen />;
   if (opened.kind === 'saveProblem') {
     return (
       <SaveErrorPage

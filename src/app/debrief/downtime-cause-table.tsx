@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { commandNameKey, describeEvent, lossKindMessageKey } from '#content';
+import { commandNameKey, describeEvent, downtimeKindMessageKey } from '#content';
 import type { Cause, ScoreReport, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
@@ -39,7 +39,7 @@ export function DowntimeCauseTable(props: {
         <tbody>
           {report.causes.map((line) => (
             <tr key={`${line.fromMs}.${line.toMs}.${line.kind}`}>
-              <th scope="row">{translate(lossKindMessageKey(line.kind), {})}</th>
+              <th scope="row">{translate(downtimeKindMessageKey(line.kind), {})}</th>
               <td>{describeCause(line.cause, session, world)}</td>
               <td className="ledger-time">
                 <span>

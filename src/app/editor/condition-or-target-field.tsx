@@ -63,13 +63,13 @@ export function ConditionOrTargetField(props: {
           ])
         }
       />
-      <ValueFields path={path} value={value} forms={forms} />
+      <ConditionOrTargetInputs path={path} value={value} forms={forms} />
     </div>
   );
 }
 
 /** The inputs for the fields of a condition or fault target. */
-export function ValueFields({
+export function ConditionOrTargetInputs({
   path,
   value,
   forms,

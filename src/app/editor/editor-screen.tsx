@@ -6,16 +6,16 @@ import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
 import { HardwareSection } from './hardware-section.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
+import { LevelTextsSection } from './level-texts-section.tsx';
 import { ObjectivesSection } from './objectives-section.tsx';
 import { SolutionSection } from './solution-section.tsx';
 import { StartingStateSection } from './starting-state-section.tsx';
-import { StorySection } from './story-section.tsx';
 import { DraftProvider, useDraft } from './use-draft.ts';
 import { ValidationSection } from './validation-section.tsx';
 import './editor.css';
@@ -30,7 +30,7 @@ export function EditorScreen({ levelId }: { readonly levelId: string }) {
     const [opened] = await Promise.all([openDraft(services, levelId), loadTranslations('consoles')]);
     return opened;
   }, levelId);
-  if (draft === null) return <Loading />;
+  if (draft === null) return <LoadingScreen />;
   return (
     <DraftProvider value={draft}>
       <Editor levelId={levelId} />
@@ -53,7 +53,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
           <Toolbar levelId={levelId} />
         </header>
         <p className="app-text">{t('lead')}</p>
-        <StorySection />
+        <LevelTextsSection />
         <LevelSettingsSection />
         <HardwareSection />
         <StartingStateSection />

@@ -9,8 +9,8 @@ import {
 import {
   type ConditionOrTarget,
   ConditionOrTargetField,
+  ConditionOrTargetInputs,
   createDefaultConditionOrTarget,
-  ValueFields,
 } from './condition-or-target-field.tsx';
 import { createAppendEdits } from './draft.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
@@ -105,7 +105,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
       />
       {when !== undefined && (
         <div className="editor-row">
-          <ValueFields
+          <ConditionOrTargetInputs
             path={[...path, 'when']}
             value={when as unknown as ConditionOrTarget}
             forms={conditions}

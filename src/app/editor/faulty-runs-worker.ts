@@ -1,7 +1,7 @@
-import { generateFaultyRuns } from '#authoring';
+import { findSilverAndBronzeRuns } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
 
 /** Receives a level and responds with faulty runs that earn silver and bronze medals. */
 self.addEventListener('message', ({ data }: MessageEvent<LevelWithFaultyRuns>) =>
-  self.postMessage(generateFaultyRuns(data)),
+  self.postMessage(findSilverAndBronzeRuns(data)),
 );

@@ -1,10 +1,10 @@
-import type { generateFaultyRuns } from '#authoring';
+import type { findSilverAndBronzeRuns } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
 
 /** Generates faulty runs in a worker, so that the editor stays responsive. */
 export async function generateFaultyRunsInWorker(
   level: LevelWithFaultyRuns,
-): Promise<ReturnType<typeof generateFaultyRuns>> {
+): Promise<ReturnType<typeof findSilverAndBronzeRuns>> {
   const worker = new Worker(new URL('./faulty-runs-worker.ts', import.meta.url), { type: 'module' });
   try {
     return await new Promise((resolve, reject) => {

@@ -7,7 +7,7 @@ import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useExamEnvironment } from './exam-environment.ts';
@@ -28,7 +28,7 @@ export function ExamLabScreen(props: ExamLabScreenProps) {
   useEffect(() => {
     if (isClosed) navigate(pageOf(), 'replace');
   }, [isClosed, pageOf]);
-  return isClosed ? <Loading /> : <ActiveLab {...props} />;
+  return isClosed ? <LoadingScreen /> : <ActiveLab {...props} />;
 }
 
 function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
@@ -40,7 +40,7 @@ function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
     `${task.id} ${attempt}`,
   );
   const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
-  if (entry === null) return <Loading />;
+  if (entry === null) return <LoadingScreen />;
   if (entry.game === null) return <OtherTabNotice task={task} onLockAcquired={enterAgain} />;
   const { game } = entry;
   const panel = <ExamPanel game={game} time={time} onEnd={onEnd} />;

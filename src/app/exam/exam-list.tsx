@@ -7,7 +7,7 @@ import { useServices } from '../services/services.ts';
 import { usePromise } from '../shell/use-promise.ts';
 import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
-import { useExamSummaryWithAttempts } from './exam-summary.ts';
+import { useExamLengthAndAttemptsText } from './exam-summary.ts';
 
 /** The exams, sorted by duration. The shortest is first, because it serves as a quick self-assessment. */
 const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
@@ -34,7 +34,7 @@ export function ExamList() {
 
 function Row({ exam, record }: { readonly exam: Exam; readonly record: ExamRecord }) {
   const { t, i18n } = useTranslation('exam');
-  const { facts, attempts } = useExamSummaryWithAttempts(exam, record.begun);
+  const { facts, attempts } = useExamLengthAndAttemptsText(exam, record.begun);
   const title = selectTranslation(exam.text, i18n.language)?.title ?? exam.id;
   return (
     <li className="app-card practice-row">

@@ -8,7 +8,7 @@ export function useDateTimeFormatter(): (at: number) => string {
 }
 
 /** Returns a one-line summary of an exam's duration and task counts. */
-export function useExamSummary(exam: Exam): string {
+export function useExamLengthText(exam: Exam): string {
   const { t } = useTranslation('exam');
   const kinds = { items: 'list.questions', cases: 'list.cases', rooms: 'list.rooms' } as const;
   const tasks = (['items', 'cases', 'rooms'] as const)
@@ -20,13 +20,13 @@ export function useExamSummary(exam: Exam): string {
 }
 
 /** Returns the exam summary and a description of the remaining attempts. */
-export function useExamSummaryWithAttempts(
+export function useExamLengthAndAttemptsText(
   exam: Exam,
   startTimes: readonly number[],
 ): { readonly facts: string; readonly attempts: string } {
   const { t } = useTranslation('exam');
   const formatTime = useDateTimeFormatter();
-  const facts = useExamSummary(exam);
+  const facts = useExamLengthText(exam);
   const { left, againAt } = getAttemptAllowance(exam, startTimes, Date.now());
   return {
     facts,

@@ -4,7 +4,7 @@ import type { ExamAction, ExamAttempt } from '#exam';
 import { formatClock } from '#i18n';
 import { lazyView } from '#ui';
 import { announce } from '../shell/announcements.ts';
-import { TasksPage } from './tasks-page.tsx';
+import { CurrentTaskPage } from './current-task-page.tsx';
 
 /** The remaining times that are announced to screen readers. */
 const ANNOUNCE_AT_MINUTES: readonly number[] = [10, 5, 1];
@@ -32,7 +32,7 @@ export function ExamAttemptView(props: {
   if (task === undefined) return null;
   if (isInRoom && task.kind === 'room' && task.begunAt !== null)
     return <ExamLabScreen key={task.id} task={task} time={time} onEnd={onLabEnd} />;
-  return <TasksPage attempt={sitting} task={task} time={time} act={act} />;
+  return <CurrentTaskPage attempt={sitting} task={task} time={time} act={act} />;
 }
 
 /** Shows the remaining time, and announces it to screen readers at each of `ANNOUNCE_AT_MINUTES`. */

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { DebriefView } from '../debrief/debrief-view.tsx';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useExamEnvironment } from './exam-environment.ts';
 import { openGradedLab } from './exam-labs.ts';
@@ -14,6 +14,6 @@ export function LabDebrief(props: {
   const { rooms } = useExamEnvironment();
   const { save, levelId } = props;
   const session = usePromise(() => openGradedLab(rooms, save, levelId), levelId);
-  if (session === null) return <Loading />;
+  if (session === null) return <LoadingScreen />;
   return <DebriefView session={session} back={props.back} />;
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type Exam, type ExamAction, getTimeLimitMs } from '#exam';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useExamEnvironment } from './exam-environment.ts';
 import { advanceExamRecord, type ExamRecord, type RunningExam } from './exam-record.ts';
@@ -79,7 +79,7 @@ function Grading({ exam, record, running }: RunningProps) {
       <p className="u-hidden" role="status">
         {t('run.marking')}
       </p>
-      <Loading />
+      <LoadingScreen />
     </>
   );
 }

@@ -10,7 +10,7 @@ import { useStore } from '../store/external-store.ts';
 import type { ExamRecord, PastAttemptSummary } from './exam-record.ts';
 import { startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
-import { useDateTimeFormatter, useExamSummaryWithAttempts } from './exam-summary.ts';
+import { useDateTimeFormatter, useExamLengthAndAttemptsText } from './exam-summary.ts';
 import { GradingRuleListItems } from './grading-rules.tsx';
 import { hashQuestionBank } from './question-bank.ts';
 
@@ -25,7 +25,7 @@ export function StartPage({
   const { t, i18n } = useTranslation('exam');
   const { begun, past } = useStore(record);
   const text = selectTranslation(exam.text, i18n.language);
-  const { facts, attempts } = useExamSummaryWithAttempts(exam, begun);
+  const { facts, attempts } = useExamLengthAndAttemptsText(exam, begun);
   useEffect(() => {
     const now = Date.now();
     void record.change((before) => ({ ...before, begun: clampStartTimes(before.begun, now) }));

@@ -44,7 +44,7 @@ onRunLockRequested(({ levelId, isUrgent }) => {
 });
 
 /** Returns the active game if it is a solo run of this level, or null. A null `seed` matches any seed. */
-export function findActiveGame(levelId: string, seed: number | null): Game | null {
+export function findActiveSoloGame(levelId: string, seed: number | null): Game | null {
   if (current === null || current.home !== null || current.session.level.id !== levelId) return null;
   return seed === null || current.session.seed === seed ? current : null;
 }
@@ -78,7 +78,7 @@ async function resumeOrStart(
   seed: number | null,
 ): Promise<OpenGameResult> {
   const level = await loadAnyLevel(services.storage, levelId);
-  const known = findActiveGame(levelId, seed);
+  const known = findActiveSoloGame(levelId, seed);
   if (known !== null) return { kind: 'game', game: known };
   await closeActiveGame();
   // Acquire the lock before reading, so that no other tab is still writing the save.

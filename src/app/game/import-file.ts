@@ -1,5 +1,5 @@
 import { levelIndex, loadLevel } from 'virtual:levels';
-import { describeSaveError } from '#content';
+import { describeSaveFileError } from '#content';
 import { i18n, loadTranslations, t, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
@@ -34,7 +34,7 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
   if (!opened.ok) {
     return {
       kind: 'refused',
-      text: t('app:import.runRefused', { problem: describeSaveError(opened.error, translate) }),
+      text: t('app:import.runRefused', { problem: describeSaveFileError(opened.error, translate) }),
     };
   }
   const session = opened.value;
@@ -83,7 +83,9 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
       await storeImportedRun(services, { ...run, levelId: opened.value.level.id });
       count += 1;
     } else {
-      const problem = opened.ok ? t('app:import.levelMissing') : describeSaveError(opened.error, translate);
+      const problem = opened.ok
+        ? t('app:import.levelMissing')
+        : describeSaveFileError(opened.error, translate);
       warnings.push(
         t('app:import.runLeftOut', {
           level: getLevelTitleAndSummary(run.levelId, i18n.language, services.ownLevels.get()).title,

@@ -4,7 +4,7 @@ import { loadTranslations, translate } from '#i18n';
 import { err, type Result } from '#kernel';
 
 /** Decodes a file and checks its size and nesting depth. Returns the text or a localized error message. */
-export async function readImportFile(file: Blob): Promise<Result<string, string>> {
+export async function readImportFileText(file: Blob): Promise<Result<string, string>> {
   const { progress } = jsonLimits;
   const tooLarge = findSizeError(file.size, progress);
   if (tooLarge !== null) return toErrorResult(tooLarge);

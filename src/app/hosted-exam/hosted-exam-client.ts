@@ -255,7 +255,7 @@ export class HostedExamClient {
 }
 
 /** Opens a seat's exam from the server, or from local data if the server cannot be reached. */
-export async function openHostedExam(
+export async function openHostedExamClient(
   services: AppServices,
   pin: string,
   token: string,

@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ExamAttemptView } from '../exam/exam-tasks.tsx';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useStore } from '../store/external-store.ts';
-import { type HostedExamClient, openHostedExam } from './hosted-exam-client.ts';
+import { type HostedExamClient, openHostedExamClient } from './hosted-exam-client.ts';
 import { HostedExamProvider } from './hosted-exam-provider.tsx';
 import { HostedResultPage } from './hosted-result-page.tsx';
 import { Lobby, SubmittingPage } from './lobby.tsx';
@@ -35,7 +35,7 @@ export function HostedExamScreen({
   useEffect(() => {
     let isActive = true;
     let close = () => {};
-    void openHostedExam(services, pin, token, () => isActive && onOver()).then((opened) => {
+    void openHostedExamClient(services, pin, token, () => isActive && onOver()).then((opened) => {
       if (!opened.ok) return isActive && (opened.error.code === 'noServer' ? onNoServer() : onOver());
       close = () => opened.value.close();
       if (isActive) setHeld(opened.value);
@@ -46,7 +46,7 @@ export function HostedExamScreen({
       close();
     };
   }, [services, pin, token]);
-  return held === null ? <Loading /> : <CurrentPage client={held} pin={pin} path={path} />;
+  return held === null ? <LoadingScreen /> : <CurrentPage client={held} pin={pin} path={path} />;
 }
 
 function CurrentPage(props: {

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
-import { useDateTimeFormatter, useExamSummary } from '../exam/exam-summary.ts';
+import { useDateTimeFormatter, useExamLengthText } from '../exam/exam-summary.ts';
 import { GradingRuleListItems } from '../exam/grading-rules.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
@@ -22,7 +22,7 @@ export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
   useHeadingFocus();
   const { exam, from, until } = facts;
   const text = selectTranslation(exam.text, i18n.language);
-  const size = useExamSummary(exam);
+  const size = useExamLengthText(exam);
   const begin = async () => {
     const response = await held.begin();
     setProblem(response.ok ? null : response.error);

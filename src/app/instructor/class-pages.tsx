@@ -1,5 +1,5 @@
 import type { InstructorSubroute } from '../routes/route.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
 import { ClassDebrief } from './class-debrief.tsx';
 import { ClassUnavailablePage } from './class-unavailable-page.tsx';
@@ -32,7 +32,7 @@ function WholeClass(props: {
 }) {
   const { classId, view } = props;
   const { now, problem } = useClassSnapshot(classId, view !== 'debrief');
-  if (now === null && problem === null) return <Loading />;
+  if (now === null && problem === null) return <LoadingScreen />;
   if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
   if (view === 'debrief') return <ClassDebrief snapshot={now} />;
   if (view === 'projector') return <ProjectorView snapshot={now} />;

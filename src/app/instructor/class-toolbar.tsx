@@ -13,7 +13,7 @@ import { formatApiError } from '../api/error-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
-import { createInstructorCommand } from './instructor-commands.ts';
+import { withRandomCommandId } from './instructor-commands.ts';
 import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
 import { downloadClassResults } from './results.ts';
 import { SendMessageDialog } from './send-message-dialog.tsx';
@@ -93,7 +93,7 @@ function useCommandSender(classId: string) {
   const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     let error: ApiError | null = null;
     for (const body of bodies) {
-      const response = await api('POST', `classes/${classId}/orders`, createInstructorCommand(body));
+      const response = await api('POST', `classes/${classId}/orders`, withRandomCommandId(body));
       if (response.ok) continue;
       error = response.error;
       break;

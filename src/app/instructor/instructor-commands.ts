@@ -3,7 +3,7 @@ import type { ApiError } from '../api/api-request.ts';
 import type { InstructorApi } from './instructor-api.ts';
 
 /** Adds a random ID to a command. `randomUUID` is not used because it is unavailable over plain HTTP. */
-export function createInstructorCommand(body: Omit<InstructorCommandBody, 'id'>): InstructorCommandBody {
+export function withRandomCommandId(body: Omit<InstructorCommandBody, 'id'>): InstructorCommandBody {
   const drawn = crypto.getRandomValues(new Uint32Array(4));
   return { id: [...drawn].map((part) => part.toString(36)).join(''), ...body };
 }
@@ -19,7 +19,7 @@ export function createDeskCommandSender(
   onResponse: (problem: ApiError | null) => void,
 ): (body: Partial<InstructorCommandBody>) => Promise<number | null> {
   return async (body) => {
-    const command = createInstructorCommand({ to: [seatId], at: null, ...body });
+    const command = withRandomCommandId({ to: [seatId], at: null, ...body });
     const response = await api<{ readonly n: number }>('POST', `classes/${classId}/orders`, command);
     onResponse(response.ok ? null : response.error);
     return response.ok ? response.value.n : null;

@@ -4,11 +4,11 @@ import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { usePromise } from '../shell/use-promise.ts';
-import { ClassList } from './class-list.tsx';
 import { ClassViewRouter } from './class-pages.tsx';
 import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
+import { InstructorHomePage } from './instructor-home-page.tsx';
 import '../class/class.css';
 import './instructor.css';
 
@@ -34,12 +34,12 @@ export function InstructorScreen({
     [storage],
   );
   const api = useMemo(() => createInstructorApi(token ?? '', () => setToken('')), [token, setToken]);
-  if (token === null) return <Loading />;
+  if (token === null) return <LoadingScreen />;
   if (token === '') return <SignInForm onToken={setToken} />;
   return (
     <InstructorApiProvider value={api}>
       {classId === null ? (
-        <ClassList onToken={setToken} />
+        <InstructorHomePage onToken={setToken} />
       ) : (
         <ClassViewRouter key={classId} classId={classId} view={view} />
       )}

@@ -3,7 +3,7 @@ import { findClosestMatch } from '#kernel';
 import type { CompiledLevel, LevelErrorCollector, LevelValuePath } from '#levels';
 import { createSession, instantiateLevel, runScript } from '#session';
 
-export interface LessonDiagnostics {
+export interface LessonErrorCollectors {
   readonly errors: LevelErrorCollector;
   readonly warnings: LevelErrorCollector;
 }
@@ -19,11 +19,11 @@ const MAX_LISTED = 12;
 /** Checks fault targets against what any variant of a level contains at the start or after its solution. */
 export class FaultTargetChecker {
   readonly #level: CompiledLevel;
-  readonly #report: LessonDiagnostics;
+  readonly #report: LessonErrorCollectors;
   readonly #worlds: World[] = [];
   readonly #remaining: Iterator<World>;
 
-  constructor(level: CompiledLevel, report: LessonDiagnostics) {
+  constructor(level: CompiledLevel, report: LessonErrorCollectors) {
     this.#level = level;
     this.#report = report;
     this.#remaining = worldsOf(level);

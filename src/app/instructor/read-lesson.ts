@@ -13,7 +13,7 @@ import {
   parseWithSchema,
 } from '#levels';
 import { isRecord } from '../store/parse.ts';
-import { FaultTargetChecker, type LessonDiagnostics } from './lesson-targets.ts';
+import { FaultTargetChecker, type LessonErrorCollectors } from './lesson-targets.ts';
 
 type LessonCommand = Omit<InstructorCommandBody, 'id'>;
 
@@ -71,7 +71,7 @@ function readStep(
   value: unknown,
   path: LevelValuePath,
   targets: FaultTargetChecker,
-  { errors, warnings }: LessonDiagnostics,
+  { errors, warnings }: LessonErrorCollectors,
 ): readonly LessonCommand[] {
   const step = parseWithSchema(stepSchema, value, path, errors);
   if (step === null) return [];

@@ -9,7 +9,7 @@ import { DebriefEventList } from '../debrief/event-log.tsx';
 import { ClusterSnapshotView } from '../debrief/snapshot-views.tsx';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { formatSimulatedClock } from '../play/clock-text.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useInstructorApi } from './instructor-api.ts';
@@ -34,7 +34,7 @@ export function RunComparison(props: {
   const endMs = Math.max(1, ...runs.map((run) => run.endMs));
   const [at, setAt] = useState(() => Math.min(...runs.map((run) => run.outages[0]?.fromMs ?? run.endMs)));
   const deferredTime = useDeferredValue(at);
-  if (sessions === null) return <Loading />;
+  if (sessions === null) return <LoadingScreen />;
   const world = sessions[0]?.frame().world;
   const time = world === undefined ? '' : formatSimulatedClock(world, at);
   return (

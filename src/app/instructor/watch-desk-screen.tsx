@@ -7,7 +7,7 @@ import { DebriefView } from '../debrief/debrief-view.tsx';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useStore } from '../store/external-store.ts';
@@ -46,7 +46,7 @@ export function WatchDeskScreen({ classId, seatId }: SeatProps) {
       stop();
     };
   }, [services, api, classId, seatId]);
-  if (found === null) return <Loading />;
+  if (found === null) return <LoadingScreen />;
   if (!found.ok) return <NoSeat problem={found.error} classId={classId} />;
   return <LiveDesk desk={found.value} classId={classId} />;
 }
@@ -130,7 +130,7 @@ export function SeatDebrief({
   const { t } = useTranslation('class');
   const api = useInstructorApi();
   const replayed = usePromise(() => replaySeatAttempt(api, seatId, attempt), `${seatId} ${attempt}`);
-  if (replayed === null) return <Loading />;
+  if (replayed === null) return <LoadingScreen />;
   if (!replayed.ok) return <NoSeat problem={replayed.error} classId={classId} />;
   const { session, log } = replayed.value;
   const back = (

@@ -1,8 +1,8 @@
 import { i18n, loadTranslations } from '#i18n';
 import type { LmsPackageConfig } from '#lms';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { connectToLms } from './connect-to-lms.ts';
 import { getPackageHomeHref, isRouteInPackage } from './lms-package.ts';
+import { openLmsSyncedStore } from './open-lms-synced-store.ts';
 
 declare global {
   interface Window {
@@ -24,7 +24,7 @@ function stayInside(): void {
 
 stayInside();
 window.addEventListener('hashchange', stayInside);
-window.clusterRoomKeeper = connectToLms(lmsPackage);
+window.clusterRoomKeeper = openLmsSyncedStore(lmsPackage);
 
 // Show the status bar after the first `languageChanged` event, when translations can be loaded.
 const stopWaiting = () => i18n.off('languageChanged', showStatusBar);

@@ -1,11 +1,11 @@
-import { createPagerCard, describeJob, type PagerCard, type PagerSeverity } from '#content';
-import type { DomainEvent, JobId, MonitoringMode, World } from '#domain';
+import { createPagerCard, formatJobName, type PagerCard, type PagerSeverity } from '#content';
+import type { DomainEvent, JobId, RiskReportingMode, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';
 import { listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
-import { createTicketCard, listReportedFaults, type TicketsByFault } from './tickets.ts';
+import { createTicketCard, listFaultsDueForTicket, type TicketsByFault } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
 export interface PagerMessage {
@@ -24,7 +24,7 @@ export interface PagerOptions {
   readonly tickets?: TicketsByFault | undefined;
   readonly hasManager?: boolean;
   /** Only `full` monitoring, the default, raises alerts about lost redundancy. */
-  readonly monitoring?: MonitoringMode | undefined;
+  readonly monitoring?: RiskReportingMode | undefined;
 }
 
 /** The part of the world that the pager reads: events, the current time and jobs. */
@@ -121,7 +121,7 @@ function listAlerts(
     .filter(({ type }) => monitoring === 'full' || !type.startsWith('risk.'));
   return [
     ...listOutageCalls(events, now, hasManager),
-    ...listReportedFaults(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
+    ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
     ...networkAlerts,
     ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
   ];
@@ -148,7 +148,7 @@ function createCard(
 function getJobParams(event: DomainEvent, { entities }: PagerWorldState, translate: Translate) {
   if (event.type !== 'job.finished' && event.type !== 'job.failed') return {};
   const job = entities.job[event.data.job as JobId];
-  return job === undefined ? {} : { jobKind: describeJob(job, translate) };
+  return job === undefined ? {} : { jobKind: formatJobName(job, translate) };
 }
 
 /** Returns the event ID, which orders messages that have the same timestamp. */

@@ -11,7 +11,7 @@ export type TicketsByFault = NonNullable<LevelText['tickets']>;
 const TICKET_DELAY = minutes(1);
 
 /** Returns the fault events whose tickets are due by `now`, each with its ticket time. */
-export function listReportedFaults(
+export function listFaultsDueForTicket(
   events: readonly DomainEvent[],
   now: SimTime,
 ): readonly { readonly event: DomainEvent; readonly at: SimTime }[] {

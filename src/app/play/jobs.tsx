@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { describeJob } from '#content';
+import { formatJobName } from '#content';
 import type { World } from '#domain';
 import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
@@ -22,7 +22,7 @@ function listRunningJobs(world: World) {
       },
     ];
   });
-  return [...jobs.map((job) => ({ ...job, words: describeJob(job, translate) })), ...runs];
+  return [...jobs.map((job) => ({ ...job, words: formatJobName(job, translate) })), ...runs];
 }
 
 /** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */

@@ -1,9 +1,9 @@
 import { useCallback, useEffect, useState } from 'react';
-import { closeAndArchiveRun, findActiveGame, openGame, tabHandoverCount } from '../game/active-game.ts';
+import { closeAndArchiveRun, findActiveSoloGame, openGame, tabHandoverCount } from '../game/active-game.ts';
 import { navigate } from '../routes/use-route.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { useStore } from '../store/external-store.ts';
 import { OpenInOtherTabNotice } from './other-tab.tsx';
@@ -20,7 +20,7 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
     `${levelId}?${seed ?? 'any'}#${attempt}/${handovers}`,
   );
   // Adding a generated seed to the URL triggers another load. Keep showing the active game meanwhile.
-  const game = findActiveGame(levelId, seed) ?? (entry?.kind === 'game' ? entry.game : null);
+  const game = findActiveSoloGame(levelId, seed) ?? (entry?.kind === 'game' ? entry.game : null);
   const generatedSeed = game !== null && seed === null ? game.session.seed : null;
   useEffect(() => {
     if (generatedSeed !== null) navigate({ screen: 'play', levelId, seed: generatedSeed }, 'replace');
@@ -32,7 +32,7 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
     reopen();
   };
   if (game !== null) return <GameLayout key={attempt} game={game} onRestart={() => void restart()} />;
-  if (entry === null || entry.kind === 'game') return <Loading />;
+  if (entry === null || entry.kind === 'game') return <LoadingScreen />;
   if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
   if (entry.kind === 'saveProblem') {
     return (

@@ -26,13 +26,13 @@ import { HelpDialog } from './help-dialog.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel } from './kvm-panel.tsx';
 import { MilestoneCard } from './milestones/milestone-card.tsx';
+import { MobileTabBar } from './mobile-tab-bar.tsx';
 import { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { PartsDialog } from './parts/parts-dialog.tsx';
-import { useRoomShortcuts } from './room-shortcuts.ts';
+import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
-import { TabBar } from './tab-bar.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useWorld } from './use-frame.ts';
 import { useSlowdownNotice } from './use-run-notices.ts';
@@ -89,7 +89,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
     room.current?.showPort(port);
   };
   const onHelp = () => setDialog('help');
-  useRoomShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });
+  usePlayScreenShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });
   return (
     <div className="app-screen play" data-view={view}>
       <TopBar
@@ -142,7 +142,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
           aside={aside}
         />
       )}
-      <TabBar view={view} onView={show} />
+      <MobileTabBar view={view} onView={show} />
       {isRoomUp && dialog === 'none' && <LazyCoach game={game} room={room} onView={setView} />}
       <Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
     </div>

@@ -8,7 +8,7 @@ import type { ShortcutAction } from '../store/shortcuts.ts';
 import { useShortcuts } from './use-shortcuts.ts';
 
 /** The state and callbacks that the keyboard shortcuts operate on. */
-export interface RoomShortcutOptions {
+export interface PlayScreenShortcutOptions {
   readonly game: Game;
   readonly room: RefObject<RoomHandle | null>;
   readonly view: PlayViewId;
@@ -19,7 +19,7 @@ export interface RoomShortcutOptions {
 }
 
 type ShortcutHandler = (
-  targets: RoomShortcutOptions,
+  targets: PlayScreenShortcutOptions,
   settings: Settings,
   change: (change: Partial<Settings>) => void,
 ) => void;
@@ -39,7 +39,7 @@ const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
 };
 
 /** Binds the play screen's single-key shortcuts. */
-export function useRoomShortcuts(targets: RoomShortcutOptions): void {
+export function usePlayScreenShortcuts(targets: PlayScreenShortcutOptions): void {
   const [settings, change] = useSettings();
   useShortcuts(settings, (action) => {
     if (!targets.isOff) handlers[action](targets, settings, change);

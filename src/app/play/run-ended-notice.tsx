@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
-import { notify } from '../rack-room/notices.ts';
+import { showNotice } from '../rack-room/notices.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useWorld } from './use-frame.ts';
 
@@ -15,7 +15,7 @@ export function RunEndedNotice({ game: { session, tasks } }: { readonly game: Ga
   const previousOutcome = useRef(outcome);
   useEffect(() => {
     if (previousOutcome.current === 'running' && outcome !== 'running')
-      notify(
+      showNotice(
         outcome === 'won' ? 'done' : 'warning',
         `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome}`)}`,
       );

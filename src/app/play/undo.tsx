@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import type { Game } from '../game/game.ts';
-import { notify } from '../rack-room/notices.ts';
+import { showNotice } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 import { useWorld } from './use-frame.ts';
 
@@ -35,7 +35,7 @@ function undo({ undoHistory, session, pacer }: Game): void {
   if (pacer.pace() !== 'paused') pacer.setPace(1);
   undoHistory.undo();
   const { world } = session.frame();
-  notify(
+  showNotice(
     'done',
     translate('room:undo.done', {
       deed: describeCommand(action.command, translate),

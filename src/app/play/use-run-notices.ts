@@ -2,7 +2,7 @@ import { useEffect } from 'react';
 import { createPagerCard } from '#content';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
-import { clearNotices, notify } from '../rack-room/notices.ts';
+import { clearNotices, showNotice } from '../rack-room/notices.ts';
 
 /**
  * Shows a notice when a failure slows the game to normal speed. The notice names the symptom, never the
@@ -12,7 +12,7 @@ export function useSlowdownNotice(game: Game): void {
   useEffect(() => {
     const stop = game.pacer.onSlowedDown((failure) => {
       const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
-      notify('warning', t('room:play.slowedDown', { what }));
+      showNotice('warning', t('room:play.slowedDown', { what }));
     });
     return () => {
       stop();

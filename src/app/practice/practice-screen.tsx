@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { isCorrectAnswer } from '#exam';
 import { selectTranslation } from '#i18n';
 import { ExamList } from '../exam/exam-list.tsx';
-import { ExamScreen } from '../exam/exam-screen.tsx';
+import { LocalExamScreen } from '../exam/local-exam-screen.tsx';
 import { createRandomSeed } from '../game/random-seed.ts';
 import {
   getReviewQueue,
@@ -16,7 +16,7 @@ import {
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
@@ -35,7 +35,7 @@ export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
   return isQuestionPath(path) ? (
     <Questions route={parseQuestionPath(path)} />
   ) : (
-    <ExamScreen examId={examId} page={page} />
+    <LocalExamScreen examId={examId} page={page} />
   );
 }
 
@@ -43,7 +43,7 @@ export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
 function Questions({ route }: { readonly route: QuestionRouteState | null }) {
   const { storage } = useServices();
   const schedule = usePromise(() => openCrossTabStore(storage, 'practice', parseReviewSchedule), 'practice');
-  return schedule === null ? <Loading /> : <Practice store={schedule} route={route} />;
+  return schedule === null ? <LoadingScreen /> : <Practice store={schedule} route={route} />;
 }
 
 const questionsFor = (id: string | null) =>
@@ -70,7 +70,7 @@ function Practice({
       navigate(questionRoute({ ...route, seed: createRandomSeed() }), 'replace');
   }, [needsSeed, route]);
   if (route !== null && item !== undefined) {
-    if (route.seed === null) return <Loading />;
+    if (route.seed === null) return <LoadingScreen />;
     return (
       <PracticeQuestionView
         key={`${item.id} ${route.seed}`}

@@ -5,7 +5,7 @@ import type { ScenarioLab } from '#scenarios';
 import { restoreSession, type Session } from '#session';
 
 /** A sandbox's command log and the simulated time that it has reached. */
-export interface SandboxProgress {
+export interface SavedSandboxRun {
   readonly at: number;
   readonly log: readonly CommandLogEntry<Command>[];
 }
@@ -20,7 +20,7 @@ export function createSandboxSession(
   id: string,
   { stage, setup }: ScenarioLab,
   titles: Readonly<Record<string, string>>,
-  progress: SandboxProgress | null,
+  progress: SavedSandboxRun | null,
 ): Session {
   const world = stage.world();
   const level: CompiledLevel = {
@@ -35,9 +35,9 @@ export function createSandboxSession(
     past: null,
     texts: Object.fromEntries(Object.entries(titles).map(([language, title]) => [language, textOf(title)])),
   };
-  const begin = ({ log, at }: SandboxProgress) =>
+  const begin = ({ log, at }: SavedSandboxRun) =>
     restoreSession(level, world.seed, log, ms(at), { base: { world, rules: simVersion } });
-  const initial: SandboxProgress = { log: [], at: world.now };
+  const initial: SavedSandboxRun = { log: [], at: world.now };
   try {
     return begin(progress ?? initial);
   } catch {

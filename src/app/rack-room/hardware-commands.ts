@@ -10,7 +10,7 @@ import {
 import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
-import { notify } from './notices.ts';
+import { showNotice } from './notices.ts';
 import { formatPortName } from './port-text.ts';
 
 /** Submits a command and shows its rejection, its first warning, or an optional success message. */
@@ -22,13 +22,13 @@ export function submitWithFeedback(
 ): Verdict {
   const verdict = session.submit(command);
   if (!verdict.ok) {
-    notify('refused', t('room:play.refused', { reason: describeReason(verdict, translate) }));
+    showNotice('refused', t('room:play.refused', { reason: describeReason(verdict, translate) }));
     return verdict;
   }
   const [warning] = verdict.warnings;
   if (warning !== undefined)
-    notify('warning', t('room:play.warned', { reason: describeReason(warning, translate) }));
-  else if (successText !== undefined) notify('done', successText(session.frame().world), isStillTrue);
+    showNotice('warning', t('room:play.warned', { reason: describeReason(warning, translate) }));
+  else if (successText !== undefined) showNotice('done', successText(session.frame().world), isStillTrue);
   return verdict;
 }
 

@@ -18,7 +18,7 @@ const SHOW_MS = 7000;
 let nextId = 1;
 
 /** Shows a notice for a few seconds and announces it to screen readers. */
-export function notify(kind: Notice['kind'], text: string, holds?: Notice['holds']): void {
+export function showNotice(kind: Notice['kind'], text: string, holds?: Notice['holds']): void {
   const shown: Notice = { id: nextId, kind, text, holds };
   nextId += 1;
   currentNoticeStore.set(shown);

@@ -5,7 +5,7 @@ import { rows } from '#domain/selectors';
 import type { RackSide, SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
-import type { RackTarget } from './rack-target.ts';
+import type { PortOrPowerButton } from './port-or-power-button.ts';
 import { RoomToolbar } from './room-toolbar.tsx';
 import { type RoomCallbacks, type RoomSceneError, useRoomScene } from './use-room-scene.ts';
 import './room.css';
@@ -17,7 +17,7 @@ export interface RoomHandle {
   fit(): void;
   side(): RackSide;
   /** Returns the target's center in page coordinates, or null if it is not visible from this side. */
-  screenPositionOf(place: RackTarget): { readonly x: number; readonly y: number } | null;
+  screenPositionOf(place: PortOrPowerButton): { readonly x: number; readonly y: number } | null;
 }
 
 /** The rack room canvas with its HTML toolbar. Without WebGL, shows a notice and calls `onUnavailable`. */

@@ -13,7 +13,7 @@ import {
   submitSystemDiskReplacement,
   unplugCable,
 } from './hardware-commands.ts';
-import { notify } from './notices.ts';
+import { showNotice } from './notices.ts';
 import { loadSceneModule, type SceneModule } from './scene-module.ts';
 
 /** Callbacks from the rack room to the screen that contains it. */
@@ -122,7 +122,7 @@ function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOption
     text: rackText,
     reducedMotion: () => isMotionReduced(),
     onRejected: (_port, note) => {
-      if (note !== '') notify('refused', note);
+      if (note !== '') showNotice('refused', note);
     },
     getLegalTargets: (port, cable, lifted) =>
       listPlugTargets(session.frame().world, port, cable, lifted).map(toLegalTarget),

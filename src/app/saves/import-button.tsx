@@ -12,8 +12,8 @@ export function ImportButton({ className }: { readonly className: string }) {
     null,
   );
   const handleFile = async (file: File) => {
-    const { readImportFile } = await import('../game/read-import.ts');
-    const text = await readImportFile(file);
+    const { readImportFileText } = await import('../game/read-import.ts');
+    const text = await readImportFileText(file);
     if (!text.ok) {
       setMessage({ kind: 'error', text: text.error });
       return;

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { describeSaveError } from '#content';
+import { describeSaveFileError } from '#content';
 import { translate } from '#i18n';
 import type { SaveError } from '#session';
 import { closeAndArchiveRun } from '../game/active-game.ts';
@@ -45,7 +45,7 @@ export function SaveErrorPage(props: {
       }
     >
       <p className="notice-problem" role="alert">
-        {t('problem.body', { problem: describeSaveError(props.error, translate) })}
+        {t('problem.body', { problem: describeSaveFileError(props.error, translate) })}
       </p>
       <p>{t('problem.kept')}</p>
     </NoticePage>

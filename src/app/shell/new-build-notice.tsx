@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
-import { newBuildAvailableStore, reloadPage } from '../updates/new-build.ts';
+import { newBuildAvailableStore, saveAndReloadPage } from '../updates/new-build.ts';
 import { ClosableNotice } from './closable-notice.tsx';
 
 /** Offers to reload the page when a new build is available. */
@@ -18,7 +18,7 @@ export function NewBuildNotice() {
       text={t(isPersistent ? 'newBuild.body' : 'newBuild.bodyNotKept')}
       action={t('newBuild.load')}
       isPrimary
-      onAction={() => void reloadPage()}
+      onAction={() => void saveAndReloadPage()}
       close={t('newBuild.later')}
     />
   );

@@ -3,13 +3,13 @@ import { rooms } from 'virtual:rooms';
 import { simVersion } from '#domain';
 import { currentLanguage, loadTranslations, translate } from '#i18n';
 import { hashOf } from '#kernel';
-import { buildScenarioLab, type LabDefinition, type ScenarioLab } from '#scenarios';
+import { buildLabFromDefinition, type LabDefinition, type ScenarioLab } from '#scenarios';
 import { createPacer, type SaveFile } from '#session';
 import { activateSessionWithContext } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { handbookDemos, openHandbookDemo } from '../handbook/demos/handbook-demos.ts';
 import { getDemoRouteName, type HandbookPage, handbookPages } from '../handbook/pages.ts';
-import { createSandboxSession, type SandboxProgress } from '../questions/sandbox-session.ts';
+import { createSandboxSession, type SavedSandboxRun } from '../questions/sandbox-session.ts';
 import type { Route } from '../routes/route.ts';
 import type { AppServices } from '../services/services.ts';
 
@@ -22,7 +22,7 @@ export interface Sandbox {
 }
 
 /** Sandbox progress in session storage, where it survives a reload but is not shared with other tabs. */
-interface StoredProgress extends SandboxProgress {
+interface StoredProgress extends SavedSandboxRun {
   /** A hash of the starting state and the rules version. */
   readonly key: string;
 }
@@ -69,7 +69,7 @@ export async function enterSandbox(
 /**
  * Discards the sandbox's progress and stops saving it, so that the next visit starts from the initial state.
  */
-export function leaveSandbox(): void {
+export function discardSandboxProgress(): void {
   activeToken = null;
   writeProgress(null);
 }
@@ -86,7 +86,7 @@ async function buildForPage(name: string) {
 function buildForQuestion(name: string) {
   const room = Object.hasOwn(rooms, name) ? rooms[name] : undefined;
   if (room === undefined) return null;
-  return { about: { question: room }, room, built: buildScenarioLab(room), titles: titlesOf(name) };
+  return { about: { question: room }, room, built: buildLabFromDefinition(room), titles: titlesOf(name) };
 }
 
 function titlesOf(room: string): Readonly<Record<string, string>> {

@@ -3,9 +3,9 @@ import type { ScenarioStep } from '#scenarios';
 import { handbookDemos, runDemoSteps } from '../handbook/demos/handbook-demos.ts';
 import type { HandbookPage } from '../handbook/pages.ts';
 import { RichText } from '../handbook/rich-text.tsx';
-import { clearNotices, notify } from '../rack-room/notices.ts';
+import { clearNotices, showNotice } from '../rack-room/notices.ts';
 import type { Sandbox } from './enter-sandbox.ts';
-import { createSandboxStepContext } from './sandbox-step-context.ts';
+import { createLiveSandboxLab } from './sandbox-step-context.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 
 /** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
@@ -20,8 +20,8 @@ export function HandbookSandboxPanel({
   const lines = t(`room.${page.room}.acts`).split('\n');
   const act = (steps: readonly ScenarioStep[]) => {
     clearNotices();
-    if (runDemoSteps(createSandboxStepContext(trial), steps) !== null)
-      notify('refused', t('trial.otherwise'));
+    if (runDemoSteps(createLiveSandboxLab(trial), steps) !== null)
+      showNotice('refused', t('trial.otherwise'));
   };
   return (
     <section className="side-part" aria-labelledby="try-page">

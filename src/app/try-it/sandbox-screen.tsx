@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
 import { GameLayout } from '../play/room-screen.tsx';
 import { useServices } from '../services/services.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
-import { enterSandbox, leaveSandbox } from './enter-sandbox.ts';
+import { discardSandboxProgress, enterSandbox } from './enter-sandbox.ts';
 import { HandbookSandboxPanel } from './handbook-sandbox-panel.tsx';
 import { QuestionSandboxPanel } from './question-sandbox-panel.tsx';
 
@@ -25,13 +25,13 @@ export function SandboxScreen({ room, back }: SandboxScreenProps) {
     async () => ({ trial: await enterSandbox(services, { screen: 'try', room, back }) }),
     `${room} ${attempt}`,
   );
-  useEffect(() => leaveSandbox, []);
+  useEffect(() => discardSandboxProgress, []);
   const link = (
     <a className="app-button" data-kind="primary" data-size="small" href={back ?? '#/practice'}>
       {t('try.back')}
     </a>
   );
-  if (entry === null) return <Loading />;
+  if (entry === null) return <LoadingScreen />;
   if (entry.trial === null)
     return (
       <NoticePage tone="neutral" title={t('try.missing')} actions={link}>
@@ -41,7 +41,7 @@ export function SandboxScreen({ room, back }: SandboxScreenProps) {
   const { trial } = entry;
   const { about } = trial;
   const restart = () => {
-    leaveSandbox();
+    discardSandboxProgress();
     setAttempt((count) => count + 1);
   };
   return (

@@ -3,14 +3,14 @@ import { type Command, canIssueCommand } from '#domain';
 import { translate } from '#i18n';
 import type { ScenarioLab } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
-import { notify } from '../rack-room/notices.ts';
+import { showNotice } from '../rack-room/notices.ts';
 import type { Sandbox } from './enter-sandbox.ts';
 
 /**
  * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and
  * rejections are shown as notifications.
  */
-export function createSandboxStepContext({ game, lab }: Sandbox): ScenarioLab {
+export function createLiveSandboxLab({ game, lab }: Sandbox): ScenarioLab {
   const stage = sessionToScriptTarget(game.session, ({ type }) =>
     canIssueCommand('trainee:1', type) ? 'trainee:1' : 'script',
   );
@@ -19,7 +19,7 @@ export function createSandboxStepContext({ game, lab }: Sandbox): ScenarioLab {
     submit: (command: Command) => {
       const verdict = stage.submit(command);
       if (!verdict.ok)
-        notify('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
+        showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
       return verdict;
     },
   };

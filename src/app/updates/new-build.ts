@@ -49,12 +49,12 @@ export function watchForNewBuild(isPersistent: ReadableStore<boolean>): void {
 export async function reloadIfOutdated(): Promise<boolean> {
   await checkForNewBuild();
   if (!newBuildAvailableStore.get() || !canPersist() || performance.now() < JUST_LOADED_MS) return false;
-  await reloadPage();
+  await saveAndReloadPage();
   return true;
 }
 
 /** Saves the current run and reloads the page. */
-export async function reloadPage(): Promise<void> {
+export async function saveAndReloadPage(): Promise<void> {
   await Promise.allSettled(Array.from(beforeReloadHooks, (write) => write()));
   location.reload();
 }

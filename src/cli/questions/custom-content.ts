@@ -5,11 +5,11 @@ import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocation } from '#levels';
 import { customLevelFolders } from '../custom-levels.ts';
-import { findSkippedFiles, joinIgnoringCase, listFolderEntries, listYamlFiles } from '../folders.ts';
+import { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries, listYamlFiles } from '../folders.ts';
 import { listBuiltInLevelIds } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
-import { listExamFiles, readExam, readExamLab } from './read-exams.ts';
-import { toPracticeQuestion } from './read-question-bank.ts';
+import { listExamFiles, readExam, readExamLabIfEligible } from './read-exams.ts';
+import { toExamQuestion } from './read-question-bank.ts';
 import { OBJECTIVES_FILE, readExamObjectives, readQuestions } from './read-questions.ts';
 
 type ReadResult<T> = Result<T, readonly LevelError[]>;
@@ -39,7 +39,7 @@ interface CustomContent {
  * Reads a data folder's custom exams, questions, objectives and labs, with any errors. Custom exams draw from
  * both custom and built-in questions and levels.
  */
-export function readCustomContent(builtIn: QuestionBank, folder: string): CustomContent {
+export function readCustomExamContent(builtIn: QuestionBank, folder: string): CustomContent {
   const skipped = [...skippedFiles(folder)];
   const added = readCustomObjectives(folder);
   if (!added.ok) return { stock: null, errors: added.error, skipped };
@@ -53,8 +53,8 @@ export function readCustomContent(builtIn: QuestionBank, folder: string): Custom
     .filter(({ item, locate }) => claimItemId(item.id, () => locate([])));
   const stock = {
     objectives,
-    items: [...builtIn.items, ...items.map(toPracticeQuestion)],
-    rooms: [...builtIn.rooms, ...listAddedLevelFolders(folder).flatMap(readExamLab)],
+    items: [...builtIn.items, ...items.map(toExamQuestion)],
+    rooms: [...builtIn.rooms, ...listNonConflictingCustomLevelFolders(folder).flatMap(readExamLabIfEligible)],
   };
   const claimExamId = idRegistry(builtIn.exams, skipped);
   const exams = listExamFiles(joinIgnoringCase(folder, 'exams')).flatMap((path) => {
@@ -67,7 +67,7 @@ export function readCustomContent(builtIn: QuestionBank, folder: string): Custom
 
 /** Reads the question bank for a data folder's custom exams. Fails if any file has an error. */
 export function readCustomQuestionBank(builtIn: QuestionBank, folder: string): ReadResult<QuestionBank> {
-  const { stock, errors } = readCustomContent(builtIn, folder);
+  const { stock, errors } = readCustomExamContent(builtIn, folder);
   return stock === null || errors.length > 0 ? err(errors) : ok(stock);
 }
 
@@ -95,11 +95,11 @@ function skippedFiles(folder: string): readonly LevelError[] {
     joinIgnoringCase(folder, 'items'),
     levels,
     ...levelFolders,
-  ].flatMap((path) => findSkippedFiles(path, isYamlName));
+  ].flatMap((path) => findMisnamedFileErrors(path, isYamlName));
 }
 
 /** Lists the custom level folders, except those that have the ID of a built-in level. */
-export function listAddedLevelFolders(folder: string): readonly string[] {
+export function listNonConflictingCustomLevelFolders(folder: string): readonly string[] {
   const builtIn = listBuiltInLevelIds();
   return [...customLevelFolders(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
 }

@@ -2,9 +2,9 @@ import type { QuestionBank } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { ExamSource } from '#server';
 import { type Output, reportLevelErrors } from '../output.ts';
-import { readCustomContent, selectQuestionBank } from './custom-content.ts';
+import { readCustomExamContent, selectQuestionBank } from './custom-content.ts';
 import { readQuestionBank } from './read-question-bank.ts';
-import { validateInChildProcess } from './validate-in-child-process.ts';
+import { validateAnswerKeyInChildProcess } from './validate-in-child-process.ts';
 
 /** Provides the built-in exams and the data folder's custom exams to a class server. */
 export function createExamSource(
@@ -19,7 +19,7 @@ export function createExamSource(
     return cached;
   };
   const custom = (): QuestionBank | null => {
-    const { stock, errors, skipped } = readCustomContent(builtIn(), folder);
+    const { stock, errors, skipped } = readCustomExamContent(builtIn(), folder);
     reportLevelErrors(output, [...errors, ...skipped]);
     return stock;
   };
@@ -32,6 +32,6 @@ export function createExamSource(
       const { blunders: _, ...playable } = level;
       return playable;
     },
-    validateQuestion: (id) => validateInChildProcess(id, folder),
+    validateQuestion: (id) => validateAnswerKeyInChildProcess(id, folder),
   };
 }

@@ -5,14 +5,14 @@ import type { LevelError } from '#levels';
 import { levelsRoot, listBuiltInLevelIds, loadLevel } from '../load-level.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
 import {
-  listAddedLevelFolders,
   listCustomQuestionFiles,
-  readCustomContent,
+  listNonConflictingCustomLevelFolders,
+  readCustomExamContent,
   readCustomObjectives,
 } from './custom-content.ts';
 import { formatObjectiveTable } from './objective-table.ts';
 import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
-import { readQuestionBank, toPracticeQuestion } from './read-question-bank.ts';
+import { readQuestionBank, toExamQuestion } from './read-question-bank.ts';
 import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
@@ -69,7 +69,7 @@ export function runItemsCommand(
   if (isAll && fileErrors.length === 0) {
     const exams = readBuiltInExams({
       objectives: objectives.value,
-      items: questions.map(toPracticeQuestion),
+      items: questions.map(toExamQuestion),
       rooms: listBuiltInLabs(),
     });
     if (!exams.ok) fileErrors.push(...exams.error);
@@ -79,7 +79,7 @@ export function runItemsCommand(
   if (isAll) {
     const levels = [
       ...listBuiltInLevelIds().map((id) => join(levelsRoot, id)),
-      ...(data === undefined ? [] : listAddedLevelFolders(data)),
+      ...(data === undefined ? [] : listNonConflictingCustomLevelFolders(data)),
     ];
     for (const line of formatObjectiveTable(
       objectives.value,
@@ -93,8 +93,8 @@ export function runItemsCommand(
 }
 
 function customErrors(folder: string): readonly LevelError[] {
-  const { errors, skipped } = readCustomContent(readQuestionBank(), folder);
-  const levelErrors = listAddedLevelFolders(folder).flatMap((path) => {
+  const { errors, skipped } = readCustomExamContent(readQuestionBank(), folder);
+  const levelErrors = listNonConflictingCustomLevelFolders(folder).flatMap((path) => {
     const level = loadLevel(path);
     return !level.ok && level.error.kind === 'level' ? level.error.errors : [];
   });

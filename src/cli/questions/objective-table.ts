@@ -2,7 +2,7 @@ import type { ExamObjective, QuestionDefinition } from '#exam';
 import type { LevelFileInput } from '#levels';
 import { joinIgnoringCase } from '../folders.ts';
 import { readYamlFile } from '../yaml-source.ts';
-import { readExamLab } from './read-exams.ts';
+import { readExamLabIfEligible } from './read-exams.ts';
 
 /**
  * Formats the number of levels, labs and questions per exam objective, then lists the objectives with gaps.
@@ -14,7 +14,7 @@ export function formatObjectiveTable(
 ): readonly string[] {
   const columns = {
     levels: levelFolders.flatMap(readLevelObjectives),
-    labs: levelFolders.flatMap(readExamLab).flatMap((room) => room.objectives),
+    labs: levelFolders.flatMap(readExamLabIfEligible).flatMap((room) => room.objectives),
     questions: items.map(({ objective }) => objective),
   };
   const ids = objectives.map(({ id }) => id).toSorted();

@@ -12,10 +12,10 @@ type ReadResult<T> = Result<T, readonly LevelError[]>;
 
 /** Lists the built-in levels that can be exam labs. Levels that start with the coach on are excluded. */
 export const listBuiltInLabs = (): readonly ExamLab[] =>
-  listBuiltInLevelIds().flatMap((level) => readExamLab(join(levelsRoot, level)));
+  listBuiltInLevelIds().flatMap((level) => readExamLabIfEligible(join(levelsRoot, level)));
 
 /** Returns a level folder as a list with one exam lab, or an empty list if the level is not eligible. */
-export function readExamLab(folder: string): readonly ExamLab[] {
+export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
   // Errors in the level are reported when it is compiled.
   const {
     id,

@@ -11,7 +11,7 @@ import {
 } from './read-questions.ts';
 
 /** Converts a question to the form that the browser uses, without the steps that validate its answer key. */
-export function toPracticeQuestion({ item }: LocatedQuestion): ExamQuestion {
+export function toExamQuestion({ item }: LocatedQuestion): ExamQuestion {
   const { id, kind, objective, point, study, screen, given, steps = [], options, text } = item;
   return {
     id,
@@ -47,7 +47,7 @@ const withCaseStudy = (
 export function readQuestionBank(): QuestionBank {
   const { objectives, outside } = unwrapOrThrow(readSyllabus());
   const items = listBuiltInQuestionFiles().flatMap((path) =>
-    unwrapOrThrow(readQuestions(path, objectives)).map(toPracticeQuestion),
+    unwrapOrThrow(readQuestions(path, objectives)).map(toExamQuestion),
   );
   const questionBank = { objectives, outside, items, rooms: listBuiltInLabs() };
   return { ...questionBank, exams: unwrapOrThrow(readBuiltInExams(questionBank)) };

@@ -8,7 +8,10 @@ const TIMEOUT_MS = 60_000;
  * Validates a question's answer key in a child process, so that the class server is not blocked. Returns null
  * if the question does not exist.
  */
-export function validateInChildProcess(id: string, folder: string): Promise<AnswerKeyValidation | null> {
+export function validateAnswerKeyInChildProcess(
+  id: string,
+  folder: string,
+): Promise<AnswerKeyValidation | null> {
   const [program = ''] = process.argv.slice(1);
   const args = [...process.execArgv, program, 'sim', 'items', `--only=${id}`, `--data=${folder}`];
   return new Promise((resolve, reject) => {

@@ -1,7 +1,7 @@
 import type { QuestionDefinition, QuestionKind } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocator } from '#levels';
-import { buildScenarioLab, parseScenarios, runScenario, type ScenarioResult } from '#scenarios';
+import { buildLabFromDefinition, parseScenarios, runScenario, type ScenarioResult } from '#scenarios';
 import { toQuestionSetup } from './question-setup.ts';
 
 /** A mismatch between a question's answer key and the simulator. */
@@ -72,7 +72,7 @@ export function findAnswerKeyErrors(
   }));
   const parsed = parseScenarios({ cases }, locate);
   if (!parsed.ok) return err(parsed.error);
-  const room = buildScenarioLab(toQuestionSetup(item));
+  const room = buildLabFromDefinition(toQuestionSetup(item));
   const keyErrors = parsed.value.flatMap((scenario, index): readonly AnswerKeyError[] => {
     const { failure } = runScenario(scenario, room);
     if (failure !== null && failure.step <= steps.length)

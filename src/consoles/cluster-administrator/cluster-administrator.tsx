@@ -2,7 +2,15 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { ConsoleFrame, MenuBar, MessageBox, StatusBar, ToolBar, useRefresh, useSetWindowTitle } from '#ui';
+import {
+  ConsoleFrame,
+  MenuBar,
+  MessageBox,
+  StatusBar,
+  ToolBar,
+  useRefreshFlash,
+  useSetWindowTitle,
+} from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useRegisterHelpTopic } from '../shared/help.ts';
 import { warningTexts } from '../shared/reason-text.ts';
@@ -26,7 +34,7 @@ import {
 import { getNameIfRenamable } from './model/rename.ts';
 import { countPendingGroups } from './model/states.ts';
 import { buildClusterTree, findChildRow, findRow } from './model/tree.ts';
-import { buildClusterMenuBar, buildClusterToolbar, type ViewOptions } from './views/cluster-menus.ts';
+import { type BarVisibility, buildClusterMenuBar, buildClusterToolbar } from './views/cluster-menus.ts';
 import {
   type ClusterPaneId,
   ClusterPanes,
@@ -47,7 +55,7 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   const { connection, setConnection, problem, isConnected } = useConnection(node, world);
   const [dialog, setDialog] = useState<DialogRequest | null>({ kind: 'openConnection' });
   const [selection, setSelection] = useState(initialSelection);
-  const [shown, setShown] = useState<ViewOptions>({ toolBar: true, statusBar: true });
+  const [shown, setShown] = useState<BarVisibility>({ toolBar: true, statusBar: true });
   useClusterTitle(world, isConnected);
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
@@ -62,7 +70,7 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
     shown,
     setShown,
     disconnect: () => setConnection(null),
-    refresh: useRefresh(),
+    refresh: useRefreshFlash(),
   };
   return (
     <ConsoleFrame

@@ -1,6 +1,14 @@
 import { type ReactNode, useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, ConsoleFrame, LineList, MenuBar, StatusBar, useCloseWindow, useWindowShortcuts } from '#ui';
+import {
+  Button,
+  ConsoleFrame,
+  LogLineList,
+  MenuBar,
+  StatusBar,
+  useCloseWindow,
+  useWindowShortcuts,
+} from '#ui';
 import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
@@ -123,7 +131,7 @@ function LogLines({ log, node, startsAtMs, onChosen }: LinesProps): ReactNode {
     [select, onChosen],
   );
   return (
-    <LineList
+    <LogLineList
       label={t('window.list', { node })}
       language="en"
       lines={lines}

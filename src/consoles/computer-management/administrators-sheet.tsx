@@ -7,9 +7,9 @@ import { translate } from '#i18n';
 import { Icon, PropertySheet } from '#ui';
 import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
-import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
+import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { createLocalAdminCommandFactory } from './local-groups.ts';
+import { createAdminMembershipCommandBuilder } from './local-groups.ts';
 
 export interface AdministratorsSheetProps {
   readonly world: World;
@@ -28,7 +28,7 @@ export function AdministratorsSheet({
   const { t } = useTranslation('consoles-windows');
   const before = localAdministrators(world, computer);
   const [members, setMembers] = useState(before);
-  const commandOf = createLocalAdminCommandFactory(computer.name);
+  const commandOf = createAdminMembershipCommandBuilder(computer.name);
   const changes = buildMembershipCommands(before, members, commandOf);
   const apply = () => submitChanges(commands, changes);
   return (
@@ -49,8 +49,8 @@ export function AdministratorsSheet({
               before={before}
               members={members}
               onChange={setMembers}
-              choices={domainPrincipals(world)}
-              normalizeName={(typed) => parsePrincipal(world, typed)}
+              choices={listAccountsAndAdminGroups(world)}
+              normalizeName={(typed) => toStoredPrincipalName(world, typed)}
               formatName={(name) => formatPrincipal(world, name)}
               commandOf={commandOf}
               commands={commands}

@@ -8,7 +8,7 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import { AdministratorsSheet } from './administrators-sheet.tsx';
-import { localGroupNames, localGroups, localUsers } from './local-groups.ts';
+import { builtInLocalGroupIds, builtInLocalUserNames, localGroupNames } from './local-groups.ts';
 import '../shared/windows-consoles.css';
 
 type TreeLocation = 'root' | 'local' | 'users' | 'groups';
@@ -103,14 +103,14 @@ function listRows(place: TreeLocation, t: Translate): readonly ListRow[] {
   if (place === 'root') return [folder('local')];
   if (place === 'local') return [folder('users'), folder('groups')];
   if (place === 'users')
-    return localUsers.map((name) => ({
+    return builtInLocalUserNames.map((name) => ({
       id: name,
       name: localizeBuiltInName(name, translate),
       description: t(`management.user.${name}`),
       icon: 'user',
       opens: null,
     }));
-  return localGroups.map((id) => ({
+  return builtInLocalGroupIds.map((id) => ({
     id,
     name: localizeBuiltInName(localGroupNames[id], translate),
     description: t(`management.group.${id}.description`),

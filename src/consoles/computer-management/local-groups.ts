@@ -2,7 +2,7 @@ import type { CommandOf } from '#domain';
 import { localAdministratorsGroup } from '#domain/selectors';
 
 /** The IDs of the built-in local groups, in display order. */
-export const localGroups = [
+export const builtInLocalGroupIds = [
   'administrators',
   'backupOperators',
   'guests',
@@ -11,7 +11,7 @@ export const localGroups = [
   'users',
 ] as const;
 
-export type LocalGroup = (typeof localGroups)[number];
+export type LocalGroup = (typeof builtInLocalGroupIds)[number];
 
 /** The untranslated group names used in commands and files. */
 export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
@@ -24,10 +24,10 @@ export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
 };
 
 /** The built-in local accounts. */
-export const localUsers = ['Administrator', 'Guest'] as const;
+export const builtInLocalUserNames = ['Administrator', 'Guest'] as const;
 
 /** Returns a factory for commands that add or remove a member of the local Administrators group (L-47). */
-export const createLocalAdminCommandFactory =
+export const createAdminMembershipCommandBuilder =
   (node: string) =>
   (account: string, isMember: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
     type: isMember ? 'addToGroup' : 'removeFromGroup',

@@ -21,7 +21,7 @@ export function saveWindows(session: Session, node: string, windows: WindowManag
 }
 
 /** Makes a console the only window on a server's desktop, maximized. Call it before showing the desktop. */
-export function openOnDesktop(session: Session, node: string, id: ConsoleId): void {
+export function setInitialConsole(session: Session, node: string, id: ConsoleId): void {
   const options = { width: 0, height: 0, isMaximised: true };
   saveWindows(session, node, windowReducer(INITIAL_WINDOW_MANAGER_STATE, { type: 'open', id, options }));
 }

@@ -7,7 +7,7 @@ import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
 import { TextModeSetup } from '../text-mode-setup/text-mode-setup.tsx';
 import { LogonScreen } from './logon-screen.tsx';
-import { type BlankScreenState, getScreenState, isLoggedOn } from './screen-state.ts';
+import { getScreenState, isLoggedOn, type StatusScreenState } from './screen-state.ts';
 import { WindowsDesktop } from './windows-desktop.tsx';
 
 /**
@@ -48,7 +48,7 @@ function SetupScreen({ session, node }: { session: Session; node: string }): Rea
   );
 }
 
-function BlankScreen({ state, node }: { state: BlankScreenState; node: string }): ReactNode {
+function BlankScreen({ state, node }: { state: StatusScreenState; node: string }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const isBusy = state === 'starting' || state === 'shuttingDown';
   return (

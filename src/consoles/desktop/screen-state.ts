@@ -2,12 +2,12 @@ import type { World } from '#domain';
 import { computerState, deviceStatus, findNodeByName, loggedOnUser } from '#domain/selectors';
 
 /** The states in which a server shows only a status message. Each is also a translation key. */
-export type BlankScreenState = 'noSuchComputer' | 'off' | 'noPower' | 'starting' | 'shuttingDown' | 'hung';
+export type StatusScreenState = 'noSuchComputer' | 'off' | 'noPower' | 'starting' | 'shuttingDown' | 'hung';
 
 /** The states in which Windows or Setup controls the screen, including while Setup waits for its CD. */
 export type ActiveScreenState = 'running' | 'noSystem' | 'recovery' | 'setup';
 
-export function getScreenState(world: World, name: string): BlankScreenState | ActiveScreenState {
+export function getScreenState(world: World, name: string): StatusScreenState | ActiveScreenState {
   const node = findNodeByName(world, name);
   if (node === undefined) return 'noSuchComputer';
   const state = computerState(world, node.id);

@@ -6,7 +6,7 @@ import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
 import type { DiskBarContent } from './disk-rows.ts';
-import { DriveLetterOrPathFields, type MountAction } from './drive-letter-or-path-fields.tsx';
+import { type DriveLetterOrPathAction, DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
 import { listAvailableDriveLetters } from './drive-letters.ts';
 
 export interface ChangeDriveLetterDialogProps {
@@ -23,8 +23,8 @@ function listMountActions({
   path,
   letter,
   isMounted,
-}: ChangeDriveLetterDialogProps['bar']): readonly MountAction[] {
-  const kinds: readonly MountAction[] = ['letter', path === '' ? 'folder' : 'remove'];
+}: ChangeDriveLetterDialogProps['bar']): readonly DriveLetterOrPathAction[] {
+  const kinds: readonly DriveLetterOrPathAction[] = ['letter', path === '' ? 'folder' : 'remove'];
   return isMounted && letter !== '' ? [...kinds, 'removeLetter'] : kinds;
 }
 
@@ -40,13 +40,13 @@ export function ChangeDriveLetterDialog({
   onClose,
 }: ChangeDriveLetterDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
-  const [kind, setKind] = useState<MountAction>('letter');
+  const [kind, setKind] = useState<DriveLetterOrPathAction>('letter');
   const letters = listAvailableDriveLetters((letter) =>
     commands.query({ type: 'changeDriveLetter', node, disk, letter }),
   );
   const [letter, setLetter] = useState(letters[0] ?? '');
   const [path, setPath] = useState('');
-  const commandFor: Readonly<Record<MountAction, Command>> = {
+  const commandFor: Readonly<Record<DriveLetterOrPathAction, Command>> = {
     letter: { type: 'changeDriveLetter', node, disk, letter },
     folder: { type: 'addMountPoint', node, disk, path },
     removeLetter: { type: 'removeDriveLetter', node, disk },

@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { RadioGroup, Select, TextField } from '#ui';
 
 /** A change to a volume's drive letter or mount point (L-14). `remove` removes the mount point. */
-export type MountAction = 'letter' | 'folder' | 'removeLetter' | 'remove';
+export type DriveLetterOrPathAction = 'letter' | 'folder' | 'removeLetter' | 'remove';
 
 export interface DriveLetterOrPathFieldsProps {
-  readonly kinds: readonly MountAction[];
-  readonly kind: MountAction;
-  readonly onKind: (kind: MountAction) => void;
+  readonly kinds: readonly DriveLetterOrPathAction[];
+  readonly kind: DriveLetterOrPathAction;
+  readonly onKind: (kind: DriveLetterOrPathAction) => void;
   readonly letters: readonly string[];
   readonly letter: string;
   readonly onLetter: (letter: string) => void;
@@ -26,7 +26,7 @@ export function DriveLetterOrPathFields(props: DriveLetterOrPathFieldsProps): Re
         label={t('disk.place.label')}
         labelPlacement="hidden"
         value={kind}
-        onChange={(id) => props.onKind(id as MountAction)}
+        onChange={(id) => props.onKind(id as DriveLetterOrPathAction)}
         options={props.kinds.map((id) => ({ id, label: t(`disk.place.${id}`) }))}
       />
       {kind === 'letter' ? (

@@ -47,7 +47,7 @@ export interface TimeRangeBound {
 }
 
 /** A validation error in the filter form. */
-export type FilterProblem = 'eventId' | 'from' | 'to' | 'order' | 'levels';
+export type FilterFormError = 'eventId' | 'from' | 'to' | 'order' | 'levels';
 
 const DAY_MS = 86_400_000;
 const SECOND_MS = 1000;
@@ -98,8 +98,8 @@ export function filterToForm(
 }
 
 /** Returns the form's validation errors in field order. */
-export function validateFilterForm(form: FilterForm, startsAtMs: number): readonly FilterProblem[] {
-  const problems: FilterProblem[] = [];
+export function validateFilterForm(form: FilterForm, startsAtMs: number): readonly FilterFormError[] {
+  const problems: FilterFormError[] = [];
   if (form.levels.length === 0) problems.push('levels');
   if (form.eventId.trim() !== '' && !/^\d{1,5}$/.test(form.eventId.trim())) problems.push('eventId');
   for (const end of ['from', 'to'] as const)

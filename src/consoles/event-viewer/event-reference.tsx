@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type EventReferenceId, listReferencedEvents } from '#content';
+import { type EventReferenceId, listEventsInReferenceEntry } from '#content';
 import { Button, Dialog } from '#ui';
 import { adviceText, meaningText, titleText } from './event-text.ts';
 
@@ -30,7 +30,7 @@ export function EventReferenceDialog({ id, onClose }: EventReferenceDialogProps)
         tabIndex={0}
         aria-label={t('viewer.reference.title', { id })}
       >
-        {listReferencedEvents(id).map((event) => (
+        {listEventsInReferenceEntry(id).map((event) => (
           <section key={event.key}>
             <p className="k-reference-title">
               {t('viewer.reference.event', { id: event.eventId, source: event.source })}

@@ -8,14 +8,14 @@ import {
   ToolBar,
   TreeView,
   useCloseWindow,
-  useRefresh,
+  useRefreshFlash,
   useWindowShortcuts,
 } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
 import { findNextMatch, type SearchQuery } from '../shared/find-next-match.ts';
 import { buildEventColumns } from './event-columns.ts';
-import { EventDetails } from './event-details.tsx';
+import { EventDetailsDialog } from './event-details-dialog.tsx';
 import { isFilterActive } from './event-filter.ts';
 import { logNames } from './event-rows.ts';
 import { getSearchableText, titleText } from './event-text.ts';
@@ -54,7 +54,7 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
   const actions = {
     log,
     close: useCloseWindow(),
-    refresh: useRefresh(),
+    refresh: useRefreshFlash(),
     open: setDialog,
     findAgain: (direction: SearchQuery['direction']) =>
       search.wanted === '' ? setDialog('find') : void findNext(log, { ...search, direction }),
@@ -88,7 +88,7 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
         <FindEvent log={log} search={search} onSearch={setSearch} onClose={close} />
       ) : null}
       {dialog === 'details' && selected !== null ? (
-        <EventDetails
+        <EventDetailsDialog
           event={selected}
           events={log.shown}
           node={node}

@@ -9,7 +9,7 @@ import {
   emptyEventFilter,
   eventLevels,
   type FilterForm,
-  type FilterProblem,
+  type FilterFormError,
   filterToForm,
   formToFilter,
   listEventDays,
@@ -37,7 +37,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
   const [form, setForm] = useState<FilterForm>(() => filterToForm(props.filter, events, startsAtMs));
   const change = (part: Partial<FilterForm>) => setForm((before) => ({ ...before, ...part }));
   const problems = validateFilterForm(form, startsAtMs);
-  const problemText = (...candidates: readonly FilterProblem[]) => {
+  const problemText = (...candidates: readonly FilterFormError[]) => {
     const found = candidates.find((problem) => problems.includes(problem));
     return found === undefined ? undefined : t(`viewer.filter.problem.${found}`);
   };

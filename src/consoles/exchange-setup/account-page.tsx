@@ -5,7 +5,7 @@ import type { World } from '#domain';
 import { findNodeByName, loggedOnUser, qualifiedUserName } from '#domain/selectors';
 import { translate } from '#i18n';
 import { ComboBox } from '#ui';
-import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
+import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import type { WizardState } from '../shared/wizard-machine.ts';
 import type { SetupForm } from './setup-form.ts';
 import { defaultSetupWizardState, type ExchangeSetupPageId, needsAccountPage } from './setup-wizard-model.ts';
@@ -38,9 +38,9 @@ export function createSetupWizardState(
  * Returns the display name of the account that ForestPrep will make Exchange Full Administrator (E-35), or
  * null if the action is not ForestPrep or the forest is already prepared.
  */
-export function getForestPrepAdministrator(world: World, form: SetupForm): string | null {
+export function getProposedFullAdministrator(world: World, form: SetupForm): string | null {
   if (!needsAccountPage(form) || world.directory.forestPrepared) return null;
-  return formatPrincipal(world, parsePrincipal(world, form.administrator));
+  return formatPrincipal(world, toStoredPrincipalName(world, form.administrator));
 }
 
 /** The page for choosing the account that ForestPrep makes the first Exchange Full Administrator (E-35). */
@@ -51,7 +51,10 @@ export function ForestPrepAccountPage({ world, form, onChange }: AccountPageProp
       <p>{t('setup.accountText')}</p>
       <ComboBox
         label={t('setup.accountName')}
-        options={domainPrincipals(world).map((name) => ({ id: name, label: formatPrincipal(world, name) }))}
+        options={listAccountsAndAdminGroups(world).map((name) => ({
+          id: name,
+          label: formatPrincipal(world, name),
+        }))}
         value={form.administrator}
         onChange={(administrator) => onChange({ administrator })}
       />

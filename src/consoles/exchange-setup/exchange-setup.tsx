@@ -10,15 +10,15 @@ import { useWizardMachine, type WizardMachine } from '../shared/use-wizard-machi
 import {
   createSetupWizardState,
   ForestPrepAccountPage,
-  getForestPrepAdministrator,
+  getProposedFullAdministrator,
 } from './account-page.tsx';
 import { PrerequisiteCheckPage } from './check-page.tsx';
 import { ComponentPage } from './component-page.tsx';
 import { ProgressPage } from './progress-page.tsx';
 import {
   buildExchangeSetupCommand,
+  getCompletionMessageKey,
   getInstallLabelKey,
-  getNextStepMessageKey,
   isInstallAction,
   type SetupForm,
   setupJobKinds,
@@ -71,7 +71,7 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
     return {
       ...getPageOptions(id, job?.state === 'failed', t),
       content: content[id],
-      isSkipped: id === 'account' && getForestPrepAdministrator(world, fields) === null,
+      isSkipped: id === 'account' && getProposedFullAdministrator(world, fields) === null,
       ...getNextButtonState(id, fields, wizard.gate, t),
       ...(next === undefined ? {} : { onNext: next }),
     };
@@ -212,7 +212,7 @@ function SummaryPage({
 }): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const cluster = world.cluster?.name ?? null;
-  const administrator = getForestPrepAdministrator(world, form);
+  const administrator = getProposedFullAdministrator(world, form);
   if (!isInstallAction(form)) {
     return (
       <div className="k-stack">
@@ -258,7 +258,7 @@ function CompletionPage(props: { node: string; job: Job | null; world: World }):
   return (
     <div className="k-stack">
       <p>{t('setup.completionText', { node })}</p>
-      <p>{t(`setup.${getNextStepMessageKey(world)}`)}</p>
+      <p>{t(`setup.${getCompletionMessageKey(world)}`)}</p>
     </div>
   );
 }

@@ -37,7 +37,7 @@ export function getInstallLabelKey(computer: ComputerNode | undefined): 'install
  * Returns the key of Setup's closing message: create virtual servers, upgrade them (E-77), or the node is
  * ready to host them.
  */
-export function getNextStepMessageKey(
+export function getCompletionMessageKey(
   world: World,
 ): 'completionNext' | 'completionUpgrade' | 'completionCarries' {
   const servers = listEvssWithResources(world);
@@ -63,7 +63,7 @@ export interface SetupForm {
   readonly administrator: string;
 }
 
-export const emptySetupForm: SetupForm = {
+export const defaultExchangeSetupForm: SetupForm = {
   agreed: false,
   action: 'typical',
   chosen: setupComponents,

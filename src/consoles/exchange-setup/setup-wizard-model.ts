@@ -1,6 +1,6 @@
 import type { ReasonCode } from '#domain';
 import { validateRequiredNames, type WizardSpec, type WizardState } from '../shared/wizard-machine.ts';
-import { buildExchangeSetupCommand, emptySetupForm, type SetupForm } from './setup-form.ts';
+import { buildExchangeSetupCommand, defaultExchangeSetupForm, type SetupForm } from './setup-form.ts';
 
 /** Exchange Setup's pages, in order. */
 export const exchangeSetupPageIds = [
@@ -43,7 +43,7 @@ export function createSetupWizardSpec(node: string): WizardSpec<SetupForm, Excha
 
 export const defaultSetupWizardState: WizardState<SetupForm, ExchangeSetupPageId> = {
   page: 'welcome',
-  fields: emptySetupForm,
+  fields: defaultExchangeSetupForm,
 };
 
 /**

@@ -6,7 +6,7 @@ import { ConsoleFrame, ListView, type MenuEntry, SplitPane, StatusBar, TreeView 
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
-import { MailboxesPage } from './mailboxes-page.tsx';
+import { MailboxSummaryPane } from './mailbox-summary-pane.tsx';
 import { ManagerDialog } from './manager-dialog.tsx';
 import { createManagerFormatters } from './manager-labels.ts';
 import { buildManagerRows, getDetailColumnKind, type ManagerRow } from './manager-list.ts';
@@ -136,7 +136,7 @@ interface DetailsPaneProps {
 function DetailsPane(props: DetailsPaneProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { world, place, open, rows, selected, onSelect, onOpen, menuOf } = props;
-  if (place.kind === 'mailboxes') return <MailboxesPage world={world} place={place} open={open} />;
+  if (place.kind === 'mailboxes') return <MailboxSummaryPane world={world} place={place} open={open} />;
   return (
     <ListView
       key={getDetailColumnKind(place)}

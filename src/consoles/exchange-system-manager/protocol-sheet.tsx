@@ -5,9 +5,9 @@ import { getEvsIpAddress, protocolSettings } from '#domain/selectors';
 import { CheckBox, GroupBox, PropertySheet, Select, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { AccessPage } from './access-page.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
-import { VerdictNotes } from './warning-notes.tsx';
+import { SslSettingsPage } from './ssl-settings-page.tsx';
+import { RejectionOrWarnings } from './warning-notes.tsx';
 
 export interface ProtocolSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -35,7 +35,7 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
     id: 'access',
     label: t('protocolSheet.access'),
     content: (
-      <AccessPage
+      <SslSettingsPage
         evs={evs}
         world={world}
         node={node}
@@ -43,8 +43,8 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
         requiresSsl={form.requiresSsl}
         onChange={form.setRequiresSsl}
       >
-        <VerdictNotes verdict={verdict} isShown={isSslChanged} />
-      </AccessPage>
+        <RejectionOrWarnings verdict={verdict} isShown={isSslChanged} />
+      </SslSettingsPage>
     ),
   };
   return (
@@ -71,7 +71,7 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
               log={form.log}
               setLog={form.setLog}
             >
-              <VerdictNotes verdict={verdict} isShown={isAddressChanged || isLogChanged} />
+              <RejectionOrWarnings verdict={verdict} isShown={isAddressChanged || isLogChanged} />
             </GeneralPage>
           ),
         },

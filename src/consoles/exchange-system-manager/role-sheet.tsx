@@ -12,7 +12,7 @@ import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ManagerDialogRequest } from './manager-menu.ts';
 import type { TreeLocation } from './tree-location.ts';
-import { VerdictNotes } from './warning-notes.tsx';
+import { RejectionOrWarnings } from './warning-notes.tsx';
 
 /** The roles that one server performs for the others and that can be reassigned (E-68). */
 export const transferableRoles = [
@@ -78,7 +78,7 @@ export function TransferRoleSheet({
                 options={offered.map((name) => ({ id: name, label: name }))}
               />
               <p className="k-note">{t(`roles.note.${kind}`)}</p>
-              <VerdictNotes verdict={verdict} isShown={isChanged} />
+              <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
             </div>
           ),
         },

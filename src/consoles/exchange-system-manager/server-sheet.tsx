@@ -11,7 +11,7 @@ import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
-import { VerdictNotes } from './warning-notes.tsx';
+import { RejectionOrWarnings } from './warning-notes.tsx';
 
 export interface ServerSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -47,7 +47,7 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
           content: (
             <div className="k-stack">
               <MonitoredServiceList evs={evs} world={world} watchMta={watchMta} setWatchMta={setWatchMta} />
-              <VerdictNotes verdict={verdict} isShown={isChanged} />
+              <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
             </div>
           ),
         },

@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, ExchangeVirtualServer, StorageGroup, World } from '#domain';
-import { listDataDriveLetters, logsShareDatabaseDisk } from '#domain/selectors';
+import { listAllowedDataDriveLetters, logsShareDatabaseDisk } from '#domain/selectors';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import { buildCreateStorageGroupCommand } from './store-forms.ts';
-import { VerdictNotes } from './warning-notes.tsx';
+import { RejectionOrWarnings } from './warning-notes.tsx';
 
 export interface StorageGroupSheetProps {
   readonly evs: ExchangeVirtualServer;
@@ -72,7 +72,7 @@ export function StorageGroupSheet({
                 rename={rename}
                 change={change}
               >
-                <VerdictNotes verdict={verdict} isShown={isChanged} />
+                <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
               </GroupPage>
             ),
           },
@@ -158,7 +158,7 @@ function getLogFilePrefix(evs: ExchangeVirtualServer, group: StorageGroup | null
 
 /** Formats the drive letters on which a virtual server can store data. */
 export function formatDataDriveLetters(world: World, evs: ExchangeVirtualServer): string {
-  return listDataDriveLetters(world, evs)
+  return listAllowedDataDriveLetters(world, evs)
     .map((letter) => `${letter}:`)
     .join(' ');
 }

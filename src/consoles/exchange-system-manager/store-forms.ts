@@ -1,5 +1,5 @@
 import type { CommandOf, ExchangeVirtualServer, StorageGroup, World } from '#domain';
-import { listDataDriveLetters } from '#domain/selectors';
+import { listAllowedDataDriveLetters } from '#domain/selectors';
 
 /** Returns the server's data folder on the given drive. Exchange creates new files there by default. */
 function folderOn(letter: string, evs: ExchangeVirtualServer): string {
@@ -14,7 +14,7 @@ export function buildCreateStorageGroupCommand(
   node: string,
   name = `Storage Group ${evs.storageGroups.length + 1}`,
 ): CommandOf<'createStorageGroup'> {
-  const [first = 'C'] = listDataDriveLetters(world, evs);
+  const [first = 'C'] = listAllowedDataDriveLetters(world, evs);
   const path = `${evs.dataDirectory === '' ? folderOn(first, evs) : evs.dataDirectory}\\${name}`;
   return {
     type: 'createStorageGroup',
@@ -66,6 +66,6 @@ export function defaultDatabasePath({ systemPath }: StorageGroup, name: string):
 }
 
 /** Returns the path of a database's streaming file, by replacing `.edb` with `.stm`. */
-export function streamingPath(database: string): string {
+export function getStreamingFilePath(database: string): string {
   return database.replace(/\.edb$/i, '.stm');
 }

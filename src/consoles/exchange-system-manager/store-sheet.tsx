@@ -8,19 +8,19 @@ import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { useManagerFormatters } from './manager-labels.ts';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import {
-  PublicFolderField,
+  PublicStoreOrReplicasField,
   type PublicStoreSelection,
   useDefaultPublicStore,
-} from './public-folder-field.tsx';
+} from './public-store-or-replicas-field.tsx';
 import { formatDataDriveLetters } from './storage-group-sheet.tsx';
 import {
   buildCreateMailboxStoreCommand,
   buildCreatePublicStoreCommand,
   defaultDatabasePath,
-  streamingPath,
+  getStreamingFilePath,
 } from './store-forms.ts';
 import type { StoreSheetProps } from './store-sheet-props.ts';
-import { VerdictNotes } from './warning-notes.tsx';
+import { RejectionOrWarnings } from './warning-notes.tsx';
 
 /** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
@@ -79,7 +79,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
                 {store !== null && logsShareDatabaseDisk(group) ? (
                   <p className="k-note">{t('group.beside')}</p>
                 ) : null}
-                <VerdictNotes verdict={verdict} isShown={isChanged} />
+                <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
               </DatabasePage>
             ),
           },
@@ -111,7 +111,7 @@ function GeneralPage({ name, rename, publicStore, ...props }: GeneralPageProps):
         shouldFocus={isNew}
       />
       <StoreDetails {...props} />
-      <PublicFolderField {...props} chosen={publicStore} />
+      <PublicStoreOrReplicasField {...props} chosen={publicStore} />
     </div>
   );
 }
@@ -127,7 +127,7 @@ function DatabasePage({ evs, world, database, onChange, children }: DatabasePage
   return (
     <div className="k-stack">
       <TextField label={t('store.databasePath')} value={database} onChange={onChange} />
-      <TextField label={t('store.streamingPath')} value={streamingPath(database.trim())} isReadOnly />
+      <TextField label={t('store.streamingPath')} value={getStreamingFilePath(database.trim())} isReadOnly />
       <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
       {children}
     </div>

@@ -5,7 +5,7 @@ import { Icon } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 
 /** Shows the engine's rejection reason or warnings for the current input, if any. */
-export function VerdictNotes({
+export function RejectionOrWarnings({
   verdict,
   isShown = true,
 }: {

@@ -25,7 +25,7 @@ import {
 import { formatServerState } from './formatters.ts';
 import { type DetailsRow, getListColumns, listDetailsRows } from './lists.ts';
 import { buildActionMenu, type ServerDialogRequest } from './menus.ts';
-import { ServerDialog } from './server-dialog.tsx';
+import { ServerActionDialog } from './server-action-dialog.tsx';
 import { ServerPage } from './server-page.tsx';
 import { listManagedServers } from './servers.ts';
 import '../shared/windows-consoles.css';
@@ -96,7 +96,7 @@ export function GoExchangeConsole(props: ConsoleProps): ReactNode {
         }
       />
       {dialog === null || computer === undefined ? null : (
-        <ServerDialog
+        <ServerActionDialog
           {...dialog}
           world={world}
           computer={computer}

@@ -5,7 +5,7 @@ import { listUserRightHolders, localAdministratorsGroup } from '#domain/selector
 import { Icon, PropertySheet } from '#ui';
 import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
-import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
+import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { createUserRightCommandFactory } from './user-rights.ts';
 
@@ -49,8 +49,8 @@ export function UserRightSheet({
               before={before}
               members={holders}
               onChange={setHolders}
-              choices={[localAdministratorsGroup, ...domainPrincipals(world)]}
-              normalizeName={(typed) => parsePrincipal(world, typed)}
+              choices={[localAdministratorsGroup, ...listAccountsAndAdminGroups(world)]}
+              normalizeName={(typed) => toStoredPrincipalName(world, typed)}
               formatName={(name) => formatPrincipal(world, name)}
               commandOf={commandOf}
               commands={commands}

@@ -1,5 +1,5 @@
 import type { CommandOf, ComputerNode, UserRight, World } from '#domain';
-import { listUserRightHolders, userRights } from '#domain/selectors';
+import { listUserRightHolders, simulatedUserRights } from '#domain/selectors';
 import { formatPrincipal } from '../shared/principals.ts';
 
 /** A row in the User Rights Assignment list. */
@@ -11,7 +11,7 @@ export interface UserRightRow {
 
 /** Lists each user right and the accounts that have it on a computer (L-48). */
 export function listUserRightRows(world: World, computer: ComputerNode): readonly UserRightRow[] {
-  return userRights.map((id) => ({
+  return simulatedUserRights.map((id) => ({
     id,
     holders: listUserRightHolders(world, computer, id)
       .map((name) => formatPrincipal(world, name))

@@ -20,10 +20,10 @@ export interface ConnectionRow {
 export function connectionRows(world: World, node: ComputerNode): readonly ConnectionRow[] {
   return nicsOf(world, node).map((nic) => ({
     nic,
-    adapter: getAdapterName(nic.port),
+    adapter: getPortNameFromId(nic.port),
     status: statusOf(world, nic),
     portLabel: portsOfNic(nic)
-      .map((port) => world.entities.port[port]?.label ?? getAdapterName(port))
+      .map((port) => world.entities.port[port]?.label ?? getPortNameFromId(port))
       .join(' + '),
     isTeam: nic.team !== undefined,
   }));
@@ -41,6 +41,6 @@ function statusOf(world: World, nic: Nic): ConnectionStatus {
 }
 
 /** Extracts the port name from a port ID, such as `nic1` from `NODE1/nic1`. */
-export function getAdapterName(port: PortId): string {
+export function getPortNameFromId(port: PortId): string {
   return port.slice(port.indexOf('/') + 1);
 }

@@ -3,7 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
-import { buildConfigureConnectionCommand, createTcpipForm, isChanged, type TcpipForm } from './tcpip-form.ts';
+import {
+  buildConfigureConnectionCommand,
+  createTcpipForm,
+  differsFromAdapter,
+  type TcpipForm,
+} from './tcpip-form.ts';
 import { TcpipProperties } from './tcpip-properties.tsx';
 
 export interface ConnectionPropertiesProps {
@@ -24,7 +29,7 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
   const [isTcpip, setTcpip] = useState(false);
   const commandFor = (settings: TcpipForm) => buildConfigureConnectionCommand(settings, node, row.adapter);
   const ok = () => {
-    if (!isChanged(form, row.nic)) return onClose();
+    if (!differsFromAdapter(form, row.nic)) return onClose();
     if (commands.submit(commandFor(form)).ok) onClose();
   };
   const canOpen = selected.includes('tcpip');
@@ -62,7 +67,7 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
                   {form.isAutomatic
                     ? t('network.properties.summaryAutomatic')
                     : t('network.properties.summaryFixed', { address: form.address, mask: form.mask })}
-                  {isChanged(form, row.nic) ? ` ${t('network.properties.pending')}` : ''}
+                  {differsFromAdapter(form, row.nic) ? ` ${t('network.properties.pending')}` : ''}
                 </p>
               </div>
             ),

@@ -90,6 +90,6 @@ export function withAddresses(
 }
 
 /** Whether the form differs from the adapter's current settings. */
-export function isChanged(form: TcpipForm, nic: Nic): boolean {
+export function differsFromAdapter(form: TcpipForm, nic: Nic): boolean {
   return JSON.stringify(form) !== JSON.stringify(createTcpipForm(nic));
 }

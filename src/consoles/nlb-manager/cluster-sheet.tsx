@@ -4,7 +4,7 @@ import type { BoundAddress, Command, NlbCluster, NlbPortRule } from '#domain';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { AddressesPage } from './parameters-page.tsx';
+import { ClusterAddressesPage } from './parameters-page.tsx';
 import { PortRuleEditor } from './port-rules.tsx';
 
 export interface NlbClusterSheetProps {
@@ -49,7 +49,7 @@ export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps
           id: 'addresses',
           label: t('page.addresses'),
           content: (
-            <AddressesPage
+            <ClusterAddressesPage
               first={{ address: nlb.address, mask: nlb.mask }}
               moreAddresses={moreAddresses}
               validate={(more) => commands.query(addressesWith(more))}

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNlbHostByName } from '#domain/selectors';
 import { Button, Dialog, TextField } from '#ui';
-import { resolveHostName } from './nlb-form.ts';
+import { resolveToComputerName } from './nlb-form.ts';
 
 export interface NlbConnectDialogProps {
   readonly world: World;
@@ -18,7 +18,7 @@ export function NlbConnectDialog({ world, onConnected, onClose }: NlbConnectDial
   const [host, setHost] = useState('');
   const [problem, setProblem] = useState<'unknown' | 'noHost' | null>(null);
   const connect = () => {
-    const node = resolveHostName(world, host);
+    const node = resolveToComputerName(world, host);
     if (node === undefined) setProblem('unknown');
     else if (findNlbHostByName(world, node) === undefined) setProblem('noHost');
     else onConnected();

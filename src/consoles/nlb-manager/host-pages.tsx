@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { Button, CheckBox, ListView, NumberField, Select, TextField } from '#ui';
-import { type ListedAdapter, listHostAdapters, type NlbFields, resolveHostName } from './nlb-form.ts';
+import { type ListedAdapter, listHostAdapters, type NlbFields, resolveToComputerName } from './nlb-form.ts';
 import type { NlbPageProps } from './parameters-page.tsx';
 
 interface HostPageProps extends NlbPageProps {
@@ -14,7 +14,7 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
   const { t } = useTranslation('consoles-nlb');
   const [isUnknown, setUnknown] = useState(false);
   const connect = () => {
-    const node = resolveHostName(world, fields.host);
+    const node = resolveToComputerName(world, fields.host);
     setUnknown(node === undefined);
     const [first] = node === undefined ? [] : listHostAdapters(world, node);
     change({ node: node ?? '', adapter: first?.id ?? '' });
@@ -60,7 +60,7 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
 const states = ['started', 'stopped', 'suspended'] as const;
 
 /** The Host Parameters page: unique priority (B-11), dedicated IP address and initial host state (B-19). */
-export function HostPage({ world, fields, change }: HostPageProps): ReactNode {
+export function HostParametersPage({ world, fields, change }: HostPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const adapter = listHostAdapters(world, fields.node).find(({ id }) => id === fields.adapter);
   return (

@@ -83,7 +83,7 @@ export function listHostAdapters(world: World, name: string): readonly ListedAda
 }
 
 /** Resolves a name or IP address to a computer name, or returns undefined if no computer matches. */
-export function resolveHostName(world: World, typed: string): string | undefined {
+export function resolveToComputerName(world: World, typed: string): string | undefined {
   const byAddress = rows(world, 'nic').find(({ address }) => address !== '' && address === typed.trim());
   const node =
     byAddress === undefined ? findNodeByName(world, typed.trim()) : world.entities.node[byAddress.node];

@@ -12,7 +12,7 @@ import {
   StatusBar,
   type TreeNode,
   TreeView,
-  useRefresh,
+  useRefreshFlash,
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -36,7 +36,7 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
   const [selected, setSelected] = useState<string | null>(null);
   const [isRemoved, setRemoved] = useState(false);
   const [answers, setAnswers] = useState<readonly NlbQueryResult[]>([]);
-  const refresh = useRefresh();
+  const refresh = useRefreshFlash();
   const nlb = isRemoved ? undefined : world.nlb;
   const hosts = (nlb?.hosts ?? []).map((host) => hostRow(world, host));
   const chosen = hosts.find(({ id }) => id === selected);

@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import { Wizard, WizardError, type WizardPage } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
-import { ConnectPage, HostPage } from './host-pages.tsx';
+import { ConnectPage, HostParametersPage } from './host-pages.tsx';
 import {
   addHostWizardSpec,
   buildAddNlbHostCommand,
@@ -13,7 +13,7 @@ import {
   type NlbWizardPageId,
   nlbClusterWizardSpec,
 } from './nlb-form.ts';
-import { AddressesPage, NlbParametersPage } from './parameters-page.tsx';
+import { ClusterAddressesPage, NlbParametersPage } from './parameters-page.tsx';
 import { PortRuleEditor } from './port-rules.tsx';
 
 export interface NlbWizardProps {
@@ -39,7 +39,7 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
   const contents: Readonly<Record<NlbWizardPageId, ReactNode>> = {
     parameters: <NlbParametersPage fields={fields} change={change} />,
     addresses: (
-      <AddressesPage
+      <ClusterAddressesPage
         first={{ address: fields.address, mask: fields.mask }}
         moreAddresses={fields.moreAddresses}
         validate={(moreAddresses) =>
@@ -50,7 +50,7 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
     ),
     rules: <PortRuleEditor rules={fields.rules} onChange={(rules) => change({ rules })} />,
     connect: <ConnectPage world={world} fields={fields} change={change} />,
-    host: <HostPage world={world} fields={fields} change={change} />,
+    host: <HostParametersPage world={world} fields={fields} change={change} />,
   };
   const pages = spec.getPages(fields).map(
     (id): WizardPage => ({

@@ -54,7 +54,7 @@ export function NlbParametersPage({ fields, change }: NlbPageProps): ReactNode {
   );
 }
 
-export interface AddressesPageProps {
+export interface ClusterAddressesPageProps {
   /** The primary cluster IP address, which is set on the Cluster Parameters page. */
   readonly first: BoundAddress;
   readonly moreAddresses: readonly BoundAddress[];
@@ -63,7 +63,12 @@ export interface AddressesPageProps {
 }
 
 /** The Cluster IP Addresses page, which edits the additional addresses that all NLB hosts share. */
-export function AddressesPage({ first, moreAddresses, validate, onChange }: AddressesPageProps): ReactNode {
+export function ClusterAddressesPage({
+  first,
+  moreAddresses,
+  validate,
+  onChange,
+}: ClusterAddressesPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (
     <IpAddressListEditor

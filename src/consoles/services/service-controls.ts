@@ -1,7 +1,7 @@
 import type { Command, Verdict } from '#domain';
 import {
-  buildStartServiceCommand,
-  buildStopServiceCommand,
+  buildStartIfClusterService,
+  buildStopIfClusterService,
   type ServiceReadOnlyReason,
   type ServiceRow,
 } from './service-rows.ts';
@@ -28,8 +28,8 @@ export function checkServiceAction(
 ): ServiceActionAvailability {
   const command =
     action === 'start'
-      ? buildStartServiceCommand(row.id, node, parameters)
-      : buildStopServiceCommand(row.id, node);
+      ? buildStartIfClusterService(row.id, node, parameters)
+      : buildStopIfClusterService(row.id, node);
   if (command !== null) {
     const verdict = query(command);
     return verdict.ok ? { isOpen: true, command } : { isOpen: false, verdict };

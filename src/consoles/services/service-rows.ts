@@ -2,7 +2,7 @@ import type { Command, ComputerNode, ProtocolService, ResourceState, World } fro
 import {
   chartStatePath,
   isClusterServiceActive,
-  protocolServices,
+  pop3AndImap4Services,
   resourceState,
   rows,
   startTypeOf,
@@ -124,14 +124,14 @@ export function serviceRows(world: World, node: ComputerNode): readonly ServiceR
  * Builds the command that starts the Cluster service with the given start parameters (Q-40 to Q-43). Returns
  * null for any other service.
  */
-export function buildStartServiceCommand(id: ServiceId, node: string, parameters: string): Command | null {
+export function buildStartIfClusterService(id: ServiceId, node: string, parameters: string): Command | null {
   if (getServiceEntry(id).rule.kind !== 'cluster') return null;
   const switches = parameters.trim();
   return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
 }
 
 /** Builds the command that stops the Cluster service. Returns null for any other service. */
-export function buildStopServiceCommand(id: ServiceId, node: string): Command | null {
+export function buildStopIfClusterService(id: ServiceId, node: string): Command | null {
   return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }
 
@@ -158,7 +158,7 @@ function serviceRow(
 
 /** Whether the service is POP3 or IMAP4, whose startup type the administrator must change (E-23). */
 function isProtocolService(name: string): name is ProtocolService {
-  return (protocolServices as readonly string[]).includes(name);
+  return (pop3AndImap4Services as readonly string[]).includes(name);
 }
 
 function evaluateRule<K extends RuleKind>(

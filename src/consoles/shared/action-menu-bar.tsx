@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MenuBar, type MenuEntry, useCloseWindow, useRefresh } from '#ui';
+import { MenuBar, type MenuEntry, useCloseWindow, useRefreshFlash } from '#ui';
 import { assignMenuAccessKeys } from './access-keys.ts';
 
 export interface ActionMenuBarProps {
@@ -23,7 +23,7 @@ export interface AdditionalMenu {
 export function ActionMenuBar({ id, label, exitLabel, entries, others = [] }: ActionMenuBarProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const close = useCloseWindow();
-  const refresh = useRefresh();
+  const refresh = useRefreshFlash();
   const [key, ...otherKeys] = assignMenuAccessKeys([label, ...others.map((menu) => menu.label)]);
   return (
     <MenuBar

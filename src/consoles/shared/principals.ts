@@ -10,7 +10,7 @@ import {
 import { translate } from '#i18n';
 
 /** Lists the names that can be granted rights or roles: domain accounts, then the administrator groups. */
-export function domainPrincipals(world: World): readonly string[] {
+export function listAccountsAndAdminGroups(world: World): readonly string[] {
   return [...listDomainAccounts(world).map(({ name }) => name), ...domainAdministratorGroups];
 }
 
@@ -24,6 +24,6 @@ export function formatPrincipal(world: World, name: string): string {
 }
 
 /** Converts a typed account or group name to the form that commands store. */
-export function parsePrincipal(world: World, typed: string): string {
+export function toStoredPrincipalName(world: World, typed: string): string {
   return toCanonicalAccountName(normalizePrincipalName(world, typed), translate);
 }

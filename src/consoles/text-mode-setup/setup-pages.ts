@@ -47,7 +47,7 @@ export function isSelectionMissing({ page, floppy, media }: SetupState): boolean
 /**
  * Returns the next state or `begin` for a key. Null if the page ignores the key or a selection is missing.
  */
-export function pressKey(state: SetupState, key: SetupKeyboardKey): KeyPressResult | null {
+export function getKeyPressResult(state: SetupState, key: SetupKeyboardKey): KeyPressResult | null {
   const page = transitions[state.page][key];
   if (page === undefined) return null;
   if (key === 'enter' && isSelectionMissing(state)) return null;

@@ -8,12 +8,12 @@ import { formatDate } from '../shared/calendar.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { useWorld } from '../shared/use-world.ts';
 import {
+  getKeyPressResult,
   initialSetupState,
   isSelectionMissing,
   keysByPage,
   listAsrBackupSets,
   listAsrSetsWithFloppy,
-  pressKey,
   type SetupKeyboardKey,
   type SetupState,
   type TextModePageId,
@@ -50,7 +50,7 @@ function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNod
   const verdict = command === null ? null : session.query(command);
   const rejection = verdict === null ? '' : (getRejectionMessage(verdict) ?? '');
   const press = (key: SetupKeyboardKey) => {
-    const answer = pressKey(state, key);
+    const answer = getKeyPressResult(state, key);
     setEmptyAt(key === 'enter' && isSelectionMissing(state) ? page : null);
     if (answer === null || (key !== 'f3' && rejection !== '')) return;
     if (answer !== 'begin') setState(answer);

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
 import type { Account, CommandOf } from '#domain';
-import { domainAdministratorGroups, domainGroupsOf } from '#domain/selectors';
+import { domainAdministratorGroups, domainAdministratorGroupsOf } from '#domain/selectors';
 import { translate } from '#i18n';
 import { GroupBox, MessageBox, PropertySheet, TextField } from '#ui';
 import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
@@ -30,7 +30,7 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
   const [isProblem, setProblem] = useState(false);
   const change = (patch: Partial<Fields>) => setFields({ ...fields, ...patch });
   const command = { type: 'setUserProperties' as const, name: account.name, ...fields };
-  const before = domainGroupsOf(account);
+  const before = domainAdministratorGroupsOf(account);
   const [groups, setGroups] = useState<readonly string[]>(before);
   const groupChanges = buildMembershipCommands(before, groups, createMembershipCommandFactory(account.name));
   const isAccountChanged =
@@ -123,7 +123,7 @@ function MemberOfPage({ account, groups, onChange, commands }: MemberOfPageProps
   return (
     <MemberEditor
       label={t('users.properties.groups')}
-      before={domainGroupsOf(account)}
+      before={domainAdministratorGroupsOf(account)}
       members={groups}
       onChange={onChange}
       choices={domainAdministratorGroups}

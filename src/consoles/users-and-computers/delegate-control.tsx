@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, ExchangeRole, World } from '#domain';
 import { exchangeRoles } from '#domain/selectors';
 import { Button, ComboBox, Dialog, MessageBox, Select, TextField } from '#ui';
-import { domainPrincipals, formatPrincipal, parsePrincipal } from '../shared/principals.ts';
+import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 
@@ -30,7 +30,7 @@ export function DelegateControlDialog({
   const [problem, setProblem] = useState('');
   const formatName = (name: string) => formatPrincipal(world, name);
   const send = () => {
-    const account = entry?.account ?? parsePrincipal(world, typed);
+    const account = entry?.account ?? toStoredPrincipalName(world, typed);
     const verdict = commands.query({ type: 'delegateExchange', account, role });
     if (account === '') setProblem(t('delegation.nameMissing'));
     // The wizard page reports role errors, because the role can still change before Finish.
@@ -58,7 +58,10 @@ export function DelegateControlDialog({
           {entry === null ? (
             <ComboBox
               label={t('delegation.group')}
-              options={domainPrincipals(world).map((name) => ({ id: name, label: formatName(name) }))}
+              options={listAccountsAndAdminGroups(world).map((name) => ({
+                id: name,
+                label: formatName(name),
+              }))}
               value={typed}
               onChange={setTyped}
               shouldFocus

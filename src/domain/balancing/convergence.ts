@@ -53,7 +53,7 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
  * Starts convergence if the set of active hosts has changed: immediately after an administrative change, or
  * after five missed heartbeats if a host is unreachable. Also resets the state of restarted hosts.
  */
-export function detectNlbMembershipChanges(tx: Tx): void {
+export function convergeOnNlbMembershipChange(tx: Tx): void {
   if (tx.world.nlb === undefined) return;
   settleHosts(tx, tx.world.nlb);
   const { nlb } = tx.world;

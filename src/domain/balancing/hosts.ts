@@ -67,7 +67,7 @@ function convergedHostsByPriority(
 }
 
 /** Finds the rule that covers a TCP port. */
-export function ruleForPort(nlb: NlbCluster, port: number): NlbPortRule | undefined {
+export function findRuleForTcpPort(nlb: NlbCluster, port: number): NlbPortRule | undefined {
   return nlb.rules.find(({ from, to, protocol }) => protocol !== 'udp' && from <= port && port <= to);
 }
 
@@ -91,7 +91,7 @@ interface PortShare {
  * host with the highest host priority receives them (B-12, B-14).
  */
 export function trafficSharesForPort(nlb: NlbCluster, port: number): readonly PortShare[] {
-  const rule = ruleForPort(nlb, port);
+  const rule = findRuleForTcpPort(nlb, port);
   const singleHost = (host: NlbHost | undefined): readonly PortShare[] =>
     host === undefined ? [] : [{ node: host.node, weight: 1 }];
   if (rule === undefined) return singleHost(convergedHostsByPriority(nlb, ({ priority }) => priority)[0]);
@@ -150,7 +150,7 @@ const OWA_PORT = 443;
  * Returns the fraction of Outlook Web Access connections that fail, as `lost` divided by `of`. All
  * connections fail if no host responds (B-8, B-23).
  */
-export function lostWebTrafficFraction(world: World): { readonly lost: number; readonly of: number } {
+export function failedOwaConnectionFraction(world: World): { readonly lost: number; readonly of: number } {
   const { nlb } = world;
   const shares = nlb === undefined ? [] : trafficSharesForPort(nlb, OWA_PORT);
   if (nlb === undefined || shares.length === 0) return { lost: 1, of: 1 };

@@ -2,7 +2,7 @@ import { spawnStatechart } from '../core/chart-runner.ts';
 import type { DiskId, GroupId, NetworkId, NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { requiredServiceRights } from '../windows/security.ts';
+import { requiredClusterServiceRights } from '../windows/security.ts';
 import { detectNetworks } from './analysis/analysis.ts';
 import { listClusterNodes } from './members.ts';
 import { interfaceMachineSpec } from './membership/interface-actions.ts';
@@ -61,7 +61,7 @@ function grantServiceAccountRights(tx: Tx, id: NodeId, account: string): void {
   if (members !== undefined) tx.patch('node', id, { localAdministrators: withAccount(members) });
   if (rights === undefined) return;
   const granted = { ...rights };
-  for (const right of requiredServiceRights) {
+  for (const right of requiredClusterServiceRights) {
     const holders = rights[right];
     if (holders !== undefined) granted[right] = withAccount(holders);
   }

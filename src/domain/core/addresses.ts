@@ -37,7 +37,7 @@ function toText(bits: number): string {
 }
 
 /** Whether this is a class A, B or C address that the TCP/IP property sheet accepts. Loopback is excluded. */
-export function isValidAddress(text: string): boolean {
+export function isValidUnicastAddress(text: string): boolean {
   const bits = toBits(text);
   if (bits === null) return false;
   const first = bits >>> 24;

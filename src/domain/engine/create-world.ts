@@ -6,7 +6,7 @@ import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
 import { addComputer } from '../windows/clean-install.ts';
-import { advanceWorldTo, settle, simVersion } from './engine.ts';
+import { advanceWorldTo, settleDerivedState, simVersion } from './engine.ts';
 import { startMissingStatecharts } from './hardware-lifecycle.ts';
 import type { WorldSetup } from './world-setup.ts';
 
@@ -88,7 +88,7 @@ export function createBaseWorld(setup: WorldSetup, seed: number, at: SimTime): W
   addComputers(tx, setup);
   addCablesDisksAndAccounts(tx, setup);
   startMissingStatecharts(tx);
-  settle(tx);
+  settleDerivedState(tx);
   return advanceWorldTo(tx.world, tx.world.now);
 }
 
@@ -105,7 +105,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
   // Force a settle pass, because the new ledger and objectives have not yet been evaluated against this
   // world.
   tx.touched = true;
-  settle(tx);
+  settleDerivedState(tx);
   return advanceWorldTo(tx.world, tx.world.now);
 }
 

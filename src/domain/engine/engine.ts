@@ -1,5 +1,5 @@
 import { type CommandLogEntry, invariant, type QueueItem, type SimTime } from '#kernel';
-import { detectNlbMembershipChanges } from '../balancing/convergence.ts';
+import { convergeOnNlbMembershipChange } from '../balancing/convergence.ts';
 import { settleCluster } from '../cluster/settle-cluster.ts';
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
 import type { Cause } from '../core/domain-event.ts';
@@ -28,11 +28,11 @@ const MAX_DELIVERIES_PER_TIMESTAMP = 10_000;
 /**
  * Recomputes derived state after a change, including links, power, cluster state, the ledger and objectives.
  */
-export function settle(tx: Tx): void {
+export function settleDerivedState(tx: Tx): void {
   if (!tx.touched) return;
   settleHardware(tx);
   settleCluster(tx);
-  detectNlbMembershipChanges(tx);
+  convergeOnNlbMembershipChange(tx);
   trackDirectoryOutages(tx);
   settleGoExchange(tx);
   settleLedger(tx);
@@ -47,7 +47,7 @@ function deliver(world: World, item: QueueItem, own: CopyOnWriteTables): World {
     const chart = tx.world.charts[item.to];
     if (chart !== undefined) deliverStatechartEvent(tx, item.to, machineSpecOf(chart.machine), item.event);
   }
-  settle(tx);
+  settleDerivedState(tx);
   return tx.world;
 }
 
@@ -100,6 +100,6 @@ export function executeCommand(
     getCommandSpec(command.type).execute(tx, command as never);
   } else
     tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
-  settle(tx);
+  settleDerivedState(tx);
   return { world: advanceWorldTo(tx.world, tx.world.now, own), verdict };
 }

@@ -6,7 +6,7 @@ import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { CableKind } from '../hardware/world.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
-import type { ComputerSetup } from '../windows/clean-install.ts';
+import type { InitialComputerConfig } from '../windows/clean-install.ts';
 import type { Account, Directory, ServicePack, WindowsEdition } from '../windows/world.ts';
 
 /** The initial configuration of a disk in a storage array. */
@@ -31,7 +31,7 @@ export interface WorldSetup {
   readonly shelf?: Shelf;
   readonly cables: readonly { readonly cableKind: CableKind; readonly from: string; readonly to: string }[];
   readonly disks: readonly DiskSetup[];
-  readonly computers: readonly ComputerSetup[];
+  readonly computers: readonly InitialComputerConfig[];
   readonly directory: Directory;
   /** The available Windows CDs. Windows cannot be installed without one. */
   readonly windowsCds?: readonly WindowsEdition[];

@@ -1,4 +1,4 @@
-import { lostWebTrafficFraction } from '../balancing/hosts.ts';
+import { failedOwaConnectionFraction } from '../balancing/hosts.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { ResourceTypeName } from '../cluster/world.ts';
@@ -76,7 +76,7 @@ export function computeClientUserCounts(
     const without = isBlocked ? count : Math.ceil((count * missing) / Math.max(1, users));
     if (client !== 'owa' || world.frontEnds === undefined) return { client, users: count, without };
     // Add the users whose connections are routed to an unavailable front-end server.
-    const { lost, of } = lostWebTrafficFraction(world);
+    const { lost, of } = failedOwaConnectionFraction(world);
     return { client, users: count, without: without + Math.ceil(((count - without) * lost) / of) };
   });
 }

@@ -2,7 +2,7 @@ import type { ResourceTypeName } from '../cluster/world.ts';
 import type { ComputerNode, ProtocolService, ServiceStartType } from '../windows/world.ts';
 
 /** The services that Exchange Setup leaves disabled, so that an administrator must enable them (E-23). */
-export const protocolServices = ['POP3Svc', 'IMAP4Svc'] as const satisfies readonly ProtocolService[];
+export const pop3AndImap4Services = ['POP3Svc', 'IMAP4Svc'] as const satisfies readonly ProtocolService[];
 
 /** The startup types, in the order that the Services console lists them. */
 export const serviceStartTypes = [

@@ -114,7 +114,7 @@ export function listStoresUsingPublicStore(
  * Whether no other server in the administrative group has a public folder store. In mixed mode, each
  * administrative group must keep one (E-68).
  */
-export function isLastPublicStore(world: World, evs: ExchangeVirtualServer): boolean {
+export function hasLastPublicStoreInAdminGroup(world: World, evs: ExchangeVirtualServer): boolean {
   return rows(world, 'evs')
     .filter(({ administrativeGroup }) => sameName(administrativeGroup, evs.administrativeGroup))
     .every((other) => other.id === evs.id || publicStoreOf(other) === undefined);

@@ -6,7 +6,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findEvsInGroup, findInformationStore } from './exchange-resources.ts';
-import { skipStoresWithMissingPaths } from './store-paths.ts';
+import { keepStoresWithMissingPathsDismounted } from './store-paths.ts';
 import { MAX_STORAGE_GROUPS } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
@@ -17,7 +17,7 @@ import type { ExchangeVirtualServer } from './world.ts';
 export function mountStorageGroups(tx: Tx, resource: Resource, group: Group): void {
   const evs = findEvsInGroup(tx.world, group);
   if (!isInformationStore(resource) || evs === undefined) return;
-  skipStoresWithMissingPaths(tx, evs);
+  keepStoresWithMissingPathsDismounted(tx, evs);
   mountUpToLimit(tx, group, tx.get('evs', evs.id));
 }
 

@@ -47,7 +47,7 @@ export function dismountStoresWithMissingPaths(tx: Tx): void {
 }
 
 /** Leaves stores that have an unresolved path dismounted when the Information Store starts. */
-export function skipStoresWithMissingPaths(tx: Tx, evs: ExchangeVirtualServer): void {
+export function keepStoresWithMissingPathsDismounted(tx: Tx, evs: ExchangeVirtualServer): void {
   dismountUnresolved(
     tx,
     evs,

@@ -160,7 +160,7 @@ export function databaseMb({ mailboxes, extraMb = 0 }: Pick<MessageStore, 'mailb
  * Lists the drive letters on which a server can store data. These are the disks that its System Attendant
  * depends on (E-4, E-32).
  */
-export function listDataDriveLetters(world: World, evs: ExchangeVirtualServer): readonly string[] {
+export function listAllowedDataDriveLetters(world: World, evs: ExchangeVirtualServer): readonly string[] {
   const needed = findSystemAttendant(world, evs)?.dependsOn ?? [];
   return needed.flatMap((id) => {
     const disk = world.entities.resource[id]?.parameters.disk;

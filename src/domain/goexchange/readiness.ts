@@ -77,7 +77,7 @@ const storesInUse = (evs: ExchangeVirtualServer): readonly MessageStore[] =>
 /**
  * Whether every store that contains mailboxes has completed Preventative Maintenance since the level started.
  */
-export function hasCompletedMaintenance(evs: ExchangeVirtualServer): boolean {
+export function areAllMailboxStoresMaintained(evs: ExchangeVirtualServer): boolean {
   const stores = storesInUse(evs);
   return stores.length > 0 && stores.every(({ maintainedAt = -1 }) => maintainedAt >= 0);
 }
@@ -86,7 +86,7 @@ export function hasCompletedMaintenance(evs: ExchangeVirtualServer): boolean {
  * Whether every store that contains mailboxes is covered by a recurring Preventative Maintenance job that
  * would currently succeed.
  */
-export function isMaintenanceScheduled(world: World, evs: ExchangeVirtualServer): boolean {
+export function hasWorkingRecurringMaintenance(world: World, evs: ExchangeVirtualServer): boolean {
   const covered = rows(world, 'node')
     .filter((node) => findDesignatedEvs(world, node) === evs)
     .flatMap((node) =>

@@ -70,7 +70,7 @@ export function startScheduledJob(tx: Tx, node: ComputerNode, job: MaintenanceJo
 }
 
 /** Queues any schedules that have no timer, which happens after a node is restored from backup. */
-export function resumeSchedules(tx: Tx, node: ComputerNode): void {
+export function requeueMissingScheduleTimers(tx: Tx, node: ComputerNode): void {
   for (const { name, plan } of node.goexchange?.jobs ?? []) {
     if (plan === undefined) continue;
     const timer = timerOf(node.id, name);

@@ -4,7 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { findMaintenanceJobByName } from './agents.ts';
 import { abortInterruptedMaintenance, endMaintenance, finishMaintenancePhase } from './runs.ts';
-import { announceMaintenance, resumeSchedules, startScheduledJob } from './schedules.ts';
+import { announceMaintenance, requeueMissingScheduleTimers, startScheduledJob } from './schedules.ts';
 
 /**
  * Aborts maintenance runs that have lost their node or disks, and queues any missing schedule timers. Does
@@ -14,7 +14,7 @@ export function settleGoExchange(tx: Tx): void {
   if (tx.world.issuedLicences === undefined) return;
   for (const node of rows(tx.world, 'node')) {
     abortInterruptedMaintenance(tx, node);
-    resumeSchedules(tx, node);
+    requeueMissingScheduleTimers(tx, node);
   }
 }
 

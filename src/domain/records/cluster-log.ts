@@ -13,7 +13,7 @@ import {
   type ClusterLogMessageKey,
   clusterLogCatalog,
 } from './cluster-log-catalog.ts';
-import { ClusterServiceTracker } from './cluster-service-tracker.ts';
+import { ClusterServiceHistoryTracker } from './cluster-service-history-tracker.ts';
 import { clusterServicePid, sharedMonitorPid } from './process-ids.ts';
 import { hasHistoryForRoutineEvents } from './routine-events.ts';
 import { nodeStateCode, resourceStateCode } from './state-codes.ts';
@@ -61,7 +61,7 @@ type Data = Readonly<Record<string, string | number | boolean>>;
 export function buildClusterLog(world: World, nodeName: string): ClusterLog {
   const node = findNodeByName(world, nodeName);
   if (node === undefined) return { lines: [], overwritten: 0 };
-  const tracker = new ClusterServiceTracker(world, node);
+  const tracker = new ClusterServiceHistoryTracker(world, node);
   const builder = new LogLineBuilder(world, node);
   const connections = new Map<string, string>(nicsOf(world, node).map((nic) => [nic.port, nic.name]));
   const found: ClusterLogLine[] = [];
@@ -95,7 +95,7 @@ export function buildClusterLog(world: World, nodeName: string): ClusterLog {
 function isLoggedOnNode(
   data: Data,
   { loggedOn }: AnyEntry,
-  tracker: ClusterServiceTracker,
+  tracker: ClusterServiceHistoryTracker,
   connections: ReadonlyMap<string, string>,
 ): boolean {
   if (loggedOn === 'port') return connections.has(String(data.port));

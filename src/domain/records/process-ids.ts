@@ -2,7 +2,7 @@ import { hashOf } from '#kernel';
 import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import { ClusterServiceTracker } from './cluster-service-tracker.ts';
+import { ClusterServiceHistoryTracker } from './cluster-service-history-tracker.ts';
 
 /** Windows process IDs are multiples of four. Each slot has a separate ID range to prevent collisions. */
 const PID_STEP = 4;
@@ -52,7 +52,7 @@ export function countServiceStartsAndMonitorCrashes(
   const cache = cacheFor(world.events);
   const cached = cache.get(node.name);
   if (cached !== undefined) return cached;
-  const tracker = new ClusterServiceTracker(world, node);
+  const tracker = new ClusterServiceHistoryTracker(world, node);
   let deaths = 0;
   for (const event of world.events) {
     tracker.before(event);

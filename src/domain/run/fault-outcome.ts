@@ -2,7 +2,7 @@ import { findGroupByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 
 /** The names of the object that a planned fault affected and of the node that then took over the EVS. */
-export interface FaultOutcome {
+export interface FaultTargetAndNewOwner {
   /** The name of the affected object, or null if the fault has not occurred. */
   readonly hit: string | null;
   /** The node that took over the EVS, or null if none has. */
@@ -10,7 +10,7 @@ export interface FaultOutcome {
 }
 
 /** Returns the object that the planned fault with this ID affected, and the node that took over the EVS. */
-export function getFaultOutcome(world: World, fault: string): FaultOutcome {
+export function getFaultTargetAndNewOwner(world: World, fault: string): FaultTargetAndNewOwner {
   const row = world.entities.fault[`fault:${fault}`];
   const hit = row?.hit ?? null;
   const strikesAt = row?.strikesAt ?? null;

@@ -7,9 +7,9 @@ import type { RiskReason } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
 /** The modes that select which risks are reported to the trainee: all, only those with an alarm, or none. */
-export const monitoringModes = ['full', 'alarms', 'none'] as const;
+export const riskReportingModes = ['full', 'alarms', 'none'] as const;
 
-export type MonitoringMode = (typeof monitoringModes)[number];
+export type RiskReportingMode = (typeof riskReportingModes)[number];
 
 /**
  * Tests whether each kind of risk currently raises an alarm. Hardware failures and cluster state changes do.
@@ -26,7 +26,7 @@ const alarms: Readonly<Record<RiskReason, (world: World) => boolean>> = {
 };
 
 /** Lists the risks that monitoring reports to the trainee. Unreported risks still count toward the score. */
-export function listReportedRisks(world: World, monitoring: MonitoringMode): readonly RiskReason[] {
+export function listReportedRisks(world: World, monitoring: RiskReportingMode): readonly RiskReason[] {
   if (monitoring === 'none') return [];
   return listCurrentRiskReasons(world).filter((reason) => monitoring === 'full' || alarms[reason](world));
 }

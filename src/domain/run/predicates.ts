@@ -14,7 +14,7 @@ import {
   type StoreWithStorageGroup,
   storesOf,
 } from '../exchange/stores.ts';
-import { hasCompletedMaintenance, isMaintenanceScheduled } from '../goexchange/readiness.ts';
+import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
 import type { Predicate, PredicateKind } from './goal.ts';
@@ -103,11 +103,11 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   },
   storesMaintained: (world, { evs }) => {
     const row = findEvsByName(world, evs);
-    return row !== undefined && hasCompletedMaintenance(row);
+    return row !== undefined && areAllMailboxStoresMaintained(row);
   },
   maintenancePlanned: (world, { evs }) => {
     const row = findEvsByName(world, evs);
-    return row !== undefined && isMaintenanceScheduled(world, row);
+    return row !== undefined && hasWorkingRecurringMaintenance(world, row);
   },
   serverAvailable: (world, { evs }) => {
     const row = findEvsByName(world, evs);

@@ -13,17 +13,17 @@ import { getRedundancyProgress } from './redundancy-progress.ts';
 import {
   cablingProgressItems,
   hasAddressesOnTwoSubnets,
-  hasUsableServiceAccount,
-  isStepPrerequisite,
+  hasServiceAccountCandidate,
+  isStepOnlyCondition,
   type ProgressItem,
   resourceProgressItems,
-  type StepPrerequisite,
+  type StepOnlyCondition,
   serverProgressItems,
   volumeProgressItems,
 } from './step-prerequisites.ts';
 
 /** The completion condition of a step: either an objective predicate or a step-only condition. */
-export type StepCondition = Predicate | StepPrerequisite;
+export type StepCondition = Predicate | StepOnlyCondition;
 
 /** Progress toward a condition. `done` equals `wanted` if and only if the condition is met. */
 export interface ConditionProgress {
@@ -142,7 +142,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   volumesReady: (world, { disks }) => ({ parts: volumeProgressItems(world), wanted: disks }),
-  serviceAccountMade: (world) => ({ parts: [], done: hasUsableServiceAccount(world) ? 1 : 0 }),
+  serviceAccountMade: (world) => ({ parts: [], done: hasServiceAccountCandidate(world) ? 1 : 0 }),
   resourcesOnline: (world, { resourceType, count }) => ({
     parts: resourceProgressItems(world, resourceType),
     wanted: count,
@@ -165,7 +165,7 @@ export function getConditionProgress(
   } = (measures[condition.kind] as Measure<StepCondition['kind']>)(world, condition as never, before);
   const wanted = Math.max(1, measured.wanted ?? parts.length);
   const done = Math.min(wanted, measured.done ?? parts.filter(({ isThere }) => isThere).length);
-  if (isStepPrerequisite(condition)) return { done, wanted, parts, isAwaited };
+  if (isStepOnlyCondition(condition)) return { done, wanted, parts, isAwaited };
   // A predicate can be false even if all its items are satisfied. For example, a group can be online on the
   // wrong node.
   const capped = evaluatePredicate(world, condition) ? wanted : Math.min(done, wanted - 1);

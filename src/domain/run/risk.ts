@@ -15,7 +15,7 @@ import { serverLoadParameters } from '../exchange/load-model.ts';
 import { MAX_STORAGE_GROUPS } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
-import { hasStoragePath, storagePathCount, storagePorts } from '../windows/storage.ts';
+import { fcAndScsiPorts, hasStoragePath, storagePathCount } from '../windows/storage.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { singlePowerFeedWeakness } from './weaknesses/wiring-weaknesses.ts';
@@ -97,7 +97,7 @@ function lacksRedundantPath(world: World): boolean {
       if (!nodes.includes(node.id)) return false;
       const array = world.entities.disk[disk]?.array;
       const portCounts = [node.device, array].map((id) =>
-        id === undefined ? 0 : storagePorts(world, id).length,
+        id === undefined ? 0 : fcAndScsiPorts(world, id).length,
       );
       return Math.min(...portCounts) >= 2 && storagePathCount(world, node.id, disk) < 2;
     });

@@ -13,7 +13,7 @@ import {
 import type { DowntimeCauseRow, Medal, ScoreReport, SlaBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
-export interface ScoreInput {
+export interface ScoringParameters {
   readonly horizonMs: number;
   /** The unavoidable downtime (par) in user-ms, or null if unknown. */
   readonly floorUserMs: number | null;
@@ -44,7 +44,11 @@ export function slaBandOf(availability: number): SlaBand {
   return availability >= 0.95 ? 2 : 3;
 }
 
-function medalOf(world: World, lost: number, { floorUserMs: unavoidableLoss, margins }: ScoreInput): Medal {
+function medalOf(
+  world: World,
+  lost: number,
+  { floorUserMs: unavoidableLoss, margins }: ScoringParameters,
+): Medal {
   if (world.goal.outcome !== 'won') return 'none';
   if (unavoidableLoss === null || world.ledger.dataLoss === true) return 'bronze';
   const { percent, graceUserMs } = margins ?? { percent: medalLimits, graceUserMs: grace };
@@ -94,7 +98,7 @@ function reportedEvsIds(world: World): readonly EvsId[] {
 const nameOf = (id: EvsId): string => id.slice('evs:'.length);
 
 /** Builds the score report for the run so far. The rows in `causes` add up to exactly `lostUserMs`. */
-export function buildScoreReport(world: World, input: ScoreInput): ScoreReport {
+export function buildScoreReport(world: World, input: ScoringParameters): ScoreReport {
   const lost = lostUserMs(world);
   const availability = availabilityOverHorizon(world, input.horizonMs);
   const byEvs = reportedEvsIds(world).map(

@@ -4,16 +4,16 @@ import { findCableAtPort, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listLivePowerFeeds } from '../hardware/devices.ts';
 import type { Device } from '../hardware/world.ts';
-import { isBuiltInAccount } from '../windows/accounts.ts';
-import { isValidAddress, networkAddress } from '../windows/network.ts';
-import { storagePorts } from '../windows/storage.ts';
+import { isBuiltInAdministrator } from '../windows/accounts.ts';
+import { isValidUnicastAddress, networkAddress } from '../windows/network.ts';
+import { fcAndScsiPorts } from '../windows/storage.ts';
 import type { ComputerNode } from '../windows/world.ts';
 
 /**
  * An intermediate condition on the way to an objective. Only steps use these conditions, to show progress.
  * They do not affect the outcome and are not stored in the world.
  */
-export type StepPrerequisite =
+export type StepOnlyCondition =
   /**
    * At least `devices` devices have `each` cables. Power counts separate feeds on servers and arrays. The
    * other cable kinds apply only to servers.
@@ -41,10 +41,10 @@ const kinds = {
   volumesReady: true,
   serviceAccountMade: true,
   resourcesOnline: true,
-} satisfies Readonly<Record<StepPrerequisite['kind'], true>>;
+} satisfies Readonly<Record<StepOnlyCondition['kind'], true>>;
 
 /** Whether a condition is a step-only prerequisite rather than an objective predicate. */
-export const isStepPrerequisite = (condition: { readonly kind: string }): condition is StepPrerequisite =>
+export const isStepOnlyCondition = (condition: { readonly kind: string }): condition is StepOnlyCondition =>
   Object.hasOwn(kinds, condition.kind);
 
 /** A named item that a condition counts. `isThere` is true if the item satisfies the condition. */
@@ -68,13 +68,13 @@ export function resourceProgressItems(world: World, resourceType: string): reado
     .map((row) => ({ name: row.name, isThere: resourceState(world, row.id) === 'Online' }));
 }
 
-type Cabled = Extract<StepPrerequisite, { kind: 'cabled' }>;
+type Cabled = Extract<StepOnlyCondition, { kind: 'cabled' }>;
 
 function countCables(world: World, device: Device, cables: Cabled['cables']): number {
   if (cables === 'power') return listLivePowerFeeds(world, device.id).length;
   const ports =
     cables === 'storage'
-      ? storagePorts(world, device.id)
+      ? fcAndScsiPorts(world, device.id)
       : device.ports.filter((id) => world.entities.port[id]?.portKind === 'rj45');
   return ports.filter((port) => findCableAtPort(world, port) !== undefined).length;
 }
@@ -94,7 +94,7 @@ export function cablingProgressItems(world: World, { cables, each }: Cabled): re
  * (W-28, W-40).
  */
 export function hasAddressesOnTwoSubnets(world: World, node: ComputerNode): boolean {
-  const nics = rows(world, 'nic').filter((nic) => nic.node === node.id && isValidAddress(nic.address));
+  const nics = rows(world, 'nic').filter((nic) => nic.node === node.id && isValidUnicastAddress(nic.address));
   return new Set(nics.map(({ address, mask }) => networkAddress(address, mask))).size >= 2;
 }
 
@@ -113,8 +113,9 @@ export function volumeProgressItems(world: World): readonly ProgressItem[] {
  * Whether the Cluster service could have an account: one other than the built-in Administrator has been
  * created, or a cluster already exists (F-26). The account's rights are not checked.
  */
-export function hasUsableServiceAccount(world: World): boolean {
+export function hasServiceAccountCandidate(world: World): boolean {
   return (
-    listClusterNodes(world).length > 0 || rows(world, 'account').some((account) => !isBuiltInAccount(account))
+    listClusterNodes(world).length > 0 ||
+    rows(world, 'account').some((account) => !isBuiltInAdministrator(account))
   );
 }

@@ -16,12 +16,12 @@ const administrator: Account = {
 };
 
 /** Whether this is the built-in Administrator account, which cannot be deleted. */
-export const isBuiltInAccount = ({ id }: Account): boolean => id === administrator.id;
+export const isBuiltInAdministrator = ({ id }: Account): boolean => id === administrator.id;
 
 /** Returns all domain user accounts in creation order. */
 export function listDomainAccounts(world: World): readonly Account[] {
   const stored = rows(world, 'account');
-  return stored.some(isBuiltInAccount) ? stored : [administrator, ...stored];
+  return stored.some(isBuiltInAdministrator) ? stored : [administrator, ...stored];
 }
 
 /** Finds a domain account by its logon name. */

@@ -5,7 +5,7 @@ import type { Device } from '../hardware/world.ts';
 import type { ComputerNode, Nic, WindowsComponent, WindowsEdition } from './world.ts';
 
 /** The initial configuration of a Windows computer. */
-export interface ComputerSetup {
+export interface InitialComputerConfig {
   readonly name: string;
   /** The name of the server device on which it runs. */
   readonly device: string;
@@ -74,7 +74,7 @@ export function wipeComputer(tx: Tx, { id, device, name, backups, clockOffsetMs 
 /** Adds a nonclustered Windows computer, with one connection for each network adapter. */
 export function addComputer(
   tx: Tx,
-  computer: Omit<ComputerSetup, 'outsideDomain'> & { readonly domain: string | null },
+  computer: Omit<InitialComputerConfig, 'outsideDomain'> & { readonly domain: string | null },
 ): void {
   const id = nodeId(computer.name);
   const device = tx.get('device', deviceId(computer.device));

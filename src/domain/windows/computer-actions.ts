@@ -8,7 +8,7 @@ import {
   computerFacts,
   deviceIdFromChartId,
   linkFacts,
-  nodeIdFromChartId,
+  nodeIdFromComputerChartId,
   portIdFromChartId,
   powerFacts,
 } from './computer-facts.ts';
@@ -25,7 +25,7 @@ const onComputer =
     run: (tx: Tx, node: ComputerNode, params: Readonly<Record<string, unknown>>) => void,
   ): MachineActionHandler =>
   (tx, chartId, params) =>
-    run(tx, tx.get('node', nodeIdFromChartId(chartId)), params);
+    run(tx, tx.get('node', nodeIdFromComputerChartId(chartId)), params);
 
 /** Completes a pending domain join when Windows starts (L-46). */
 function applyPendingDomainJoin(tx: Tx, node: ComputerNode): void {

@@ -4,7 +4,8 @@ import { isDeviceOn, portLinkState } from '../hardware/devices.ts';
 import type { ComputerFacts } from './computer-machine.ts';
 
 /** Extracts the node ID from the statechart ID `computer:<node id>`. */
-export const nodeIdFromChartId = (chartId: string): NodeId => chartId.slice('computer:'.length) as NodeId;
+export const nodeIdFromComputerChartId = (chartId: string): NodeId =>
+  chartId.slice('computer:'.length) as NodeId;
 /** Extracts the device ID from the statechart ID `device:<device id>`. */
 export const deviceIdFromChartId = (chartId: string): DeviceId => chartId.slice('device:'.length) as DeviceId;
 /** Extracts the port ID from the statechart ID `port:<port id>`. */
@@ -12,7 +13,7 @@ export const portIdFromChartId = (chartId: string): PortId => chartId.slice('por
 
 /** Computes the guard inputs for a computer's state machine when an event is delivered. */
 export function computerFacts(world: World, chartId: string): ComputerFacts {
-  const node = world.entities.node[nodeIdFromChartId(chartId)];
+  const node = world.entities.node[nodeIdFromComputerChartId(chartId)];
   return {
     deviceOn: node !== undefined && isDeviceOn(world, node.device),
     bootable: node !== undefined && node.systemDisk === undefined,

@@ -1,4 +1,4 @@
-import { isValidAddress, networkAddress, sameSubnet } from '../core/addresses.ts';
+import { isValidUnicastAddress, networkAddress, sameSubnet } from '../core/addresses.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -8,7 +8,7 @@ import { computerState } from './computers.ts';
 import { activeNicPort, getNicSegmentId } from './nic-teams.ts';
 import type { Nic } from './world.ts';
 
-export { isValidAddress, isValidMask, networkAddress } from '../core/addresses.ts';
+export { isValidMask, isValidUnicastAddress, networkAddress } from '../core/addresses.ts';
 
 /**
  * Whether Windows responds on the network, which it does while running or shutting down. A hung computer has
@@ -45,7 +45,7 @@ export function isNicOperational(world: World, nic: Nic): boolean {
   return (
     nicHasLink(world, nic) &&
     isWindowsResponsive(world, nic.node) &&
-    isValidAddress(nic.address) &&
+    isValidUnicastAddress(nic.address) &&
     findConflictingNic(world, nic) === null
   );
 }

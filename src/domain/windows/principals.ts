@@ -10,7 +10,7 @@ export const localAdministratorsGroup = 'Administrators';
  * The user rights available in Local Security Policy: those that the Cluster service requires (L-48), plus
  * two that only some builds require.
  */
-export const userRights = [
+export const simulatedUserRights = [
   'actAsSystem',
   'adjustMemoryQuotas',
   'backUpFiles',
@@ -21,7 +21,7 @@ export const userRights = [
   'restoreFiles',
 ] as const;
 
-export type UserRight = (typeof userRights)[number];
+export type UserRight = (typeof simulatedUserRights)[number];
 
 /** Administrative roles in the Exchange organization, from most to least privileged (E-35). */
 export const exchangeRoles = ['fullAdministrator', 'administrator', 'viewOnly'] as const;

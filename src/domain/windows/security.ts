@@ -1,6 +1,6 @@
 import { sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { findAccountByName, isBuiltInAccount } from './accounts.ts';
+import { findAccountByName, isBuiltInAdministrator } from './accounts.ts';
 import {
   type DomainGroup,
   domainAdministratorGroups,
@@ -33,14 +33,14 @@ export function qualifiedUserName({ directory }: World, user: string): string {
 }
 
 /** Returns the domain administrator groups to which an account belongs. */
-export function domainGroupsOf(account: Account): readonly DomainGroup[] {
-  return account.groups ?? (isBuiltInAccount(account) ? domainAdministratorGroups : []);
+export function domainAdministratorGroupsOf(account: Account): readonly DomainGroup[] {
+  return account.groups ?? (isBuiltInAdministrator(account) ? domainAdministratorGroups : []);
 }
 
 /** Returns the user name and the names of the user's domain groups. */
 function identitiesOf(world: World, user: string): readonly string[] {
   const account = isLocalUser(user) ? undefined : findAccountByName(world, user);
-  return account === undefined ? [user] : [user, ...domainGroupsOf(account)];
+  return account === undefined ? [user] : [user, ...domainAdministratorGroupsOf(account)];
 }
 
 const includesAnyName = (names: readonly string[], list: readonly string[]): boolean =>
@@ -71,7 +71,7 @@ export function isLocalAdministrator(world: World, node: ComputerNode, user: str
 }
 
 /** The user rights that the Cluster service account requires on each node (L-48). */
-export const requiredServiceRights: readonly UserRight[] = [
+export const requiredClusterServiceRights: readonly UserRight[] = [
   'logOnAsService',
   'actAsSystem',
   'backUpFiles',
@@ -91,7 +91,9 @@ export function listUserRightHolders(world: World, node: ComputerNode, right: Us
   const changed = node.userRights?.[right];
   if (changed !== undefined) return changed;
   const builtIn = unassignedByDefault.includes(right) ? [] : [localAdministratorsGroup];
-  return requiredServiceRights.includes(right) ? [...builtIn, ...serviceAccountOn(world, node)] : builtIn;
+  return requiredClusterServiceRights.includes(right)
+    ? [...builtIn, ...serviceAccountOn(world, node)]
+    : builtIn;
 }
 
 /** Whether the user has the right on the computer, directly or through a group. */
@@ -101,10 +103,10 @@ export function hasUserRight(world: World, node: ComputerNode, right: UserRight,
 }
 
 /** Returns the required rights that the Cluster service account lacks on a node (L-48). */
-export function missingServiceRights(world: World, node: ComputerNode): readonly UserRight[] {
+export function missingClusterServiceRights(world: World, node: ComputerNode): readonly UserRight[] {
   const [account] = serviceAccountOn(world, node);
   if (account === undefined) return [];
-  return requiredServiceRights.filter((right) => !hasUserRight(world, node, right, account));
+  return requiredClusterServiceRights.filter((right) => !hasUserRight(world, node, right, account));
 }
 
 /** Whether the Cluster service account is a local administrator on the node, as required (L-47). */

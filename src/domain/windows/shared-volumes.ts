@@ -34,7 +34,7 @@ function corruptVolume(tx: Tx, disk: DiskId, nodes: readonly NodeId[]): void {
  * Mounts the volume on this computer, which Windows does not do automatically (L-57), and simulates a write.
  * The write corrupts the volume if another running computer also has it mounted.
  */
-export function recordVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
+export function mountAndWriteVolume(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherMountingNodes(tx, node, disk);
   const { mountedOn = [] } = tx.get('disk', disk);
   if (!mountedOn.includes(node)) tx.patch('disk', disk, { mountedOn: [...mountedOn, node] });
@@ -45,10 +45,10 @@ export function recordVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
  * Mounts a newly formatted volume on this computer and clears the mounts of the old volume. If another
  * running computer still has the old volume mounted, the new one is corrupted (L-56).
  */
-export function recordNewVolumeWrite(tx: Tx, node: NodeId, disk: DiskId): void {
+export function mountAndWriteNewVolume(tx: Tx, node: NodeId, disk: DiskId): void {
   const others = otherMountingNodes(tx, node, disk);
   tx.patch('disk', disk, { mountedOn: others });
-  recordVolumeWrite(tx, node, disk);
+  mountAndWriteVolume(tx, node, disk);
 }
 
 /**

@@ -11,7 +11,7 @@ import { findIscsiTarget, iscsiPathCount, reachablePortals } from './iscsi.ts';
 import { isWindowsResponsive } from './network.ts';
 
 /** Returns a device's Fibre Channel and SCSI ports. */
-export function storagePorts(world: World, device: DeviceId): readonly PortId[] {
+export function fcAndScsiPorts(world: World, device: DeviceId): readonly PortId[] {
   const ports = world.entities.device[device]?.ports ?? [];
   return ports.filter((id) => {
     const kind = world.entities.port[id]?.portKind;
@@ -26,7 +26,7 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
   if (row === undefined || computer === undefined) return 0;
   if (row.presentedTo !== undefined && !row.presentedTo.includes(node)) return 0;
   const { reach } = wiringGraph(world);
-  const serverPorts = storagePorts(world, computer.device);
+  const serverPorts = fcAndScsiPorts(world, computer.device);
   return (
     serverPorts.filter((port) => reach.get(port)?.has(row.array) === true).length +
     iscsiPathCount(world, node, row.array)
@@ -49,7 +49,7 @@ export function diskUnreachableReason(
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 'noPath';
   const { reach, segment, busProblem } = wiringGraph(world);
-  const serverPorts = storagePorts(world, computer.device);
+  const serverPorts = fcAndScsiPorts(world, computer.device);
   const isReachable =
     serverPorts.some((port) => reach.get(port)?.has(row.array) === true) ||
     iscsiPathCount(world, node, row.array) > 0;
@@ -61,7 +61,7 @@ export function diskUnreachableReason(
     return 'notLoggedOn';
   const [problem] = serverPorts.flatMap((port) => busProblem.get(port) ?? []);
   if (problem !== undefined) return problem;
-  const arraySegments = storagePorts(world, row.array).flatMap((port) => segment.get(port) ?? []);
+  const arraySegments = fcAndScsiPorts(world, row.array).flatMap((port) => segment.get(port) ?? []);
   return serverPorts.some((port) => arraySegments.includes(segment.get(port) ?? '')) ? 'zoned' : 'noPath';
 }
 

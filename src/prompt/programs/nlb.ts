@@ -1,12 +1,12 @@
 import {
   findNlbHostByName,
+  findRuleForTcpPort,
   getHostPortSettings,
   type NlbHost,
   type NlbMode,
   nlbHostActions,
   nlbHostStatus,
   nlbPortActions,
-  ruleForPort,
   type World,
 } from '#domain';
 import type { Program, PromptOutputItem } from '../prompt-types.ts';
@@ -81,7 +81,7 @@ function macAddressOutput(address: string): readonly PromptOutputItem[] {
 
 /** Reports this host's state for the port rule that covers `port` (B-27). */
 function queryPortOutput(world: World, host: NlbHost, port: number): readonly PromptOutputItem[] {
-  const rule = world.nlb === undefined ? undefined : ruleForPort(world.nlb, port);
+  const rule = world.nlb === undefined ? undefined : findRuleForTcpPort(world.nlb, port);
   if (rule === undefined) return [messageLine('nlb.noRule', { port })];
   const { closed } = getHostPortSettings(host, rule);
   const isDisabled = rule.filtering === 'disabled' || closed === 'disabled';

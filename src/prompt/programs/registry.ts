@@ -14,10 +14,10 @@ import { ping } from './ping.ts';
 import { regProgram } from './reg.ts';
 import { scProgram } from './sc.ts';
 import { exchangeSetupProgram } from './setup.ts';
-import { changeDrive, shellBuiltins } from './shell-builtins.ts';
+import { createChangeDriveProgram, shellBuiltins } from './shell-builtins.ts';
 import { shutdown } from './shutdown.ts';
 import { systeminfo } from './systeminfo.ts';
-import { findExeProgram, moreProgram, typeProgram } from './text-files.ts';
+import { moreProgram, textSearchProgram, typeProgram } from './text-files.ts';
 import { timeProgram, w32tm } from './time.ts';
 
 const letters = [...'abcdefghijklmnopqrstuvwxyz'];
@@ -25,7 +25,9 @@ const letters = [...'abcdefghijklmnopqrstuvwxyz'];
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programs: Readonly<Record<string, Program>> = {
   ...shellBuiltins,
-  ...Object.fromEntries(letters.map((letter) => [`${letter}:`, changeDrive(letter.toUpperCase())])),
+  ...Object.fromEntries(
+    letters.map((letter) => [`${letter}:`, createChangeDriveProgram(letter.toUpperCase())]),
+  ),
   cluster: clusterProgram,
   net: netProgram,
   net1: netProgram,
@@ -47,7 +49,7 @@ export const programs: Readonly<Record<string, Program>> = {
   time: timeProgram,
   w32tm,
   type: typeProgram,
-  find: findExeProgram,
+  find: textSearchProgram,
   more: moreProgram,
 };
 

@@ -1,4 +1,4 @@
-import { findNodeByName, protocolServices, sameName } from '#domain';
+import { findNodeByName, pop3AndImap4Services, sameName } from '#domain';
 import type { Program } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -25,7 +25,7 @@ export const scProgram: Program = ({ world, at, words }) => {
     return outputResponse(usage, 87);
   if (startType === undefined)
     return outputResponse([messageLine('sc.badStart', { word: value }), blankLine, ...usage], 87);
-  const service = protocolServices.find((name) => sameName(name, typed));
+  const service = pop3AndImap4Services.find((name) => sameName(name, typed));
   const hasExchange = findNodeByName(world, at.node)?.exchange != null;
   if (service === undefined || !hasExchange)
     return outputResponse(

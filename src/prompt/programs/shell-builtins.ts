@@ -33,7 +33,7 @@ export const shellBuiltins = {
 } as const satisfies Readonly<Record<string, Program>>;
 
 /** Creates the program that switches to a drive, such as `Q:`. The drive must be mounted on this server. */
-export const changeDrive =
+export const createChangeDriveProgram =
   (letter: string): Program =>
   ({ world, at }) => {
     const node = findNodeByName(world, at.node);

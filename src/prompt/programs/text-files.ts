@@ -49,7 +49,7 @@ interface Search {
 const exitCodes = { found: 0, nothing: 1, wrong: 2 } as const;
 
 /** Simulates `find [/i] [/v] [/n] [/c] "text" [file …]`, which searches files or piped input. */
-export const findExeProgram: Program = (call) => {
+export const textSearchProgram: Program = (call) => {
   if (call.words.some((word) => stripQuotes(word) === '/?'))
     return outputResponse([messageLine('help.find')]);
   const search = parseSearch(call.words);

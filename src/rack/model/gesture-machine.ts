@@ -248,7 +248,7 @@ export function isPressingNonPort(state: string): boolean {
 }
 
 /** Returns the progress of a power button hold, from 0 to 1. With reduced motion, it advances in quarters. */
-export function getHoldProgress(heldMs: number, reducedMotion: boolean): number {
+export function getPowerHoldProgress(heldMs: number, reducedMotion: boolean): number {
   const progress = Math.min(1, Math.max(0, heldMs / POWER_BUTTON_HOLD_MS));
   return reducedMotion ? Math.floor(progress * 4) / 4 : progress;
 }

@@ -17,14 +17,14 @@ export {
 } from './device-anchors.ts';
 export {
   getDeviceDrawing,
-  getRoomDrawing,
-  ROOM_DRAWING_NAMES,
-  type RoomDrawingName,
-  renderDeviceSvg,
+  getRoomFixtureDrawing,
+  ROOM_FIXTURE_NAMES,
+  type RoomFixtureName,
+  renderDeviceRearSvg,
 } from './drawings/drawings.ts';
 export type { Shape, SvgAttributes, SvgDrawing } from './drawings/svg.ts';
 export type { GestureEvent, GestureOutput, PluggedEnd } from './gesture-machine.ts';
-export { getHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
+export { getPowerHoldProgress, POWER_BUTTON_HOLD_MS } from './gesture-machine.ts';
 export { createGestureTracker, type GestureTracker } from './gesture-tracker.ts';
 export {
   type ClickableArea,
@@ -36,7 +36,7 @@ export {
   type RoomLayout,
   rackDimensions,
 } from './layout.ts';
-export { BLINK_STEP_MS, hasBlinkingLeds, isLit, type Led, listActiveLeds } from './leds.ts';
+export { BLINK_STEP_MS, hasBlinkingLeds, isLitAtBlinkStep, type Led, listActiveLeds } from './leds.ts';
 export type {
   CableTargetVerdict,
   CableView,

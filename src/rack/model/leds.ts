@@ -63,7 +63,7 @@ export const BLINK_STEP_MS = 320;
 /**
  * Whether an LED is lit at a blink step. Activity LEDs flicker, and fault LEDs flash twice and then pause.
  */
-export function isLit(led: Led, step: number): boolean {
+export function isLitAtBlinkStep(led: Led, step: number): boolean {
   if (led.state === 'fault') return step % 6 === 0 || step % 6 === 2;
   if (led.state !== 'activity') return true;
   let mix = step * 7;

@@ -13,7 +13,7 @@ import type {
 import { listenToPointers } from './pointer-input.ts';
 import { RackRoomRenderer } from './rack-room-renderer.ts';
 import type { RackTranslator } from './rack-text.ts';
-import { pixelRatio } from './room-canvas.ts';
+import { getClampedPixelRatio } from './room-canvas.ts';
 import {
   acquirePhaser,
   activateCompiledShaders,
@@ -104,7 +104,7 @@ class PhaserRackScene implements RackScene {
   /** Contains the static layers and, above them, the Phaser canvas with the animated content. */
   readonly #container = document.createElement('div');
   readonly #options: RackSceneOptions;
-  readonly #pixelRatio = pixelRatio();
+  readonly #pixelRatio = getClampedPixelRatio();
   readonly #room: RackRoomRenderer;
   readonly #cleanups: (() => void)[] = [];
   #viewModel: RackViewModel = { racks: [], devices: [], cables: [] };
@@ -341,7 +341,7 @@ class PhaserRackScene implements RackScene {
       now.addEventListener('change', onChange, { once: true, signal });
     };
     const onChange = (): void => {
-      if (pixelRatio() === this.#pixelRatio) watch();
+      if (getClampedPixelRatio() === this.#pixelRatio) watch();
       else this.#options.onPixelRatioChange?.();
     };
     this.#cleanups.push(() => controller.abort());

@@ -2,10 +2,10 @@ import {
   type DrawableDevice,
   getDeviceDrawing,
   getDeviceDrawingKey,
-  getRoomDrawing,
+  getRoomFixtureDrawing,
   type RackSide,
-  ROOM_DRAWING_NAMES,
-  type RoomDrawingName,
+  ROOM_FIXTURE_NAMES,
+  type RoomFixtureName,
   type SvgDrawing,
 } from '#rack/model';
 import { compileDrawing, type Painter } from './drawing-painter.ts';
@@ -18,7 +18,7 @@ type Context = CanvasRenderingContext2D;
 const painters = new Map<string, Painter>();
 
 /** Draws a room fixture with its top-left corner at (x, y), in mm. */
-export function paintRoomFixture(context: Context, name: RoomDrawingName, x: number, y: number): void {
+export function paintRoomFixture(context: Context, name: RoomFixtureName, x: number, y: number): void {
   drawAt(context, fixturePainter(name), x, y);
 }
 
@@ -35,7 +35,7 @@ export function paintDeviceDrawing(
 
 /** Precompiles the room fixtures and these devices' rear views. It can run before the application loads. */
 export function prepareDrawings(devices: readonly DrawableDevice[]): void {
-  for (const name of ROOM_DRAWING_NAMES) fixturePainter(name);
+  for (const name of ROOM_FIXTURE_NAMES) fixturePainter(name);
   for (const device of devices) devicePainter(device, 'rear');
 }
 
@@ -46,7 +46,8 @@ function drawAt(context: Context, paint: Painter, x: number, y: number): void {
   context.translate(-x, -y);
 }
 
-const fixturePainter = (name: RoomDrawingName): Painter => getOrCompile(name, () => getRoomDrawing(name));
+const fixturePainter = (name: RoomFixtureName): Painter =>
+  getOrCompile(name, () => getRoomFixtureDrawing(name));
 
 function devicePainter(device: DrawableDevice, side: RackSide): Painter {
   const key = getDeviceDrawingKey(device);

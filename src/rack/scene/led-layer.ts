@@ -1,5 +1,5 @@
 import type { GameObjects, Scene } from 'phaser';
-import { isLit, type Led, type LedState, type Viewport } from '#rack/model';
+import { isLitAtBlinkStep, type Led, type LedState, type Viewport } from '#rack/model';
 import { ledColors } from './colors.ts';
 import { PaintedTexture } from './painted-texture.ts';
 
@@ -63,7 +63,7 @@ export class LedLayer {
       bob.y = y;
       if (led.state !== 'off') bob.setFrame(frameName(led.state, picked));
       const onCanvas = x > -size && y > -size && x < canvas.width && y < canvas.height;
-      bob.setVisible(onCanvas && (reducedMotion || isLit(led, step)));
+      bob.setVisible(onCanvas && (reducedMotion || isLitAtBlinkStep(led, step)));
     });
     for (let index = this.#leds.length; index < this.#bobs.length; index += 1)
       this.#bobs[index]?.setVisible(false);

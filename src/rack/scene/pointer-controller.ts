@@ -8,7 +8,7 @@ import {
   type DeviceId,
   type GestureOutput,
   type GestureTracker,
-  getHoldProgress,
+  getPowerHoldProgress,
   type HitTestResult,
   hitTest,
   type PluggedEnd,
@@ -192,7 +192,7 @@ export class PointerController {
     const { cx, cy } = getCenter(button);
     const heldMs = now - this.#downAt;
     this.#holdRing.show(
-      getHoldProgress(heldMs, this.#host.reducedMotion()),
+      getPowerHoldProgress(heldMs, this.#host.reducedMotion()),
       roomToCanvas(view, { x: cx, y: cy }),
       button.width * view.zoom,
     );

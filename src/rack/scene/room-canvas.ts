@@ -15,14 +15,14 @@ declare global {
 export function acquireWebGlCanvas(): RoomCanvas | null {
   const preloaded = window.clusterRoomCanvas;
   delete window.clusterRoomCanvas;
-  return preloaded ?? createWebGlCanvas(pixelRatio());
+  return preloaded ?? createWebGlCanvas(getClampedPixelRatio());
 }
 
 /**
  * Returns the device pixel ratio, clamped to the range 1 to 2. This function is serialized into the preload
  * script, so keep it self-contained.
  */
-export function pixelRatio(): number {
+export function getClampedPixelRatio(): number {
   return Math.min(2, Math.max(1, window.devicePixelRatio || 1));
 }
 

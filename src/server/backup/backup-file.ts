@@ -7,10 +7,10 @@ import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
 import { StorageError } from '../store/storage-error.ts';
 
 /** The files and folders in the data folder that a backup includes. */
-export const CONTENT_PATH_PATTERN = /^(?:lti\.json|levels|exams|items)(?:\/|$)/i;
+export const BACKED_UP_PATH_PATTERN = /^(?:lti\.json|levels|exams|items)(?:\/|$)/i;
 
 const isContentPath = (path: string) =>
-  CONTENT_PATH_PATTERN.test(path) && !path.split(/[/\\]/).includes('..');
+  BACKED_UP_PATH_PATTERN.test(path) && !path.split(/[/\\]/).includes('..');
 
 const recordSchema = z.union([
   z.object({ table: z.string(), row: z.record(z.string(), z.nullable(z.union([z.string(), z.number()]))) }),

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { BASELINE_MIGRATION, readSchemaVersion } from '../store/migrate.ts';
 import type { Database } from '../store/sql.ts';
 import { DATA_TABLES } from '../store/tables.ts';
-import { type BackupRecord, CONTENT_PATH_PATTERN, writeBackupFile } from './backup-file.ts';
+import { BACKED_UP_PATH_PATTERN, type BackupRecord, writeBackupFile } from './backup-file.ts';
 
 export const existingDataTables = async (database: Database): Promise<readonly string[]> =>
   (await database.tables()).filter((table) => DATA_TABLES.includes(table));
@@ -19,7 +19,7 @@ export async function createBackup(database: Database, folder: string, file: str
     yield { format: 'cluster-room-backup', version: 1, schema };
     for await (const [table, row] of database.snapshot(tables)) yield { table, row };
     for (const name of existsSync(folder) ? readdirSync(folder) : [])
-      if (CONTENT_PATH_PATTERN.test(name)) yield* filesAt(folder, name);
+      if (BACKED_UP_PATH_PATTERN.test(name)) yield* filesAt(folder, name);
   }
   await writeBackupFile(file, records());
 }

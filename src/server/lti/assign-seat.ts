@@ -46,7 +46,7 @@ export async function getOrCreateLtiClass(
   return classRecord;
 }
 
-export const seatIdOf = (classRecord: ClassRecord, { learner }: VerifiedLaunch): string =>
+export const deriveLtiSeatId = (classRecord: ClassRecord, { learner }: VerifiedLaunch): string =>
   hashToken(JSON.stringify([classRecord.id, learner]));
 
 export async function assignLtiSeat(
@@ -55,7 +55,7 @@ export async function assignLtiSeat(
   launch: VerifiedLaunch,
 ): Promise<SeatCredentials> {
   const platform = getRegistrationId(launch.line.platform);
-  const seat = seatIdOf(classRecord, launch);
+  const seat = deriveLtiSeatId(classRecord, launch);
   // The token is the same for every launch, so the learner's other browsers keep their access.
   const token = hashToken(`seat ${secret} ${seat}`);
   await addSeat(store, classRecord, {

@@ -4,7 +4,7 @@ import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
 import type { LtiSeat, LtiStore } from './lti-store.ts';
 import { getRegistrationId, isAllowedGradeUrl } from './platforms.ts';
-import { parseStoredScore, selectCurrentScore } from './result.ts';
+import { computeScoreToReport, parseStoredScore } from './result.ts';
 import { buildScoreRequestBody } from './score-message.ts';
 
 /** How often to check for new results. */
@@ -93,7 +93,7 @@ export class GradePassback {
     const from = seen === '' ? 1 : (JSON.parse(seen) as ReportedDeskState).attempt;
     let updated = { ...stored, submittedAt: stored.submittedAt || newest.heard };
     for (const one of [...(await this.store.pastStates(id, from, newest.attempt)), newest]) {
-      const result = selectCurrentScore(updated.result, await this.overview.grade(seat, one));
+      const result = computeScoreToReport(updated.result, await this.overview.grade(seat, one));
       if (result !== updated.result)
         updated = { ...updated, result, submittedAt: one.heard, rejections: 0, retryAt: 0 };
     }

@@ -3,7 +3,7 @@ import type { CompiledLevel } from '#levels';
 import type { ClassOverviewService } from '../overview.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { assignLtiSeat, getOrCreateLtiClass, seatIdOf } from './assign-seat.ts';
+import { assignLtiSeat, deriveLtiSeatId, getOrCreateLtiClass } from './assign-seat.ts';
 import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
 import { GradePassback } from './grade-passback.ts';
 import { findGradePassbackProblem } from './grade-setup.ts';
@@ -127,7 +127,7 @@ export async function addLtiRoutes(
       const seat = await assignLtiSeat({ store, lti, secret }, classRecord, launch);
       return `#/class/${seat.pin}?seat=${seat.token}`;
     }
-    await lti.instructorLaunched(classRecord.id, seatIdOf(classRecord, launch));
+    await lti.instructorLaunched(classRecord.id, deriveLtiSeatId(classRecord, launch));
     grades.retryNow();
     const { code = 'ready', detail = '' } = problem ?? {};
     return `#/class?${new URLSearchParams({ instructor: classRecord.id, level: launch.level, grades: code, detail })}`;

@@ -9,8 +9,8 @@ import {
   type Seat,
 } from '#classroom';
 import type { RecordedRun } from '#session';
+import { AttemptResultStore } from './attempt-result-store.ts';
 import { migrate } from './migrate.ts';
-import { ResultStore } from './result-store.ts';
 import { buildInserts, type Database, type SqlRow, type SqlValue, type Statement } from './sql.ts';
 import { CLASS_TABLES, SEAT_TABLES } from './tables.ts';
 
@@ -59,11 +59,11 @@ const commandOf = (row: SqlRow): InstructorCommand => ({
 /** Stores classes, seats, instructor commands and logs. Commands and log entries are append-only. */
 export class ClassStore {
   readonly database: Database;
-  readonly results: ResultStore;
+  readonly results: AttemptResultStore;
 
   private constructor(database: Database) {
     this.database = database;
-    this.results = new ResultStore(database);
+    this.results = new AttemptResultStore(database);
   }
 
   static async open(database: Database): Promise<ClassStore> {

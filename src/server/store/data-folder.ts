@@ -12,7 +12,10 @@ export const OWNER_ONLY_MODES = { file: 0o600, folder: 0o700 };
  * Opens the SQLite database in a data folder. `exclusive` access creates it if necessary and keeps other
  * servers out. `shared` access is for maintenance commands, which may run alongside a server.
  */
-export async function openDataFolder(folder: string, access: 'exclusive' | 'shared'): Promise<Database> {
+export async function openDataFolderDatabase(
+  folder: string,
+  access: 'exclusive' | 'shared',
+): Promise<Database> {
   const file = join(folder, 'classes.db');
   let unlock = () => {};
   try {

@@ -20,7 +20,7 @@ import {
   isCoveredByModal,
   type ModalStack,
   useModalStack,
-  usePageModalStack,
+  useOwnerlessModalStack,
 } from '../window/use-modal-stack.ts';
 import { WindowContext, type WindowContextValue } from '../window/window-context.ts';
 
@@ -49,7 +49,7 @@ export interface DialogProps {
 export function Dialog(props: DialogProps): ReactNode {
   const owner = use(WindowContext);
   const id = useId();
-  const page = usePageModalStack();
+  const page = useOwnerlessModalStack();
   const ownerModals = owner?.modals ?? page;
   useOwnerInert(owner, ownerModals.hold, id);
   const host = owner === null ? document.body : owner.dialogHost;

@@ -4,8 +4,8 @@ import { VisuallyHidden } from '../shell/visually-hidden.tsx';
 import { useTranslator } from '../use-text.ts';
 import { Dialog } from './dialog.tsx';
 import { WizardHeaderArt, WizardWatermark } from './wizard-art.tsx';
-import { WizardContent } from './wizard-content.tsx';
 import { findAdjacentPage, type WizardPage } from './wizard-model.ts';
+import { WizardValidationScope } from './wizard-validation-scope.tsx';
 
 export interface WizardProps {
   readonly title: string;
@@ -143,9 +143,9 @@ function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
           </div>
           <WizardHeaderArt />
         </header>
-        <WizardContent key={page.id} box={content} titleId={titleId} wasTried={wasTried}>
+        <WizardValidationScope key={page.id} box={content} titleId={titleId} wasTried={wasTried}>
           {page.content}
-        </WizardContent>
+        </WizardValidationScope>
       </div>
     );
   }
@@ -155,9 +155,9 @@ function WizardBody({ wizard }: { wizard: WizardControl }): ReactNode {
       <div className="c-wizard-exterior" key={page.id}>
         {head}
         {page.subtitle ? <p className="c-wizard-subtitle">{page.subtitle}</p> : null}
-        <WizardContent box={content} titleId={titleId} wasTried={wasTried}>
+        <WizardValidationScope box={content} titleId={titleId} wasTried={wasTried}>
           {page.content}
-        </WizardContent>
+        </WizardValidationScope>
       </div>
     </div>
   );

@@ -36,7 +36,7 @@ function subscribeToPage(listener: () => void): () => void {
 }
 
 /** Returns the modal stack for dialogs that have no owner window, such as those shown before logon. */
-export function usePageModalStack(): ModalStack {
+export function useOwnerlessModalStack(): ModalStack {
   const ids = useSyncExternalStore(
     subscribeToPage,
     () => pageIds,

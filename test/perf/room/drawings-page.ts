@@ -1,8 +1,8 @@
 import {
   getDeviceDrawing,
-  getRoomDrawing,
+  getRoomFixtureDrawing,
   MODELS_WITH_DRAWINGS,
-  ROOM_DRAWING_NAMES,
+  ROOM_FIXTURE_NAMES,
 } from '../../../src/rack/model/drawings/drawings.ts';
 import { type SvgDrawing, serializeSvg } from '../../../src/rack/model/drawings/svg.ts';
 import { compileDrawing } from '../../../src/rack/scene/drawing-painter.ts';
@@ -25,7 +25,7 @@ declare global {
 
 window.checkDrawings = (zoom) => {
   const drawings = new Map<string, SvgDrawing>(
-    ROOM_DRAWING_NAMES.map((name) => [name, getRoomDrawing(name)]),
+    ROOM_FIXTURE_NAMES.map((name) => [name, getRoomFixtureDrawing(name)]),
   );
   for (const model of [...MODELS_WITH_DRAWINGS, 'server-2u-pci_nic2_hba1_scsi1'])
     for (const side of ['front', 'rear'] as const) {

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { vi } from 'vitest';
 import type { LmsPackageConfig } from '#lms';
-import { connectToLms } from '../../../src/app/lms/connect-to-lms.ts';
+import { openLmsSyncedStore } from '../../../src/app/lms/open-lms-synced-store.ts';
 import * as stores from '../../../src/app/store/key-value-store.ts';
 import type { LaunchMode, MoodleActivity } from './moodle-activity.ts';
 
@@ -26,7 +26,7 @@ export class MockBrowser {
       if (activity.isOffline) throw new TypeError('Failed to fetch');
       return new Response();
     });
-    const store = await connectToLms({ ...content, version: activity.version });
+    const store = await openLmsSyncedStore({ ...content, version: activity.version });
     await setImmediate();
     return store;
   }

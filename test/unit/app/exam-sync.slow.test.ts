@@ -1,6 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createSession } from '#session';
-import { type HostedExamClient, openHostedExam } from '../../../src/app/hosted-exam/hosted-exam-client.ts';
+import {
+  type HostedExamClient,
+  openHostedExamClient,
+} from '../../../src/app/hosted-exam/hosted-exam-client.ts';
 import { labRunStorageKey } from '../../../src/app/hosted-exam/hosted-exam-record.ts';
 import type { AppServices } from '../../../src/app/services/services.ts';
 import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
@@ -26,7 +29,7 @@ async function startExam() {
   });
   const store = createInMemoryStore();
   const open = async () => {
-    const opened = await openHostedExam({ storage: store } as AppServices, pin, token, () => {});
+    const opened = await openHostedExamClient({ storage: store } as AppServices, pin, token, () => {});
     const page = opened.ok ? opened.value : expect.fail();
     onTestFinished(() => page.close());
     return page;

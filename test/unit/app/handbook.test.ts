@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listReferencedEvents } from '#content';
+import { listEventsInReferenceEntry } from '#content';
 import { sessionToScriptTarget } from '#session';
 import {
   handbookDemos,
@@ -120,7 +120,7 @@ describe('handbook sandboxes', () => {
 
 describe('links to the handbook', () => {
   it('map each documented event to exactly one page', () => {
-    const keys = Array.from({ length: 100 }, (_, number) => listReferencedEvents(`V-${number}`))
+    const keys = Array.from({ length: 100 }, (_, number) => listEventsInReferenceEntry(`V-${number}`))
       .flat()
       .map(({ key }) => key);
     expect(keys).toContain('ClusSvc 1069');

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { buildRackViewModel, layoutRoom } from '#rack/model';
 import {
-  buildScenarioLab,
+  buildLabFromDefinition,
   createStepRunner,
   type LabDefinition,
   previewStepCommands,
@@ -25,7 +25,7 @@ const questions = listBuiltInQuestionFiles().flatMap((path) => {
 const rooms = JSON.parse(JSON.stringify(readQuestionSetups())) as Readonly<Record<string, LabDefinition>>;
 
 function enter(id: string) {
-  const built = buildScenarioLab(rooms[id] as LabDefinition);
+  const built = buildLabFromDefinition(rooms[id] as LabDefinition);
   if (!built.ok) throw new Error(`${id}: ${built.error}`);
   return { lab: built.value, session: createSandboxSession(id, built.value, {}, null) };
 }

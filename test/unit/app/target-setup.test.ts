@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { getTargetSetup } from '../../../src/app/briefing/target-setup.ts';
+import { getSetupWithSolutionHardware } from '../../../src/app/briefing/target-setup.ts';
 import { layOutTopology, TOPOLOGY_DIMENSIONS } from '../../../src/app/briefing/topology-layout.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
@@ -10,7 +10,7 @@ function levelOf(id: string) {
 
 describe('target topology diagram', () => {
   it('includes the parts that the reference solution installs', () => {
-    const { names, arrays } = layOutTopology(getTargetSetup(levelOf('09-from-the-catalogue')));
+    const { names, arrays } = layOutTopology(getSetupWithSolutionHardware(levelOf('09-from-the-catalogue')));
     expect(names).toMatchObject({ nodes: ['NODE1', 'NODE2'], servers: ['DC1'], arrays: ['ARRAY1'] });
     expect(arrays.map(({ disksMb }) => disksMb)).toEqual([[1_024, 102_400]]);
   });
@@ -18,7 +18,7 @@ describe('target topology diagram', () => {
   it.each(['16-pairs', '23-the-smallest-disk'])(
     'fits multiple storage arrays without overlap in %s',
     (id) => {
-      const { arrays, width } = layOutTopology(getTargetSetup(levelOf(id)));
+      const { arrays, width } = layOutTopology(getSetupWithSolutionHardware(levelOf(id)));
       expect(arrays).toHaveLength(2);
       for (const [index, { x }] of arrays.entries()) {
         expect(x).toBeGreaterThanOrEqual(
@@ -31,6 +31,6 @@ describe('target topology diagram', () => {
 
   it('shows the starting setup if the level has no parts shelf', () => {
     const level = levelOf('01-first-cluster');
-    expect(getTargetSetup(level)).toBe(level.setup);
+    expect(getSetupWithSolutionHardware(level)).toBe(level.setup);
   });
 });

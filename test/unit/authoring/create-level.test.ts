@@ -8,7 +8,7 @@ import {
   createLevelFileReader,
   defaultValidationOptions,
   editYaml,
-  generateFaultyRuns,
+  findSilverAndBronzeRuns,
   type ParsedLevel,
   parseLevelFiles,
   recordFaultyRun,
@@ -162,7 +162,7 @@ describe('creating a level by recording', () => {
     const { faults: left } = validateLevel(draft.compiled(), { seeds: 3, deepSeeds: 3 });
     expect(left.map(({ code, params }) => `${code} ${params['medal']}`)).toEqual(['noMedal silver']);
 
-    draft.edit('blunders.yaml', ['blunders'], generateFaultyRuns(compiled));
+    draft.edit('blunders.yaml', ['blunders'], findSilverAndBronzeRuns(compiled));
     expect(validateLevel(draft.compiled(), defaultValidationOptions)).toEqual({ faults: [], remarks: [] });
   });
 });

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
-import { compileLevelFiles, isLevelFile } from '#authoring';
+import { compileLevelFiles, isYamlFilePath } from '#authoring';
 import { createExamSource } from '../../../src/cli/questions/exam-source.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
 import { createTempDataFolder } from './data-folder.ts';
@@ -54,7 +54,7 @@ it('finds exams, objectives, questions and levels in any letter case and as .yml
 });
 
 it('imports a level with uppercase .yml file names', () => {
-  const level = compileLevelFiles(new Map(uppercaseLevel.filter(([path]) => isLevelFile(path))));
+  const level = compileLevelFiles(new Map(uppercaseLevel.filter(([path]) => isYamlFilePath(path))));
   expect(level).toMatchObject({ ok: true, value: { id: '90-ours', texts: { en: {}, de: {} } } });
 });
 

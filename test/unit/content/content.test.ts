@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
-  analysisMessageKey,
   commandNameKey,
+  configAnalysisMessageKey,
   createPagerCard,
   describeEvent,
   describeReason,
@@ -30,7 +30,7 @@ const strict: Translate = (key, params) => {
 describe('texts', { timeout: 180_000 }, () => {
   it('exist for every reason, finding and command', () => {
     for (const code of reasonCodes) strict(reasonMessageKey(code), {});
-    for (const code of analysisCodes) strict(analysisMessageKey(code), {});
+    for (const code of analysisCodes) strict(configAnalysisMessageKey(code), {});
     for (const type of Object.keys(commandSpecs)) strict(commandNameKey(type as CommandType), {});
   });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { suggestValue } from '../../../src/levels/suggest-value.ts';
+import { suggestFormatCorrection } from '../../../src/levels/suggest-format-correction.ts';
 
 it.each([
   ['size', '1,5GB', '1536MB'],
@@ -19,5 +19,5 @@ it.each([
   ['span', '2,4s', '2.4s'],
   ['slug', 'Power Loss', null],
 ])('for the %s value %j, suggests %j', (format, found, suggestion) => {
-  expect(suggestValue(format, found)).toBe(suggestion);
+  expect(suggestFormatCorrection(format, found)).toBe(suggestion);
 });

@@ -3,8 +3,8 @@ import { gradeRun } from '#exam';
 import { type CommandLogEntry, drawRandomBetween, hashOf, ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { createSession, openSave, runScript, type Session } from '#session';
-import { connectToLms } from '../../../src/app/lms/connect-to-lms.ts';
 import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
+import { openLmsSyncedStore } from '../../../src/app/lms/open-lms-synced-store.ts';
 import { addRunToProgress, parseProgress } from '../../../src/app/progress/progress.ts';
 import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -57,7 +57,11 @@ class Learner {
     const parent = this.platform.page();
     vi.stubGlobal('window', { parent, addEventListener });
     vi.stubGlobal('document', { addEventListener });
-    this.store = await connectToLms({ version: this.platform.version, levels: [this.levelId], exam: null });
+    this.store = await openLmsSyncedStore({
+      version: this.platform.version,
+      levels: [this.levelId],
+      exam: null,
+    });
   }
 
   /** Saves the run, as the game does after each command. */

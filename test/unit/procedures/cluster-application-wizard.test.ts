@@ -15,7 +15,7 @@ import {
   type NewResourceFields,
   type NewResourcePageId,
   newResourceWizardSpec,
-  withDependentFields,
+  withDerivedResourceFields,
 } from '../../../src/consoles/cluster-administrator/model/new-resource.ts';
 import {
   createResourceDraft,
@@ -130,7 +130,7 @@ function createAttendant(run: EngineHarness): void {
   }));
   wizard.next('owners');
   const dependsOn = ['EVS1 Network Name', 'Disk S:'];
-  wizard.next('dependencies', (fields) => withDependentFields(run.world, fields, { dependsOn }));
+  wizard.next('dependencies', (fields) => withDerivedResourceFields(run.world, fields, { dependsOn }));
   wizard.next('adminGroup', () => ({ administrativeGroup: 'First Administrative Group' }));
   wizard.next('routingGroup', () => ({ routingGroup: 'First Routing Group' }));
   expect(wizard.fields.dataDirectory).toBe('S:\\Exchsrvr');

@@ -17,7 +17,7 @@ import {
   type NewResourceFields,
   type NewResourcePageId,
   newResourceWizardSpec,
-  withDependentFields,
+  withDerivedResourceFields,
 } from '../../../src/consoles/cluster-administrator/model/new-resource.ts';
 import { createRunAfterExchangeSetup } from '../../support/after-exchange-setup.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';
@@ -37,7 +37,7 @@ function startResourceWizard(
   expect(wizard.fields.group).toBe('EVS1');
   wizard.next('resource', () => ({ resource, description: `${resourceType} of EVS1`, resourceType }));
   wizard.next('owners', () => ({ possibleOwners: bothNodes }));
-  wizard.next('dependencies', (fields) => withDependentFields(run.world, fields, { dependsOn }));
+  wizard.next('dependencies', (fields) => withDerivedResourceFields(run.world, fields, { dependsOn }));
   return wizard;
 }
 

@@ -4,9 +4,9 @@ import {
   getDeviceDrawing,
   getModelAnchors,
   getModelHeightUnits,
-  getRoomDrawing,
+  getRoomFixtureDrawing,
   MODELS_WITH_DRAWINGS,
-  ROOM_DRAWING_NAMES,
+  ROOM_FIXTURE_NAMES,
 } from '../../../src/rack/model/drawings/drawings.ts';
 import { serializeSvg } from '../../../src/rack/model/drawings/svg.ts';
 
@@ -65,7 +65,7 @@ describe('drawings', () => {
 
   it('contain no scripts, external links, fonts or invalid numbers', () => {
     const all = MODELS_WITH_DRAWINGS.flatMap((model) => bothSides.map((side) => drawingOf(model, side)));
-    for (const svg of [...all, ...ROOM_DRAWING_NAMES.map(getRoomDrawing)].map(serializeSvg)) {
+    for (const svg of [...all, ...ROOM_FIXTURE_NAMES.map(getRoomFixtureDrawing)].map(serializeSvg)) {
       expect(svg).toMatch(/^<svg /);
       expect(svg).not.toMatch(/<script|<text|href="[^#]|<image|font|NaN|undefined/);
     }

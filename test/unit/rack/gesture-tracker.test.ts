@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import {
   createGestureTracker,
   type GestureOutput,
-  getHoldProgress,
+  getPowerHoldProgress,
   type HitTestResult,
   type PluggedEnd,
   POWER_BUTTON_HOLD_MS,
@@ -173,10 +173,10 @@ describe('power button and disk bay', () => {
     vi.advanceTimersByTime(POWER_BUTTON_HOLD_MS);
     expect(gesture.isHoldingPower()).toBe(false);
     vi.useRealTimers();
-    expect([0, 1_000, 3_000, 9_000].map((heldMs) => getHoldProgress(heldMs, false))).toEqual([
+    expect([0, 1_000, 3_000, 9_000].map((heldMs) => getPowerHoldProgress(heldMs, false))).toEqual([
       0, 0.25, 0.75, 1,
     ]);
-    expect([900, 1_900, 3_990].map((heldMs) => getHoldProgress(heldMs, true))).toEqual([0, 0.25, 0.75]);
+    expect([900, 1_900, 3_990].map((heldMs) => getPowerHoldProgress(heldMs, true))).toEqual([0, 0.25, 0.75]);
   });
 
   it('replaces a failed system disk on click', () => {

@@ -6,7 +6,7 @@ import {
   fitRoom,
   hasBlinkingLeds,
   interpolateViewport,
-  isLit,
+  isLitAtBlinkStep,
   layoutRoom,
   listActiveLeds,
   MAX_ZOOM,
@@ -122,12 +122,18 @@ describe('LEDs', () => {
 
   it('blink twice and pause for a fault, and stay lit for a link', () => {
     const base = { key: 'x', x: 0, y: 0, r: 1 };
-    const fault = Array.from({ length: 12 }, (_, step) => isLit({ ...base, state: 'fault' }, step));
+    const fault = Array.from({ length: 12 }, (_, step) =>
+      isLitAtBlinkStep({ ...base, state: 'fault' }, step),
+    );
     expect(fault).toEqual([true, false, true, false, false, false, true, false, true, false, false, false]);
     expect(
-      Array.from({ length: 12 }, (_, step) => isLit({ ...base, state: 'good' }, step)).every(Boolean),
+      Array.from({ length: 12 }, (_, step) => isLitAtBlinkStep({ ...base, state: 'good' }, step)).every(
+        Boolean,
+      ),
     ).toBe(true);
-    const activity = Array.from({ length: 40 }, (_, step) => isLit({ ...base, state: 'activity' }, step));
+    const activity = Array.from({ length: 40 }, (_, step) =>
+      isLitAtBlinkStep({ ...base, state: 'activity' }, step),
+    );
     expect(new Set(activity).size).toBe(2);
     expect(hasBlinkingLeds([{ ...base, state: 'good' }])).toBe(false);
   });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseLtiSettings } from '#server';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
-import { selectCurrentScore } from '../../../src/server/lti/result.ts';
+import { computeScoreToReport } from '../../../src/server/lti/result.ts';
 
 const platform = {
   issuer: 'https://lms.test',
@@ -65,7 +65,7 @@ it('grades the latest finished run, or the current progress if no run has finish
   ];
   let result = '';
   const results = runs.map((run) => {
-    result = selectCurrentScore(result, run);
+    result = computeScoreToReport(result, run);
     return result;
   });
   expect(results).toEqual([

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { describeReason, describeSaveError } from '#content';
+import { describeReason, describeSaveFileError } from '#content';
 import { type Command, executeCommand, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { type Actor, minutes, ms } from '#kernel';
@@ -67,7 +67,7 @@ describe('command authorization', () => {
     const opened = openSave(forged, () => level);
     expect(!opened.ok && opened.error).toMatchObject({ code: 'actor', path: 'log[1].actor' });
     if (!opened.ok)
-      expect(describeSaveError(opened.error, translateEnglish)).toContain('trainee:1, injectFault');
+      expect(describeSaveFileError(opened.error, translateEnglish)).toContain('trainee:1, injectFault');
   });
 });
 

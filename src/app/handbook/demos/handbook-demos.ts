@@ -1,5 +1,5 @@
 import { err, type Result } from '#kernel';
-import { buildScenarioLab, createStepRunner, type ScenarioLab, type ScenarioStep } from '#scenarios';
+import { buildLabFromDefinition, createStepRunner, type ScenarioLab, type ScenarioStep } from '#scenarios';
 import type { DemoId } from '../pages.ts';
 import type { HandbookDemo } from './demo-definition.ts';
 import { exchangeDemos } from './exchange-demos.ts';
@@ -22,7 +22,7 @@ export function openHandbookDemo({
   holds,
   acts,
 }: HandbookDemo): Result<ScenarioLab, string> {
-  const built = buildScenarioLab({ given, steps: before, deeds: {}, checks: acts.flat() });
+  const built = buildLabFromDefinition({ given, steps: before, deeds: {}, checks: acts.flat() });
   if (!built.ok) return built;
   const failure = runDemoSteps(built.value, [...before, ...holds.map((expect) => ({ expect }))]);
   return failure === null ? built : err(failure);

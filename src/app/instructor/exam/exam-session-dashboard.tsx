@@ -6,7 +6,7 @@ import { selectTranslation } from '#i18n';
 import { formatApiError } from '../../api/error-text.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
-import { Loading } from '../../shell/loading.tsx';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { AdmissionControls } from '../admission.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
@@ -14,7 +14,7 @@ import { AppealList } from './appeals.tsx';
 import { CandidateTableRow } from './candidate-table-row.tsx';
 import { downloadExamResults } from './exam-results.ts';
 import { ExtraTimeDialog } from './extra-time-dialog.tsx';
-import { ReleaseReviewButton } from './review-release.tsx';
+import { ReleaseAnswerReviewButton } from './review-release.tsx';
 import { UnverifiedLabPrompts } from './unverified-labs.tsx';
 import { useExamSession } from './use-exam-session.ts';
 
@@ -24,7 +24,7 @@ const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] 
 export function ExamSessionDashboard({ classId }: { readonly classId: string }) {
   const { t } = useTranslation('class');
   const { now, problem, act } = useExamSession(classId);
-  if (now === null && problem === null) return <Loading />;
+  if (now === null && problem === null) return <LoadingScreen />;
   if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
   return (
     <div className="app-screen">
@@ -37,7 +37,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         )}
         <SessionDetails overview={now} />
         {now.isReviewHeld && (
-          <ReleaseReviewButton overview={now} onRelease={() => act(`exams/${classId}/release`)} />
+          <ReleaseAnswerReviewButton overview={now} onRelease={() => act(`exams/${classId}/release`)} />
         )}
         <AdmissionControls classId={classId} isLocked={now.isLocked} seats={now.candidates} />
         <UnverifiedLabPrompts

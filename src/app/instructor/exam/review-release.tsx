@@ -4,7 +4,7 @@ import type { ExamSessionOverview } from '#exam';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 
 /** A button that lets candidates review their answers before the exam session closes. */
-export function ReleaseReviewButton({
+export function ReleaseAnswerReviewButton({
   overview: now,
   onRelease,
 }: {

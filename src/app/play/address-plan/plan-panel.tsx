@@ -2,7 +2,7 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
-import { notify } from '../../rack-room/notices.ts';
+import { showNotice } from '../../rack-room/notices.ts';
 import { useSettings } from '../../services/services.ts';
 import { formatKeyName } from '../../shell/key-text.ts';
 import { splitCopyableSegments } from './copyable-segments.ts';
@@ -88,7 +88,7 @@ function PlanValue({ value }: { readonly value: string }) {
 async function copy(text: string, element: HTMLElement, copied: string): Promise<void> {
   try {
     await navigator.clipboard.writeText(text);
-    notify('done', copied);
+    showNotice('done', copied);
   } catch {
     getSelection()?.selectAllChildren(element);
   }

@@ -1,5 +1,5 @@
 import type { DomainEvent, Medal, World } from '#domain';
-import { eventsSinceRunStart, getFaultOutcome } from '#domain/selectors';
+import { eventsSinceRunStart, getFaultTargetAndNewOwner } from '#domain/selectors';
 
 /** An achievement that is shown on a card: the first mailbox access, an automatic failover or a medal. */
 export type Milestone =
@@ -28,7 +28,7 @@ const isFirstConnection = (world: World, { id }: DomainEvent): boolean =>
 function findAutomaticFailover(world: World, objective: string): Milestone | null {
   const predicate = world.goal.objectives.find(({ id }) => id === objective)?.predicate;
   if (predicate?.kind !== 'faultSurvived') return null;
-  const { hit, taker } = getFaultOutcome(world, predicate.fault);
+  const { hit, taker } = getFaultTargetAndNewOwner(world, predicate.fault);
   const struckAt = world.entities.fault[`fault:${predicate.fault}`]?.strikesAt ?? world.now;
   const restored = world.events.find(({ type, at }) => type === 'users.restored' && at > struckAt);
   if (hit === null || taker === null || restored === undefined) return null;

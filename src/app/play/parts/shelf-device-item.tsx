@@ -4,7 +4,7 @@ import { describeReason, localizeEnumValue } from '#content';
 import type { Command, ShelfDevice, World } from '#domain';
 import { findDeviceByName, listFreeRackPositions } from '#domain/selectors';
 import { translate } from '#i18n';
-import { renderDeviceSvg } from '#rack/model';
+import { renderDeviceRearSvg } from '#rack/model';
 import type { Session } from '#session';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { formatPartSpecs } from './part-specs.ts';
@@ -30,7 +30,7 @@ export function ShelfDeviceItem(props: ItemProps) {
       specs={formatPartSpecs(part, t)}
       certification={part.listing}
       remainingCount={part.left}
-      picture={renderDeviceSvg(part.model)}
+      picture={renderDeviceRearSvg(part.model)}
       isChosen={isChosen}
       onChoose={onChoose}
     >

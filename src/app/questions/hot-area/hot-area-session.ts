@@ -1,6 +1,6 @@
 import type { HotAreaScreenSpec } from '#exam';
 import type { ConsoleId } from '#levels';
-import { buildScenarioLab, createStepRunner, type LabDefinition } from '#scenarios';
+import { buildLabFromDefinition, createStepRunner, type LabDefinition } from '#scenarios';
 import { type Session, sessionToScriptTarget } from '#session';
 import { loadConsoles } from '../../play/load-consoles.ts';
 import { createSandboxSession } from '../sandbox-session.ts';
@@ -12,14 +12,14 @@ export async function createHotAreaSession({
   given,
   steps = [],
 }: HotAreaScreenSpec): Promise<Session> {
-  const { openOnDesktop } = await loadConsoles();
+  const { setInitialConsole } = await loadConsoles();
   // The cast is safe because the setup and steps were validated with the question.
   const room = { given, steps, deeds: {}, checks: [] } as unknown as LabDefinition;
-  const built = buildScenarioLab(room);
+  const built = buildLabFromDefinition(room);
   if (!built.ok) throw new Error(built.error);
   const session = createSandboxSession('screen', built.value, {}, null);
   const runStep = createStepRunner({ ...built.value, stage: sessionToScriptTarget(session) });
   for (const step of room.steps) runStep(step);
-  openOnDesktop(session, node, console as ConsoleId);
+  setInitialConsole(session, node, console as ConsoleId);
   return session;
 }

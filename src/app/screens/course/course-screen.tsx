@@ -8,7 +8,7 @@ import { ImportButton } from '../../saves/import-button.tsx';
 import { useServices } from '../../services/services.ts';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { NextLevelCard } from '../../shell/next-level-card.tsx';
-import { useSavedRuns } from '../../shell/use-saved-runs.ts';
+import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { useStore } from '../../store/external-store.ts';
 import type { ArchivedRun, RunRecord } from '../../store/runs.ts';
 import { ArchivedRunList } from './archived-run-list.tsx';
@@ -35,7 +35,7 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
   const textsOf = useLevelTitleLookup();
   const { progress: progressStore } = useServices();
   const progress = useStore(progressStore);
-  const runs = useSavedRuns();
+  const runs = useLatestRuns();
   const [archivedRuns, reloadArchive] = useArchivedRuns();
   const levels: readonly CourseLevel[] = levelIndex.map(({ id, chapter }) => {
     const levelProgress = getLevelProgress(progress, id);

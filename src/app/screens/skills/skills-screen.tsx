@@ -6,7 +6,7 @@ import { listSkillProgress, recommendLevelForToday, type SkillProgress } from '.
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
-import { Loading } from '../../shell/loading.tsx';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { usePromise } from '../../shell/use-promise.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../store/cross-tab-store.ts';
 import { useStore } from '../../store/external-store.ts';
@@ -16,7 +16,7 @@ import './skills.css';
 export function SkillsScreen() {
   const { storage } = useServices();
   const practice = usePromise(() => openCrossTabStore(storage, 'practice', parseReviewSchedule), 'practice');
-  return practice === null ? <Loading /> : <Skills store={practice} />;
+  return practice === null ? <LoadingScreen /> : <Skills store={practice} />;
 }
 
 function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {

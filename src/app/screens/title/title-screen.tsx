@@ -6,7 +6,7 @@ import { StorageWarning } from '../../saves/storage-warning.tsx';
 import { useServices } from '../../services/services.ts';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
-import { useSavedRuns } from '../../shell/use-saved-runs.ts';
+import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { useStore } from '../../store/external-store.ts';
 import { evictsStorageAfterAWeek } from '../../store/storage-persistence.ts';
 import { TitleBackground } from './title-background.tsx';
@@ -16,7 +16,7 @@ import './title.css';
 export function TitleScreen() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTitleLookup();
-  const runs = useSavedRuns();
+  const runs = useLatestRuns();
   const running = runs?.find((run) => run.outcome === 'running');
   const progress = useStore(useServices().progress);
   // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.

@@ -21,8 +21,8 @@ import {
   type WizardSpec,
   type WizardState,
 } from '../../shared/wizard-machine.ts';
-import { findParameterPage, getPageParameters, type ParameterPageId } from './parameter-pages.ts';
-import { registryReplicationTypes } from './resource-draft.ts';
+import { findParameterPage, type ParameterPageId, withPageParameterDefaults } from './parameter-pages.ts';
+import { resourceTypesWithRegistryTab } from './resource-draft.ts';
 import { listBuiltInResourceTypes } from './resource-types.ts';
 
 /** The input fields of the New Resource wizard (U-24, U-26). */
@@ -123,7 +123,7 @@ export function listNewResourcePageIds({ resourceType }: NewResourceFields): rea
     'dependencies',
     ...(typePages[resourceType] ?? []),
     ...(program === undefined ? [] : [program]),
-    ...(registryReplicationTypes.includes(resourceType) ? (['registryReplication'] as const) : []),
+    ...(resourceTypesWithRegistryTab.includes(resourceType) ? (['registryReplication'] as const) : []),
   ];
 }
 
@@ -198,7 +198,7 @@ export function listDependencyOptions(world: World, group: string): readonly str
  * Extends a field update with its side effects. Changing the group clears the dependencies, changing the
  * network sets the subnet mask, and changing the disk updates the default data directory.
  */
-export function withDependentFields(
+export function withDerivedResourceFields(
   world: World,
   before: NewResourceFields,
   change: Partial<NewResourceFields>,
@@ -240,7 +240,7 @@ export function listClientNetworkNames(world: World): readonly string[] {
 
 /** Builds the `createResource` command, including only the parameters for the selected type. */
 export function buildCreateResourceCommand(fields: NewResourceFields): CommandOf<'createResource'> {
-  const hasKeys = registryReplicationTypes.includes(fields.resourceType) && fields.checkpoints.length > 0;
+  const hasKeys = resourceTypesWithRegistryTab.includes(fields.resourceType) && fields.checkpoints.length > 0;
   return {
     type: 'createResource',
     resource: fields.resource.trim(),
@@ -286,7 +286,7 @@ function parametersOf(fields: NewResourceFields): ResourceParameterFields {
 
 function programOf({ resourceType, program }: NewResourceFields): ResourceParameterFields {
   const page = findParameterPage(resourceType);
-  return page === undefined ? {} : getPageParameters(page, program);
+  return page === undefined ? {} : withPageParameterDefaults(page, program);
 }
 
 /** Whether a name error refers to the resource name rather than the network name (15 characters at most). */

@@ -35,7 +35,7 @@ export function findParameterPage(resourceType: ResourceTypeName): ParameterPage
 }
 
 /** Returns the page's default parameters, overridden by any matching values in `fields`. */
-export function getPageParameters(
+export function withPageParameterDefaults(
   page: ParameterPageId,
   fields: ResourceParameterFields,
 ): ResourceParameterFields {

@@ -78,7 +78,7 @@ export function resourceDraftToCommands(
 }
 
 /** The types that have a Registry Replication tab. For other types, checkpoints require the command line. */
-export const registryReplicationTypes: readonly ResourceTypeName[] = [
+export const resourceTypesWithRegistryTab: readonly ResourceTypeName[] = [
   'Generic Application',
   'Generic Service',
 ];

@@ -6,8 +6,8 @@ import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { findParameterPage } from '../model/parameter-pages.ts';
 import {
   createResourceDraft,
-  registryReplicationTypes,
   resourceDraftToCommands,
+  resourceTypesWithRegistryTab,
 } from '../model/resource-draft.ts';
 import { RegistryReplicationPage } from './registry-replication-page.tsx';
 import { AdvancedPage } from './resource-advanced-page.tsx';
@@ -44,7 +44,7 @@ export function ResourceSheet({
         ...(hasParameters
           ? [{ id: 'parameters', label: t('tab.parameters'), content: <ParametersPage {...page} /> }]
           : []),
-        ...(registryReplicationTypes.includes(resource.resourceType)
+        ...(resourceTypesWithRegistryTab.includes(resource.resourceType)
           ? [
               {
                 id: 'registryReplication',

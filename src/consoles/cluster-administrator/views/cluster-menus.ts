@@ -6,7 +6,7 @@ import { toMenuEntries } from './menu-entries.tsx';
 import type { ClusterAdminTranslator } from './texts.ts';
 
 /** The toggles on the View menu. */
-export interface ViewOptions {
+export interface BarVisibility {
   readonly toolBar: boolean;
   readonly statusBar: boolean;
 }
@@ -19,8 +19,8 @@ export interface MenuContext {
   readonly run: (action: MenuAction) => void;
   readonly isConnected: boolean;
   readonly setDialog: (dialog: DialogRequest | null) => void;
-  readonly shown: ViewOptions;
-  readonly setShown: (shown: ViewOptions) => void;
+  readonly shown: BarVisibility;
+  readonly setShown: (shown: BarVisibility) => void;
   readonly disconnect: () => void;
   readonly refresh: () => void;
 }

@@ -30,7 +30,7 @@ import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { formatAnalysisLogLines } from './analysis-text.ts';
 import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
-import { type NodeJobsProgress, useSequentialNodeJobs } from './use-node-jobs.ts';
+import { type NodeJobsProgress, useAddNodeJobs } from './use-node-jobs.ts';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 /** The Add Nodes wizard (U-22). It submits an `addNode` command for each selected computer in turn. */
@@ -50,7 +50,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
       quorumDisk: '',
     }),
   );
-  const jobs = useSequentialNodeJobs(session, world, page === 'adding', fields.nodes, (node) =>
+  const jobs = useAddNodeJobs(session, world, page === 'adding', fields.nodes, (node) =>
     buildAddNodeCommand(fields, node),
   );
   const rejection =

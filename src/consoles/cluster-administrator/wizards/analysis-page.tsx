@@ -15,7 +15,7 @@ const STEP_MS = 140;
 const resultIcons = { ok: 'ok', warning: 'event-warning', error: 'event-error' } as const;
 
 /** The findings of a configuration analysis and the number revealed so far. */
-export interface AnalysisRun {
+export interface AnalysisProgress {
   readonly tasks: readonly AnalysisTask[];
   readonly done: number;
   readonly isDone: boolean;
@@ -26,7 +26,7 @@ export interface AnalysisRun {
  * Runs the analysis when `isShown` becomes true. The findings are computed immediately and then revealed one
  * at a time.
  */
-export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTask[]): AnalysisRun {
+export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTask[]): AnalysisProgress {
   const [run, setRun] = useState<{ tasks: readonly AnalysisTask[]; done: number } | null>(null);
   const [wasShown, setWasShown] = useState(false);
   if (isShown !== wasShown) {
@@ -53,7 +53,7 @@ function start(tasks: readonly AnalysisTask[]) {
 }
 
 /** The content of the Analyzing Configuration page (U-21). */
-export function AnalysisPage({ run }: { run: AnalysisRun }): ReactNode {
+export function AnalysisPage({ run }: { run: AnalysisProgress }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selected, setSelected] = useState<string | null>(null);
   const [shown, setShown] = useState<'log' | 'details' | null>(null);

@@ -1,4 +1,4 @@
-import { analysisMessageKey } from '#content';
+import { configAnalysisMessageKey } from '#content';
 import type { AnalysisCode, AnalysisTask } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { TaskListItem } from '#ui';
@@ -67,7 +67,7 @@ type CodeWithHelp = (typeof findingsWithHelp)[number];
 
 /** Returns the translated label of an analysis task. */
 export function analysisLabel({ code, params }: TaskMessage): string {
-  return translate(analysisMessageKey(code), { ...params });
+  return translate(configAnalysisMessageKey(code), { ...params });
 }
 
 /** Returns advice on how to fix a finding, or null if there is no advice for it. */

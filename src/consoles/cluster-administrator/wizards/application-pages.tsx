@@ -12,7 +12,7 @@ import {
   listApplicationDependencyOptions,
   withMatchingNetwork,
 } from '../model/application.ts';
-import { withDependentFields } from '../model/new-resource.ts';
+import { withDerivedResourceFields } from '../model/new-resource.ts';
 import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
 import type { ApplicationPageProps } from './application-advanced.tsx';
 
@@ -110,7 +110,7 @@ export function NetworkNameAndAddressPage({ world, fields, change }: Application
 }
 
 /** The Create Application Cluster Resource page, which asks whether to create an application resource. */
-export function CreateApplicationResourcePage({ fields, change }: ApplicationPageProps): ReactNode {
+export function ApplicationResourceChoicePage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <RadioGroup
@@ -126,12 +126,12 @@ export function CreateApplicationResourcePage({ fields, change }: ApplicationPag
 }
 
 /** Updates the application resource's fields and any fields that depend on them. */
-export function updateApplicationFields(
+export function updateApplicationResource(
   { world, fields, change }: ApplicationPageProps,
   part: Partial<ApplicationWizardFields['application']>,
 ): void {
   const { application } = fields;
-  change({ application: { ...application, ...withDependentFields(world, application, part) } });
+  change({ application: { ...application, ...withDerivedResourceFields(world, application, part) } });
 }
 
 /** The Application Resource Type page. */
@@ -144,7 +144,7 @@ export function ResourceTypePage(props: ApplicationPageProps): ReactNode {
       value={props.fields.application.resourceType}
       onChange={(id) => {
         const resourceType = types.find((type) => type === id);
-        if (resourceType !== undefined) updateApplicationFields(props, { resourceType });
+        if (resourceType !== undefined) updateApplicationResource(props, { resourceType });
       }}
       options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
     />
@@ -160,17 +160,17 @@ export function ResourceNamePage(props: ApplicationPageProps): ReactNode {
       <TextField
         label={t('field.name')}
         value={application.resource}
-        onChange={(resource) => updateApplicationFields(props, { resource })}
+        onChange={(resource) => updateApplicationResource(props, { resource })}
         shouldFocus
       />
       <TextField
         label={t('field.description')}
         value={application.description}
-        onChange={(description) => updateApplicationFields(props, { description })}
+        onChange={(description) => updateApplicationResource(props, { description })}
       />
       <CheckBox
         isChecked={application.separateMonitor}
-        onChange={(separateMonitor) => updateApplicationFields(props, { separateMonitor })}
+        onChange={(separateMonitor) => updateApplicationResource(props, { separateMonitor })}
       >
         {t('field.separateMonitor')}
       </CheckBox>
@@ -190,7 +190,7 @@ export function ApplicationDependenciesPage(props: ApplicationPageProps): ReactN
         label: name,
       }))}
       chosenIds={props.fields.application.dependsOn}
-      onChange={(dependsOn) => updateApplicationFields(props, { dependsOn })}
+      onChange={(dependsOn) => updateApplicationResource(props, { dependsOn })}
     />
   );
 }

@@ -17,14 +17,14 @@ import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { ApplicationAdvancedPage, type ApplicationPageProps } from './application-advanced.tsx';
 import {
   ApplicationDependenciesPage,
-  CreateApplicationResourcePage,
+  ApplicationResourceChoicePage,
   GroupNamePage,
   NetworkNameAndAddressPage,
   ResourceGroupPage,
   ResourceNamePage,
   ResourceTypePage,
   SummaryPage,
-  updateApplicationFields,
+  updateApplicationResource,
   VirtualServerPage,
 } from './application-pages.tsx';
 import { resourcePageComponents } from './resource-pages.tsx';
@@ -38,7 +38,7 @@ const ownPages: Readonly<Record<OwnPage, ComponentType<ApplicationPageProps>>> =
   groupName: GroupNamePage,
   access: NetworkNameAndAddressPage,
   advanced: ApplicationAdvancedPage,
-  application: CreateApplicationResourcePage,
+  application: ApplicationResourceChoicePage,
   type: ResourceTypePage,
   resourceName: ResourceNamePage,
   dependencies: ApplicationDependenciesPage,
@@ -129,7 +129,7 @@ function TypeContent({ id, ...props }: ApplicationPageProps & { id: TypePageId }
     <Page
       world={props.world}
       fields={{ ...props.fields.application, group: getVirtualServerGroupName(props.fields) }}
-      change={(part) => updateApplicationFields(props, part)}
+      change={(part) => updateApplicationResource(props, part)}
     />
   );
 }

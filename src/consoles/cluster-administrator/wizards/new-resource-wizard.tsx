@@ -10,7 +10,7 @@ import {
   type NewResourceFields,
   type NewResourcePageId,
   newResourceWizardSpec,
-  withDependentFields,
+  withDerivedResourceFields,
 } from '../model/new-resource.ts';
 import { resourcePageComponents } from './resource-pages.tsx';
 
@@ -31,7 +31,7 @@ export function NewResourceWizard({
   );
   const { fields } = wizard;
   const change = (part: Partial<NewResourceFields>) =>
-    wizard.change(withDependentFields(world, fields, part));
+    wizard.change(withDerivedResourceFields(world, fields, part));
   const pages = listNewResourcePageIds(fields);
   const gate = wizard.gate(wizard.page);
   return (

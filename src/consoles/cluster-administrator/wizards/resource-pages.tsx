@@ -9,7 +9,7 @@ import {
   type NewResourceFields,
   type NewResourcePageId,
 } from '../model/new-resource.ts';
-import { findParameterPage, getPageParameters } from '../model/parameter-pages.ts';
+import { findParameterPage, withPageParameterDefaults } from '../model/parameter-pages.ts';
 import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
 import { ReadOnlyProperties } from '../properties/read-only-properties.tsx';
 import { RegistryReplicationPage } from '../properties/registry-replication-page.tsx';
@@ -229,7 +229,7 @@ function TypeParametersPage({ fields, change }: ResourcePageProps): ReactNode {
   return page === undefined ? null : (
     <ResourceParameterForm
       page={page}
-      parameters={getPageParameters(page, fields.program)}
+      parameters={withPageParameterDefaults(page, fields.program)}
       onChange={(part) => change({ program: { ...fields.program, ...part } })}
     />
   );

@@ -19,7 +19,7 @@ export interface NodeJobsProgress {
 }
 
 /** Runs an `addNode` job for each computer in turn while `isActive` is true, and returns the progress. */
-export function useSequentialNodeJobs(
+export function useAddNodeJobs(
   session: Session,
   world: World,
   isActive: boolean,

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
 import { updateHostPortSettings } from '../convergence.ts';
-import { findNlbHostByName, getHostPortSettings, nlbPortActions, ruleForPort } from '../hosts.ts';
+import { findNlbHostByName, findRuleForTcpPort, getHostPortSettings, nlbPortActions } from '../hosts.ts';
 import type { NlbHostPort, NlbPortAction, NlbPortRule } from '../world.ts';
 import { checkNlbHostExists, checkPortHasRule, getNlbCluster } from './nlb-support.ts';
 
@@ -25,7 +25,7 @@ const closedStateByAction: Readonly<Record<NlbPortAction, NlbHostPort['closed']>
 function selectRules(world: World, port: number | 'all'): readonly NlbPortRule[] {
   const nlb = getNlbCluster(world);
   if (port === 'all') return nlb.rules;
-  const rule = ruleForPort(nlb, port);
+  const rule = findRuleForTcpPort(nlb, port);
   return rule === undefined ? [] : [rule];
 }
 

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
+import { isValidMask, isValidUnicastAddress, sameSubnet } from '../../core/addresses.ts';
 import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { nicId, portId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
@@ -9,7 +9,7 @@ import { checkAddressesUnique } from '../../windows/commands/address-support.ts'
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { nicsOf } from '../../windows/computers.ts';
 import type { BoundAddress, Nic } from '../../windows/world.ts';
-import { findNlbHostByName, ruleForPort } from '../hosts.ts';
+import { findNlbHostByName, findRuleForTcpPort } from '../hosts.ts';
 import type { NlbCluster, NlbHost, NlbPortRule } from '../world.ts';
 
 /** The maximum number of hosts, which is also the largest valid priority number (B-2, B-11). */
@@ -84,7 +84,7 @@ export function checkNewNlbHost(
 /** Checks that an NLB cluster IP address is valid and unused (L-58). */
 export function checkNlbClusterAddress(world: World, address: string, mask: string): CheckResult {
   return (
-    rejectIf(!isValidAddress(address), 'address.invalid', { address }) ??
+    rejectIf(!isValidUnicastAddress(address), 'address.invalid', { address }) ??
     rejectIf(!isValidMask(mask), 'mask.invalid', { mask }) ??
     rejectIf(isAddressInUse(world, address), 'address.taken', { address, owner: '' })
   );
@@ -130,7 +130,7 @@ export function checkNlbHostExists(world: World, node: string): CheckResult {
 
 /** Checks that a port rule covers the port (B-12). */
 export function checkPortHasRule(world: World, port: number): CheckResult {
-  return rejectIf(ruleForPort(getNlbCluster(world), port) === undefined, 'nlb.noRule', { port });
+  return rejectIf(findRuleForTcpPort(getNlbCluster(world), port) === undefined, 'nlb.noRule', { port });
 }
 
 /** Builds a host record in its configured initial state. */

@@ -1,7 +1,7 @@
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
-import { analyzeConnectivity, analyzeExistingCluster, analyzeNodeFeasibility } from './computers.ts';
+import { analyzeClusterNameAndMembership, analyzeConnectivity, analyzeNodeFeasibility } from './computers.ts';
 import { analyzeHardware } from './hardware.ts';
 import { analyzeNetworks } from './networks.ts';
 import { analyzeStorage } from './storage.ts';
@@ -23,7 +23,7 @@ export {
  * U-22). Computers that are not running get only the membership and connection checks.
  */
 export function analyzeConfiguration(world: World, request: AnalysisRequest): readonly AnalysisTask[] {
-  const tasks = [analyzeExistingCluster(world, request), analyzeConnectivity(world, request)];
+  const tasks = [analyzeClusterNameAndMembership(world, request), analyzeConnectivity(world, request)];
   const runningNodes = request.nodes
     .map((name) => findNodeByName(world, name))
     .filter((node) => node !== undefined)

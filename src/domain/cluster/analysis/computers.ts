@@ -61,7 +61,7 @@ function membershipTask(world: World, name: string): AnalysisTask {
  * Checks that a new cluster's name is available, or that the existing cluster is running and has room for the
  * nodes. In both cases, also checks that none of the computers is already a cluster node.
  */
-export function analyzeExistingCluster(world: World, request: AnalysisRequest): AnalysisTask {
+export function analyzeClusterNameAndMembership(world: World, request: AnalysisRequest): AnalysisTask {
   const children = [
     clusterNameTask(world, request),
     ...request.nodes.map((name) => membershipTask(world, name)),

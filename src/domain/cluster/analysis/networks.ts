@@ -4,8 +4,8 @@ import type { World } from '../../core/world.ts';
 import { nicsInBindingOrder, nicsOf } from '../../windows/computers.ts';
 import {
   findConflictingNic,
-  isValidAddress,
   isValidMask,
+  isValidUnicastAddress,
   networkAddress,
   nicHasLink,
   nicsReachEachOther,
@@ -28,7 +28,7 @@ export interface DetectedNetwork {
 }
 
 function isStatic(nic: Nic): boolean {
-  return isValidAddress(nic.address) && isValidMask(nic.mask);
+  return isValidUnicastAddress(nic.address) && isValidMask(nic.mask);
 }
 
 function isOnNetwork(nic: Nic, network: { readonly subnet: string; readonly mask: string }): boolean {

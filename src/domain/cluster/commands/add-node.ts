@@ -21,7 +21,7 @@ import { addDetectedNetworks, markNodeAsMember, startInterfaceMonitoring } from 
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
-import { checkClusterSetupPermission, checkServiceAccountCredentials } from './service-account.ts';
+import { checkServiceAccountCredentials, checkUserCanSetUpNode } from './service-account.ts';
 
 export interface AddNode extends SourceComputerFields {
   readonly type: 'addNode';
@@ -38,7 +38,7 @@ function validateAddNode(world: World, { node, from = node, password }: CommandP
     () => rejectIf(quorumKind(world) === 'local', 'quorum.localNeedsOneNode'),
     () => rejectIf(getNodeByName(world, node).clusterMember, 'node.alreadyMember', { node }),
     () => rejectIf(findNlbHostByName(world, node) !== undefined, 'nlb.onThisComputer', { node }), // L-59
-    () => checkClusterSetupPermission(world, from, node),
+    () => checkUserCanSetUpNode(world, from, node),
     () => rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),
     () =>
       rejectIf(

@@ -23,7 +23,7 @@ import {
 } from '../../windows/commands/directory-support.ts';
 import { nicsOf } from '../../windows/computers.ts';
 import { startJob } from '../../windows/jobs.ts';
-import { canReachDomainController, isValidAddress, networkAddress } from '../../windows/network.ts';
+import { canReachDomainController, isValidUnicastAddress, networkAddress } from '../../windows/network.ts';
 import type { JobOf, Nic } from '../../windows/world.ts';
 import {
   analyzeConfiguration,
@@ -45,7 +45,7 @@ import { addResource, type NewResourceSettings } from '../resources/add-resource
 import { resourceChartId } from '../states.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { addGroup } from './create-group.ts';
-import { checkClusterSetupPermission, checkServiceAccountCredentials } from './service-account.ts';
+import { checkServiceAccountCredentials, checkUserCanSetUpNode } from './service-account.ts';
 
 export interface CreateCluster extends SourceComputerFields {
   readonly type: 'createCluster';
@@ -101,7 +101,7 @@ function validateCreateCluster(world: World, command: CommandPayload<CreateClust
       ),
     () =>
       rejectIf(domain.toLowerCase() !== world.directory.domain.toLowerCase(), 'domain.unknown', { domain }),
-    () => checkClusterSetupPermission(world, from, node),
+    () => checkUserCanSetUpNode(world, from, node),
     () => rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),
     () =>
       rejectIf(
@@ -118,7 +118,7 @@ function validateCreateCluster(world: World, command: CommandPayload<CreateClust
         'analysis.failed',
         { node },
       ),
-    () => rejectIf(!isValidAddress(address), 'address.invalid', { address }),
+    () => rejectIf(!isValidUnicastAddress(address), 'address.invalid', { address }),
     () =>
       rejectIf(nicForAddress(world, node, address) === undefined, 'address.wrongSubnet', {
         address,

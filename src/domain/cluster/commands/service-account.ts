@@ -19,6 +19,6 @@ export function checkServiceAccountCredentials(world: World, name: string, passw
  * Requires the user to be an administrator of the node (L-47). Workgroup computers pass this check, because
  * the configuration analysis rejects them (L-46).
  */
-export function checkClusterSetupPermission(world: World, from: string, node: string): CheckResult {
+export function checkUserCanSetUpNode(world: World, from: string, node: string): CheckResult {
   return getNodeByName(world, node).domain === null ? null : checkLocalAdmin(world, from, node);
 }

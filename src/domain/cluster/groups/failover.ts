@@ -14,7 +14,7 @@ import { listClusterNodes, quorumResource } from '../members.ts';
 import { listGroupPossibleOwners, listGroupResources } from '../resources/resources.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Group } from '../world.ts';
-import { type FailoverTrigger, selectTargetNodes } from './target-choice.ts';
+import { type FailoverTrigger, selectFailoverCandidates } from './target-choice.ts';
 
 /** Whether the group contains the quorum resource. That group always moves to the quorum owner (P-19). */
 export function isQuorumGroup(world: World, group: Group): boolean {
@@ -62,7 +62,7 @@ export function pickFailoverTarget(tx: Tx, group: Group, situation: FailoverTrig
   const owner = quorumOwner(world);
   if (situation === 'nodeFailure' && isQuorumGroup(world, group))
     return owner !== null && listOperationalMemberIds(world).includes(owner) ? owner : null; // P-19, N-12: even to a paused node
-  const choice = selectTargetNodes({
+  const choice = selectFailoverCandidates({
     situation,
     current: group.owner,
     preferred: group.preferredOwners,

@@ -41,7 +41,7 @@ function nodesAfter(list: readonly NodeId[], current: NodeId): readonly NodeId[]
  * Applies the rules for selecting a group's new owner (P-13 to P-22). This function is pure, so the caller
  * makes any random choice.
  */
-export function selectTargetNodes(input: TargetSelectionInput): TargetSelectionResult {
+export function selectFailoverCandidates(input: TargetSelectionInput): TargetSelectionResult {
   const { situation, preferred, available, repelling } = input;
   const free = available.filter((node) => !repelling.includes(node));
   const candidates = free.length > 0 ? free : available; // P-21: best effort only

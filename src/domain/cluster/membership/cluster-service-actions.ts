@@ -39,7 +39,7 @@ import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
 import { quorumKind } from './quorum-kind.ts';
-import { captureRights, isLogonRejected, missingStartupRights } from './service-logon.ts';
+import { isServicePasswordRejected, missingStartupRights, recordActAsSystemRight } from './service-logon.ts';
 
 const nodeOf = (chartId: string): NodeId => chartId.slice('clussvc:'.length) as NodeId;
 const nameOf = (world: World, node: NodeId): string => world.entities.node[node]?.name ?? node;
@@ -59,7 +59,7 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
     staleConfiguration: node?.staleConfiguration ?? false,
     logsOn:
       node !== undefined &&
-      !isLogonRejected(world, node) &&
+      !isServicePasswordRejected(world, node) &&
       missingStartupRights(world, node).length === 0 &&
       canReachDomainController(world, id),
     joinBarred: joinBarred(world, id) || clockSkewPreventsJoin(world, id),
@@ -177,7 +177,7 @@ function clearStartSwitches(tx: Tx, node: NodeId): void {
 function logonFailed(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   const row = tx.get('node', node);
-  const wrongPassword = isLogonRejected(tx.world, row);
+  const wrongPassword = isServicePasswordRejected(tx.world, row);
   const missing = missingStartupRights(tx.world, row);
   if (!wrongPassword && canReachDomainController(tx.world, node) && missing.length > 0) {
     const account = tx.world.cluster?.serviceAccount ?? '';
@@ -373,7 +373,7 @@ export const clusterServiceMachineSpec: MachineSpec = {
     cleanUp,
   },
   onChange: (tx, chartId, from, to) => {
-    if (to === 'starting') captureRights(tx, nodeOf(chartId));
+    if (to === 'starting') recordActAsSystemRight(tx, nodeOf(chartId));
     if (from !== '')
       tx.emit(
         'node.stateChanged',

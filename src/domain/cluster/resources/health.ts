@@ -7,7 +7,12 @@ import { hasBindingConflict } from '../../exchange/protocol-bindings.ts';
 import { isServiceDisabled } from '../../exchange/protocol-services.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { exceedsKerberosSkew } from '../../windows/clock.ts';
-import { canReachDomainController, isValidAddress, isValidMask, nicHasLink } from '../../windows/network.ts';
+import {
+  canReachDomainController,
+  isValidMask,
+  isValidUnicastAddress,
+  nicHasLink,
+} from '../../windows/network.ts';
 import { portsOfNic } from '../../windows/nic-teams.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
@@ -28,7 +33,7 @@ function addressProblem(world: World, resource: Resource, owner: NodeId): Proble
     resource.parameters.network === undefined
       ? undefined
       : world.entities.network[resource.parameters.network];
-  if (!isValidAddress(resource.parameters.address ?? '')) return 'addressInvalid'; // V-15
+  if (!isValidUnicastAddress(resource.parameters.address ?? '')) return 'addressInvalid'; // V-15
   if (!isValidMask(resource.parameters.mask ?? '')) return 'maskInvalid'; // V-15
   if (network === undefined) return 'networkMissing';
   const nic = findNicOnNetwork(world, owner, network);

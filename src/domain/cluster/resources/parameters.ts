@@ -5,14 +5,14 @@ import { findDiskByLetter, findNetworkByName, rows } from '../../core/tables.ts'
 import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
-import { isValidAddress, isValidMask, networkAddress } from '../../windows/network.ts';
+import { isValidMask, isValidUnicastAddress, networkAddress } from '../../windows/network.ts';
 import { findDiskByLetterOrMountPath, findDiskContainingPath } from '../../windows/volumes.ts';
 import { getActiveNetworkName } from '../network-names.ts';
 import { resourceState } from '../states.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
 import { findMountPointProblem } from './mount-points.ts';
 import type { ParameterValidationInput, ResourceParameterFields } from './parameter-fields.ts';
-import { validateProgramParameters } from './program-checks.ts';
+import { validatePathAndShareParameters } from './program-checks.ts';
 
 type Check = (world: World, input: ParameterValidationInput) => Verdict;
 
@@ -21,7 +21,7 @@ function addressChecks(world: World, { parameters, self }: ParameterValidationIn
   const network = networkName === undefined ? undefined : findNetworkByName(world, networkName);
   return runChecks([
     () =>
-      rejectIf(address !== undefined && !isValidAddress(address), 'address.invalid', {
+      rejectIf(address !== undefined && !isValidUnicastAddress(address), 'address.invalid', {
         address: address ?? '',
       }),
     () => rejectIf(mask !== undefined && !isValidMask(mask), 'mask.invalid', { mask: mask ?? '' }),
@@ -154,11 +154,11 @@ const checks: { readonly [K in ResourceTypeName]?: Check } = {
   'Network Name': nameChecks,
   'Physical Disk': diskChecks,
   'Microsoft Exchange System Attendant': attendantChecks,
-  'File Share': validateProgramParameters,
-  'Print Spooler': validateProgramParameters,
-  'Generic Application': validateProgramParameters,
-  'Generic Service': validateProgramParameters,
-  'Generic Script': validateProgramParameters,
+  'File Share': validatePathAndShareParameters,
+  'Print Spooler': validatePathAndShareParameters,
+  'Generic Application': validatePathAndShareParameters,
+  'Generic Service': validatePathAndShareParameters,
+  'Generic Script': validatePathAndShareParameters,
 };
 
 /** Returns a rejection if the parameters are invalid, or null otherwise. */

@@ -27,7 +27,7 @@ const MAX_SHARE_NAME_LENGTH = 80;
 /**
  * Validates File Share, Print Spooler and generic resource parameters. Omitted ones can be set later (C-4).
  */
-export function validateProgramParameters(
+export function validatePathAndShareParameters(
   _: World,
   { resourceType, parameters }: ParameterValidationInput,
 ): Verdict {

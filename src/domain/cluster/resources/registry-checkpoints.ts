@@ -127,7 +127,7 @@ function replaceRegistry(tx: Tx, node: ComputerNode, values: readonly RegistryVa
  * Sets a registry value and updates any checkpoint that covers it. An existing value keeps the case of its
  * key and name.
  */
-export function writeRegistryValue(tx: Tx, node: ComputerNode, value: RegistryValue): void {
+export function writeRegistryValueAndCheckpoint(tx: Tx, node: ComputerNode, value: RegistryValue): void {
   const before = listAllRegistryValues(node);
   const existing = before.find((one) => sortKeyOf(one) === sortKeyOf(value));
   const canonical = existing === undefined ? value : { ...value, key: existing.key, name: existing.name };

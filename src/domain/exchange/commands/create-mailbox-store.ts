@@ -11,7 +11,7 @@ import {
   checkStorageGroupExists,
   getEvsByName,
   getStorageGroupByName,
-  logPlacementWarnings,
+  logsOnDatabaseDiskWarnings,
   storeRefSchemaFields,
 } from './exchange-support.ts';
 
@@ -68,7 +68,7 @@ export const createMailboxStore: CommandSpec<CreateMailboxStore> = {
     if (!verdict.ok) return verdict;
     return {
       ...verdict,
-      warnings: logPlacementWarnings(getStorageGroupByName(world, server, storageGroup), { database }),
+      warnings: logsOnDatabaseDiskWarnings(getStorageGroupByName(world, server, storageGroup), { database }),
     };
   },
   execute(tx, { server, storageGroup, store, database }) {

@@ -9,7 +9,7 @@ import {
   checkServerManageable,
   getEvsByName,
   getStorageGroupByName,
-  logPlacementWarnings,
+  logsOnDatabaseDiskWarnings,
   storeRefSchemaFields,
 } from './exchange-support.ts';
 
@@ -36,7 +36,7 @@ export const createPublicStore: CommandSpec<CreatePublicStore> = {
     if (!verdict.ok) return verdict;
     return {
       ...verdict,
-      warnings: logPlacementWarnings(getStorageGroupByName(world, server, storageGroup), { database }),
+      warnings: logsOnDatabaseDiskWarnings(getStorageGroupByName(world, server, storageGroup), { database }),
     };
   },
   execute(tx, { server, storageGroup, store, database }) {

@@ -2,7 +2,11 @@ import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { hasServerRole, isLastPublicStore, listStoresUsingPublicStore } from '../server-roles.ts';
+import {
+  hasLastPublicStoreInAdminGroup,
+  hasServerRole,
+  listStoresUsingPublicStore,
+} from '../server-roles.ts';
 import { patchStorageGroup } from '../store-updates.ts';
 import { getDismountReason } from '../stores.ts';
 import type { StoreRefFields } from './exchange-support.ts';
@@ -28,7 +32,10 @@ function checkPublicStoreDeletable(world: World, { server, store }: DeleteStore)
   const users = listStoresUsingPublicStore(world, evs);
   const { administrativeGroup } = evs;
   return (
-    rejectIf(isLastPublicStore(world, evs), 'store.lastPublic', { store, administrativeGroup }) ??
+    rejectIf(hasLastPublicStoreInAdminGroup(world, evs), 'store.lastPublic', {
+      store,
+      administrativeGroup,
+    }) ??
     rejectIf(hasServerRole(world, evs, 'publicFolders'), 'store.holdsFolders', { store }) ??
     rejectIf(users.length > 0, 'store.isDefaultPublic', {
       store,

@@ -10,7 +10,7 @@ import {
   driveLetterOfPath,
   findStorageGroupByName,
   findStoreByName,
-  listDataDriveLetters,
+  listAllowedDataDriveLetters,
   type StoreWithStorageGroup,
   storesOf,
 } from '../stores.ts';
@@ -105,7 +105,7 @@ export const getStoreByName = (
 export function checkDataPath(world: World, server: string, path: string): CheckResult {
   const isAbsolute = /^[A-Za-z]:\\[^"*?<>|/:]+$/.test(path) && !path.endsWith('\\');
   if (!isAbsolute) return rejectedVerdict('path.invalid', { path }) as CheckResult;
-  const letters = listDataDriveLetters(world, getEvsByName(world, server));
+  const letters = listAllowedDataDriveLetters(world, getEvsByName(world, server));
   return rejectIf(!letters.includes(driveLetterOfPath(path)), 'path.notOnServersDisk', {
     path,
     server,
@@ -117,7 +117,7 @@ export function checkDataPath(world: World, server: string, path: string): Check
  * Warns if a database would share a disk with its logs, so that one disk failure would destroy both (A-37).
  * `change` holds the proposed database path or log path.
  */
-export function logPlacementWarnings(
+export function logsOnDatabaseDiskWarnings(
   group: StorageGroup,
   change: { readonly database?: string; readonly logPath?: string },
 ): readonly Reason[] {

@@ -10,8 +10,8 @@ import type { ServerRole } from '../../windows/directory-roles.ts';
 import { listEvssWithResources, ownsMta } from '../exchange-resources.ts';
 import { clearServerRoles } from '../role-changes.ts';
 import {
+  hasLastPublicStoreInAdminGroup,
   hasServerRole,
-  isLastPublicStore,
   listRoleTransferCandidates,
   listStoresUsingPublicStore,
   publicStoreOf,
@@ -56,7 +56,8 @@ function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): CheckR
   const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
   if (others.length === 0) return null;
   const peers = others.filter((other) => sameName(other.administrativeGroup, evs.administrativeGroup));
-  const isLast = peers.length > 0 && publicStoreOf(evs) !== undefined && isLastPublicStore(world, evs);
+  const isLast =
+    peers.length > 0 && publicStoreOf(evs) !== undefined && hasLastPublicStoreInAdminGroup(world, evs);
   if (isLast) return rejectIf(true, 'exchange.lastPublicStore', { evs: evs.name, others: names(peers) });
   for (const [role, reason] of roleReasons) {
     const successors = listRoleTransferCandidates(world, evs, role);

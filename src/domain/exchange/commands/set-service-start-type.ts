@@ -3,7 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import type { ProtocolService, ServiceStartType } from '../../windows/world.ts';
-import { protocolServices, serviceStartTypes } from '../protocol-services.ts';
+import { pop3AndImap4Services, serviceStartTypes } from '../protocol-services.ts';
 
 /** The command to set the startup type of the POP3 or IMAP4 service on one node (E-23). */
 export interface SetServiceStartType {
@@ -22,7 +22,7 @@ export const setServiceStartType: CommandSpec<SetServiceStartType> = {
   schema: () =>
     z.strictObject({
       node: z.string(),
-      service: z.enum(protocolServices),
+      service: z.enum(pop3AndImap4Services),
       startType: z.enum(serviceStartTypes),
     }),
   place: 'Services ▸ service ▸ Properties ▸ General',

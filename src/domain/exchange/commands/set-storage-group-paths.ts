@@ -11,7 +11,7 @@ import {
   checkStoresNotInMaintenance,
   getEvsByName,
   getStorageGroupByName,
-  logPlacementWarnings,
+  logsOnDatabaseDiskWarnings,
   storageGroupRefSchemaFields,
 } from './exchange-support.ts';
 
@@ -53,7 +53,7 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
     const simSeconds = world.timing.moveLogsMs / 1000;
     const warnings = [
       ...databaseMoveWarnings(storageGroup, group.stores),
-      ...logPlacementWarnings(group, { logPath }),
+      ...logsOnDatabaseDiskWarnings(group, { logPath }),
     ];
     return { ...verdict, warnings, simSeconds };
   },

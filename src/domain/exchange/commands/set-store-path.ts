@@ -12,7 +12,7 @@ import {
   getEvsByName,
   getStorageGroupByName,
   getStoreByName,
-  logPlacementWarnings,
+  logsOnDatabaseDiskWarnings,
   storeRefSchemaFields,
 } from './exchange-support.ts';
 
@@ -47,7 +47,7 @@ export const setStorePath: CommandSpec<SetStorePath> = {
     const { store: row, group } = getStoreByName(world, server, storageGroup, store);
     return {
       ...verdict,
-      warnings: [...databaseMoveWarnings(store, [row]), ...logPlacementWarnings(group, { database })],
+      warnings: [...databaseMoveWarnings(store, [row]), ...logsOnDatabaseDiskWarnings(group, { database })],
       simSeconds: databaseMoveMs(world, row) / 1000,
     };
   },

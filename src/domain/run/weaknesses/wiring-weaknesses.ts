@@ -4,7 +4,7 @@ import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } fr
 import type { World } from '../../core/world.ts';
 import { listLivePowerFeeds, listPlugTargets } from '../../hardware/devices.ts';
 import type { CableKind } from '../../hardware/world.ts';
-import { storagePathCount, storagePorts } from '../../windows/storage.ts';
+import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listCriticalDisks } from './critical-resources.ts';
 import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
@@ -81,7 +81,7 @@ export const singlePowerFeedWeakness: WeaknessSpec = {
 function findPathShortfall(world: World, { id, device }: ComputerNode): readonly [number, number] {
   const counts = listCriticalDisks(world).map((disk) => {
     const array = world.entities.disk[disk]?.array ?? 'dev:';
-    const possible = Math.min(2, storagePorts(world, device).length, storagePorts(world, array).length);
+    const possible = Math.min(2, fcAndScsiPorts(world, device).length, fcAndScsiPorts(world, array).length);
     return [storagePathCount(world, id, disk), possible] as const;
   });
   return counts.find(([count, possible]) => count < possible) ?? [0, 0];
@@ -107,7 +107,7 @@ export const singleStoragePathWeakness: WeaknessSpec = {
       const [after, possible] = findPathShortfall(next, node);
       return after >= possible || after > count;
     };
-    const free = storagePorts(world, node.device).filter(
+    const free = fcAndScsiPorts(world, node.device).filter(
       (port) => findCableAtPort(world, port) === undefined,
     );
     return findCablingFix(world, free, helps);

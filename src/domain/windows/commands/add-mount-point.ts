@@ -1,9 +1,9 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { recordVolumeWrite } from '../shared-volumes.ts';
+import { mountAndWriteVolume } from '../shared-volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
-import { checkDiskAccessible, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
+import { checkDiskManageable, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
 import { checkMountPath, resolveMountPoint } from './mount-support.ts';
 
 export interface AddMountPoint {
@@ -26,7 +26,7 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
   prompt: 'mountvol <path> <volume>',
   query(world, { node, disk, path }) {
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.mountedAt !== undefined, 'mount.alreadyMounted', {
@@ -42,6 +42,6 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
       volume: { ...assertDefined(volume ?? undefined), mountedAt: resolveMountPoint(tx.world, path) },
     });
     tx.emit('volume.mounted', id, { disk, path: path.trim() });
-    recordVolumeWrite(tx, getNodeByName(tx.world, node).id, id);
+    mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, id);
   },
 };

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { isValidAddress } from '../../core/addresses.ts';
+import { isValidUnicastAddress } from '../../core/addresses.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
@@ -33,7 +33,7 @@ export const addTargetPortal: CommandSpec<AddTargetPortal> = {
   query: (world, { node, address }) =>
     runChecks([
       () => checkNodeRunning(world, node),
-      () => rejectIf(!isValidAddress(address), 'address.invalid', { address }),
+      () => rejectIf(!isValidUnicastAddress(address), 'address.invalid', { address }),
       () =>
         rejectIf(initiatorOf(getNodeByName(world, node)).portals.includes(address), 'iscsi.portalKnown', {
           node,

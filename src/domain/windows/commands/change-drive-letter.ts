@@ -2,10 +2,10 @@ import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
-import { recordVolumeWrite } from '../shared-volumes.ts';
+import { mountAndWriteVolume } from '../shared-volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
-  checkDiskAccessible,
+  checkDiskManageable,
   checkDriveLetterAvailable,
   concurrentAccessWarnings,
   exchangeDriveLetterWarnings,
@@ -36,7 +36,7 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
   prompt: 'diskpart: assign letter=<letter>',
   query(world, { node, disk, letter }) {
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
       () => checkDriveLetterAvailable(world, letter, disk),
     ]);
@@ -50,7 +50,7 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
     tx.patch('disk', id, {
       volume: { ...assertDefined(volume ?? undefined), letter: normalizeDriveLetter(letter) },
     });
-    recordVolumeWrite(tx, getNodeByName(tx.world, node).id, id);
+    mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, id);
     dismountStoresWithMissingPaths(tx);
   },
 };

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { isUsableHostAddress, isValidAddress, isValidMask, sameSubnet } from '../../core/addresses.ts';
+import { isUsableHostAddress, isValidMask, isValidUnicastAddress, sameSubnet } from '../../core/addresses.ts';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findAddressOwner } from '../address-conflicts.ts';
@@ -27,7 +27,7 @@ export interface ConfigureConnection {
 }
 
 /** Whether the text is a valid DNS or WINS server address. The loopback address is allowed (W-31). */
-const isValidServerAddress = (text: string): boolean => isValidAddress(text) || text === '127.0.0.1';
+const isValidServerAddress = (text: string): boolean => isValidUnicastAddress(text) || text === '127.0.0.1';
 
 function checkNameServers({ dns, wins = [] }: ConfigureConnection): CheckResult {
   const invalidDns = dns.find((server) => !isValidServerAddress(server));
@@ -41,7 +41,7 @@ function checkNameServers({ dns, wins = [] }: ConfigureConnection): CheckResult 
 /** Checks that any additional addresses are unique, are valid, and accompany a static primary address. */
 function checkAdditionalAddresses({ address: first, moreAddresses = [] }: ConfigureConnection): CheckResult {
   const invalid = moreAddresses.find(
-    ({ address, mask }) => !isValidAddress(address) || !isUsableHostAddress(address, mask),
+    ({ address, mask }) => !isValidUnicastAddress(address) || !isUsableHostAddress(address, mask),
   );
   const invalidMask = moreAddresses.find(({ mask }) => !isValidMask(mask));
   return (
@@ -66,9 +66,10 @@ function checkTcpIpSettings(command: ConfigureConnection): CheckResult {
     );
   }
   const isGatewayValid =
-    gateway === '' || (isValidAddress(gateway) && gateway !== address && sameSubnet(gateway, address, mask));
+    gateway === '' ||
+    (isValidUnicastAddress(gateway) && gateway !== address && sameSubnet(gateway, address, mask));
   return (
-    rejectIf(!isValidAddress(address), 'address.invalid', { address }) ??
+    rejectIf(!isValidUnicastAddress(address), 'address.invalid', { address }) ??
     rejectIf(!isValidMask(mask), 'mask.invalid', { mask }) ??
     rejectIf(!isUsableHostAddress(address, mask), 'address.invalid', { address }) ??
     rejectIf(!isGatewayValid, 'gateway.invalid', { gateway }) ??

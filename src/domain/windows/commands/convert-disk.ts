@@ -3,11 +3,11 @@ import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { recordVolumeWrite } from '../shared-volumes.ts';
+import { mountAndWriteVolume } from '../shared-volumes.ts';
 import { volumeDisplayName } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
-  checkDiskAccessible,
+  checkDiskManageable,
   checkNotBeingFormatted,
   checkNotClusterDisk,
   concurrentAccessWarnings,
@@ -51,7 +51,7 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
   query(world, command) {
     const { node, disk, to } = command;
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
       () => checkNotClusterDisk(world, node, disk),
       () => checkNotBeingFormatted(world, disk),
@@ -74,6 +74,6 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
         disk,
       },
     );
-    if (before.volume !== null) recordVolumeWrite(tx, getNodeByName(tx.world, node).id, before.id);
+    if (before.volume !== null) mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, before.id);
   },
 };

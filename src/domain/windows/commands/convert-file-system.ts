@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { recordVolumeWrite } from '../shared-volumes.ts';
+import { mountAndWriteVolume } from '../shared-volumes.ts';
 import { volumeDisplayName } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
-  checkDiskAccessible,
+  checkDiskManageable,
   checkNotBeingFormatted,
   checkNotClusterDisk,
   concurrentAccessWarnings,
@@ -28,7 +28,7 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
   prompt: 'convert <letter>: /fs:ntfs',
   query(world, { node, disk }) {
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
       () => checkNotBeingFormatted(world, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
@@ -47,6 +47,6 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
       disk,
       volume: volumeDisplayName(tx.world, getDiskByNumber(tx.world, disk)),
     });
-    recordVolumeWrite(tx, getNodeByName(tx.world, node).id, id);
+    mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, id);
   },
 };

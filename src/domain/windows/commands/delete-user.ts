@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { isBuiltInAccount } from '../accounts.ts';
+import { isBuiltInAdministrator } from '../accounts.ts';
 import type { SourceComputerFields } from './directory-support.ts';
 import {
   checkAccountExists,
@@ -28,7 +28,8 @@ export const deleteUser: CommandSpec<DeleteUser> = {
     runChecks([
       () => checkDomainAdmin(world, origin),
       () => checkAccountExists(world, name),
-      () => rejectIf(isBuiltInAccount(getAccountByName(world, name)), 'account.builtIn', { account: name }),
+      () =>
+        rejectIf(isBuiltInAdministrator(getAccountByName(world, name)), 'account.builtIn', { account: name }),
       () =>
         rejectIf(isLastExchangeFullAdmin(world, name), 'exchange.lastFullAdministrator', { account: name }),
     ]),

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { eraseVolumeContents } from '../shared-volumes.ts';
 import { volumeDisplayName } from '../volumes.ts';
 import {
-  checkDiskAccessible,
+  checkDiskManageable,
   checkNotBeingFormatted,
   checkNotClusterDisk,
   concurrentAccessWarnings,
@@ -26,7 +26,7 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
   prompt: 'diskpart: delete volume',
   query(world, { node, disk }) {
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
       () => checkNotBeingFormatted(world, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),

@@ -36,7 +36,7 @@ function hasStorageAdapter(world: World, node: ComputerNode): boolean {
  * Checks that Disk Management on this computer can modify the disk. Windows must be running and the disk must
  * be visible. A cluster disk must also be mounted on this node.
  */
-export function checkDiskAccessible(world: World, nodeName: string, number: number): CheckResult {
+export function checkDiskManageable(world: World, nodeName: string, number: number): CheckResult {
   const rejection = checkNodeRunning(world, nodeName);
   if (rejection !== null) return rejection;
   const node = assertDefined(findNodeByName(world, nodeName));

@@ -6,13 +6,13 @@ import type { JobId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { eraseVolumeContents, recordNewVolumeWrite } from '../shared-volumes.ts';
+import { eraseVolumeContents, mountAndWriteNewVolume } from '../shared-volumes.ts';
 import { findDiskResource, isDiskVisible } from '../storage.ts';
 import { volumeDisplayName } from '../volumes.ts';
 import type { JobOf } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
-  checkDiskAccessible,
+  checkDiskManageable,
   checkDriveLetterAvailable,
   checkNotBeingFormatted,
   checkNotClusterDisk,
@@ -81,7 +81,7 @@ export const formatVolume: CommandSpec<FormatVolume> = {
   query(world, command) {
     const { node, disk } = command;
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
       () => checkNotClusterDisk(world, node, disk),
       () => checkNotBeingFormatted(world, disk),
@@ -143,6 +143,6 @@ export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string |
     volume: volumeDisplayName(tx.world, tx.get('disk', disk.id)),
     label,
   });
-  recordNewVolumeWrite(tx, job.node, disk.id);
+  mountAndWriteNewVolume(tx, job.node, disk.id);
   return null;
 }

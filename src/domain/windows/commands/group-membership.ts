@@ -9,7 +9,7 @@ import { findAccountByName, listDomainAccounts } from '../accounts.ts';
 import { canReachDomainController } from '../network.ts';
 import { type DomainGroup, domainAdministratorGroups, localAdministratorsGroup } from '../principals.ts';
 import {
-  domainGroupsOf,
+  domainAdministratorGroupsOf,
   isLocalUser,
   isPrincipal,
   localAdministrators,
@@ -82,7 +82,9 @@ function validateLocalChange(world: World, command: GroupCommand, node: string, 
 }
 
 function isLastMember(world: World, group: DomainGroup, account: string): boolean {
-  const groupMembers = listDomainAccounts(world).filter((row) => domainGroupsOf(row).includes(group));
+  const groupMembers = listDomainAccounts(world).filter((row) =>
+    domainAdministratorGroupsOf(row).includes(group),
+  );
   return groupMembers.length === 1 && groupMembers.every((row) => sameName(row.name, account));
 }
 
@@ -97,7 +99,7 @@ function validateDomainChange(world: World, command: GroupCommand, isAdding: boo
     () => checkAccountExists(world, account),
     () =>
       checkMembershipChange(
-        domainGroupsOf(getAccountByName(world, account)).includes(group),
+        domainAdministratorGroupsOf(getAccountByName(world, account)).includes(group),
         isAdding,
         account,
         group,
@@ -114,7 +116,7 @@ function setLocalMembership(tx: Tx, name: string, account: string, isAdding: boo
 }
 
 function setDomainMembership(tx: Tx, row: Account, group: DomainGroup, isAdding: boolean): void {
-  const others = domainGroupsOf(row).filter((other) => other !== group);
+  const others = domainAdministratorGroupsOf(row).filter((other) => other !== group);
   const groups = domainAdministratorGroups.filter(
     (name) => others.includes(name) || (isAdding && name === group),
   );

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { checkDiskAccessible, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
+import { checkDiskManageable, concurrentAccessWarnings, getDiskByNumber } from './disk-support.ts';
 
 export interface InitialiseDisk {
   readonly type: 'initialiseDisk';
@@ -17,7 +17,7 @@ export const initialiseDisk: CommandSpec<InitialiseDisk> = {
   place: 'Disk Management ▸ disk ▸ Initialize Disk',
   query(world, { node, disk }) {
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).initialised, 'disk.alreadyInitialised', { disk }),
     ]);
     return verdict.ok ? { ...verdict, warnings: concurrentAccessWarnings(world, node, disk) } : verdict;

@@ -11,7 +11,7 @@ import { findDiskResource, listNodesWithDiskMounted } from '../storage.ts';
 import type { ComputerNode } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
-  checkDiskAccessible,
+  checkDiskManageable,
   checkNotBeingFormatted,
   exchangeDriveLetterWarnings,
   getDiskByNumber,
@@ -69,7 +69,7 @@ export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
   prompt: 'mountvol <letter>: /d',
   query(world, { node, disk }) {
     const verdict = runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
       () => checkHasDriveLetter(world, node, disk),
       () => checkNotBeingFormatted(world, disk),

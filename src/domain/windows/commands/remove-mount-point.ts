@@ -3,7 +3,7 @@ import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
 import { mountPath } from '../volumes.ts';
-import { checkDiskAccessible, getDiskByNumber } from './disk-support.ts';
+import { checkDiskManageable, getDiskByNumber } from './disk-support.ts';
 
 export interface RemoveMountPoint {
   readonly type: 'removeMountPoint';
@@ -20,7 +20,7 @@ export const removeMountPoint: CommandSpec<RemoveMountPoint> = {
   prompt: 'mountvol <path> /d',
   query: (world, { node, disk }) =>
     runChecks([
-      () => checkDiskAccessible(world, node, disk),
+      () => checkDiskManageable(world, node, disk),
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.mountedAt === undefined, 'mount.notMounted', { disk }),
     ]),

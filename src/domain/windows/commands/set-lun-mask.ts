@@ -3,7 +3,7 @@ import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
-import { storagePorts } from '../storage.ts';
+import { fcAndScsiPorts } from '../storage.ts';
 import { checkNodeExists, getNodeByName } from './computer-checks.ts';
 import { findDiskByNumber, getDiskByNumber } from './disk-support.ts';
 
@@ -19,7 +19,7 @@ function checkMaskingAvailable(world: World, disk: number): CheckResult {
   const array = world.entities.device[getDiskByNumber(world, disk).array];
   const supportsMasking =
     array !== undefined &&
-    storagePorts(world, array.id).every((port) => world.entities.port[port]?.portKind !== 'scsi');
+    fcAndScsiPorts(world, array.id).every((port) => world.entities.port[port]?.portKind !== 'scsi');
   return (
     rejectIf(!supportsMasking, 'disk.noMasking', { disk }) ??
     rejectIf(array !== undefined && !isDeviceOn(world, array.id), 'device.notOn', {

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { isUsableHostAddress, isValidAddress, isValidMask } from '../../core/addresses.ts';
+import { isUsableHostAddress, isValidMask, isValidUnicastAddress } from '../../core/addresses.ts';
 import { assertDefined, type CheckResult, portIdSchema, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
@@ -41,7 +41,7 @@ export const setPortalAddress: CommandSpec<SetPortalAddress> = {
   query: (world, { port, address, mask }) =>
     runChecks([
       () => checkPortalConfigurable(world, port),
-      () => rejectIf(!isValidAddress(address), 'address.invalid', { address }),
+      () => rejectIf(!isValidUnicastAddress(address), 'address.invalid', { address }),
       () => rejectIf(!isValidMask(mask), 'mask.invalid', { mask }),
       () => rejectIf(!isUsableHostAddress(address, mask), 'address.invalid', { address }),
       () => {

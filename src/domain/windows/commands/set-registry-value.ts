@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { writeRegistryValue } from '../../cluster/resources/registry-checkpoints.ts';
+import { writeRegistryValueAndCheckpoint } from '../../cluster/resources/registry-checkpoints.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findCanonicalRegistryKey } from '../registry.ts';
@@ -57,7 +57,7 @@ export const setRegistryValue: CommandSpec<SetRegistryValue> = {
   execute(tx, { node, key, name, valueType, data }) {
     const row = getNodeByName(tx.world, node);
     const text = valueType === 'REG_DWORD' ? `0x${Number(data).toString(16)}` : data;
-    writeRegistryValue(tx, row, { key, name, valueType, data: text });
+    writeRegistryValueAndCheckpoint(tx, row, { key, name, valueType, data: text });
     tx.emit('registry.valueSet', row.id, { node: row.name, key, name });
   },
 };

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { UserRight } from '../principals.ts';
-import { localAdministratorsGroup, userRights } from '../principals.ts';
+import { localAdministratorsGroup, simulatedUserRights } from '../principals.ts';
 import { isPrincipal, listUserRightHolders, normalizePrincipalName } from '../security.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import { checkLocalAdmin } from './permission-checks.ts';
@@ -40,7 +40,7 @@ export const setUserRight: CommandSpec<SetUserRight> = {
   schema: () =>
     z.strictObject({
       node: z.string().check(z.minLength(1)),
-      right: z.enum(userRights),
+      right: z.enum(simulatedUserRights),
       account: z.string(),
       granted: z.boolean(),
     }),

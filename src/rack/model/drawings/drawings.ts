@@ -68,9 +68,9 @@ const room = {
 } as const satisfies Readonly<Record<string, () => SvgDrawing>>;
 
 /** The name of a room fixture, such as a rack section or a ceiling light. */
-export type RoomDrawingName = keyof typeof room;
+export type RoomFixtureName = keyof typeof room;
 
-export const ROOM_DRAWING_NAMES = Object.keys(room) as readonly RoomDrawingName[];
+export const ROOM_FIXTURE_NAMES = Object.keys(room) as readonly RoomFixtureName[];
 
 /** The names of all device models that have a drawing. */
 export const MODELS_WITH_DRAWINGS: readonly string[] = Object.keys(models);
@@ -83,7 +83,7 @@ export function getModelHeightUnits(model: string): number | undefined {
   return models[model]?.units;
 }
 
-export function getRoomDrawing(name: RoomDrawingName): SvgDrawing {
+export function getRoomFixtureDrawing(name: RoomFixtureName): SvgDrawing {
   return getOrCreate(drawings, name, room[name]);
 }
 
@@ -113,7 +113,7 @@ export function getModelAnchors(model: string, side: RackSide): DrawingAnchors |
 }
 
 /** Returns the rear view of a model as SVG markup, or undefined if the model has no drawing. */
-export function renderDeviceSvg(model: string): string | undefined {
+export function renderDeviceRearSvg(model: string): string | undefined {
   const drawn = getDeviceDrawing(model, 'rear');
   return drawn === undefined ? undefined : serializeSvg(drawn);
 }

@@ -8,12 +8,12 @@ import {
 } from '../../../../src/consoles/backup/backup-model.ts';
 import { groupByStartMenuFolder } from '../../../../src/consoles/desktop/desktop-menu.ts';
 import {
+  getKeyPressResult,
   initialSetupState,
   isSelectionMissing,
   keysByPage,
   listAsrBackupSets,
   listAsrSetsWithFloppy,
-  pressKey,
   type SetupState,
 } from '../../../../src/consoles/text-mode-setup/setup-pages.ts';
 import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
@@ -64,23 +64,25 @@ describe('text-mode Setup', () => {
   });
 
   it('starts ASR with F2, prompts for the floppy disk and media, and goes back with F3', () => {
-    expect(pressKey(initialSetupState, 'enter')).toEqual(at('welcome'));
-    expect(pressKey(at('welcome'), 'f2')).toEqual(at('floppy'));
-    expect(pressKey(at('floppy'), 'enter')).toBeNull();
+    expect(getKeyPressResult(initialSetupState, 'enter')).toEqual(at('welcome'));
+    expect(getKeyPressResult(at('welcome'), 'f2')).toEqual(at('floppy'));
+    expect(getKeyPressResult(at('floppy'), 'enter')).toBeNull();
     expect(isSelectionMissing(at('floppy'))).toBe(true);
     expect(isSelectionMissing(at('floppy', { floppy: 1 }))).toBe(false);
-    expect(pressKey(at('floppy', { floppy: 1 }), 'enter')).toEqual(at('media', { floppy: 1 }));
-    expect(pressKey(at('media', { floppy: 1 }), 'enter')).toBeNull();
-    expect(pressKey(at('media', { floppy: 1, media: 1 }), 'enter')).toBe('begin');
-    expect(pressKey(at('media', { floppy: 1 }), 'f3')).toEqual(at('floppy', { floppy: 1 }));
-    expect(pressKey(at('welcome'), 'enter')).toEqual(at('install'));
-    expect(pressKey(at('install'), 'enter')).toBe('begin');
+    expect(getKeyPressResult(at('floppy', { floppy: 1 }), 'enter')).toEqual(at('media', { floppy: 1 }));
+    expect(getKeyPressResult(at('media', { floppy: 1 }), 'enter')).toBeNull();
+    expect(getKeyPressResult(at('media', { floppy: 1, media: 1 }), 'enter')).toBe('begin');
+    expect(getKeyPressResult(at('media', { floppy: 1 }), 'f3')).toEqual(at('floppy', { floppy: 1 }));
+    expect(getKeyPressResult(at('welcome'), 'enter')).toEqual(at('install'));
+    expect(getKeyPressResult(at('install'), 'enter')).toBe('begin');
   });
 
   it("accepts only the keys listed in each page's status line", () => {
-    expect(pressKey(initialSetupState, 'f2')).toBeNull();
+    expect(getKeyPressResult(initialSetupState, 'f2')).toBeNull();
     for (const [page, keys] of Object.entries(keysByPage))
       for (const key of keys)
-        expect(pressKey(at(page as SetupState['page'], { floppy: 1, media: 1 }), key)).not.toBeNull();
+        expect(
+          getKeyPressResult(at(page as SetupState['page'], { floppy: 1, media: 1 }), key),
+        ).not.toBeNull();
   });
 });

@@ -44,7 +44,7 @@ import {
   type NewResourceFields,
   type NewResourcePageId,
   newResourceWizardSpec,
-  withDependentFields,
+  withDerivedResourceFields,
 } from '../../../../src/consoles/cluster-administrator/model/new-resource.ts';
 import { reduceWizard, validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { createBareClusterRun, createCommandQuery, createPreClusterRun } from './cluster-fixtures.ts';
@@ -369,11 +369,13 @@ describe('New Resource (U-24, U-26)', () => {
 
   it('clears dependencies when the group changes and suggests a data directory on the selected disk', () => {
     expect(listDependencyOptions(world, 'Disk Group 1')).toEqual(['Disk S:']);
-    const withDisk = { ...start, ...withDependentFields(world, start, { dependsOn: ['Disk S:'] }) };
+    const withDisk = { ...start, ...withDerivedResourceFields(world, start, { dependsOn: ['Disk S:'] }) };
     expect(withDisk.dataDirectory).toBe('S:\\Exchsrvr');
-    expect(withDependentFields(world, withDisk, { group: 'Cluster Group' })).toMatchObject({ dependsOn: [] });
+    expect(withDerivedResourceFields(world, withDisk, { group: 'Cluster Group' })).toMatchObject({
+      dependsOn: [],
+    });
     const own = { ...withDisk, dataDirectory: 'S:\\Mail' };
-    expect(withDependentFields(world, own, { dependsOn: [] })).not.toHaveProperty('dataDirectory');
+    expect(withDerivedResourceFields(world, own, { dependsOn: [] })).not.toHaveProperty('dataDirectory');
   });
 
   it('sends only the parameters for the selected resource type', () => {

@@ -9,10 +9,10 @@ import {
 } from '../../../../src/consoles/exchange-setup/prerequisites.ts';
 import {
   buildExchangeSetupCommand,
-  emptySetupForm,
+  defaultExchangeSetupForm,
   getActionLabelKey,
+  getCompletionMessageKey,
   getInstallLabelKey,
-  getNextStepMessageKey,
   isInstallAction,
   listSetupActions,
   type SetupAction,
@@ -32,7 +32,7 @@ import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
 
 describe('component selection', () => {
   it('installs both components for Typical and the selected ones for Custom', () => {
-    const custom = withSetupAction(emptySetupForm, 'custom');
+    const custom = withSetupAction(defaultExchangeSetupForm, 'custom');
     const less = withComponentSelection(custom, 'messaging', false);
     expect(less.chosen).toEqual(['systemManagement']);
     expect(withSetupAction(less, 'typical').chosen).toEqual(['messaging', 'systemManagement']);
@@ -48,23 +48,26 @@ describe('component selection', () => {
 
 describe('Setup actions', () => {
   it('map to the corresponding commands', () => {
-    expect(buildExchangeSetupCommand(withSetupAction(emptySetupForm, 'forestPrep'), 'NODE1')).toEqual({
+    expect(
+      buildExchangeSetupCommand(withSetupAction(defaultExchangeSetupForm, 'forestPrep'), 'NODE1'),
+    ).toEqual({
       type: 'prepareForest',
       node: 'NODE1',
     });
-    expect(buildExchangeSetupCommand(withSetupAction(emptySetupForm, 'domainPrep'), 'NODE1')).toEqual({
+    expect(
+      buildExchangeSetupCommand(withSetupAction(defaultExchangeSetupForm, 'domainPrep'), 'NODE1'),
+    ).toEqual({
       type: 'prepareDomain',
       node: 'NODE1',
     });
-    expect(buildExchangeSetupCommand(withSetupAction(emptySetupForm, 'remove'), 'NODE1')).toEqual({
+    expect(buildExchangeSetupCommand(withSetupAction(defaultExchangeSetupForm, 'remove'), 'NODE1')).toEqual({
       type: 'removeExchange',
       node: 'NODE1',
     });
     const offered = listSetupActions(undefined);
-    expect(offered.filter((action) => isInstallAction(withSetupAction(emptySetupForm, action)))).toEqual([
-      'typical',
-      'custom',
-    ]);
+    expect(
+      offered.filter((action) => isInstallAction(withSetupAction(defaultExchangeSetupForm, action))),
+    ).toEqual(['typical', 'custom']);
   });
 
   it('include Remove if Exchange is installed, and Upgrade for Exchange 2000 (E-71, E-77)', () => {
@@ -91,11 +94,11 @@ describe('Setup actions', () => {
       ...world,
       entities: { ...world.entities, evs: servers },
     });
-    expect(getNextStepMessageKey(worldWithServers({}))).toBe('completionNext');
-    expect(getNextStepMessageKey(worldWithServers({ [evs.id]: { ...evs, version: '2000' } }))).toBe(
+    expect(getCompletionMessageKey(worldWithServers({}))).toBe('completionNext');
+    expect(getCompletionMessageKey(worldWithServers({ [evs.id]: { ...evs, version: '2000' } }))).toBe(
       'completionUpgrade',
     );
-    expect(getNextStepMessageKey(world)).toBe('completionCarries');
+    expect(getCompletionMessageKey(world)).toBe('completionCarries');
   });
 
   it('check only the Active Directory prerequisites for ForestPrep and DomainPrep', () => {
@@ -150,7 +153,7 @@ describe('prerequisites', () => {
   it('cover the rejections that the engine returns for an unprepared server', () => {
     const room = new RackRoomFixture().boot();
     const reasonOf = (node: string) => {
-      const verdict = room.query(buildExchangeSetupCommand(emptySetupForm, node));
+      const verdict = room.query(buildExchangeSetupCommand(defaultExchangeSetupForm, node));
       return verdict.ok ? null : verdict.reason;
     };
     expect(reasonOf('NODE2')).toBe('exchange.noPrerequisites');

@@ -29,7 +29,7 @@ import {
 import {
   buildCreateMailboxStoreCommand,
   buildCreateStorageGroupCommand,
-  streamingPath,
+  getStreamingFilePath,
 } from '../../../../src/consoles/exchange-system-manager/store-forms.ts';
 import {
   createTreeLocation,
@@ -275,7 +275,7 @@ describe('dialog defaults', () => {
     const inside = buildCreateMailboxStoreCommand(updated, second, node, 'A/B: "all"');
     expect(inside.database).toBe('T:\\Exchsrvr\\Storage Group 2\\AB all.edb');
     expect(session.query(buildCreateMailboxStoreCommand(updated, second, node)).ok).toBe(true);
-    expect(streamingPath('T:\\x\\Sales.EDB')).toBe('T:\\x\\Sales.stm');
+    expect(getStreamingFilePath('T:\\x\\Sales.EDB')).toBe('T:\\x\\Sales.stm');
   });
 });
 

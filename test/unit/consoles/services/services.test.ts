@@ -4,7 +4,7 @@ import { minutes, seconds } from '#kernel';
 import { getServiceEntry, installedServices } from '../../../../src/consoles/services/service-catalog.ts';
 import { checkServiceAction } from '../../../../src/consoles/services/service-controls.ts';
 import {
-  buildStartServiceCommand,
+  buildStartIfClusterService,
   type ServiceRow,
   serviceRows,
 } from '../../../../src/consoles/services/service-rows.ts';
@@ -138,16 +138,16 @@ describe('Start and Stop', () => {
   });
 
   it('pass start parameters to the command', () => {
-    expect(buildStartServiceCommand('cluster', 'NODE1', ' ')).toEqual({
+    expect(buildStartIfClusterService('cluster', 'NODE1', ' ')).toEqual({
       type: 'startClusterService',
       node: 'NODE1',
     });
-    expect(buildStartServiceCommand('cluster', 'NODE1', ' /fixquorum ')).toEqual({
+    expect(buildStartIfClusterService('cluster', 'NODE1', ' /fixquorum ')).toEqual({
       type: 'startClusterService',
       node: 'NODE1',
       switches: '/fixquorum',
     });
-    expect(buildStartServiceCommand('dns', 'NODE1', '')).toBeNull();
+    expect(buildStartIfClusterService('dns', 'NODE1', '')).toBeNull();
   });
 
   it('explain why a service cannot be started or stopped', () => {

@@ -3,7 +3,7 @@ import { exchangePrerequisiteComponents } from '#domain';
 import {
   buildInstallComponentsCommand,
   componentGroups,
-  hasAllComponents,
+  hasAllExchangePrerequisites,
   toggleComponent,
 } from '../../../../src/consoles/windows-components/component-choice.ts';
 import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
@@ -22,8 +22,8 @@ describe('Windows component selection', () => {
 
   it('detects when all components are installed', () => {
     const room = new RackRoomFixture();
-    expect(hasAllComponents(room.node('NODE1'))).toBe(true);
-    expect(hasAllComponents(room.node('NODE2'))).toBe(false);
+    expect(hasAllExchangePrerequisites(room.node('NODE1'))).toBe(true);
+    expect(hasAllExchangePrerequisites(room.node('NODE2'))).toBe(false);
     expect(buildInstallComponentsCommand('NODE2', ['smtp'])).toEqual({
       type: 'installWindowsComponents',
       node: 'NODE2',

@@ -1,7 +1,7 @@
 import { beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { type Command, listUserRightHolders, localAdministrators } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
-import { createLocalAdminCommandFactory } from '../../../../src/consoles/computer-management/local-groups.ts';
+import { createAdminMembershipCommandBuilder } from '../../../../src/consoles/computer-management/local-groups.ts';
 import {
   getAdministratorPassword,
   initialLogonForm,
@@ -13,7 +13,10 @@ import {
   listUserRightRows,
 } from '../../../../src/consoles/local-security-policy/user-rights.ts';
 import { buildMembershipCommands } from '../../../../src/consoles/shared/member-changes.ts';
-import { domainPrincipals, parsePrincipal } from '../../../../src/consoles/shared/principals.ts';
+import {
+  listAccountsAndAdminGroups,
+  toStoredPrincipalName,
+} from '../../../../src/consoles/shared/principals.ts';
 import {
   buildDelegationCommands,
   withDelegation,
@@ -73,18 +76,22 @@ beforeAll(async () => {
 
 describe('member lists', () => {
   it('send additions before removals', () => {
-    const changes = buildMembershipCommands(['a', 'b'], ['b', 'c'], createLocalAdminCommandFactory('NODE2'));
+    const changes = buildMembershipCommands(
+      ['a', 'b'],
+      ['b', 'c'],
+      createAdminMembershipCommandBuilder('NODE2'),
+    );
     expect(changes).toEqual([
       { type: 'addToGroup', group: 'Administrators', account: 'c', node: 'NODE2' },
       { type: 'removeFromGroup', group: 'Administrators', account: 'a', node: 'NODE2' },
     ]);
-    expect(buildMembershipCommands(['a'], ['a'], createLocalAdminCommandFactory('NODE2'))).toEqual([]);
+    expect(buildMembershipCommands(['a'], ['a'], createAdminMembershipCommandBuilder('NODE2'))).toEqual([]);
   });
 
   it("update the local Administrators group and an account's group memberships", () => {
     const before = localAdministrators(run.world, node());
     const after = [...before.filter((name) => name !== 'clussvc'), 'Schema Admins'];
-    executeAll(buildMembershipCommands(before, after, createLocalAdminCommandFactory('NODE2')));
+    executeAll(buildMembershipCommands(before, after, createAdminMembershipCommandBuilder('NODE2')));
     expect(localAdministrators(run.world, node())).toEqual(after);
     executeAll(
       buildMembershipCommands(
@@ -97,7 +104,7 @@ describe('member lists', () => {
     expect(run.try(createMembershipCommandFactory('clussvc')('Print Operators', true))).toMatchObject({
       ok: false,
     });
-    expect(domainPrincipals(run.world)).toEqual([
+    expect(listAccountsAndAdminGroups(run.world)).toEqual([
       'Administrator',
       'clussvc',
       'Domain Admins',
@@ -112,8 +119,8 @@ describe('member lists', () => {
     expect(row('debugPrograms')?.holders).toBe('Administrators');
     const before = listUserRightHolders(run.world, node(), 'actAsSystem');
     const after = [
-      parsePrincipal(run.world, 'administrators'),
-      parsePrincipal(run.world, 'CORP\\ADMINISTRATOR'),
+      toStoredPrincipalName(run.world, 'administrators'),
+      toStoredPrincipalName(run.world, 'CORP\\ADMINISTRATOR'),
     ];
     executeAll(buildMembershipCommands(before, after, createUserRightCommandFactory('NODE2', 'actAsSystem')));
     expect(row('actAsSystem')?.holders).toBe('Administrators,CORP\\Administrator');

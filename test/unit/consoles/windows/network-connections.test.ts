@@ -18,7 +18,7 @@ import { findFailedRepairStep } from '../../../../src/consoles/network-connectio
 import {
   buildConfigureConnectionCommand,
   createTcpipForm,
-  isChanged,
+  differsFromAdapter,
   listStaticAddresses,
   prefillMask,
   type TcpipForm,
@@ -240,10 +240,10 @@ describe('TCP/IP property sheet', () => {
       wins: ['10.1.0.12', '10.1.0.10'],
       netbios: false,
     });
-    expect(isChanged(form, connectionOf(room))).toBe(true);
+    expect(differsFromAdapter(form, connectionOf(room))).toBe(true);
     room.execute(buildConfigureConnectionCommand(form, 'NODE1', 'nic1'));
     expect(createTcpipForm(connectionOf(room))).toEqual({ ...form, name: 'Public' });
-    expect(isChanged(createTcpipForm(connectionOf(room)), connectionOf(room))).toBe(false);
+    expect(differsFromAdapter(createTcpipForm(connectionOf(room)), connectionOf(room))).toBe(false);
     room.execute(buildConfigureConnectionCommand({ ...form, wins: [] }, 'NODE1', 'nic1'));
     expect(connectionOf(room)).not.toHaveProperty('wins');
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import {
-  selectTargetNodes,
+  selectFailoverCandidates,
   type TargetSelectionResult,
 } from '../../../../src/domain/cluster/groups/target-choice.ts';
 import {
@@ -46,7 +46,7 @@ const toNodeIds = (nodes: readonly string[]): readonly NodeName[] =>
 
 function selectTarget(input: FailoverTargetInput): TargetSelectionResult {
   const { cluster, preferred, available, repelling } = input;
-  return selectTargetNodes({
+  return selectFailoverCandidates({
     situation: input.situation,
     current: `node:${input.current}`,
     nodes: toNodeIds(cluster),

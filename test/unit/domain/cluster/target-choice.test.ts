@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import {
-  selectTargetNodes,
+  selectFailoverCandidates,
   type TargetSelectionInput,
 } from '../../../../src/domain/cluster/groups/target-choice.ts';
 
@@ -18,7 +18,7 @@ function selectTargets(overrides: Partial<TargetSelectionInput>): string {
     repelling: [],
     ...overrides,
   };
-  const answer = selectTargetNodes(input);
+  const answer = selectFailoverCandidates(input);
   if (answer.kind === 'none') return 'none';
   return (answer.kind === 'node' ? [answer.node] : answer.nodes).map((node) => node.slice(5)).join('');
 }

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { isValidAddress, isValidMask, networkAddress } from '#domain';
+import { isValidMask, isValidUnicastAddress, networkAddress } from '#domain';
 import { isUsableHostAddress, sameSubnet } from '../../../../src/domain/core/addresses.ts';
 
 describe('IP address handling', () => {
   it.each(['10.1.0.11', '1.0.0.1', '223.255.255.254', '192.168.0.255'])('accepts %s', (text) => {
-    expect(isValidAddress(text)).toBe(true);
+    expect(isValidUnicastAddress(text)).toBe(true);
   });
 
   it.each([
@@ -21,7 +21,7 @@ describe('IP address handling', () => {
     '224.0.0.1',
     '1e1.0.0.1',
   ])('rejects "%s"', (text) => {
-    expect(isValidAddress(text)).toBe(false);
+    expect(isValidUnicastAddress(text)).toBe(false);
   });
 
   it.each(['255.0.0.0', '255.255.0.0', '255.255.255.252', '128.0.0.0'])(

@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest';
 import {
   type Command,
   defaultPortRule,
+  failedOwaConnectionFraction,
   hostsForPort,
-  lostWebTrafficFraction,
   type NlbHost,
   type NlbPortAction,
   nlbHostStatus,
@@ -50,7 +50,7 @@ const states = (session: Session) => {
   const { nlb } = world;
   return nlb?.hosts.map((one) => nlbHostStatus(world, nlb, one)) ?? [];
 };
-const share = (session: Session) => lostWebTrafficFraction(session.frame().world);
+const share = (session: Session) => failedOwaConnectionFraction(session.frame().world);
 
 /** Returns a converged NLB cluster that contains both servers. */
 function balanced(): Session {

@@ -10,7 +10,7 @@ import {
   findResourceByName,
   listUserRightHolders,
   localAdministrators,
-  missingServiceRights,
+  missingClusterServiceRights,
   resourceState,
 } from '#domain';
 import { minutes } from '#kernel';
@@ -76,7 +76,7 @@ describe('the Cluster service account on a node', () => {
         'Domain Admins',
         'clussvc',
       ]);
-      expect(missingServiceRights(run.world, node(name))).toEqual([]);
+      expect(missingClusterServiceRights(run.world, node(name))).toEqual([]);
     }
     expect(listUserRightHolders(run.world, node(), 'logOnAsService')).toEqual(['clussvc']);
     expect(listUserRightHolders(run.world, node(), 'backUpFiles')).toEqual(['Administrators', 'clussvc']);
@@ -100,9 +100,9 @@ describe('the Cluster service account on a node', () => {
 
   it('inherits rights from the Administrators group', () => {
     run.do(setRight('backUpFiles', false));
-    expect(missingServiceRights(run.world, node())).toEqual([]);
+    expect(missingClusterServiceRights(run.world, node())).toEqual([]);
     run.do(setRight('backUpFiles', false, 'Administrators'));
-    expect(missingServiceRights(run.world, node())).toEqual(['backUpFiles']);
+    expect(missingClusterServiceRights(run.world, node())).toEqual(['backUpFiles']);
     restartService();
     expect(service()).not.toBe('up');
   });
@@ -151,7 +151,7 @@ describe('the Cluster service account on a node', () => {
     run.do({ type: 'addNode', node: 'NODE2', password: 'Str0ng!pass' });
     run.wait(minutes(5));
     expect(service()).toBe('up');
-    expect(missingServiceRights(run.world, node())).toEqual([]);
+    expect(missingClusterServiceRights(run.world, node())).toEqual([]);
   });
 });
 

@@ -14,7 +14,7 @@ import {
 } from './touched-fields.ts';
 import { ShowValidationContext } from './wizard-error.tsx';
 
-export interface WizardContentProps {
+export interface WizardValidationScopeProps {
   readonly box: RefObject<HTMLDivElement | null>;
   readonly titleId: string;
   /** Whether the user pressed Next on this page while it was disabled. */
@@ -23,7 +23,12 @@ export interface WizardContentProps {
 }
 
 /** Wraps a wizard page's fields and tracks which ones the user has touched. It is remounted for each page. */
-export function WizardContent({ box, titleId, wasTried, children }: WizardContentProps): ReactNode {
+export function WizardValidationScope({
+  box,
+  titleId,
+  wasTried,
+  children,
+}: WizardValidationScopeProps): ReactNode {
   const touched = useRef(new Set<Element>());
   const [showValidation, setShowValidation] = useState(false);
   const updateValidation = () => {

@@ -8,7 +8,7 @@ import { confirmableCommandBuilders, type ServerDialogProps, type ServerDialogRe
 import { ReportDialog } from './report-dialog.tsx';
 
 /** Renders the dialog for the selected menu command. */
-export function ServerDialog({
+export function ServerActionDialog({
   kind,
   ...props
 }: ServerDialogProps & {

@@ -8,7 +8,7 @@ export interface TextLine {
   readonly tone?: 'warning' | 'error' | undefined;
 }
 
-export interface LineListProps {
+export interface LogLineListProps {
   readonly label: string;
   /** The language of the lines, if it differs from the page language. */
   readonly language?: string;
@@ -30,7 +30,7 @@ const END_TOLERANCE_PX = 8;
  * An append-only list of selectable monospace lines. It follows the newest line unless the user has scrolled
  * up or selected a line. It is memoized because long logs are expensive to render.
  */
-export const LineList = memo(function LineList(props: LineListProps): ReactNode {
+export const LogLineList = memo(function LogLineList(props: LogLineListProps): ReactNode {
   const { lines, selectedId, wraps } = props;
   const box = useRef<HTMLDivElement>(null);
   const onScroll = useAutoScroll(box, selectedId === null);

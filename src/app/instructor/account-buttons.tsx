@@ -10,7 +10,7 @@ import { useInstructorApi } from './instructor-api.ts';
  * Buttons for changing the instructor's password and signing out. `onToken` receives the new session token,
  * which is empty after signing out.
  */
-export function AccountMenu({ onToken }: { readonly onToken: (token: string) => void }) {
+export function AccountButtons({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
   const [state, setState] = useState<'idle' | 'editing' | 'changed'>('idle');

@@ -6,7 +6,7 @@ import type { Exam, QuestionBank } from '#exam';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
-import { Loading } from '../shell/loading.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { usePromise } from '../shell/use-promise.ts';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
@@ -22,14 +22,14 @@ import { StartPage } from './start-page.tsx';
 import './exam.css';
 
 /** Shows a self-administered exam's start page, the attempt in progress, or an earlier result. */
-export function ExamScreen(props: { readonly examId: string; readonly page: readonly string[] }) {
+export function LocalExamScreen(props: { readonly examId: string; readonly page: readonly string[] }) {
   const { examId } = props;
   const [number, part = null] = props.page;
   const { storage } = useServices();
   const record = usePromise(() => openExamRecord(storage, examId), examId);
   if (number !== undefined && number !== 'room')
     return <Finished examId={examId} number={number} part={part} />;
-  if (record === null) return <Loading />;
+  if (record === null) return <LoadingScreen />;
   return <CurrentAttempt key={examId} examId={examId} record={record} isInLab={number === 'room'} />;
 }
 
@@ -40,7 +40,7 @@ function Finished(props: { readonly examId: string; readonly number: string; rea
     const evidence = await readExamEvidence(storage, number);
     return { evidence, bank: evidence === null ? stock : await loadBankForGradedExam(evidence) };
   }, number);
-  if (found === null) return <Loading />;
+  if (found === null) return <LoadingScreen />;
   const { evidence, bank } = found;
   const exam = bank.exams.find(({ id }) => id === examId);
   if (exam === undefined || evidence?.exam.id !== examId) return <Missing />;
@@ -62,7 +62,7 @@ function CurrentAttempt(props: {
     async () => (running === null ? stock : loadBankForRunningExam(running)),
     `${running?.sitting.seed}`,
   );
-  if (bank === null) return <Loading />;
+  if (bank === null) return <LoadingScreen />;
   const exam = bank.exams.find(({ id }) => id === examId);
   if (exam === undefined) return <Missing />;
   if (running === null) return <StartPage exam={exam} record={record} />;

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import type { MenuEntry } from './menu-model.ts';
 import { useContextMenu } from './use-context-menu.tsx';
 
-export interface ContextMenuProps {
+export interface ContextMenuAreaProps {
   readonly entries: readonly MenuEntry[];
   /** The menu's accessible name. Defaults to "Context menu". */
   readonly label?: string;
@@ -11,7 +11,7 @@ export interface ContextMenuProps {
 }
 
 /** An area with a context menu. Lists and trees have their own `contextMenu` prop instead. */
-export function ContextMenu({ entries, label, children, className }: ContextMenuProps): ReactNode {
+export function ContextMenuArea({ entries, label, children, className }: ContextMenuAreaProps): ReactNode {
   const { props, menu } = useContextMenu(() => entries, label);
   return (
     <div className={className} {...props}>

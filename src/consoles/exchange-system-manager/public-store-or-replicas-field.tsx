@@ -48,7 +48,7 @@ export function useDefaultPublicStore({
 }
 
 /** Selects a mailbox store's default public folder store, or shows a public folder store's replica status. */
-export function PublicFolderField({
+export function PublicStoreOrReplicasField({
   evs,
   store,
   world,

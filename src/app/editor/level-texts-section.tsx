@@ -4,7 +4,7 @@ import type { DraftText } from './draft.ts';
 import { EditorSection } from './section.tsx';
 
 /** Edits the texts that the trainee reads before and after a run. */
-export function StorySection() {
+export function LevelTextsSection() {
   const { t } = useTranslation('editor');
   return (
     <EditorSection id="story" title={t('story.title')}>

@@ -9,7 +9,7 @@ import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useExamEnvironment } from './exam-environment.ts';
 
 /** Shows the current task, the task navigation and the exit controls. */
-export function TasksPage(props: {
+export function CurrentTaskPage(props: {
   readonly attempt: ExamAttempt;
   readonly task: ExamTask;
   readonly time: ReactNode;

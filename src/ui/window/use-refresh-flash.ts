@@ -11,7 +11,7 @@ export function flashLists(window: Element | null): void {
 }
 
 /** Returns the handler for a window's Refresh command (F5). */
-export function useRefresh(): () => void {
+export function useRefreshFlash(): () => void {
   const window = useWindowElement();
   return useCallback(() => flashLists(window), [window]);
 }

@@ -12,7 +12,7 @@ type Step = string | number;
  * Checks the rules for `level.yaml` that the schema cannot express: unique and known names, ports, cables,
  * rack positions, objective order, variants and faults.
  */
-export function checkReferences(level: LevelFile, errors: LevelErrorCollector): void {
+export function checkLevelConsistency(level: LevelFile, errors: LevelErrorCollector): void {
   const at = (...steps: Step[]): LevelValuePath => ['level', ...steps];
   checkNames(level, errors, at);
   checkRackPositions(level, errors, at);

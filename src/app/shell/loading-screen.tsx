@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 
 /** A placeholder shown while a screen loads. */
-export function Loading() {
+export function LoadingScreen() {
   const { t } = useTranslation('app');
   return (
     <main className="app-screen app-loading" tabIndex={-1}>

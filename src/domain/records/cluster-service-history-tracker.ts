@@ -13,7 +13,7 @@ const memberStates: readonly string[] = ['up', 'paused', 'stopping'];
  * node is a member, and how often it has started. Call {@link before} and {@link after} for each event, so
  * that both startup and clean shutdown events are logged. A power loss ends logging immediately.
  */
-export class ClusterServiceTracker {
+export class ClusterServiceHistoryTracker {
   readonly node: string;
   /** Whether the service can currently write to its log. */
   writes: boolean;

@@ -10,7 +10,7 @@ const unitFactors = { duration: 60, size: 1_024 } as const;
  * Suggests a correction for a malformed duration, size or time of day, or returns null. For example, `1,5GB`
  * becomes `1536MB` and `9:00` becomes `09:00`.
  */
-export function suggestValue(format: string, found: string): string | null {
+export function suggestFormatCorrection(format: string, found: string): string | null {
   const text = found.trim().toLowerCase();
   if (format === 'span') return /^\d+,\d+(?:ms|s|m|h|d)$/.test(text) ? text.replace(',', '.') : null;
   if (format === 'timeOfDay') {

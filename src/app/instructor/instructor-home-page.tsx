@@ -12,7 +12,7 @@ import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { useStore } from '../store/external-store.ts';
-import { AccountMenu } from './account-menu.tsx';
+import { AccountButtons } from './account-buttons.tsx';
 import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
 import { useInstructorApi } from './instructor-api.ts';
 
@@ -20,7 +20,7 @@ import { useInstructorApi } from './instructor-api.ts';
 const RETENTION_MS = 30 * 24 * 3_600_000;
 
 /** Lists the server's classes and exam sessions, with forms for creating new ones. */
-export function ClassList({ onToken }: { readonly onToken: (token: string) => void }) {
+export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
   const [classes, setClasses] = useState<readonly ClassRecord[] | null>(null);
@@ -56,7 +56,7 @@ export function ClassList({ onToken }: { readonly onToken: (token: string) => vo
           <h1 ref={heading} tabIndex={-1}>
             {t('trainer.title')}
           </h1>
-          <AccountMenu onToken={onToken} />
+          <AccountButtons onToken={onToken} />
         </header>
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">

@@ -1,4 +1,4 @@
 import type { DeviceId, PortId } from '#domain';
 
 /** A port or power button that can be located in the rack room. */
-export type RackTarget = PortId | { readonly power: DeviceId };
+export type PortOrPowerButton = PortId | { readonly power: DeviceId };

@@ -2,7 +2,7 @@ import type { AttemptResult, Seat } from '#classroom';
 import type { Database } from './sql.ts';
 
 /** Verified results of class attempts. The first result stored for an attempt is permanent. */
-export class ResultStore {
+export class AttemptResultStore {
   private readonly database: Database;
 
   constructor(database: Database) {

@@ -3,7 +3,7 @@ import { useServices } from '../services/services.ts';
 import { type RunRecord, readLatestRuns } from '../store/runs.ts';
 
 /** Returns each level's latest run, newest first, or null while they are loading. */
-export function useSavedRuns(): readonly RunRecord[] | null {
+export function useLatestRuns(): readonly RunRecord[] | null {
   const { storage } = useServices();
   const [runs, setRuns] = useState<readonly RunRecord[] | null>(null);
   useEffect(() => {

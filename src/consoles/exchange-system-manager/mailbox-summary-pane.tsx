@@ -7,14 +7,14 @@ import { Button, GroupBox, ProgressBar } from '#ui';
 import type { ManagerDialogRequest } from './manager-menu.ts';
 import type { TreeLocation } from './tree-location.ts';
 
-export interface MailboxesPageProps {
+export interface MailboxSummaryPaneProps {
   readonly world: World;
   readonly place: TreeLocation;
   readonly open: (dialog: ManagerDialogRequest) => void;
 }
 
 /** Shows a store's mailbox count, buttons for moving mailboxes and the progress of its latest move. */
-export function MailboxesPage({ world, place, open }: MailboxesPageProps): ReactNode {
+export function MailboxSummaryPane({ world, place, open }: MailboxSummaryPaneProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const evs = findEvsByName(world, place.server);
   const store = evs === undefined ? undefined : findStoreByName(evs, place.storageGroup, place.store)?.store;

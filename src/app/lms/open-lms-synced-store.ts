@@ -2,7 +2,7 @@ import {
   type LmsPackageConfig,
   parseSuspendData,
   ScormConnection,
-  type ScormHost,
+  type ScormPageEnvironment,
   serializeSuspendData,
 } from '#lms';
 import { createStore } from '../store/external-store.ts';
@@ -21,7 +21,7 @@ const SEND_EVERY_MS = 30_000;
 const CHECK_TIMEOUT_MS = 10_000;
 
 /** Connects to the LMS and returns the current attempt's store, which reports its changes to the LMS. */
-export async function connectToLms(lmsPackage: LmsPackageConfig): Promise<KeyValueStore> {
+export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<KeyValueStore> {
   const connection = ScormConnection.open(
     window,
     lmsPackage.version,
@@ -83,7 +83,7 @@ function stateOf(connection: ScormConnection | null): LmsStatus['line'] {
   return connection.isSending ? 'sending' : 'arrived';
 }
 
-function browserHost(onStatusChange: () => void): ScormHost {
+function browserHost(onStatusChange: () => void): ScormPageEnvironment {
   return {
     now: () => performance.now(),
     schedule(ms, callback) {

@@ -6,7 +6,7 @@ import { Button, CheckBox, GroupBox, MessageBox } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 
-export interface AccessPageProps {
+export interface SslSettingsPageProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;
   readonly node: string;
@@ -20,7 +20,7 @@ export interface AccessPageProps {
  * The HTTP virtual server's Access tab, which sets whether SSL is required, shows which nodes have a
  * certificate and can install one on this node (E-75).
  */
-export function AccessPage(props: AccessPageProps): ReactNode {
+export function SslSettingsPage(props: SslSettingsPageProps): ReactNode {
   const { evs, world, node, commands, requiresSsl, onChange, children } = props;
   const { t } = useTranslation('consoles-esm');
   const [isConfirming, setConfirming] = useState(false);

@@ -9,7 +9,7 @@ const views = [
 ] as const;
 
 /** The bottom navigation bar on narrow screens. */
-export function TabBar({
+export function MobileTabBar({
   view,
   onView,
 }: {

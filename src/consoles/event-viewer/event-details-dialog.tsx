@@ -13,7 +13,7 @@ import { EventReferenceDialog } from './event-reference.tsx';
 import { findAdjacentEvent } from './event-rows.ts';
 import { adviceText, descriptionText, meaningText } from './event-text.ts';
 
-export interface EventDetailsProps {
+export interface EventDetailsDialogProps {
   readonly event: WindowsEvent;
   /** The events in display order, used by the Previous and Next buttons. */
   readonly events: readonly WindowsEvent[];
@@ -28,7 +28,7 @@ export interface EventDetailsProps {
 /**
  * Shows an event's description, meaning and advice, with links to adjacent events and the event reference.
  */
-export function EventDetails(props: EventDetailsProps): ReactNode {
+export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
   const { event, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [isReference, setReference] = useState(false);
@@ -98,7 +98,7 @@ function EventHelp({ event }: { readonly event: WindowsEvent }): ReactNode {
   return open && <Button onPress={() => open(topic)}>{t('viewer.details.help')}</Button>;
 }
 
-function EventProperties({ event, node, domain, startsAtMs }: EventDetailsProps): ReactNode {
+function EventProperties({ event, node, domain, startsAtMs }: EventDetailsDialogProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const facts: LabelValuePairs = [
     [t('viewer.column.date'), formatDate(startsAtMs, event.at, currentLanguage().tag)],
@@ -120,7 +120,7 @@ function Arrow({
   events,
   onShow,
   direction,
-}: EventDetailsProps & { direction: Direction }): ReactNode {
+}: EventDetailsDialogProps & { direction: Direction }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const adjacent = findAdjacentEvent(events, event.id, direction);
   return (
