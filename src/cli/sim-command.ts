@@ -60,7 +60,10 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
     .option('--objective <id>', 'run only the scenarios for this exam objective')
     .option('--trace', 'print every event')
     .addOption(json())
-    .addHelpText('after', '\nExit codes: 0 = all scenarios passed, 1 = at least one scenario failed, 2 = invalid file.')
+    .addHelpText(
+      'after',
+      '\nExit codes: 0 = all scenarios passed, 1 = at least one scenario failed, 2 = invalid file.',
+    )
     .action(async (paths: string[], options: ScenarioOptions) => {
       const { runScenarioCommand } = await import('./scenario.ts');
       invocation.exitCode = runScenarioCommand(paths, options, invocation.output);

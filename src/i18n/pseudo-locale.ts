@@ -81,7 +81,7 @@ export function pseudoLocalizeText(english: string, others: readonly string[] = 
   return `[${accented.join('')}${padding(targetLength - plainTextLength(text))}]`;
 }
 
-/** Pseudo-localizes a message tree. `others` contains the same tree in the other languages. */
+/** Pseudo-localizes a message tree. Each message is padded to its longest translation in `others`. */
 export function pseudoLocalizeTree(english: MessageTree, others: readonly MessageTree[] = []): MessageTree {
   const out: Record<string, string | MessageTree> = {};
   for (const [key, value] of Object.entries(english)) {

@@ -70,7 +70,7 @@ function checkDependencies(world: World, command: CreateResource): CheckResult {
   const group = getGroupByName(world, command.group);
   const depends = dependenciesOf(world, command);
   const outsideGroup = depends.find((row) => row.group !== group.id);
-  // E-11: the System Attendant depends on every disk of its group.
+  // Reject a System Attendant that does not depend on every disk in its group (E-11).
   const disks = rows(world, 'resource').filter(
     (row) => row.group === group.id && row.resourceType === 'Physical Disk',
   );
