@@ -16,6 +16,6 @@ export const idleEngineBenchmark: BenchSection = {
           return session.frame().world;
         });
     });
-    return dayRows('Idle day in level 1', cost, { baselines: 1.25, speed: 20_000 });
+    return dayRows('Idle day in level 1', cost, { baselines: 1.25, speed: 150_000 });
   },
 };

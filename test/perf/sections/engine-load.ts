@@ -26,8 +26,8 @@ export const engineLoadBenchmark: BenchSection = {
     const idle = measureCost(() => () => playIdleDay(cluster, advanceWorldTo));
     const busy = measureCost(() => () => playBusyDay(cluster));
     return [
-      ...dayRows('Idle day on 8 nodes', idle, { baselines: 0.65, speed: 10_000 }),
-      ...dayRows('Busy day on 8 nodes', busy, { baselines: 13, speed: 2_000 }),
+      ...dayRows('Idle day on 8 nodes', idle, { baselines: 0.65, speed: 250_000 }),
+      ...dayRows('Busy day on 8 nodes', busy, { baselines: 10, speed: 20_000 }),
     ];
   },
 };
