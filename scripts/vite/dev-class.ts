@@ -3,7 +3,7 @@
 import { spawn } from 'node:child_process';
 import { Command } from 'commander';
 import { parsePort } from '../../src/cli/option-parsers.ts';
-import { runProgram } from '../../src/cli/run.ts';
+import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { createStdioOutput } from '../../src/cli/stdio.ts';
 
 const HOST = '127.0.0.1';
@@ -31,7 +31,7 @@ function startVite(): void {
 }
 
 const output = createStdioOutput();
-process.exitCode = await runProgram(
+process.exitCode = await runClusterRoomCli(
   ['class', '--host', HOST, '--port', String(port), '--data', data, '--no-open'],
   {
     ...output,

@@ -2,9 +2,9 @@ import { createHash } from 'node:crypto';
 import type { Plugin, Rolldown } from 'vite';
 import type { TranslationChunkName } from '../../src/i18n/text-parts.ts';
 import {
+  type CanvasWithWebGlContext,
   createWebGlCanvas,
   getClampedPixelRatio,
-  type RoomCanvas,
 } from '../../src/rack/scene/room-canvas.ts';
 import { parseTranslationModuleId } from './translations-plugin.ts';
 
@@ -108,7 +108,7 @@ function textFiles(chunks: readonly Rolldown.OutputChunk[]): RoomFiles['texts'] 
 /** This function is serialized and run in the page, so it cannot refer to anything else in this module. */
 function preloadRackRoom(
   files: RoomFiles,
-  open: (ratio: number) => RoomCanvas | null,
+  open: (ratio: number) => CanvasWithWebGlContext | null,
   ratio: () => number,
 ): void {
   const levelId = /^#\/play\/([^?/]+)/.exec(location.hash)?.[1];

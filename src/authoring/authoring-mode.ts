@@ -11,7 +11,7 @@ import {
   type LevelFileInput,
   type LevelText,
 } from '#levels';
-import { checkSetupSteps } from './check-setup-steps.ts';
+import { findLocatedSetupErrors } from './find-located-setup-errors.ts';
 import type { ParsedLevel } from './level-files.ts';
 
 /**
@@ -67,7 +67,7 @@ export function compileForAuthoringMode(
   };
   const compiled = compileLevel(modeSources, locate);
   if (!compiled.ok) return compiled;
-  const setupErrors = checkSetupSteps(compiled.value, modeSources, locate);
+  const setupErrors = findLocatedSetupErrors(compiled.value, modeSources, locate);
   if (setupErrors.length > 0) return { ok: false, error: setupErrors };
   const { blunders: _, coach: __, ...playable } = compiled.value;
   return ok({ ...playable, reference: [] });
@@ -104,7 +104,7 @@ function createBuildModeLevel(level: LevelFileInput): unknown {
         .filter((model) => !NOT_ON_SHELF.includes(model) || placed.some((device) => device.model === model))
         .map((model) => ({
           model,
-          disks: deviceModels[model].deviceKind === 'storageArray' ? defaultDiskSizes : [],
+          disks: deviceModels[model].deviceKind === 'storageArray' ? defaultStorageArrayDiskSizes : [],
         })),
     },
     past: {
@@ -122,7 +122,7 @@ function createBuildModeLevel(level: LevelFileInput): unknown {
 }
 
 /** Disk sizes for a storage array from the parts shelf: one quorum disk and one data disk. */
-export const defaultDiskSizes = ['1GB', '100GB'] as const;
+export const defaultStorageArrayDiskSizes = ['1GB', '100GB'] as const;
 
 /**
  * Returns a predicate for devices that cannot be removed: the domain controller, the first server and one

@@ -1,6 +1,6 @@
 import { err, type Result } from '#kernel';
 import { compileLevel, type LevelError, type LevelWithFaultyRuns } from '#levels';
-import { checkSetupSteps } from './check-setup-steps.ts';
+import { findLocatedSetupErrors } from './find-located-setup-errors.ts';
 import { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 
 /**
@@ -24,6 +24,6 @@ export function compileParsedLevel({
   if (problems.length > 0) return err(problems);
   const compiled = compileLevel(sources, locate);
   if (!compiled.ok) return compiled;
-  const setupErrors = checkSetupSteps(compiled.value, sources, locate);
+  const setupErrors = findLocatedSetupErrors(compiled.value, sources, locate);
   return setupErrors.length > 0 ? err(setupErrors) : compiled;
 }

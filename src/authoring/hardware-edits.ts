@@ -1,7 +1,7 @@
 import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { LevelFileInput } from '#levels';
-import { defaultDiskSizes } from './authoring-mode.ts';
+import { defaultStorageArrayDiskSizes } from './authoring-mode.ts';
 
 /** An edit to a level file. An undefined value deletes the entry. */
 export interface LevelEdit {
@@ -46,7 +46,9 @@ export function computeHardwareEdits(world: World, level: LevelFileInput): reado
     ...computeListEdits('disks', existing.disks, ({ array }) => isInstalled(array), [
       ...added
         .filter(({ deviceKind }) => deviceKind === 'storageArray')
-        .flatMap(({ name }) => defaultDiskSizes.map((size) => ({ array: name, number: ++disk, size }))),
+        .flatMap(({ name }) =>
+          defaultStorageArrayDiskSizes.map((size) => ({ array: name, number: ++disk, size })),
+        ),
     ]),
     ...computeListEdits('computers', existing.computers, ({ device }) => isInstalled(device), [
       ...added

@@ -8,7 +8,7 @@ import {
   type ScriptResult,
   type Session,
 } from '#session';
-import { findSetupProblems } from './check-setup-steps.ts';
+import { findSetupProblems } from './find-located-setup-errors.ts';
 import type {
   LevelValidationOptions,
   LevelValidationResult,

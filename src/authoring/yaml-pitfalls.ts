@@ -38,7 +38,11 @@ function findCommentError(text: string, end: number, kind: YamlContentKind): Yam
 }
 
 /** Detects a number split by a comma in a map. YAML parses `{ users: 1,000 }` as two keys. */
-export function findMapCommaError({ key, value }: Pair, before: Pair | null, text: string): YamlError | null {
+export function findCommaSplitNumberInMap(
+  { key, value }: Pair,
+  before: Pair | null,
+  text: string,
+): YamlError | null {
   if (!isScalar(key) || !key.range || before === null || !/^\d/.test(key.source ?? '')) return null;
   const isEmpty = value === null || (isScalar(value) && value.value === null);
   return isEmpty && followsDigitAndComma(text, key.range[0])
@@ -47,7 +51,7 @@ export function findMapCommaError({ key, value }: Pair, before: Pair | null, tex
 }
 
 /** Detects a number split by a comma in a list. YAML parses `[1,5GB]` as two values. */
-export function findListCommaError(item: unknown, before: unknown, text: string): YamlError | null {
+export function findCommaSplitNumberInList(item: unknown, before: unknown, text: string): YamlError | null {
   if (!isScalar(item) || !item.range || !isScalar(before) || typeof before.value !== 'number') return null;
   const isRest = /^(?:\d+[A-Za-z]+|0\d\d)$/.test(item.source ?? '');
   return isRest && followsDigitAndComma(text, item.range[0]) ? createCommaError(before, item, text) : null;

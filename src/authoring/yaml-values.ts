@@ -13,8 +13,8 @@ import { yamlLimits } from '#files';
 import type { YamlContentKind, YamlError } from './yaml-error.ts';
 import {
   findAnchorOffset,
-  findListCommaError,
-  findMapCommaError,
+  findCommaSplitNumberInList,
+  findCommaSplitNumberInMap,
   findUnquotedScalarError,
 } from './yaml-pitfalls.ts';
 
@@ -109,7 +109,7 @@ class ValueReader {
       const key = yamlKeyToString(pair.key);
       const offset = isScalar(pair.key) ? (pair.key.range?.[0] ?? 0) : 0;
       if (entries.has(key)) this.#report({ offset, code: 'yaml.duplicate', params: { key } });
-      this.#report(findMapCommaError(pair, before, this.#text));
+      this.#report(findCommaSplitNumberInMap(pair, before, this.#text));
       entries.set(key, this.read(pair.value, depth + 1));
       before = pair;
     }
@@ -119,7 +119,7 @@ class ValueReader {
 
   #list(list: YAMLSeq, depth: number): unknown {
     return list.items.map((item, index) => {
-      this.#report(findListCommaError(item, list.items[index - 1], this.#text));
+      this.#report(findCommaSplitNumberInList(item, list.items[index - 1], this.#text));
       return this.read(item, depth + 1);
     });
   }

@@ -1,4 +1,4 @@
-import { countAllAffectedUsers, countInServiceUsers, lostUserMs } from '#domain/selectors';
+import { countAllAffectedUsers, countScoredUsers, lostUserMs } from '#domain/selectors';
 import { fullLog, type Session } from '#session';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
@@ -24,7 +24,7 @@ export function getDeskProgress(session: Session): DeskProgress {
   const met = new Set(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
   const open = objectives.find(({ id, after }) => !met.has(id) && after.every((other) => met.has(other)));
   const withoutMail = countAllAffectedUsers(world);
-  const users = countInServiceUsers(world);
+  const users = countScoredUsers(world);
   return {
     now: world.now,
     outcome,

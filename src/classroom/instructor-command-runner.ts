@@ -3,8 +3,8 @@ import { type AdvanceableSession, fullLog, type Session } from '#session';
 import type { InstructorCommand } from './messages.ts';
 import {
   getAppliedCommandNumbers,
-  listScheduledCommands,
-  type ScheduledCommand,
+  type InstructorSimCommand,
+  listInstructorSimCommands,
 } from './scheduled-commands.ts';
 
 /**
@@ -16,7 +16,7 @@ export class InstructorCommandRunner implements AdvanceableSession {
   private readonly getCommands: () => readonly InstructorCommand[];
   private cache: {
     readonly orders: readonly InstructorCommand[];
-    readonly scheduled: readonly ScheduledCommand[];
+    readonly scheduled: readonly InstructorSimCommand[];
   } | null = null;
   /**
    * The numbers of the commands that are already in the log. Null if they must be recomputed, as after a
@@ -62,11 +62,11 @@ export class InstructorCommandRunner implements AdvanceableSession {
     this.advanceTo(this.session.frame().world.now);
   }
 
-  private next(): ScheduledCommand | null {
+  private next(): InstructorSimCommand | null {
     if (this.hasEnded()) return null;
     const orders = this.getCommands();
     if (this.cache?.orders !== orders) {
-      this.cache = { orders, scheduled: listScheduledCommands(orders) };
+      this.cache = { orders, scheduled: listInstructorSimCommands(orders) };
       // Recompute `applied`: after a seat takeover, the log arrives before the instructor commands in it.
       const logged = fullLog(this.session).filter(({ actor }) => actor === 'instructor').length;
       if (this.applied?.size !== logged) this.applied = null;
@@ -77,7 +77,7 @@ export class InstructorCommandRunner implements AdvanceableSession {
     return scheduled.find(({ n, isWithdrawn }) => !isWithdrawn && !applied.has(n)) ?? null;
   }
 
-  private dueTime({ at }: ScheduledCommand): SimTime {
+  private dueTime({ at }: InstructorSimCommand): SimTime {
     return ms(Math.max(this.session.frame().world.now, at));
   }
 

@@ -2,7 +2,7 @@ import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, replaySegment, type Session } from '#session';
 import type { InstructorCommand, LogEntry, VerificationFailure } from './messages.ts';
-import { listScheduledCommands, markCommandApplied } from './scheduled-commands.ts';
+import { listInstructorSimCommands, markCommandApplied } from './scheduled-commands.ts';
 
 /**
  * Replays a trainee's log as it arrives, and checks that each command came from someone entitled to issue it.
@@ -28,7 +28,7 @@ export class LogReplayer {
     orders: readonly InstructorCommand[],
     end: { readonly now: number; readonly hash: string | null },
   ): Result<Session, VerificationFailure> {
-    const commands = listScheduledCommands(orders);
+    const commands = listInstructorSimCommands(orders);
     const unauthorized = entries.find((entry) =>
       entry.actor === 'instructor'
         ? !markCommandApplied(entry, commands, this.applied)

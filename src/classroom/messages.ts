@@ -285,12 +285,12 @@ export const joinRequestSchema = z.strictObject({
 /** Validates the name chosen by a trainee who joined without one. */
 export const seatNameRequestSchema = z.strictObject({ name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH) });
 
-export const passwordRequestSchema = z.strictObject({ password: z.string().check(z.maxLength(100)) });
+export const instructorSignInSchema = z.strictObject({ password: z.string().check(z.maxLength(100)) });
 export const MIN_PASSWORD_LENGTH = 8;
 export const newPasswordSchema = z
   .string()
   .check(z.trim(), z.minLength(MIN_PASSWORD_LENGTH), z.maxLength(100));
-export const passwordChangeSchema = z.extend(passwordRequestSchema, { newPassword: newPasswordSchema });
+export const passwordChangeSchema = z.extend(instructorSignInSchema, { newPassword: newPasswordSchema });
 export const classLockRequestSchema = z.strictObject({ isLocked: z.boolean() });
 /** Validates a list of seat IDs. An empty list selects all seats. */
 export const seatSelectionSchema = z.strictObject({ seats: z.array(id).check(z.maxLength(2000)) });

@@ -3,7 +3,7 @@ import { serializeCanonical } from '#kernel';
 import type { InstructorCommand, LogEntry } from './messages.ts';
 
 /** An instructor command that changes the simulation and is logged, unlike a message or a speed change. */
-export interface ScheduledCommand {
+export interface InstructorSimCommand {
   readonly n: number;
   /** The earliest simulated time at which the command runs. 0 means immediately. */
   readonly at: number;
@@ -24,7 +24,9 @@ export function getCanceledCommandNumbers(orders: readonly InstructorCommand[]):
  * was scheduled earlier. Canceled commands sort last, so that a log entry matches an active command if
  * possible.
  */
-export function listScheduledCommands(orders: readonly InstructorCommand[]): readonly ScheduledCommand[] {
+export function listInstructorSimCommands(
+  orders: readonly InstructorCommand[],
+): readonly InstructorSimCommand[] {
   const withdrawn = getCanceledCommandNumbers(orders);
   return orders
     .flatMap(({ n, at, do: command }) =>
@@ -44,7 +46,7 @@ export function listScheduledCommands(orders: readonly InstructorCommand[]): rea
  */
 export function markCommandApplied(
   { at, command }: Pick<LogEntry, 'at' | 'command'>,
-  commands: readonly ScheduledCommand[],
+  commands: readonly InstructorSimCommand[],
   applied: Set<number>,
 ): boolean {
   const key = serializeCanonical(command);
@@ -56,7 +58,7 @@ export function markCommandApplied(
 /** Returns the numbers of the instructor commands that appear in a log. */
 export function getAppliedCommandNumbers(
   log: readonly LogEntry[],
-  commands: readonly ScheduledCommand[],
+  commands: readonly InstructorSimCommand[],
 ): Set<number> {
   const applied = new Set<number>();
   for (const entry of log) if (entry.actor === 'instructor') markCommandApplied(entry, commands, applied);

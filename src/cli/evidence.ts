@@ -1,14 +1,14 @@
 import { existsSync, statSync } from 'node:fs';
 import {
+  canRegradeWithBank,
   type ExamEvidence,
   type ExamEvidenceMismatch,
   examEvidenceSchema,
   findExamEvidenceMismatches,
   formatCertificateNumber,
   hasValidChecksum,
-  matchesQuestionBank,
   type QuestionBank,
-  wasGradedWith,
+  wasDrawnFromBank,
 } from '#exam';
 import { jsonLimits } from '#files';
 import { findArchivedQuestionBank } from '#released';
@@ -17,7 +17,7 @@ import { replayEvidenceLab } from './evidence-labs.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { readCustomQuestionBank, selectQuestionBank } from './questions/custom-content.ts';
 import { readQuestionBank } from './questions/read-question-bank.ts';
-import { readJsonText } from './text-file.ts';
+import { readJsonFileAsText } from './text-file.ts';
 
 export interface EvidenceCommandOptions {
   readonly key?: string;
@@ -42,7 +42,7 @@ export async function runEvidenceCommand(
   const custom = folder === undefined ? null : readCustomQuestionBank(builtIn, folder);
   if (custom?.ok === false) return reportLevelErrors(output, custom.error);
   const current = selectQuestionBank(evidenceFile.exam.id, builtIn, custom?.value ?? null);
-  const matches = (bank: QuestionBank) => wasGradedWith(evidenceFile, bank);
+  const matches = (bank: QuestionBank) => canRegradeWithBank(evidenceFile, bank);
   const original = matches(current) ? current : await findArchivedQuestionBank(matches);
   const questionBank = original ?? current;
   const signature = checkEvidenceSignature(evidenceFile, expectedKey.value);
@@ -80,7 +80,7 @@ function readEvidence(path: string, output: Output): ExamEvidence | null {
     return null;
   };
   if (!existsSync(path) || !statSync(path).isFile()) return reject('The file was not found.');
-  const text = readJsonText(path, jsonLimits.evidence);
+  const text = readJsonFileAsText(path, jsonLimits.evidence);
   if (!text.ok) {
     reportLevelErrors(output, [text.error]);
     return null;
@@ -122,7 +122,7 @@ function summaryLines(evidenceFile: ExamEvidence, questionBank: QuestionBank): r
     `Tasks           ${sitting.tasks.length - rooms} questions, ${rooms} labs`,
     `Result          ${result.points} points, ${result.isPassed ? 'passed' : 'not passed'}`,
     ...examSessionLines(evidenceFile),
-    ...(matchesQuestionBank(evidenceFile, questionBank)
+    ...(wasDrawnFromBank(evidenceFile, questionBank)
       ? []
       : ['The task selection was not verified because this release has a different question bank.']),
   ];

@@ -1,6 +1,6 @@
 import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
 import { yamlLimits } from '#files';
-import { displayPath, readJsonText } from './text-file.ts';
+import { displayPath, readJsonFileAsText } from './text-file.ts';
 
 /**
  * Reads a JSON file, keeping source locations for error messages. JSON is a subset of YAML, so the YAML
@@ -8,7 +8,7 @@ import { displayPath, readJsonText } from './text-file.ts';
  */
 export function readJsonWithLocations(path: string): YamlFile {
   const file = displayPath(path);
-  const read = readJsonText(path, yamlLimits);
+  const read = readJsonFileAsText(path, yamlLimits);
   if (!read.ok) return createUnreadableYamlFile(file, read.error);
   // Replace no-break spaces, with which text copied from a web page is often indented.
   const text = read.value.replaceAll('\u00a0', ' ').replace(/\r\n?/g, '\n');

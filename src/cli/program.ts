@@ -1,5 +1,5 @@
 #!/usr/bin/env node
-import { runProgram } from './run.ts';
+import { runClusterRoomCli } from './run.ts';
 import { createStdioOutput } from './stdio.ts';
 
-process.exitCode = await runProgram(process.argv.slice(2), createStdioOutput());
+process.exitCode = await runClusterRoomCli(process.argv.slice(2), createStdioOutput());

@@ -6,7 +6,7 @@ import { openAnySave } from '#released';
 import type { Session } from '#session';
 import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 import { type Output, reportLevelErrors, reportUsageError } from './output.ts';
-import { readJsonText } from './text-file.ts';
+import { readJsonFileAsText } from './text-file.ts';
 
 /** Opens a save file from any release. If it is invalid, reports the error and returns null. */
 export async function openSaveOrReport(path: string, output: Output): Promise<Session | null> {
@@ -15,7 +15,7 @@ export async function openSaveOrReport(path: string, output: Output): Promise<Se
     reportUsageError(output, { message: `The file ${JSON.stringify(path)} was not found.`, remedy });
     return null;
   }
-  const text = readJsonText(path);
+  const text = readJsonFileAsText(path);
   if (!text.ok) {
     reportLevelErrors(output, [text.error]);
     return null;

@@ -30,7 +30,7 @@ function rootCommand(invocation: CliInvocation): Command {
 }
 
 /** Runs `cluster-room` and returns the exit code. A server keeps running afterward. */
-export const runProgram = (args: readonly string[], output: Output): Promise<number> =>
+export const runClusterRoomCli = (args: readonly string[], output: Output): Promise<number> =>
   runCliCommand(rootCommand, args, output);
 
 /** Runs `npm run sim` and returns the exit code. */

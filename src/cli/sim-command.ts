@@ -3,7 +3,7 @@ import type { EvidenceCommandOptions } from './evidence.ts';
 import { createIntegerParser, parseDurationMs } from './option-parsers.ts';
 import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
-import type { ItemsCommandOptions } from './questions/items.ts';
+import type { ValidateQuestionsOptions } from './questions/items.ts';
 import type { CliInvocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
 
@@ -92,8 +92,8 @@ function addValidationCommands(sim: Command, invocation: CliInvocation): void {
     .option('--only <id>', 'validate only the specified question')
     .addOption(data())
     .addHelpText('after', '\nExit codes: 0 = success, 1 = incorrect answer key, 2 = invalid file.')
-    .action(async (files: string[], options: ItemsCommandOptions) => {
-      const { runItemsCommand: items } = await import('./questions/items.ts');
+    .action(async (files: string[], options: ValidateQuestionsOptions) => {
+      const { runValidateQuestionsCommand: items } = await import('./questions/items.ts');
       invocation.exitCode = items(files, options, invocation.output);
     });
   sim

@@ -24,7 +24,7 @@ export function fileError(path: string, code: LevelError['code'], params: LevelE
 }
 
 /** Reads a JSON file as text and enforces size and nesting limits. The default limits are those for saves. */
-export function readJsonText(
+export function readJsonFileAsText(
   path: string,
   limits: Parameters<typeof findSizeError>[1] = jsonLimits.save,
 ): Result<string, LevelError> {

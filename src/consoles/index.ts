@@ -1,4 +1,4 @@
-export { ClusterStateView } from './cluster-administrator/cluster-state-view.tsx';
+export { ReadOnlyClusterAdministrator } from './cluster-administrator/read-only-cluster-administrator.tsx';
 export { preloadConsoles } from './consoles.ts';
 export { setInitialConsole } from './desktop/desktop-store.ts';
 export { KvmSwitch, type KvmSwitchProps } from './desktop/server-desktop.tsx';

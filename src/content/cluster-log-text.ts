@@ -69,14 +69,16 @@ export function formatClusterLogMessage(
 }
 
 /** Returns the translation key for the description of a log component. */
-export function clusterLogComponentKey(
+export function clusterLogComponentDescriptionKey(
   component: ClusterLogComponent,
 ): `cluster-log:component.${ClusterLogComponent}` {
   return completeComponents && `cluster-log:component.${component}`;
 }
 
 /** Returns the translation key for the description of a log level. */
-export function clusterLogLevelKey(level: ClusterLogLevel): `cluster-log:meaning.${ClusterLogLevel}` {
+export function clusterLogLevelDescriptionKey(
+  level: ClusterLogLevel,
+): `cluster-log:meaning.${ClusterLogLevel}` {
   return completeLevels && `cluster-log:meaning.${level}`;
 }
 

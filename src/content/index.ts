@@ -1,12 +1,16 @@
 export {
-  localizeAdminGroupNames,
+  localizeAdminGroupParams,
   localizeBuiltInName,
   localizeWindowsPath,
   toCanonicalAccountName,
   toCanonicalWindowsPath,
 } from './built-in-names.ts';
 export { explainClusterLogLine } from './cluster-log-meaning.ts';
-export { clusterLogComponentKey, clusterLogLevelKey, formatClusterLogMessage } from './cluster-log-text.ts';
+export {
+  clusterLogComponentDescriptionKey,
+  clusterLogLevelDescriptionKey,
+  formatClusterLogMessage,
+} from './cluster-log-text.ts';
 export { commandNameKey, describeCommand } from './command-text.ts';
 export {
   describeLevelError,

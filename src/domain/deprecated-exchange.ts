@@ -7,7 +7,7 @@ export {
   countAffectedEvsUsers as usersAffected,
   /** @deprecated */
   countAllAffectedUsers as usersWithoutMail,
-  countInServiceUsers as totalUsers,
+  countScoredUsers as totalUsers,
   /** @deprecated */
   countUnavailableMailboxes as mailboxesMissing,
   /** @deprecated */
@@ -72,6 +72,7 @@ export {
 } from './exchange/exchange-servers.ts';
 export { /** @deprecated */ mailServiceState as mailState } from './exchange/mail-state.ts';
 export {
+  isResourceServiceDisabled as isServiceDisabled,
   /** @deprecated */ pop3AndImap4Services as protocolServices,
   serviceForResourceType as serviceBehind,
 } from './exchange/protocol-services.ts';

@@ -19,6 +19,7 @@ export {
   findLatestAsrSet as newestRecoverySet,
   /** @deprecated */
   hasCompleteAsrSet as hasRecoverySet,
+  listComputerBackups as backupsOf,
   /** @deprecated */
   TAPE_MEDIA as tape,
 } from './windows/backups.ts';
@@ -32,7 +33,7 @@ export {
   /** @deprecated */
   parseTimeOfDaySeconds as secondsOfDay,
   /** @deprecated */
-  secondsAheadOfDomain as secondsAhead,
+  timeOfDayToClockOffsetSeconds as secondsAhead,
   /** @deprecated */
   withLocalTimestamps as byOwnClock,
 } from './windows/clock.ts';
@@ -64,7 +65,8 @@ export {
   /** @deprecated */
   listDiscoveredTargets as knownTargets,
   /** @deprecated */
-  reachablePortals as reachedPortals,
+  listReachableArrayPortals as reachedPortals,
+  listStorageArrayPortals as portalsOf,
   /** @deprecated */
   targetIqn as targetName,
 } from './windows/iscsi.ts';
@@ -78,7 +80,7 @@ export {
   /** @deprecated */
   isNicOperational as nicWorks,
   /** @deprecated */
-  isReachableByUsers as reachesUsers,
+  isNicReachableByUsers as reachesUsers,
   /** @deprecated */
   isWindowsResponsive as windowsAlive,
   /** @deprecated */
@@ -115,6 +117,7 @@ export {
 export {
   /** @deprecated */
   domainAdministratorGroupsOf as groupsOf,
+  domainPrincipalExists as isPrincipal,
   /** @deprecated */
   hasUserRight as hasRight,
   /** @deprecated */

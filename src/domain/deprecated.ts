@@ -29,8 +29,6 @@ export { /** @deprecated */ detectNetworks as detectedNetworks } from './cluster
 export { /** @deprecated */ resolveQuorumChoice as proposedQuorum } from './cluster/analysis/storage.ts';
 export {
   /** @deprecated */
-  arePartitionedOnNetwork as isCut,
-  /** @deprecated */
   canExchangeHeartbeats as canHear,
   /** @deprecated */
   canReachOverNetwork as reachOn,
@@ -44,6 +42,8 @@ export {
   isInterfaceIsolated as isCutOff,
   /** @deprecated */
   isNodeOperational as isServing,
+  /** @deprecated */
+  isSplitByInjectedPartition as isCut,
   /** @deprecated */
   listAgreedMemberIds as agreedMembers,
   /** @deprecated */
@@ -106,11 +106,11 @@ export {
   /** @deprecated */
   interfaceChartId as interfaceChart,
   /** @deprecated */
-  isClusterServiceActive as isActive,
-  /** @deprecated */
   isGroupBusy as groupBusy,
   /** @deprecated */
   isGroupStopping as groupLeaves,
+  /** @deprecated */
+  isRunningAsClusterMember as isActive,
   /** @deprecated */
   resourceChartId as resourceChart,
   /** @deprecated */
@@ -156,11 +156,12 @@ export {
   memoizeByIdentity as keptWith,
 } from './core/tables.ts';
 export { /** @deprecated */ CopyOnWriteTables as OwnTables } from './core/tx.ts';
-export { /** @deprecated */ canIssueCommand as mayGive } from './engine/command-specs.ts';
+export { /** @deprecated */ isCommandAllowedForActor as mayGive } from './engine/command-specs.ts';
 export { /** @deprecated */ createBaseWorld as bareWorld } from './engine/create-world.ts';
 export { /** @deprecated */ advanceWorldTo as drainUntil } from './engine/engine.ts';
 export { /** @deprecated */ currentMigrationTarget as currentRules } from './engine/migrations.ts';
-export { /** @deprecated */ withSourceComputer as atDesk } from './engine/source-computer.ts';
+export { /** @deprecated */ addSourceComputerToCommand as atDesk } from './engine/source-computer.ts';
+export { /** @deprecated */ validateCommand as queryCommand } from './engine/validate-command.ts';
 export {
   /** @deprecated */
   getPortSegmentId as lanSegment,
@@ -181,7 +182,7 @@ export {
   /** @deprecated */
   compatibleCableKinds as cablesInto,
   /** @deprecated */
-  listPlugTargets as plugTargets,
+  evaluatePlugCandidates as plugTargets,
   /** @deprecated */
   recommendCableKind as cableFor,
 } from './hardware/wiring.ts';
@@ -229,7 +230,10 @@ export {
   /** @deprecated */
   faultIdStartedBy as troubleBegunBy,
 } from './run/run-events.ts';
-export { /** @deprecated */ buildScoreReport as scoreReport } from './run/score.ts';
+export {
+  /** @deprecated */ buildScoreReport as scoreReport,
+  getSlaCreditBand as slaBandOf,
+} from './run/score.ts';
 export {
   /** @deprecated */
   getRemedyCommands as remedyOf,

@@ -25,8 +25,8 @@ export {
   type CommandOf,
   type CommandParseError,
   type CommandType,
-  canIssueCommand,
   commandSpecs,
+  isCommandAllowedForActor,
   parseCommand,
 } from './engine/command-specs.ts';
 export { beginRun, createBaseWorld, createWorld } from './engine/create-world.ts';
@@ -37,7 +37,7 @@ export {
   migrateWorld,
   type OldWorld,
 } from './engine/migrations.ts';
-export { queryCommand } from './engine/query-command.ts';
+export { validateCommand } from './engine/validate-command.ts';
 export type * from './engine/world-setup.ts';
 export { clientKinds } from './exchange/client-kinds.ts';
 export type * from './exchange/client-shares.ts';
@@ -55,7 +55,7 @@ export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
 export type * from './run/goal.ts';
 export { listInvariantViolations } from './run/invariants.ts';
 export type * from './run/ledger.ts';
-export { buildScoreReport, type MedalMargins, slaBandOf } from './run/score.ts';
+export { buildScoreReport, getSlaCreditBand, type MedalMargins } from './run/score.ts';
 export type * from './run/score-report.ts';
 export type { RemedyCommand, WeaknessId } from './run/weaknesses/weakness.ts';
 export {

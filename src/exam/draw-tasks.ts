@@ -5,7 +5,10 @@ import type { QuestionBank } from './question-bank.ts';
 import type { ExamQuestion } from './question-schema.ts';
 
 /** Returns the IDs of the case studies for an exam objective. */
-export const listCaseStudyIds = (items: readonly ExamQuestion[], objective: string): readonly string[] => [
+export const listObjectiveCaseStudyIds = (
+  items: readonly ExamQuestion[],
+  objective: string,
+): readonly string[] => [
   ...new Set(items.flatMap((item) => (item.objective === objective && item.study ? [item.study] : []))),
 ];
 
@@ -44,7 +47,7 @@ export function createExamAttempt(
     questions.push(...pickDistinctTopics(shuffled(standalone, seed, objective), count, questions));
   }
   const studies = exam.tasks.flatMap(({ objective, cases: count = 0 }) =>
-    shuffled(listCaseStudyIds(items, objective), seed, `cases of ${objective}`)
+    shuffled(listObjectiveCaseStudyIds(items, objective), seed, `cases of ${objective}`)
       .slice(0, count)
       .flatMap((study) => items.filter((item) => item.study === study).map(toTask)),
   );

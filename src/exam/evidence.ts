@@ -160,7 +160,7 @@ export function findExamEvidenceMismatches(
       kind === 'item' && (evidence.items[id] === undefined || evidence.items[id] !== known.get(id)),
   );
   const found: ExamEvidenceMismatch[] = changed.map(({ id }) => ({ what: 'item', of: id }));
-  if (matchesQuestionBank(evidence, bank))
+  if (wasDrawnFromBank(evidence, bank))
     found.push(...findDrawMismatches(sitting, createExamAttempt(exam, bank, sitting.seed)));
   const limit = getTimeLimitMs(exam) + (evidence.version === 2 ? evidence.held.extraMinutes * 60_000 : 0);
   const end = Math.min(sitting.finishedAt ?? 0, limit);
@@ -179,7 +179,7 @@ export function findExamEvidenceMismatches(
 }
 
 /** Whether a question bank has the exam rules and the answer keys that the evidence was graded with. */
-export function wasGradedWith(evidence: ExamEvidence, { exams, items }: QuestionBank): boolean {
+export function canRegradeWithBank(evidence: ExamEvidence, { exams, items }: QuestionBank): boolean {
   const exam = exams.find(({ id }) => id === evidence.exam.id);
   return (
     exam !== undefined &&
@@ -191,7 +191,7 @@ export function wasGradedWith(evidence: ExamEvidence, { exams, items }: Question
 }
 
 /** Whether the tasks were drawn from this question bank. If not, the draw cannot be reproduced. */
-export const matchesQuestionBank = (evidence: ExamEvidence, bank: QuestionBank): boolean =>
+export const wasDrawnFromBank = (evidence: ExamEvidence, bank: QuestionBank): boolean =>
   evidence.stock === hashOfBank(bank);
 
 const pointsOf = ({ points }: ExamResult): string => String(points);

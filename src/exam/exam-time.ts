@@ -22,7 +22,7 @@ export function getElapsedOnResume(
 /**
  * Advances the exam timer and applies an action. At the time limit, the exam ends and the action is ignored.
  */
-export function advanceExam(
+export function advanceTimerAndApplyAction(
   current: ElapsedExamTime & { readonly sitting: ExamAttempt },
   exam: Pick<Exam, 'minutes'>,
   time: ElapsedExamTime,

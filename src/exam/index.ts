@@ -1,5 +1,5 @@
 export * from './answer.ts';
-export { createExamAttempt, listCaseStudyIds } from './draw-tasks.ts';
+export { createExamAttempt, listObjectiveCaseStudyIds } from './draw-tasks.ts';
 export * from './evidence.ts';
 export * from './exam-attempt.ts';
 export * from './exam-schema.ts';

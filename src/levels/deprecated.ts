@@ -4,13 +4,13 @@ export { /** @deprecated */ findDeviceModel as deviceModel } from './device-mode
 export { /** @deprecated */ examObjectiveIds as examObjectives } from './exam-objectives.ts';
 export {
   /** @deprecated */
+  getChecklistStepFormFields as stepForms,
+  /** @deprecated */
   getFaultTargetFormFields as targetForms,
   /** @deprecated */
   getFaultTargetKinds as targetsOf,
   /** @deprecated */
   getObjectiveFormFields as objectiveForms,
-  /** @deprecated */
-  getStepFormFields as stepForms,
 } from './forms.ts';
 export { /** @deprecated */ describeSchemaFields as fieldsOf } from './json-schema.ts';
 export { /** @deprecated */ LevelErrorCollector as LevelErrors } from './level-error.ts';

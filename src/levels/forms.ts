@@ -51,7 +51,7 @@ function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] |
 /** Returns the form fields for each objective condition. */
 export const getObjectiveFormFields = (): FormFieldsByKind => formsOf(objectiveConditionSchema);
 /** Returns the form fields for each checklist step condition. */
-export const getStepFormFields = (): FormFieldsByKind => formsOf(stepConditionSchema);
+export const getChecklistStepFormFields = (): FormFieldsByKind => formsOf(stepConditionSchema);
 /** Returns the form fields for each fault target. */
 export const getFaultTargetFormFields = (): FormFieldsByKind => formsOf(faultTargetSchema);
 

@@ -18,10 +18,10 @@ export {
   type FormField,
   type FormFieldsByKind,
   faultKinds,
+  getChecklistStepFormFields,
   getFaultTargetFormFields,
   getFaultTargetKinds,
   getObjectiveFormFields,
-  getStepFormFields,
 } from './forms.ts';
 export { describeSchemaFields, type FieldDescription, levelJsonSchema } from './json-schema.ts';
 export {

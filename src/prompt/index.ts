@@ -1,12 +1,11 @@
-export { type Completion, getTabCompletions } from './completion.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export type {
   CommandLinePlan,
+  PipedTextFormatter,
   PromptColumn,
   PromptEffect,
-  PromptFormatter,
   PromptMessageParams,
-  PromptOutcome,
+  PromptOutputAndExitCode,
   PromptOutputItem,
   PromptTranslator,
   PromptWait,
@@ -14,4 +13,5 @@ export type {
 } from './prompt-types.ts';
 export { renderOutput } from './render.ts';
 export { formatPromptString, initialShellState, interpretCommandLine } from './shell.ts';
+export { getTabCompletions, type TabCompletions } from './tab-completions.ts';
 export { type PromptMessageKey, promptMessageKeys } from './text-keys.ts';

@@ -1,5 +1,5 @@
 import { moreProgram, textSearchProgram } from './programs/text-files.ts';
-import type { CommandLinePlan, Program, ProgramResponse, PromptFormatter } from './prompt-types.ts';
+import type { CommandLinePlan, PipedTextFormatter, Program, ProgramResponse } from './prompt-types.ts';
 import { renderOutput } from './render.ts';
 import { messageLine, outputResponse } from './responses.ts';
 import { splitOnce } from './tokens.ts';
@@ -24,7 +24,7 @@ export function findFilterByName(name: string): Program | undefined {
  */
 export function pipeThrough(
   run: CommandLinePlan,
-  reader: PromptFormatter,
+  reader: PipedTextFormatter,
   filter: (input: readonly string[]) => ProgramResponse,
 ): CommandLinePlan {
   return {

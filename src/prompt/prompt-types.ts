@@ -46,7 +46,7 @@ export interface PromptWait {
 }
 
 /** A command line's final output and exit code. */
-export interface PromptOutcome {
+export interface PromptOutputAndExitCode {
   readonly output: readonly PromptOutputItem[];
   /** A Windows error code. 0 means success, and 997 means that the operation is still in progress. */
   readonly exitCode: number;
@@ -63,7 +63,7 @@ export interface CommandLinePlan {
   readonly opening: readonly PromptOutputItem[];
   readonly waitFor: PromptWait | null;
   /** Computes the final output. Call it with the current world after submitting the commands and waiting. */
-  readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutcome;
+  readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutputAndExitCode;
   readonly effect: PromptEffect;
   /** The shell state for the next command line. The caller must set its `errorLevel` from the outcome. */
   readonly place: ShellState;
@@ -76,7 +76,7 @@ export interface PromptTranslator {
 }
 
 /** The formatters needed by programs that process text from pipes or files. */
-export interface PromptFormatter extends PromptTranslator {
+export interface PipedTextFormatter extends PromptTranslator {
   /** Formats a line as it appears in cluster.log. */
   readonly logLine: (line: ClusterLogLine) => string;
 }
@@ -84,7 +84,7 @@ export interface PromptFormatter extends PromptTranslator {
 export interface ProgramCall {
   readonly world: World;
   readonly at: ShellState;
-  readonly reader: PromptFormatter;
+  readonly reader: PipedTextFormatter;
   /** The piped input lines, or null if there is no pipe. */
   readonly input: readonly string[] | null;
   /** The arguments after the program name, including any quotes. */

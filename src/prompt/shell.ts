@@ -1,12 +1,12 @@
-import { findNodeByName, queryCommand, type World, withSourceComputer } from '#domain';
+import { addSourceComputerToCommand, findNodeByName, validateCommand, type World } from '#domain';
 import { findFilterByName, pipeSyntaxErrorResponse, pipeThrough, splitPipeline } from './pipeline.ts';
 import { programs } from './programs/registry.ts';
 import type {
   CommandLinePlan,
+  PipedTextFormatter,
   ProgramCall,
   ProgramResponse,
-  PromptFormatter,
-  PromptOutcome,
+  PromptOutputAndExitCode,
   ShellState,
 } from './prompt-types.ts';
 import { messageLine, outputResponse } from './responses.ts';
@@ -26,7 +26,7 @@ export function formatPromptString({ cwd }: ShellState): string {
 }
 
 /** The fallback formatter, which returns message keys untranslated. */
-const untranslatedFormatter: PromptFormatter = {
+const untranslatedFormatter: PipedTextFormatter = {
   text: (key) => key,
   reason: (reason) => reason,
   logLine: ({ type }) => type,
@@ -40,7 +40,7 @@ export function interpretCommandLine(
   world: World,
   at: ShellState,
   line: string,
-  reader: PromptFormatter = untranslatedFormatter,
+  reader: PipedTextFormatter = untranslatedFormatter,
 ): CommandLinePlan {
   const expanded = expandVariables(line.slice(0, 8_191), world, at);
   const [first, ...rest] = splitPipeline(expanded);
@@ -58,12 +58,12 @@ export function interpretCommandLine(
 
 function createPlan(world: World, at: ShellState, response: ProgramResponse): CommandLinePlan {
   const { output = [], exitCode = 0, opening = [], waitFor = null, effect = 'none', place = at } = response;
-  const requested = (response.commands ?? []).map((command) => withSourceComputer(command, at.node));
+  const requested = (response.commands ?? []).map((command) => addSourceComputerToCommand(command, at.node));
   // A command line is all or nothing. If any command would be rejected, submit only that one so that the
   // rejection is logged.
-  const rejected = requested.find((command) => !queryCommand(world, command).ok);
+  const rejected = requested.find((command) => !validateCommand(world, command).ok);
   const commands = requested.length > 1 && rejected !== undefined ? [rejected] : requested;
-  const fixed: PromptOutcome = { output, exitCode };
+  const fixed: PromptOutputAndExitCode = { output, exitCode };
   return { commands, opening, waitFor, effect, place, outcome: response.outcome ?? (() => fixed) };
 }
 

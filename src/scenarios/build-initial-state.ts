@@ -4,7 +4,7 @@ import { type ScriptTarget, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
-import { createLabSetup, ISCSI_NETWORK_NAME, LAB_BUILD_START_MS, type LabPlan } from './lab-setup.ts';
+import { createLabSetup, ISCSI_NETWORK_NAME, LAB_BUILD_START_MS, type LabInventory } from './lab-setup.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
 import { groupPropertiesCommand, omitUndefined, resourceBehaviorCommand } from './properties.ts';
 import type {
@@ -18,12 +18,12 @@ import type {
 } from './scenario-schema.ts';
 import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
 import { stepToCommands } from './step-commands.ts';
-import { computeStoreSizes } from './store-sizes.ts';
+import { computeStoreAndDiskSizes } from './store-sizes.ts';
 
 /** A simulated environment in a scenario's initial state, at time 0. */
 export interface ScenarioLab {
   readonly stage: ScriptTarget;
-  readonly plan: LabPlan;
+  readonly plan: LabInventory;
   /** The hardware setup, before any commands were run. */
   readonly setup: WorldSetup;
 }
@@ -64,7 +64,7 @@ const clusterCache = new Map<string, World>();
 const MAX_CACHED_CLUSTERS = 24;
 
 /** Builds the plan's cluster without any scenario-specific groups or resources. */
-function buildBaseCluster(plan: LabPlan, seed: number): World {
+function buildBaseCluster(plan: LabInventory, seed: number): World {
   const key = JSON.stringify([plan, seed]);
   const known = clusterCache.get(key);
   if (known !== undefined) return known;
@@ -84,7 +84,7 @@ function buildBaseCluster(plan: LabPlan, seed: number): World {
 /**
  * Determines the hardware and software needed for the initial state and for everything that the steps create.
  */
-function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>): LabPlan {
+function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>): LabInventory {
   const created = steps.map(({ create }) => create);
   const evs: readonly GivenEvs[] = [
     ...(given.evs ?? []),
@@ -144,10 +144,10 @@ function storesPlan(
   { given, steps }: Pick<TestScenario, 'given' | 'steps'>,
   evs: readonly GivenEvs[],
   clusterDisks: number,
-): Pick<LabPlan, 'mailboxes' | 'disksMb'> {
+): Pick<LabInventory, 'mailboxes' | 'disksMb'> {
   const all: readonly ScenarioStep[] = [...(given.longAgo ?? []), ...steps];
   const isMaintained = all.some((step) => (step.colleague?.step ?? step).install !== undefined);
-  const sizes = evs.map((one) => computeStoreSizes(one, isMaintained));
+  const sizes = evs.map((one) => computeStoreAndDiskSizes(one, isMaintained));
   const ofGroups = (given.groups ?? [])
     .flatMap(expandGroupTemplate)
     .flatMap(({ resources = [] }) => resources);
@@ -199,7 +199,7 @@ function usesPartsShelf({ place, fit, takeOut }: Pick<ScenarioStep, 'place' | 'f
 }
 
 /** Returns the hardware overrides, by node name. */
-function hardwareOf({ nodes }: InitialState): LabPlan['hardware'] {
+function hardwareOf({ nodes }: InitialState): LabInventory['hardware'] {
   const overrides = nodes.flatMap((node) =>
     typeof node === 'string' || node.hardware === undefined ? [] : [[node.name, node.hardware] as const],
   );
@@ -207,7 +207,7 @@ function hardwareOf({ nodes }: InitialState): LabPlan['hardware'] {
 }
 
 /** Returns the Windows component overrides, by node name. */
-function componentsOf({ nodes }: InitialState): LabPlan['components'] {
+function componentsOf({ nodes }: InitialState): LabInventory['components'] {
   const overrides = nodes.flatMap((node) =>
     typeof node === 'string' || node.components === undefined ? [] : [[node.name, node.components] as const],
   );

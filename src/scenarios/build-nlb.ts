@@ -1,6 +1,6 @@
 import { type Command, defaultPortRule, findNlbHostByName, nlbHostStatus, type World } from '#domain';
 import type { LabBuilder } from './lab-builder.ts';
-import { adapterNameFor, getPublicNetworkName, type LabPlan } from './lab-setup.ts';
+import { getNetworkAdapterPortName, getPublicNetworkName, type LabInventory } from './lab-setup.ts';
 import {
   expandNlbHosts,
   type GivenNlb,
@@ -16,9 +16,9 @@ type HostFields = Omit<Extract<Command, { type: 'addNlbHost' }>, 'type'>;
 /** The default NLB cluster IP address. */
 const clusterAddress = '10.1.0.210';
 
-function hostFields(plan: LabPlan, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
+function hostFields(plan: LabInventory, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
   const { name, priority, initialState = 'started', retainSuspended } = host;
-  const adapter = adapterNameFor(plan, getPublicNetworkName(plan));
+  const adapter = getNetworkAdapterPortName(plan, getPublicNetworkName(plan));
   return { node: name, adapter, priority, initialState, ...omitUndefined({ retainSuspended }) };
 }
 
@@ -97,7 +97,7 @@ function isSettled(world: World, nlb: Nlb, host: Nlb['hosts'][number]): boolean 
 }
 
 /** Converts an `nlb` step to commands. */
-export function nlbCommands(step: NlbStep, plan: LabPlan, world: World): readonly Command[] {
+export function nlbStepToCommands(step: NlbStep, plan: LabInventory, world: World): readonly Command[] {
   if (step.do === 'setPortRules') {
     const rules = step.portRules.map((rule) => toNlbPortRule(rule));
     return [{ type: 'setNlbPortRules', rules, ...omitUndefined({ node: step.host }) }];
@@ -105,7 +105,7 @@ export function nlbCommands(step: NlbStep, plan: LabPlan, world: World): readonl
   if (step.do === 'addHost') {
     const { host, network, priority = (world.nlb?.hosts.length ?? 0) + 1, ...rest } = step;
     const fields = hostFields(plan, { name: host, priority, ...rest });
-    const adapter = network === undefined ? fields.adapter : adapterNameFor(plan, network);
+    const adapter = network === undefined ? fields.adapter : getNetworkAdapterPortName(plan, network);
     return [{ type: 'addNlbHost', ...fields, adapter }];
   }
   const node = step.host;

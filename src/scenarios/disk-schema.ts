@@ -12,7 +12,7 @@ const sizeBounds = z.strictObject({ atLeast: sizeSchema.optional(), atMost: size
 const computer = z.union([name, z.strictObject({ name, domain: z.boolean().optional() })]);
 
 /** The `given` fields that describe the environment outside the cluster. */
-export const environmentFields = {
+export const nonClusterGivenFields = {
   /** Non-clustered computers that can access the shared disks. */
   computers: z.array(computer).max(8).optional(),
   /**

@@ -17,7 +17,7 @@ import { omitUndefined } from './properties.ts';
 import type { Expectation } from './scenario-schema.ts';
 
 /** Converts a Disk Management step to a command. */
-export function diskCommand(step: DiskStep): Command {
+export function diskStepToCommand(step: DiskStep): Command {
   const { node, disk } = step;
   if (step.do === 'format') {
     const { fileSystem = 'NTFS', letter = '', folder } = step;

@@ -12,7 +12,7 @@ import {
   getEvsMonitoringStatus,
   groupState,
   interfaceState,
-  isClusterServiceActive,
+  isRunningAsClusterMember,
   listExchangeVirtualServers,
   listWindowsEvents,
   lostUserMsForEvs,
@@ -122,7 +122,7 @@ const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   quorum(world, { held, ...expected }) {
     const id = quorumOwner(world);
     const name = id === null ? 'nobody' : (world.entities.node[id]?.name ?? id);
-    const isHeld = id !== null && isClusterServiceActive(world, id);
+    const isHeld = id !== null && isRunningAsClusterMember(world, id);
     const wrongOwner = compareOwner('the quorum', name, expected);
     if (wrongOwner !== null) return wrongOwner;
     return held === undefined || held === isHeld ? null : `the quorum is ${isHeld ? '' : 'not '}held`;
@@ -181,7 +181,7 @@ function checkNode(
   if (node === undefined) return `node ${name} does not exist`;
   const wrong = checkComputer(world, node, expected);
   if (wrong !== null) return wrong;
-  const runs = isClusterServiceActive(world, node.id) ? 'Running' : 'Stopped';
+  const runs = isRunningAsClusterMember(world, node.id) ? 'Running' : 'Stopped';
   if (service !== undefined && service !== runs) return `the Cluster service on ${name} is ${runs}`;
   if (nodeId !== undefined && node.nodeNumber !== nodeId) return `${name} has node ID ${node.nodeNumber}`;
   const state = node.clusterMember ? nodeState(world, node.id) : 'Evicted';

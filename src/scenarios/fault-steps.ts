@@ -8,15 +8,15 @@ import {
 } from '#domain';
 import type { ScenarioFault } from './fault-schema.ts';
 import {
-  adapterNameFor,
   DOMAIN_CONTROLLER_NAME,
-  fibreCablesOf,
-  hubCableOf,
-  iscsiCableOf,
-  type LabPlan,
-  powerStripNameFor,
+  getDevicePowerStripName,
+  getNetworkAdapterPortName,
+  getNetworkSwitchName,
+  getNodeFibreCableEnds,
+  getNodeHubCableEnds,
+  getNodeIscsiCableEnds,
+  type LabInventory,
   STORAGE_ARRAY_NAME,
-  switchNameFor,
   switchPortFor,
 } from './lab-setup.ts';
 import { omitUndefined } from './properties.ts';
@@ -25,8 +25,8 @@ import { timeSpanToMs } from './time-spans.ts';
 
 type Port = `${string}/${string}`;
 
-const portOf = (plan: LabPlan, { node = '', network = '' }: ScenarioFault): Port =>
-  `${node}/${adapterNameFor(plan, network)}`;
+const portOf = (plan: LabInventory, { node = '', network = '' }: ScenarioFault): Port =>
+  `${node}/${getNetworkAdapterPortName(plan, network)}`;
 
 function letterOf(world: World, { resource = '' }: ScenarioFault): string {
   const disk = findResourceByName(world, resource)?.parameters.disk;
@@ -44,7 +44,7 @@ const targetBuilders: {
   ownerOfEvs: () => ({ kind: 'ownerOfEvs' }),
   ownerOfGroup: () => ({ kind: 'ownerOfGroup', group: '' }),
   port: (fault, { plan }) => ({ kind: 'port', port: portOf(plan, fault) }),
-  device: ({ network = '' }) => ({ kind: 'device', device: switchNameFor(network) }),
+  device: ({ network = '' }) => ({ kind: 'device', device: getNetworkSwitchName(network) }),
   disk: (fault, { world }) => ({ kind: 'disk', letter: letterOf(world, fault) }),
   resource: ({ resource = '', seenBy }) => ({ kind: 'resource', resource, ...omitUndefined({ seenBy }) }),
   network: ({ network = '', between }) => ({ kind: 'network', network, ...omitUndefined({ between }) }),
@@ -57,7 +57,7 @@ const targetBuilders: {
 };
 
 /** Returns the fault that causes a complete device failure. */
-export const deviceFailureFault = (device: string) =>
+export const createDeviceFailureFault = (device: string) =>
   ({ fault: 'switch', target: { kind: 'device', device } }) as const;
 
 /** Returns the engine fault to inject, or null if the fault is simulated by unplugging cables. */
@@ -71,24 +71,24 @@ function toEngineFault(
     case 'path':
       return null;
     case 'power':
-      return deviceFailureFault(powerStripNameFor(fault.node ?? ''));
+      return createDeviceFailureFault(getDevicePowerStripName(fault.node ?? ''));
     case 'array':
-      return deviceFailureFault(STORAGE_ARRAY_NAME);
+      return createDeviceFailureFault(STORAGE_ARRAY_NAME);
     case 'domainController':
-      return deviceFailureFault(DOMAIN_CONTROLLER_NAME);
+      return createDeviceFailureFault(DOMAIN_CONTROLLER_NAME);
     default:
       return { fault: fault.kind, target: targetBuilders[faultSpecs[fault.kind].hits[0]](fault, context) };
   }
 }
 
 /** Returns both ends of each cable that the fault disconnects. */
-function affectedCables(fault: ScenarioFault, plan: LabPlan): readonly (readonly [Port, Port])[] {
+function affectedCables(fault: ScenarioFault, plan: LabInventory): readonly (readonly [Port, Port])[] {
   const { nodes } = plan;
   const { kind, node = '', network = '' } = fault;
   if (kind === 'cable') return [[portOf(plan, fault), switchPortFor(nodes, node, network) as Port]];
-  if (plan.storage === 'hub') return [hubCableOf(nodes, node) as readonly [Port, Port]];
-  if (plan.storage === 'iscsi') return [iscsiCableOf(nodes, node) as readonly [Port, Port]];
-  const paths = fibreCablesOf(nodes, node) as readonly (readonly [Port, Port])[];
+  if (plan.storage === 'hub') return [getNodeHubCableEnds(nodes, node) as readonly [Port, Port]];
+  if (plan.storage === 'iscsi') return [getNodeIscsiCableEnds(nodes, node) as readonly [Port, Port]];
+  const paths = getNodeFibreCableEnds(nodes, node) as readonly (readonly [Port, Port])[];
   return kind === 'path' ? paths.slice(0, 1) : paths;
 }
 

@@ -13,11 +13,11 @@ import {
 } from '#domain';
 import { FIRST_RACK_NAME } from './lab-racks.ts';
 import {
-  adapterNameFor,
   FC_SWITCH_NAMES,
-  fibreCablesOf,
+  getNetworkAdapterPortName,
+  getNodeFibreCableEnds,
   ISCSI_PORTAL_ADDRESS,
-  type LabPlan,
+  type LabInventory,
   STORAGE_ARRAY_NAME,
 } from './lab-setup.ts';
 import { omitUndefined } from './properties.ts';
@@ -36,7 +36,7 @@ const ARRAY_ALIAS = 'array';
  */
 export function zoneCommands(
   zones: NonNullable<ScenarioStep['zones']>,
-  { nodes }: LabPlan,
+  { nodes }: LabInventory,
 ): readonly Command[] {
   return FC_SWITCH_NAMES.map((device, index) => ({
     type: 'setZones',
@@ -44,7 +44,8 @@ export function zoneCommands(
     zones: Object.entries(zones).map(([name, members]) => ({
       name,
       ports: members.flatMap((member) => {
-        const socket = member === ARRAY_ALIAS ? `${device}/1` : fibreCablesOf(nodes, member)[index]?.[1];
+        const socket =
+          member === ARRAY_ALIAS ? `${device}/1` : getNodeFibreCableEnds(nodes, member)[index]?.[1];
         return socket === undefined ? [] : [socket.slice(socket.indexOf('/') + 1)];
       }),
     })),
@@ -94,10 +95,10 @@ export function iscsiCommands({
 /** Creates or dissolves an adapter team, which is named after its first network (W-36). */
 export function nicTeamCommands(
   { node, networks, dissolve }: NonNullable<ScenarioStep['team']>,
-  plan: LabPlan,
+  plan: LabInventory,
 ): readonly Command[] {
   const [name = ''] = networks;
-  const adapters = networks.map((network) => adapterNameFor(plan, network));
+  const adapters = networks.map((network) => getNetworkAdapterPortName(plan, network));
   if (dissolve === true) return [{ type: 'dissolveTeam', node, adapter: adapters[0] ?? '' }];
   return [{ type: 'teamAdapters', node, adapters, name }];
 }
@@ -107,7 +108,7 @@ export function changeIpSettingsCommands(
   { node, network, ...changed }: NonNullable<ScenarioStep['connection']>,
   { world, plan }: StepContext,
 ): readonly Command[] {
-  const adapter = adapterNameFor(plan, network);
+  const adapter = getNetworkAdapterPortName(plan, network);
   const nic = world.entities.nic[nicId(portId(node, adapter))];
   if (nic === undefined) return [];
   const { name, address, mask, gateway, dns, wins, registerInDns, netbios } = nic;

@@ -17,12 +17,12 @@ import {
 import { type ScriptTarget, simulateUntil } from '#session';
 import { formatRejection } from './format-rejection.ts';
 import {
-  adapterNameFor,
+  getHostAddressAndMask,
+  getNetworkAdapterPortName,
   getPublicNetworkName,
-  hostAddressOn,
   ISCSI_NETWORK_NAME,
   ISCSI_PORTAL_ADDRESS,
-  type LabPlan,
+  type LabInventory,
   STORAGE_ARRAY_NAME,
   witnessShare,
 } from './lab-setup.ts';
@@ -47,9 +47,9 @@ export class LabBuildError extends Error {}
 /** Builds a lab by submitting commands, advancing time until each one is allowed and has finished. */
 export class LabBuilder {
   readonly stage: ScriptTarget;
-  readonly plan: LabPlan;
+  readonly plan: LabInventory;
 
-  constructor(stage: ScriptTarget, plan: LabPlan) {
+  constructor(stage: ScriptTarget, plan: LabInventory) {
     this.stage = stage;
     this.plan = plan;
   }
@@ -246,9 +246,9 @@ export class LabBuilder {
     return {
       type: 'configureConnection',
       node,
-      adapter: adapterNameFor(this.plan, network),
+      adapter: getNetworkAdapterPortName(this.plan, network),
       name: network,
-      ...hostAddressOn(this.plan, network, host),
+      ...getHostAddressAndMask(this.plan, network, host),
       gateway: isPublic ? '10.1.0.1' : '',
       dns: isPublic ? ['10.1.0.10'] : [],
       registerInDns: isPublic,
@@ -277,7 +277,7 @@ export function installExchangeCommand(
  */
 export function newResourceCommands(
   world: World,
-  plan: LabPlan,
+  plan: LabInventory,
   group: string,
   resource: GivenResource,
   before = 0,
@@ -303,7 +303,7 @@ type Parameters = Extract<Command, { type: 'createResource' }>['parameters'];
 
 /** Supplies the parameters that a resource type requires but a scenario can omit. */
 function defaultParameters(
-  { world, plan }: { readonly world: World; readonly plan: LabPlan },
+  { world, plan }: { readonly world: World; readonly plan: LabInventory },
   { name, type = 'Generic Application', dependsOn = [], disk }: GivenResource,
   before: number,
 ): Parameters {

@@ -33,7 +33,7 @@ const preparedParts = {
 } as const;
 
 /** The contents of a lab. `networks` is in adapter order, and `disks` includes the quorum disk. */
-export interface LabPlan {
+export interface LabInventory {
   readonly nodes: readonly string[];
   /** The number of computers, from the start of `nodes`, that are cluster members initially. */
   readonly members: number;
@@ -78,15 +78,15 @@ export interface LabPlan {
 }
 
 /** Returns the name of the network that connects to clients and the gateway. */
-export function getPublicNetworkName({ networks }: LabPlan): string {
+export function getPublicNetworkName({ networks }: LabInventory): string {
   return networks.find((name) => name === 'public') ?? networks[0] ?? 'public';
 }
 
-export const switchNameFor = (network: string): string => `SW-${network}`;
+export const getNetworkSwitchName = (network: string): string => `SW-${network}`;
 /** Returns the name of a device's dedicated power strip, which lets it lose power independently. */
-export const powerStripNameFor = (device: string): string => `FEED-${device}`;
+export const getDevicePowerStripName = (device: string): string => `FEED-${device}`;
 /** Returns the port name of the adapter that connects each computer to `network`. */
-export const adapterNameFor = ({ networks }: LabPlan, network: string): string =>
+export const getNetworkAdapterPortName = ({ networks }: LabInventory, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;
 /** The name of the domain controller, which is also the DNS server and hosts the file share witness. */
 export const DOMAIN_CONTROLLER_NAME = 'DC';
@@ -108,8 +108,8 @@ export const ISCSI_PORTAL_ADDRESS = '192.168.130.101';
  * Returns a host's IP address and mask. The public network uses the domain controller's subnet, and every
  * other network has its own.
  */
-export function hostAddressOn(
-  plan: LabPlan,
+export function getHostAddressAndMask(
+  plan: LabInventory,
   network: string,
   host: number,
 ): { address: string; mask: string } {
@@ -118,7 +118,7 @@ export function hostAddressOn(
 }
 
 /** Creates the hardware setup for a plan, cabled and powered on but not yet configured. */
-export function createLabSetup(plan: LabPlan): WorldSetup {
+export function createLabSetup(plan: LabInventory): WorldSetup {
   const { nodes, networks, disks, mailboxes } = plan;
   const servers = nodes.map((node, index) => server(plan, node, index));
   const switches = networks.map((name) => lanSwitch(plan, name));
@@ -188,7 +188,7 @@ export function exampleActiveDirectory(controller: string): Directory {
 }
 
 /** Returns both ends of the cable for each of a computer's HBAs. */
-export function fibreCablesOf(
+export function getNodeFibreCableEnds(
   nodes: readonly string[],
   node: string,
 ): readonly (readonly [string, string])[] {
@@ -200,16 +200,16 @@ export function fibreCablesOf(
 
 /** Returns the switch port that connects a computer to a network. */
 export function switchPortFor(nodes: readonly string[], node: string, network: string): string {
-  return `${switchNameFor(network)}/${nodes.indexOf(node) + 2}`;
+  return `${getNetworkSwitchName(network)}/${nodes.indexOf(node) + 2}`;
 }
 
 /** Returns both ends of the cable between a computer's HBA and the hub. */
-export function hubCableOf(nodes: readonly string[], node: string): readonly [string, string] {
+export function getNodeHubCableEnds(nodes: readonly string[], node: string): readonly [string, string] {
   return [`${node}/hba1`, `${hubName}/${nodes.indexOf(node) + 2}`];
 }
 
 /** Returns both ends of a computer's iSCSI cable. */
-export function iscsiCableOf(nodes: readonly string[], node: string): readonly [string, string] {
+export function getNodeIscsiCableEnds(nodes: readonly string[], node: string): readonly [string, string] {
   return [`${node}/iscsi1`, switchPortFor(nodes, node, ISCSI_NETWORK_NAME)];
 }
 
@@ -242,14 +242,14 @@ function device(
 
 const listings = { listedAlone: 'alone', unlisted: 'none' } as const;
 
-function storageAdapters({ storage }: LabPlan, index: number): readonly PartPort[] {
+function storageAdapters({ storage }: LabInventory, index: number): readonly PartPort[] {
   if (storage === 'iscsi') return numberedPorts('iscsi', 1, 'rj45').map(toPort);
   if (storage !== 'scsi') return numberedPorts('hba', 2, 'fc').map(toPort);
   // The two controllers on the bus need different SCSI IDs (T-15).
   return [{ name: 'scsi1', portKind: 'scsi', label: 'SCSI1', ...(index === 1 ? { scsiId: 6 } : {}) }];
 }
 
-function server(plan: LabPlan, name: string, index: number): DeviceSetup {
+function server(plan: LabInventory, name: string, index: number): DeviceSetup {
   const storage = plan.nlbHosts.includes(name) ? [] : storageAdapters(plan, index);
   const nics = numberedPorts('nic', plan.networks.length, 'rj45').map(toPort);
   const own = plan.hardware[name];
@@ -262,11 +262,11 @@ function server(plan: LabPlan, name: string, index: number): DeviceSetup {
 }
 
 /** Lists the computers that are connected to shared storage. */
-function withStorage({ nodes, nlbHosts }: LabPlan): readonly string[] {
+function withStorage({ nodes, nlbHosts }: LabInventory): readonly string[] {
   return nodes.filter((name) => !nlbHosts.includes(name));
 }
 
-function storageOf(plan: LabPlan): readonly DeviceSetup[] {
+function storageOf(plan: LabInventory): readonly DeviceSetup[] {
   const { storage } = plan;
   const nodes = withStorage(plan);
   if (storage === 'loop') {
@@ -328,33 +328,37 @@ const labShelf: Shelf = {
 };
 
 /** The port count of a Fibre Channel switch or hub: one per computer plus the array, and at least eight. */
-const fibrePortCount = ({ nodes }: LabPlan): number => Math.max(8, nodes.length + 1);
+const fibrePortCount = ({ nodes }: LabInventory): number => Math.max(8, nodes.length + 1);
 
-function lanSwitch(plan: LabPlan, network: string): DeviceSetup {
+function lanSwitch(plan: LabInventory, network: string): DeviceSetup {
   const count = Math.max(16, plan.nodes.length + 1);
   const ports: readonly PortSpec[] = [...numberedPorts('', count, 'rj45'), ['psu1', 'inlet']];
-  return device(switchNameFor(network), 'lanSwitch', ports, network === getPublicNetworkName(plan));
+  return device(getNetworkSwitchName(network), 'lanSwitch', ports, network === getPublicNetworkName(plan));
 }
 
 const powerStrip = ({ name }: DeviceSetup): DeviceSetup =>
-  device(powerStripNameFor(name), 'powerStrip', [['out1', 'outlet']], true);
+  device(getDevicePowerStripName(name), 'powerStrip', [['out1', 'outlet']], true);
 
 const powerCable = ({ name }: DeviceSetup): CableSetup =>
-  cable('power', `${powerStripNameFor(name)}/out1`, `${name}/psu1`);
+  cable('power', `${getDevicePowerStripName(name)}/out1`, `${name}/psu1`);
 
-function lanCables(plan: LabPlan): readonly CableSetup[] {
+function lanCables(plan: LabInventory): readonly CableSetup[] {
   const { nodes, networks } = plan;
   return [
-    cable('lan', `${DOMAIN_CONTROLLER_NAME}/nic1`, `${switchNameFor(getPublicNetworkName(plan))}/1`),
+    cable('lan', `${DOMAIN_CONTROLLER_NAME}/nic1`, `${getNetworkSwitchName(getPublicNetworkName(plan))}/1`),
     ...networks.flatMap((network) =>
       nodes.map((node) =>
-        cable('lan', `${node}/${adapterNameFor(plan, network)}`, switchPortFor(nodes, node, network)),
+        cable(
+          'lan',
+          `${node}/${getNetworkAdapterPortName(plan, network)}`,
+          switchPortFor(nodes, node, network),
+        ),
       ),
     ),
   ];
 }
 
-function storageCables(plan: LabPlan): readonly CableSetup[] {
+function storageCables(plan: LabInventory): readonly CableSetup[] {
   const { storage } = plan;
   const nodes = withStorage(plan);
   if (storage === 'loop')
@@ -362,12 +366,12 @@ function storageCables(plan: LabPlan): readonly CableSetup[] {
   if (storage === 'hub')
     return [
       cable('fc', `${STORAGE_ARRAY_NAME}/a0`, `${hubName}/1`),
-      ...nodes.map((node) => cable('fc', ...hubCableOf(nodes, node))),
+      ...nodes.map((node) => cable('fc', ...getNodeHubCableEnds(nodes, node))),
     ];
   if (storage === 'iscsi')
     return [
-      cable('lan', `${STORAGE_ARRAY_NAME}/a0`, `${switchNameFor(ISCSI_NETWORK_NAME)}/1`),
-      ...nodes.map((node) => cable('lan', ...iscsiCableOf(nodes, node))),
+      cable('lan', `${STORAGE_ARRAY_NAME}/a0`, `${getNetworkSwitchName(ISCSI_NETWORK_NAME)}/1`),
+      ...nodes.map((node) => cable('lan', ...getNodeIscsiCableEnds(nodes, node))),
     ];
   // The bus has only two ends, so a third computer cannot be connected.
   if (storage === 'scsi')
@@ -379,6 +383,6 @@ function storageCables(plan: LabPlan): readonly CableSetup[] {
   return [
     cable('fc', `${STORAGE_ARRAY_NAME}/a0`, `${FC_SWITCH_NAMES[0]}/1`),
     cable('fc', `${STORAGE_ARRAY_NAME}/b0`, `${FC_SWITCH_NAMES[1]}/1`),
-    ...nodes.flatMap((node) => fibreCablesOf(nodes, node).map(([from, to]) => cable('fc', from, to))),
+    ...nodes.flatMap((node) => getNodeFibreCableEnds(nodes, node).map(([from, to]) => cable('fc', from, to))),
   ];
 }

@@ -13,7 +13,7 @@ import { examObjectiveIds, timeOfDayPattern } from '#levels';
 import {
   diskStepSchema,
   environmentExpectationFields,
-  environmentFields,
+  nonClusterGivenFields,
   sizeSchema,
 } from './disk-schema.ts';
 import { faultSchema } from './fault-schema.ts';
@@ -130,7 +130,7 @@ const givenSchema = z.strictObject({
   groups: z.array(groupSchema).optional(),
   evs: z.array(evsSchema).optional(),
   nlb: nlbSchema.optional(),
-  ...environmentFields,
+  ...nonClusterGivenFields,
 });
 
 const groupOrResource = z.strictObject({ group: name.optional(), resource: name.optional() });

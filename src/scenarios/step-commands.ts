@@ -8,9 +8,9 @@ import {
   type World,
 } from '#domain';
 import { accountStepHandlers } from './account-steps.ts';
-import { nlbCommands } from './build-nlb.ts';
-import { diskCommand } from './disk-steps.ts';
-import { deviceFailureFault, injectFaultCommands, repairCommands } from './fault-steps.ts';
+import { nlbStepToCommands } from './build-nlb.ts';
+import { diskStepToCommand } from './disk-steps.ts';
+import { createDeviceFailureFault, injectFaultCommands, repairCommands } from './fault-steps.ts';
 import { goExchangeStepHandlers } from './goexchange-steps.ts';
 import {
   changeIpSettingsCommands,
@@ -23,7 +23,7 @@ import {
   zoneCommands,
 } from './hardware.ts';
 import { installExchangeCommand, newResourceCommands, servicePassword } from './lab-builder.ts';
-import { type LabPlan, powerStripNameFor } from './lab-setup.ts';
+import { getDevicePowerStripName, type LabInventory } from './lab-setup.ts';
 import { configureResourceCommands, groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type {
   GivenGroup,
@@ -98,8 +98,8 @@ const stepHandlers: StepHandlers = {
   ],
   move: ({ group, to }) => [{ type: 'moveGroup', group, to: to === 'best' ? '' : to }],
   systemManager: (action, { plan }) => [systemManagerCommand(action, plan.nodes[0] ?? '')],
-  disks: (step) => [diskCommand(step)],
-  nlb: (step, { plan, world }) => nlbCommands(step, plan, world),
+  disks: (step) => [diskStepToCommand(step)],
+  nlb: (step, { plan, world }) => nlbStepToCommands(step, plan, world),
   create: createCommands,
   removeEvs: (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],
   upgradeEvs: (evs, { world }) => [{ type: 'upgradeVirtualServer', resource: attendantName(world, evs) }],
@@ -127,7 +127,7 @@ const stepHandlers: StepHandlers = {
 };
 
 /** Converts a step to commands, which are submitted in order without advancing time. */
-export function stepToCommands(step: ScenarioStep, world: World, plan: LabPlan): readonly Command[] {
+export function stepToCommands(step: ScenarioStep, world: World, plan: LabInventory): readonly Command[] {
   const [key] = Object.keys(step) as (keyof ScenarioStep)[];
   const action = key === undefined ? undefined : stepHandlers[key];
   return key === undefined || action === undefined ? [] : action(step[key] as never, { world, plan });
@@ -147,7 +147,7 @@ function switchOn(node: string, { world }: StepContext): readonly Command[] {
   const press = { type: 'pressPowerButton', device: node } as const;
   if (status === 'hung') return [{ type: 'holdPowerButton', device: node }, press];
   return status === 'noPower'
-    ? [{ type: 'healFault', ...deviceFailureFault(powerStripNameFor(node)) }, press]
+    ? [{ type: 'healFault', ...createDeviceFailureFault(getDevicePowerStripName(node)) }, press]
     : [press];
 }
 

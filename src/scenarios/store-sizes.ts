@@ -6,7 +6,7 @@ import type { GivenEvs } from './scenario-schema.ts';
  * Returns the size of each mailbox store on an EVS and the disk size that leaves the requested free space.
  * Returns null if the scenario does not depend on sizes, in which case the mailbox count determines them.
  */
-export function computeStoreSizes(
+export function computeStoreAndDiskSizes(
   { storeSize, free, storageGroups = 1 }: GivenEvs,
   isMaintained: boolean,
 ): { readonly storeMb: number; readonly diskMb: number } | null {

@@ -1,6 +1,6 @@
 import type { Command, CommandOf, VirtualServerResourceFields, World } from '#domain';
 import { newResourceCommands } from './lab-builder.ts';
-import type { LabPlan } from './lab-setup.ts';
+import type { LabInventory } from './lab-setup.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type { GivenResource, VirtualServerStepArgs } from './scenario-schema.ts';
 import { expandNameShorthand } from './shorthand.ts';
@@ -16,7 +16,7 @@ export const virtualServerResourceNames = (name: string): readonly string[] => [
  */
 export function applicationWizardCommands(
   server: VirtualServerStepArgs,
-  { world, plan }: { readonly world: World; readonly plan: LabPlan },
+  { world, plan }: { readonly world: World; readonly plan: LabInventory },
 ): readonly Command[] {
   const { name, existing, application } = server;
   const resource = expandNameShorthand<GivenResource>(application);
@@ -41,7 +41,7 @@ function withoutGroup({ type: _type, group: _group, ...fields }: CommandOf<'crea
 function newServer(
   server: VirtualServerStepArgs,
   world: World,
-  plan: LabPlan,
+  plan: LabInventory,
 ): NonNullable<CommandOf<'configureApplication'>['virtualServer']> {
   const { name, inGroup = '' } = server;
   const [ip = '', networkName = ''] = virtualServerResourceNames(name);
@@ -64,7 +64,7 @@ function resourceFields(
   resource: string,
   type: string,
   world: World,
-  plan: LabPlan,
+  plan: LabInventory,
 ): VirtualServerResourceFields {
   const [createCommand] = newResourceCommands(world, plan, name, { name: resource, type });
   const { parameters } = createCommand as CommandOf<'createResource'>;

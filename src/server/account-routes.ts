@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { passwordChangeSchema, passwordRequestSchema } from '#classroom';
+import { instructorSignInSchema, passwordChangeSchema } from '#classroom';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import type { InstructorAccount } from './instructor-account.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
@@ -16,7 +16,7 @@ export function addAccountRoutes(app: FastifyInstance, account: InstructorAccoun
     limiter.check(request, 'wrongPassword', () => account.verifyPassword(password));
 
   app.post('/class/trainer', async (request) => {
-    await checkPassword(request, parseRequest(passwordRequestSchema, request.body).password);
+    await checkPassword(request, parseRequest(instructorSignInSchema, request.body).password);
     return { token: await account.startSession() };
   });
 

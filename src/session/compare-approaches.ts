@@ -20,7 +20,7 @@ export interface ApproachComparison {
  * Plays the reference solution and each alternative approach on this seed. Returns null if no alternative
  * performs worse.
  */
-export function compareApproaches({
+export function compareSolutionToAlternatives({
   level,
   seed,
 }: Pick<Session, 'level' | 'seed'>): ApproachComparison | null {

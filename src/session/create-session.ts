@@ -3,14 +3,14 @@ import {
   type Command,
   type CommandParseError,
   CopyOnWriteTables,
-  canIssueCommand,
   executeCommand,
+  isCommandAllowedForActor,
   nextEventAt,
   parseCommand,
-  queryCommand,
   rejectedVerdict,
   type ScoreReport,
   type Verdict,
+  validateCommand,
   type World,
 } from '#domain';
 import { type Actor, type CommandLogEntry, IncrementalHasher, ms, type SimTime } from '#kernel';
@@ -19,7 +19,7 @@ import { getInitialWorld, getWorldAtLogStart } from './initial-world.ts';
 import { instantiateLevel } from './instantiate-level.ts';
 import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
-import type { Frame, MigrationBase, Session } from './session-types.ts';
+import type { Frame, RunStateAtMigration, Session } from './session-types.ts';
 import { advanceWorld, type Checkpoint, replayFromCheckpoint, Timeline } from './timeline.ts';
 import { unavoidableLoss } from './unavoidable-loss.ts';
 
@@ -37,7 +37,7 @@ export function createSession(options: { readonly level: CompiledLevel; readonly
 export function continueSession(
   level: CompiledLevel,
   seed: number,
-  base: MigrationBase,
+  base: RunStateAtMigration,
   { report, takenBack }: Pick<SessionState, 'report' | 'takenBack'>,
 ): Session {
   return createFromWorld(level, seed, base.world, base, report, takenBack);
@@ -47,7 +47,7 @@ function createFromWorld(
   level: CompiledLevel,
   seed: number,
   world: World,
-  base: MigrationBase | null,
+  base: RunStateAtMigration | null,
   report: ScoreReport | null,
   takenBack = 0,
 ): Session {
@@ -59,7 +59,7 @@ function createFromWorld(
  * Rebuilds a session by replaying a log up to `at`, starting from `base` or from the start of the level.
  * Throws if the log is incompatible with the level.
  */
-export function restoreSession(
+export function restoreSessionFromLog(
   template: CompiledLevel,
   seed: number,
   log: readonly CommandLogEntry<Command>[],
@@ -84,7 +84,7 @@ interface SessionState {
   readonly world: World;
   readonly log: readonly CommandLogEntry<Command>[];
   readonly timeline: Timeline;
-  readonly base: MigrationBase | null;
+  readonly base: RunStateAtMigration | null;
   readonly report: ScoreReport | null;
   readonly takenBack: number;
 }
@@ -102,7 +102,7 @@ function listAcceptedTraineeCommands(session: Session): readonly CommandLogEntry
 class LiveSession implements Session {
   readonly level: CompiledLevel;
   readonly seed: number;
-  readonly base: MigrationBase | null;
+  readonly base: RunStateAtMigration | null;
   private world: World;
   private entries: CommandLogEntry<Command>[];
   /** The cached result of `deeds()`, cleared whenever the log changes. */
@@ -142,7 +142,7 @@ class LiveSession implements Session {
   }
 
   query(command: Command): Verdict {
-    return queryCommand(this.world, command);
+    return validateCommand(this.world, command);
   }
 
   submit(input: Command, actor: Actor = 'trainee:1'): Verdict {
@@ -153,7 +153,7 @@ class LiveSession implements Session {
     const parsed = parseCommand(input);
     if (!parsed.ok) return rejectedVerdict('command.malformed', { problem: describeProblem(parsed.error) });
     const command = parsed.value;
-    if (!isActor(actor) || !canIssueCommand(actor, command.type))
+    if (!isActor(actor) || !isCommandAllowedForActor(actor, command.type))
       return rejectedVerdict('command.notAllowed', { actor: String(actor), command: command.type });
     const envelope = { seq: this.entries.length + 1, at: this.world.now, actor, command };
     const { world, verdict } = executeCommand(this.world, envelope, this.writableTables);

@@ -1,6 +1,6 @@
 // Names that earlier releases exported. In new code, use the name before `as`.
 
-export { /** @deprecated */ compareApproaches as answersTo } from './compare-approaches.ts';
+export { /** @deprecated */ compareSolutionToAlternatives as answersTo } from './compare-approaches.ts';
 export {
   /** @deprecated */
   computeCounterfactuals as sparedIn,
@@ -8,6 +8,7 @@ export {
   computeCounterfactualsStepwise as findSpared,
 } from './counterfactual/compute-counterfactuals.ts';
 export { /** @deprecated */ forkWithFixes as tryMended } from './counterfactual/fork-with-fixes.ts';
+export { /** @deprecated */ restoreSessionFromLog as restoreSession } from './create-session.ts';
 export {
   /** @deprecated */
   getInitialWorld as startWorld,

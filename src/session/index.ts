@@ -1,4 +1,8 @@
-export { type ApproachComparison, type ApproachOutcome, compareApproaches } from './compare-approaches.ts';
+export {
+  type ApproachComparison,
+  type ApproachOutcome,
+  compareSolutionToAlternatives,
+} from './compare-approaches.ts';
 export {
   type CounterfactualProgress,
   computeCounterfactuals,
@@ -6,7 +10,7 @@ export {
 } from './counterfactual/compute-counterfactuals.ts';
 export type * from './counterfactual/counterfactual-types.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
-export { continueSession, createSession, restoreSession } from './create-session.ts';
+export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
 export { filterByVariants, instantiateLevel, listEncounteredVariants } from './instantiate-level.ts';

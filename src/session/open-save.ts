@@ -1,6 +1,6 @@
 import {
-  canIssueCommand,
   currentMigrationTarget,
+  isCommandAllowedForActor,
   listInvariantViolations,
   type MigrationTarget,
   migrateWorld,
@@ -10,7 +10,7 @@ import {
 } from '#domain';
 import { err, hashOf, ms, ok, type Result, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { continueSession, restoreSession } from './create-session.ts';
+import { continueSession, restoreSessionFromLog } from './create-session.ts';
 import { instantiateLevel } from './instantiate-level.ts';
 import { isReplayable, saveToRecordedRun } from './recorded-run.ts';
 import { computeSaveChecksum } from './save-file.ts';
@@ -75,14 +75,14 @@ function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, stat
   for (const [index, entry] of save.log.entries()) {
     const command = parseCommand(entry.command);
     if (command.ok) {
-      if (canIssueCommand(entry.actor, command.value.type)) continue;
+      if (isCommandAllowedForActor(entry.actor, command.value.type)) continue;
       return fail('actor', `log[${index}].actor`, `${entry.actor}, ${command.value.type}`);
     }
     const { path, message } = command.error;
     return fail('malformed', `log[${index}].command${path === '' ? '' : `.${path}`}`, message);
   }
   try {
-    const session = restoreSession(level, save.seed, save.log, ms(save.at), state);
+    const session = restoreSessionFromLog(level, save.seed, save.log, ms(save.at), state);
     return session.hash() === save.hash ? ok(session) : fail('hash', 'hash', session.hash());
   } catch (error) {
     // A log that makes the engine throw cannot have been produced by the engine.

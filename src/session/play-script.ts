@@ -1,4 +1,4 @@
-import { type Command, executeCommand, nextEventAt, queryCommand, type World } from '#domain';
+import { type Command, executeCommand, nextEventAt, validateCommand, type World } from '#domain';
 import { type Actor, type CommandLogEntry, ms } from '#kernel';
 import type { ScriptedCommand } from '#levels';
 import { runScriptOnTarget, type ScriptResult, type ScriptTarget } from './script-runner.ts';
@@ -47,7 +47,7 @@ export function worldToScriptTarget(start: World): ScriptTarget {
   let seq = 0;
   return {
     world: () => world,
-    query: (command) => queryCommand(world, command),
+    query: (command) => validateCommand(world, command),
     submit: (command) => {
       seq += 1;
       const envelope: CommandLogEntry<Command> = { seq, at: world.now, actor: 'script', command };

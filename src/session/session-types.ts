@@ -16,7 +16,7 @@ export interface Session {
   readonly level: CompiledLevel;
   readonly seed: number;
   /** The point at which the run was migrated to newer rules, or null if it has not been migrated. */
-  readonly base: MigrationBase | null;
+  readonly base: RunStateAtMigration | null;
   /** Returns the latest frame. */
   frame(): Frame;
   /** Calls `listener` after each change. Returns an unsubscribe function. */
@@ -52,7 +52,7 @@ export interface Session {
 export type AdvanceableSession = Pick<Session, 'frame' | 'subscribe' | 'advanceTo' | 'nextEventAt'>;
 
 /** The state of a run when it was migrated to newer rules. Its current log and timeline start here. */
-export interface MigrationBase {
+export interface RunStateAtMigration {
   readonly world: World;
   /** The rules version before the migration. */
   readonly rules: number;
@@ -110,7 +110,7 @@ export interface SaveFileV1 {
 export interface SaveFile extends Omit<SaveFileV1, 'version'> {
   readonly version: 2;
   /** The point at which the run was migrated to newer rules. Null if the log begins at the level's start. */
-  readonly base: MigrationBase | null;
+  readonly base: RunStateAtMigration | null;
   readonly world: World;
   readonly level: CompiledLevel;
   /** The final score, or null if the run is still in progress. */

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { expect, it } from 'vitest';
-import { runProgram } from '../../src/cli/run.ts';
+import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { createTempDataFolder } from '../unit/cli/data-folder.ts';
 
 const NAME = 'third-party-licenses.txt';
@@ -24,7 +24,9 @@ it('ships the license text of every library and font in the game', () => {
 it('includes the notices in a SCORM package', async () => {
   const { folder, output } = createTempDataFolder({});
   const out = join(folder, 'package.zip');
-  expect(await runProgram(['scorm', '01-first-cluster', '--version', '2004', '--out', out], output)).toBe(0);
+  expect(
+    await runClusterRoomCli(['scorm', '01-first-cluster', '--version', '2004', '--out', out], output),
+  ).toBe(0);
   const files = unzipSync(readFileSync(out));
   const text = (name: string) => Buffer.from(files[name] ?? []).toString();
   expect(text(NAME)).toBe(readFileSync(join('dist', NAME), 'utf8'));

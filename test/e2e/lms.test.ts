@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
-import { runProgram } from '../../src/cli/run.ts';
+import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { LmsServer } from '../support/lms/lms-server.ts';
 
@@ -12,7 +12,7 @@ async function buildScormZip(...args: readonly string[]): Promise<Uint8Array> {
   const folder = mkdtempSync(join(tmpdir(), 'lms-'));
   const lines: string[] = [];
   const output = { line: (line: string) => lines.push(line), error: (line: string) => lines.push(line) };
-  const code = await runProgram(['scorm', ...args, '--out', join(folder, 'package.zip')], output);
+  const code = await runClusterRoomCli(['scorm', ...args, '--out', join(folder, 'package.zip')], output);
   expect(code, lines.join('\n')).toBe(0);
   const bytes = readFileSync(join(folder, 'package.zip'));
   rmSync(folder, { recursive: true });

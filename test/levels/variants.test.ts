@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { faultSpecs } from '#domain';
-import { compareApproaches, instantiateLevel } from '#session';
+import { compareSolutionToAlternatives, instantiateLevel } from '#session';
 import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
 import { stripSolutionAndHints } from '../../src/server/exam/exam-content.ts';
 import { compileWithFile, getBuiltInLevel, readLevelFile } from './support.ts';
@@ -40,7 +40,7 @@ describe('built-in levels', () => {
   it.each(tempting)(
     'incur more downtime with the tempting mistake than with the solution in $id',
     (level) => {
-      const answers = compareApproaches({ level: instantiateLevel(level, 1), seed: 1 });
+      const answers = compareSolutionToAlternatives({ level: instantiateLevel(level, 1), seed: 1 });
       expect(answers?.right.isWon).toBe(true);
       expect(answers?.tempting[0]?.lostUserMs).toBeGreaterThan(answers?.right.lostUserMs ?? Number.NaN);
     },

@@ -10,7 +10,7 @@ import { createSession, type Session } from '#session';
 import { addRunToProgress, parseProgress } from '../../src/app/progress/progress.ts';
 import { openServices } from '../../src/app/services/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
-import { readRun, writeRun } from '../../src/app/store/runs.ts';
+import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -60,7 +60,7 @@ afterAll(async () => {
 function saveRun(storage: KeyValueStore, session: Session): Promise<unknown> {
   const { outcome } = session.frame().world.goal;
   const save = structuredClone(session.save());
-  return writeRun(storage, {
+  return writeCurrentRun(storage, {
     version: 1,
     levelId: session.level.id,
     save,
@@ -73,7 +73,7 @@ function saveRun(storage: KeyValueStore, session: Session): Promise<unknown> {
 
 async function resume(storage: KeyValueStore, id: string): Promise<Session> {
   const level = await loadLevel(id);
-  const opened = await openAnySave((await readRun(storage, id))?.save, () => level);
+  const opened = await openAnySave((await readCurrentRun(storage, id))?.save, () => level);
   return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
 }
 

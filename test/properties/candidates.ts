@@ -1,8 +1,8 @@
 import {
   type Command,
   type CommandType,
+  evaluatePlugCandidates,
   listClusterNodes,
-  listPlugTargets,
   listRegisteredResourceTypes,
   type PortId,
   rows,
@@ -42,7 +42,7 @@ function cableCommands(world: World, pick: number): readonly Command[] {
   const free = rows(world, 'port').filter(({ id, portKind }) => !used.has(id) && portKind !== 'outlet');
   if (free.length === 0) return [];
   const from = pickFrom(free, pick).id;
-  const valid = listPlugTargets(world, from, 'auto').flatMap(({ port: to, cableKind, verdict }) =>
+  const valid = evaluatePlugCandidates(world, from, 'auto').flatMap(({ port: to, cableKind, verdict }) =>
     verdict.ok ? [{ type: 'connectCable' as const, cableKind, from, to }] : [],
   );
   // Also include common mistakes: a straight-through cable between two adapters, or an adapter connected to

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { type Command, type CommandType, queryCommand, rows, type World } from '#domain';
+import { type Command, type CommandType, rows, validateCommand, type World } from '#domain';
 import type { ScriptedCommand } from '#levels';
 
 const spareGroup = 'Spare Parts';
@@ -83,7 +83,7 @@ export interface ExtraAction {
 
 /** Returns a valid command for the extra action, or null if none is currently allowed. */
 export function findExtraCommand(world: World, kind: ExtraActionKind): Command | null {
-  return extras[kind](world).find((command) => queryCommand(world, command).ok) ?? null;
+  return extras[kind](world).find((command) => validateCommand(world, command).ok) ?? null;
 }
 
 /**

@@ -6,8 +6,8 @@ import {
   executeCommand,
   listInvariantViolations,
   nextEventAt,
-  queryCommand,
   rows,
+  validateCommand,
   type World,
 } from '#domain';
 import { ms } from '#kernel';
@@ -92,7 +92,7 @@ class Trial {
   }
 
   #submit(command: Command): boolean {
-    if (!queryCommand(this.world, command).ok) return false;
+    if (!validateCommand(this.world, command).ok) return false;
     this.commandLog.push(`${this.world.now} ${JSON.stringify(command)}`);
     const envelope = { seq: 1, at: this.world.now, actor: 'trainee:random' as const, command };
     this.#observe(executeCommand(this.world, envelope).world);

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { type Command, type FaultKind, type FaultTarget, queryCommand, type World } from '#domain';
+import { type Command, type FaultKind, type FaultTarget, validateCommand, type World } from '#domain';
 import { listAllFaultTargetPairs } from '../../src/domain/run/faults/possible-faults.ts';
 import { generateCandidateCommands } from './candidates.ts';
 import type { commandFamilies } from './families.ts';
@@ -67,7 +67,7 @@ export function resolveRandomStep(world: World, step: RandomStep): RandomAction 
   }
   let last: Command | null = null;
   for (const command of generateCandidateCommands(world, step.family, step.pick)) {
-    if (step.blind || queryCommand(world, command).ok) return { command };
+    if (step.blind || validateCommand(world, command).ok) return { command };
     last = command;
   }
   return last === null ? null : { command: last };

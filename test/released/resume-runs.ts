@@ -1,5 +1,5 @@
 /* Simulates browser clients after an upgrade. The upgrade test calls these functions in the next release. */
-import type { CandidateExamData } from '#exam';
+import type { OpenExamResponse } from '#exam';
 import type { Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
@@ -79,7 +79,7 @@ export async function resumeClass(url: string, { tokens, remaining }: ServerFixt
 
 export async function resumeExam(url: string, { tokens, remaining }: ServerFixture): Promise<void> {
   const client = new InstructorClient(url).setToken(tokens['Working'] ?? '');
-  const { paper, rooms, acts } = await client.request<CandidateExamData<CompiledLevel>>('GET', 'exam');
+  const { paper, rooms, acts } = await client.request<OpenExamResponse<CompiledLevel>>('GET', 'exam');
   const [task, level] = [paper?.sitting.tasks.at(-1), paper?.levels.at(-1)];
   const run = rooms[task?.id ?? ''];
   if (task?.kind !== 'room' || level === undefined || run === undefined)

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { queryCommand } from '#domain';
+import { validateCommand } from '#domain';
 import { validateWizardPage, type WizardSpec } from '../../src/consoles/shared/wizard-machine.ts';
 import type { EngineHarness } from './engine-harness.ts';
 
@@ -20,7 +20,8 @@ export class WizardDriver<Fields, Page extends string> {
     this.fields = { ...this.fields, ...fill(this.fields) };
     const pages = this.#spec.getPages(this.fields);
     expect(pages).toContain(page);
-    const query = (command: Parameters<typeof queryCommand>[1]) => queryCommand(this.#run.world, command);
+    const query = (command: Parameters<typeof validateCommand>[1]) =>
+      validateCommand(this.#run.world, command);
     const state = { page, fields: this.fields };
     expect(validateWizardPage(this.#spec, state, pages.at(-1) ?? page, query)).toBeNull();
   }

@@ -19,7 +19,7 @@ import type { Game } from '../game/game.ts';
 import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
-import { archiveRun, type RunRecord, writeRun } from '../store/runs.ts';
+import { archiveRun, type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
@@ -201,7 +201,7 @@ function withPersonalCopy({ storage, ownLevels }: AppServices, save: (run: RunRe
     if (run.outcome === 'running' || isCopied || !isKnown) return;
     isCopied = true;
     await archiveRun(storage, run.levelId);
-    await writeRun(storage, run);
+    await writeCurrentRun(storage, run);
   };
 }
 

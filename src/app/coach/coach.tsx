@@ -3,7 +3,7 @@ import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { PlayViewId } from '../rack-room/view.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { announce } from '../shell/announcements.ts';
 import { elementBounds, type Guidance } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
@@ -23,7 +23,7 @@ const JUMP_KEY = 'F9';
 export function Coach(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
-  readonly onView: (view: PlayViewId) => void;
+  readonly onView: (view: PlayScreenPaneId) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('coach');

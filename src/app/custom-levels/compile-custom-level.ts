@@ -16,13 +16,13 @@ export async function compileCustomLevel(
   files: ReadonlyMap<string, Uint8Array>,
   folder: string,
 ): Promise<LevelCompilation> {
-  return toLevelCompilation(
+  return compileParsedCustomLevel(
     parseLevelFiles(createLevelFileReader(new Map([...(await loadPresetFiles()), ...files]), folder)),
   );
 }
 
 /** Compiles a level whose files have already been parsed. */
-export const toLevelCompilation = (parsed: ParsedLevel): LevelCompilation => ({
+export const compileParsedCustomLevel = (parsed: ParsedLevel): LevelCompilation => ({
   parsed,
   compiled: compileParsedLevel(parsed),
 });

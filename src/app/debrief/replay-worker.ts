@@ -4,7 +4,7 @@ import {
   type ApproachComparison,
   type CounterfactualList,
   type CounterfactualProgress,
-  compareApproaches,
+  compareSolutionToAlternatives,
   computeCounterfactualsStepwise,
   createSession,
   openSave,
@@ -43,7 +43,7 @@ function playReferenceRun({ level, seed }: Session): ReferenceRun {
     events: world.events.filter(({ type, at }) => at >= 0 && referenceEventTypes.includes(type)),
     log: session.log(),
     outages: listOutages(world),
-    answers: compareApproaches({ level, seed }),
+    answers: compareSolutionToAlternatives({ level, seed }),
   };
 }
 

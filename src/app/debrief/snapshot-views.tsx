@@ -10,7 +10,9 @@ import { RoomPane } from '../rack-room/room-pane.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { createFrozenSession } from './frozen-session.ts';
 
-const ClusterStateView = lazyView(async () => (await loadConsoles()).ClusterStateView);
+const ReadOnlyClusterAdministrator = lazyView(
+  async () => (await loadConsoles()).ReadOnlyClusterAdministrator,
+);
 
 /** Shows the rack room and the cluster at time `at` by replaying from the nearest checkpoint. */
 export function WorldSnapshotView({ session, at }: { readonly session: Session; readonly at: number }) {
@@ -47,7 +49,7 @@ export function ClusterSnapshotView({ world, title }: { readonly world: World; r
       <div className="moment-console">
         <ErrorBoundary name={title}>
           <Suspense fallback={null}>
-            <ClusterStateView world={world} />
+            <ReadOnlyClusterAdministrator world={world} />
           </Suspense>
         </ErrorBoundary>
       </div>

@@ -3,7 +3,7 @@ import type { World } from '#domain';
 import { formatNumber } from '#i18n';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { type Outage, type TimelineMark, timelineLanes } from './timeline-model.ts';
-import { axisTicks, laneY, placeLabels, TIMELINE_HEIGHTS, TRACK_HEIGHT } from './timeline-scale.ts';
+import { axisTicks, laneY, placeLabels, TIMELINE_HEIGHTS, TIMELINE_PLOT_HEIGHT } from './timeline-scale.ts';
 
 const TICK_GAP_PX = 110;
 const MINUTE_MS = 60_000;
@@ -30,11 +30,11 @@ export function TimelineChart(props: {
   const cursorX = timeToX(at);
   return (
     <div className="timeline-picture" aria-hidden="true">
-      <svg width={width} height={TRACK_HEIGHT + TIMELINE_HEIGHTS.axis} className="timeline-svg">
+      <svg width={width} height={TIMELINE_PLOT_HEIGHT + TIMELINE_HEIGHTS.axis} className="timeline-svg">
         {ticks.map((tick) => (
           <path
             key={tick}
-            d={`M${timeToX(tick)} ${TIMELINE_HEIGHTS.flag} V${TRACK_HEIGHT}`}
+            d={`M${timeToX(tick)} ${TIMELINE_HEIGHTS.flag} V${TIMELINE_PLOT_HEIGHT}`}
             className="timeline-tick"
           />
         ))}
@@ -53,7 +53,10 @@ export function TimelineChart(props: {
           />
         ))}
         {hasCursor && (
-          <path d={`M${cursorX} ${TIMELINE_HEIGHTS.flag - 6} V${TRACK_HEIGHT}`} className="timeline-cursor" />
+          <path
+            d={`M${cursorX} ${TIMELINE_HEIGHTS.flag - 6} V${TIMELINE_PLOT_HEIGHT}`}
+            className="timeline-cursor"
+          />
         )}
       </svg>
       {labels.map((label) => (
@@ -91,7 +94,11 @@ function AxisLabels(props: {
   return ticks
     .filter((tick) => timeToX(tick) > 30 && timeToX(tick) < width - 30)
     .map((tick) => (
-      <span key={tick} className="timeline-time" style={{ left: timeToX(tick), top: TRACK_HEIGHT + 4 }}>
+      <span
+        key={tick}
+        className="timeline-time"
+        style={{ left: timeToX(tick), top: TIMELINE_PLOT_HEIGHT + 4 }}
+      >
         {hasSeconds ? formatSimulatedClock(world, tick) : formatSimulatedClock(world, tick).slice(0, 5)}
       </span>
     ));
@@ -110,11 +117,11 @@ function OutageBand(props: {
   const boxOf = ({ fromMs, toMs, users }: Outage) => {
     const height = (users / maxUsers) * full;
     const x = timeToX(fromMs);
-    return { x, y: TRACK_HEIGHT - height, width: Math.max(1.5, timeToX(toMs) - x), height };
+    return { x, y: TIMELINE_PLOT_HEIGHT - height, width: Math.max(1.5, timeToX(toMs) - x), height };
   };
   return (
     <g>
-      <path d={`M0 ${TRACK_HEIGHT} H${width}`} className="timeline-rule" />
+      <path d={`M0 ${TIMELINE_PLOT_HEIGHT} H${width}`} className="timeline-rule" />
       {mergeOutages(outages).map((outage) => (
         <rect key={outage.fromMs} {...boxOf(outage)} className="timeline-outage" />
       ))}
@@ -123,8 +130,8 @@ function OutageBand(props: {
       ))}
       {maxUsers > 0 && (
         <>
-          <path d={`M0 ${TRACK_HEIGHT - full} H${width}`} className="timeline-most" />
-          <text x={width - 6} y={TRACK_HEIGHT - full - 5} className="timeline-users">
+          <path d={`M0 ${TIMELINE_PLOT_HEIGHT - full} H${width}`} className="timeline-most" />
+          <text x={width - 6} y={TIMELINE_PLOT_HEIGHT - full - 5} className="timeline-users">
             {formatNumber(maxUsers)}
           </text>
         </>

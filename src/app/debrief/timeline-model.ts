@@ -144,7 +144,7 @@ export function listSliderStops(marks: readonly TimelineMark[], endMs: number): 
 }
 
 /** Returns the slider stop that is `steps` stops from `at`. Negative values move backward. */
-export function getSliderStopAtOffset(stops: readonly number[], at: number, steps: number): number {
+export function getSliderStopStepsAway(stops: readonly number[], at: number, steps: number): number {
   const here = steps > 0 ? stops.findLastIndex((stop) => stop <= at) : stops.findIndex((stop) => stop >= at);
   const index = Math.max(0, Math.min(stops.length - 1, here + steps));
   return stops[index] ?? at;

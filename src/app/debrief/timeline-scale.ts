@@ -5,7 +5,7 @@ import { type TimelineLane, type TimelineMark, timelineLanes } from './timeline-
 export const TIMELINE_HEIGHTS = { flag: 30, lane: 62, band: 96, axis: 26, mark: 22 } as const;
 
 /** The timeline's height, excluding the time axis. */
-export const TRACK_HEIGHT =
+export const TIMELINE_PLOT_HEIGHT =
   TIMELINE_HEIGHTS.flag + timelineLanes.length * TIMELINE_HEIGHTS.lane + TIMELINE_HEIGHTS.band;
 
 /** Returns the y coordinate of a lane's line. Labels are placed above the line. */

@@ -21,7 +21,7 @@ import {
   createTimelineMarks,
   findLatestMark,
   getIncidentTimeRange,
-  getSliderStopAtOffset,
+  getSliderStopStepsAway,
   laneSymbols,
   listOutages,
   listSliderStops,
@@ -170,7 +170,7 @@ function Slider(props: {
       event.key
     ];
     const ends = { Home: stops[0], End: stops.at(-1) }[event.key];
-    const target = ends ?? (steps && getSliderStopAtOffset(stops, at, steps));
+    const target = ends ?? (steps && getSliderStopStepsAway(stops, at, steps));
     if (target === undefined) return;
     event.preventDefault();
     onSeek(target);

@@ -5,7 +5,7 @@ import { DebouncedTextField, SelectField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
-export type ConditionOrTarget = Readonly<Record<string, unknown>> & { readonly kind: string };
+export type ConditionOrFaultTarget = Readonly<Record<string, unknown>> & { readonly kind: string };
 
 /** Default values, by field name. */
 const defaults: Readonly<Record<string, unknown>> = {
@@ -26,21 +26,21 @@ const defaultFor = ({ name, type, choices }: FormField): unknown =>
   defaults[name] ?? (type === 'number' ? 1 : type === 'choice' ? choices[0] : '');
 
 /** Creates a value of the given kind, with defaults for all required fields. */
-export function createDefaultConditionOrTarget(
+export function createConditionOrFaultTarget(
   forms: FormFieldsByKind,
   kind: string,
   faults: readonly string[],
-): ConditionOrTarget {
+): ConditionOrFaultTarget {
   const fields = (forms[kind] ?? []).filter(({ optional }) => !optional);
   const values = fields.map((field) => [field.name, field.name === 'fault' ? faults[0] : defaultFor(field)]);
   return { kind, ...Object.fromEntries(values) };
 }
 
 /** Edits a condition or fault target, with a drop-down list for its kind and inputs for its fields. */
-export function ConditionOrTargetField(props: {
+export function ConditionOrFaultTargetField(props: {
   readonly label: string;
   readonly path: readonly (string | number)[];
-  readonly value: ConditionOrTarget;
+  readonly value: ConditionOrFaultTarget;
   readonly forms: FormFieldsByKind;
   readonly labelKeyPrefix: 'need' | 'target';
   readonly kinds?: readonly string[];
@@ -58,22 +58,20 @@ export function ConditionOrTargetField(props: {
         value={value.kind}
         options={kinds.map((id) => ({ id, text: nameOf(id) }))}
         onChange={(kind) =>
-          draft.edit([
-            { file: 'level.yaml', path, value: createDefaultConditionOrTarget(forms, kind, faults) },
-          ])
+          draft.edit([{ file: 'level.yaml', path, value: createConditionOrFaultTarget(forms, kind, faults) }])
         }
       />
-      <ConditionOrTargetInputs path={path} value={value} forms={forms} />
+      <ConditionOrFaultTargetInputs path={path} value={value} forms={forms} />
     </div>
   );
 }
 
 /** The inputs for the fields of a condition or fault target. */
-export function ConditionOrTargetInputs({
+export function ConditionOrFaultTargetInputs({
   path,
   value,
   forms,
-}: Pick<Parameters<typeof ConditionOrTargetField>[0], 'path' | 'value' | 'forms'>) {
+}: Pick<Parameters<typeof ConditionOrFaultTargetField>[0], 'path' | 'value' | 'forms'>) {
   return (forms[value.kind] ?? []).map((field) => (
     <ValueField key={field.name} field={field} path={[...path, field.name]} value={value[field.name]} />
   ));

@@ -9,11 +9,11 @@ import {
 } from '#authoring';
 import type { LevelFileInput, ScriptStepInput } from '#levels';
 import {
+  compileParsedCustomLevel,
   encodeFilesAsUtf8,
   type LevelCompilation,
   loadPresetFiles,
   summarizeCustomLevel,
-  toLevelCompilation,
 } from '../custom-levels/compile-custom-level.ts';
 import { type LocalizedLevelError, localizeLevelError } from '../custom-levels/import-levels.ts';
 import {
@@ -134,7 +134,7 @@ export class LevelDraft {
 
   /** Compiles the current files, for operations that need a complete level. */
   check(): LevelCompilation {
-    return toLevelCompilation(this.#parse(this.state.get().files));
+    return compileParsedCustomLevel(this.#parse(this.state.get().files));
   }
 
   /** Returns the errors that prevent an authoring mode from opening. */

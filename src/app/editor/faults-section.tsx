@@ -7,10 +7,10 @@ import {
   type LevelFileInput,
 } from '#levels';
 import {
-  type ConditionOrTarget,
-  ConditionOrTargetField,
-  ConditionOrTargetInputs,
-  createDefaultConditionOrTarget,
+  type ConditionOrFaultTarget,
+  ConditionOrFaultTargetField,
+  ConditionOrFaultTargetInputs,
+  createConditionOrFaultTarget,
 } from './condition-or-target-field.tsx';
 import { createAppendEdits } from './draft.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
@@ -80,14 +80,14 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
           const keepsTarget = [first, ...others].includes(fault.target.kind);
           set({
             kind,
-            ...(keepsTarget ? {} : { target: createDefaultConditionOrTarget(targets, first, []) }),
+            ...(keepsTarget ? {} : { target: createConditionOrFaultTarget(targets, first, []) }),
           });
         }}
       />
-      <ConditionOrTargetField
+      <ConditionOrFaultTargetField
         label={t('editor:faults.target')}
         path={[...path, 'target']}
-        value={fault.target as unknown as ConditionOrTarget}
+        value={fault.target as unknown as ConditionOrFaultTarget}
         forms={targets}
         labelKeyPrefix="target"
         kinds={getFaultTargetKinds(fault.kind)}
@@ -100,14 +100,14 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
           text: id === '' ? t('editor:faults.always') : t(`editor:need.${id}` as 'editor:need.clusterFormed'),
         }))}
         onChange={(kind) =>
-          set({ when: kind === '' ? undefined : createDefaultConditionOrTarget(conditions, kind, []) })
+          set({ when: kind === '' ? undefined : createConditionOrFaultTarget(conditions, kind, []) })
         }
       />
       {when !== undefined && (
         <div className="editor-row">
-          <ConditionOrTargetInputs
+          <ConditionOrFaultTargetInputs
             path={[...path, 'when']}
-            value={when as unknown as ConditionOrTarget}
+            value={when as unknown as ConditionOrFaultTarget}
             forms={conditions}
           />
         </div>

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { getObjectiveFormFields, getStepFormFields, type LevelFileInput } from '#levels';
+import { getChecklistStepFormFields, getObjectiveFormFields, type LevelFileInput } from '#levels';
 import { BilingualTextField } from './bilingual-text-field.tsx';
 import {
-  type ConditionOrTarget,
-  ConditionOrTargetField,
-  createDefaultConditionOrTarget,
+  type ConditionOrFaultTarget,
+  ConditionOrFaultTargetField,
+  createConditionOrFaultTarget,
 } from './condition-or-target-field.tsx';
 import { createAppendEdits, draftLanguages, type FileEdit } from './draft.ts';
 import { CheckboxGroupField } from './fields.tsx';
@@ -21,7 +21,7 @@ export function nextUnusedId(prefix: string, taken: readonly string[]): string {
 }
 
 const forObjectives = getObjectiveFormFields();
-const forSteps = getStepFormFields();
+const forSteps = getChecklistStepFormFields();
 
 /** Edits the level's objectives, with their conditions, titles, hints and steps. */
 export function ObjectivesSection() {
@@ -33,7 +33,7 @@ export function ObjectivesSection() {
       'goal',
       objectives.map((one) => one.id),
     );
-    const need = createDefaultConditionOrTarget(forObjectives, 'clusterFormed', []);
+    const need = createConditionOrFaultTarget(forObjectives, 'clusterFormed', []);
     draft.edit([
       ...createAppendEdits('level.yaml', ['objectives'], objectives, [{ id, need }]),
       ...textEdits(['objectives', id], { title: '', hints: ['', '', ''] }),
@@ -73,10 +73,10 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
   return (
     <fieldset className="editor-item">
       <legend>{name}</legend>
-      <ConditionOrTargetField
+      <ConditionOrFaultTargetField
         label={t('objectives.what')}
         path={[...path, 'need']}
-        value={need as unknown as ConditionOrTarget}
+        value={need as unknown as ConditionOrFaultTarget}
         forms={forObjectives}
         labelKeyPrefix="need"
       />
@@ -134,7 +134,7 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
       'step',
       steps.map((one) => one.id),
     );
-    const value = { id: step, need: createDefaultConditionOrTarget(forSteps, 'cabled', []) };
+    const value = { id: step, need: createConditionOrFaultTarget(forSteps, 'cabled', []) };
     draft.edit([
       ...createAppendEdits('level.yaml', path, steps, [value]),
       ...textEdits(['objectives', id, 'steps', step], ''),
@@ -154,10 +154,10 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
         return (
           <fieldset key={step.id} className="editor-item">
             <legend>{name}</legend>
-            <ConditionOrTargetField
+            <ConditionOrFaultTargetField
               label={t('objectives.what')}
               path={[...path, position, 'need']}
-              value={step.need as unknown as ConditionOrTarget}
+              value={step.need as unknown as ConditionOrFaultTarget}
               forms={forSteps}
               labelKeyPrefix="need"
             />

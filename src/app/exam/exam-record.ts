@@ -1,6 +1,6 @@
 import type { Exam } from '#exam';
 import {
-  advanceExam,
+  advanceTimerAndApplyAction,
   type ElapsedExamTime,
   type ExamAction,
   type ExamAttempt,
@@ -73,7 +73,7 @@ export function advanceExamRecord(
 ): ExamRecord {
   const { running } = record;
   if (running === null || running.sitting.finishedAt !== null) return record;
-  return { ...record, running: { ...running, ...advanceExam(running, exam, time, action) } };
+  return { ...record, running: { ...running, ...advanceTimerAndApplyAction(running, exam, time, action) } };
 }
 
 /** Starts an attempt, unless one is already in progress or the attempt limit has been reached. */

@@ -88,7 +88,10 @@ async function scheduleReviews(
 }
 
 /** Returns the stored evidence for a certificate number, or null if it is missing or invalid. */
-export async function readExamEvidence(store: KeyValueStore, number: string): Promise<ExamEvidence | null> {
+export async function readGradedExamEvidence(
+  store: KeyValueStore,
+  number: string,
+): Promise<ExamEvidence | null> {
   const read = examEvidenceSchema.safeParse(await store.read(keyOf(number)));
   return read.success ? read.data : null;
 }

@@ -14,9 +14,9 @@ import { useStore } from '../store/external-store.ts';
 import { type ExamEnvironment, ExamEnvironmentProvider } from './exam-environment.ts';
 import { type ExamRecord, openExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
-import { readExamEvidence } from './grade-and-store-exam.ts';
+import { readGradedExamEvidence } from './grade-and-store-exam.ts';
+import { LocalResultPage } from './local-result-page.tsx';
 import { loadBankForGradedExam, loadBankForRunningExam } from './question-bank.ts';
-import { ResultPage } from './result-page.tsx';
 import { RunningExamPage } from './running-page.tsx';
 import { StartPage } from './start-page.tsx';
 import './exam.css';
@@ -37,7 +37,7 @@ function Finished(props: { readonly examId: string; readonly number: string; rea
   const { examId, number, part } = props;
   const { storage } = useServices();
   const found = usePromise(async () => {
-    const evidence = await readExamEvidence(storage, number);
+    const evidence = await readGradedExamEvidence(storage, number);
     return { evidence, bank: evidence === null ? stock : await loadBankForGradedExam(evidence) };
   }, number);
   if (found === null) return <LoadingScreen />;
@@ -46,7 +46,7 @@ function Finished(props: { readonly examId: string; readonly number: string; rea
   if (exam === undefined || evidence?.exam.id !== examId) return <Missing />;
   return (
     <LocalExamProvider exam={exam} bank={bank} seed={null}>
-      <ResultPage evidence={evidence} number={number} part={part} missing={<Missing />} />
+      <LocalResultPage evidence={evidence} number={number} part={part} missing={<Missing />} />
     </LocalExamProvider>
   );
 }

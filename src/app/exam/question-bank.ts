@@ -1,5 +1,5 @@
 import { stock } from 'virtual:items';
-import { type ExamEvidence, type QuestionBank, wasGradedWith } from '#exam';
+import { canRegradeWithBank, type ExamEvidence, type QuestionBank } from '#exam';
 import { hashOf } from '#kernel';
 import type { RunningExam } from './exam-record.ts';
 
@@ -21,4 +21,4 @@ export const loadBankForRunningExam = ({ bank = UNRECORDED_BANK }: RunningExam):
 
 /** Loads the question bank that a finished exam was graded with. */
 export const loadBankForGradedExam = (evidence: ExamEvidence): Promise<QuestionBank> =>
-  findBank((candidate) => wasGradedWith(evidence, candidate));
+  findBank((candidate) => canRegradeWithBank(evidence, candidate));

@@ -5,7 +5,7 @@ import { hrefOf, type Route } from '../routes/route.ts';
 import { currentRoute } from '../routes/use-route.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore } from '../store/external-store.ts';
-import { archiveRun, getRunSeed, type RunRecord, readRun } from '../store/runs.ts';
+import { archiveRun, getRunSeed, type RunRecord, readCurrentRun } from '../store/runs.ts';
 import { type Game, type GameModeContext, startGame } from './game.ts';
 import { createRandomSeed } from './random-seed.ts';
 import {
@@ -83,7 +83,7 @@ async function resumeOrStart(
   await closeActiveGame();
   // Acquire the lock before reading, so that no other tab is still writing the save.
   if (!(await acquireRunLock(levelId))) return { kind: 'otherTab' };
-  const run = await readRun(services.storage, levelId);
+  const run = await readCurrentRun(services.storage, levelId);
   if (run !== null && run.outcome === 'running') {
     const running = getRunSeed(run);
     if (seed !== null && running !== null && running !== seed)
@@ -137,7 +137,7 @@ export async function loadLatestRun(
   if (current?.session.level.id === levelId && !current.isExam)
     return { kind: 'session', session: current.session };
   const level = await loadAnyLevel(services.storage, levelId);
-  const run = await readRun(services.storage, levelId);
+  const run = await readCurrentRun(services.storage, levelId);
   if (run === null) return { kind: 'none' };
   const restored = await openAnySave(run.save, (id) => (id === level.id ? level : null));
   return restored.ok

@@ -4,7 +4,7 @@ import type { Route } from '../routes/route.ts';
 import type { AppServices } from '../services/services.ts';
 import { parseAuthoringMode } from '../store/custom-level-index.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
-import { type RunRecord, writeRun } from '../store/runs.ts';
+import { type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
 import { createUndoHistory, type UndoHistory } from './undo-history.ts';
 
@@ -47,7 +47,7 @@ export interface GameModeContext {
 const alwaysFalse = createStore(false);
 
 const createSoloContext = ({ storage: autosaver }: AppServices): GameModeContext => ({
-  saveRun: (run) => writeRun(autosaver, run),
+  saveRun: (run) => writeCurrentRun(autosaver, run),
   createPacer,
   isOwn: true,
   home: null,

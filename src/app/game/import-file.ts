@@ -9,7 +9,7 @@ import type { AppServices } from '../services/services.ts';
 import { getLevelTitleAndSummary } from '../shell/level-title.ts';
 import { isCustomLevelId } from '../store/custom-level-index.ts';
 import { isRecord } from '../store/parse.ts';
-import { type RunRecord, readRun, writeArchivedRun, writeRun } from '../store/runs.ts';
+import { type RunRecord, readCurrentRun, writeArchivedRun, writeCurrentRun } from '../store/runs.ts';
 import { closeAndArchiveRun } from './active-game.ts';
 
 /** The outcome of importing a save or a progress file. */
@@ -42,7 +42,7 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
   if (isCustomLevelMissing(services, levelId)) {
     return { kind: 'refused', text: t('app:import.runRefused', { problem: t('app:import.levelMissing') }) };
   }
-  const existing = await readRun(services.storage, levelId);
+  const existing = await readCurrentRun(services.storage, levelId);
   if (existing?.outcome === 'running') {
     const { title } = getLevelTitleAndSummary(levelId, i18n.language, services.ownLevels.get());
     return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
@@ -50,7 +50,7 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
   const { outcome } = session.frame().world.goal;
   // Close the active game, which would otherwise be shown instead of the imported one.
   await closeAndArchiveRun(services, levelId);
-  await writeRun(services.storage, {
+  await writeCurrentRun(services.storage, {
     version: 1,
     levelId,
     save: value,
@@ -99,9 +99,9 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
 
 /** Stores an imported run. If the level has a run in progress, the imported run goes to the archive. */
 async function storeImportedRun({ storage }: AppServices, run: RunRecord): Promise<void> {
-  const existing = await readRun(storage, run.levelId);
+  const existing = await readCurrentRun(storage, run.levelId);
   if (existing?.outcome === 'running') await writeArchivedRun(storage, run);
-  else await writeRun(storage, run);
+  else await writeCurrentRun(storage, run);
 }
 
 /** Whether the ID refers to a custom level that is not stored in this browser. */

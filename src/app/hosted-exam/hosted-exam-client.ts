@@ -1,13 +1,13 @@
 import {
   applyExamActions,
-  type CandidateExamData,
   type ExamAction,
   type ExamAttempt,
-  type ExamResultUpdate,
+  type ExamResultAmendments,
   type ExamScore,
   type HostedExamResult,
   type HostedExamStatus,
   type LabRun,
+  type OpenExamResponse,
 } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -35,7 +35,7 @@ const SYNC_INTERVAL_MS = 5000;
 /** The timeout for a sync, short enough to allow a retry within the grace period at the end of an exam. */
 const SYNC_TIMEOUT_MS = 8000;
 
-type SeatResponse = CandidateExamData<CompiledLevel>;
+type SeatResponse = OpenExamResponse<CompiledLevel>;
 
 interface StoredExam {
   readonly record: CrossTabStore<HostedExamRecord>;
@@ -161,7 +161,7 @@ export class HostedExamClient {
   }
 
   /** Fetches the current verification code, appeals and withdrawn tasks. */
-  resultUpdate(): Promise<Result<ExamResultUpdate, ApiError>> {
+  resultUpdate(): Promise<Result<ExamResultAmendments, ApiError>> {
     return this.request('GET', 'exam/result/news');
   }
 

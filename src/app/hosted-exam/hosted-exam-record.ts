@@ -1,4 +1,4 @@
-import type { ExamPaper, HostedExamInfo, HostedExamStatus, TimedExamAction } from '#exam';
+import type { ExamDetailsBeforeStart, ExamPaper, HostedExamStatus, TimedExamAction } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
@@ -10,7 +10,7 @@ import { isRecord } from '../store/parse.ts';
 export interface HostedExamRecord {
   readonly version: 1;
   readonly token: string;
-  readonly facts: HostedExamInfo;
+  readonly facts: ExamDetailsBeforeStart;
   /** The last status that the server reported. */
   readonly now: HostedExamStatus;
   /** How far the server's clock is ahead of the local clock. */

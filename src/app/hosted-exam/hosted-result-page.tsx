@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ExamResultUpdate, HostedExamResult } from '#exam';
+import type { ExamResultAmendments, HostedExamResult } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { ResultView } from '../exam/result-view.tsx';
 import type { Route } from '../routes/route.ts';
@@ -76,7 +76,7 @@ export function HostedResultPage({ client: held, pin, part }: HostedResultProps)
 
 interface LoadedResult {
   readonly result: HostedExamResult;
-  readonly news: ExamResultUpdate;
+  readonly news: ExamResultAmendments;
 }
 
 /** Fetches the result and polls for changes. `look` refreshes it immediately. */

@@ -1,6 +1,6 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ExamResultUpdate } from '#exam';
+import type { ExamResultAmendments } from '#exam';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
@@ -9,7 +9,7 @@ import type { HostedExamClient } from './hosted-exam-client.ts';
 export function TaskAppealPanel(props: {
   readonly client: HostedExamClient;
   readonly task: string;
-  readonly resultUpdate: ExamResultUpdate;
+  readonly resultUpdate: ExamResultAmendments;
   /** The task does not count for this candidate. */
   readonly isExcluded: boolean;
   readonly onSubmitted: () => void;

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { PlayViewId } from '../rack-room/view.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { parseAuthoringMode } from '../store/custom-level-index.ts';
@@ -26,7 +26,7 @@ export function useCoachToggle({
 export function LazyCoach(props: {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
-  readonly onView: (view: PlayViewId) => void;
+  readonly onView: (view: PlayScreenPaneId) => void;
 }) {
   const { t } = useTranslation('coach');
   const coach = useCoachToggle(props.game);

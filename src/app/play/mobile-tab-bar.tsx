@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { PlayViewId } from '../rack-room/view.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
 
 const views = [
   { id: 'room', key: 'viewRoom', sign: '▤' },
@@ -13,8 +13,8 @@ export function MobileTabBar({
   view,
   onView,
 }: {
-  readonly view: PlayViewId;
-  readonly onView: (view: PlayViewId) => void;
+  readonly view: PlayScreenPaneId;
+  readonly onView: (view: PlayScreenPaneId) => void;
 }) {
   const { t } = useTranslation('room');
   return (

@@ -5,7 +5,7 @@ import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { readRun } from '../store/runs.ts';
+import { readCurrentRun } from '../store/runs.ts';
 
 /** Shown while the run is open in another tab. Resumes the run here when that tab releases it. */
 export function OpenInOtherTabNotice({
@@ -21,7 +21,7 @@ export function OpenInOtherTabNotice({
     let isActive = true;
     const resumeWhenReleased = async () => {
       await waitForRunLock(levelId);
-      const run = await readRun(storage, levelId);
+      const run = await readCurrentRun(storage, levelId);
       if (!isActive) return;
       // Opening a level whose run has ended would start a new run, so show the debrief instead.
       if (run === null || run.outcome === 'running') onFree();

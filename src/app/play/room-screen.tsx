@@ -8,7 +8,7 @@ import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { currentNoticeStore } from '../rack-room/notices.ts';
 import { type RoomHandle, RoomPane } from '../rack-room/room-pane.tsx';
-import type { PlayViewId } from '../rack-room/view.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
@@ -30,7 +30,7 @@ import { MobileTabBar } from './mobile-tab-bar.tsx';
 import { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
-import { PartsDialog } from './parts/parts-dialog.tsx';
+import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TopBar } from './top-bar.tsx';
@@ -63,7 +63,7 @@ export function GameLayout(props: GameLayoutProps) {
 function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayoutProps) {
   const { t } = useTranslation('room');
   const { session } = game;
-  const [view, setView] = useState<PlayViewId>('room');
+  const [view, setView] = useState<PlayScreenPaneId>('room');
   // Store the ID because Windows Setup can rename the server while its screen is open.
   const [node, setNode] = useState<NodeId | null>(null);
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
@@ -79,7 +79,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
     setNode(findNodeByName(session.frame().world, name)?.id ?? null);
     setView('kvm');
   };
-  const show = (next: PlayViewId) => {
+  const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
     setView(next);
   };
@@ -189,13 +189,13 @@ function Dialogs(props: {
 }
 
 function Parts({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
-  return <PartsDialog session={session} world={useWorld(session)} onClose={onClose} />;
+  return <PartsShelfDialog session={session} world={useWorld(session)} onClose={onClose} />;
 }
 
 /** Renders the wiring list, server screen and milestone card over the rack room. */
 function Overlays(props: {
   readonly game: Game;
-  readonly view: PlayViewId;
+  readonly view: PlayScreenPaneId;
   readonly node: NodeId | null;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;

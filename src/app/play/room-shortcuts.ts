@@ -1,7 +1,7 @@
 import type { RefObject } from 'react';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { PlayViewId } from '../rack-room/view.ts';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import type { Settings } from '../store/settings.ts';
 import type { ShortcutAction } from '../store/shortcuts.ts';
@@ -11,8 +11,8 @@ import { useShortcuts } from './use-shortcuts.ts';
 export interface PlayScreenShortcutOptions {
   readonly game: Game;
   readonly room: RefObject<RoomHandle | null>;
-  readonly view: PlayViewId;
-  readonly show: (view: PlayViewId) => void;
+  readonly view: PlayScreenPaneId;
+  readonly show: (view: PlayScreenPaneId) => void;
   readonly onHelp: () => void;
   /** Disables the shortcuts while a dialog is open. */
   readonly isOff: boolean;

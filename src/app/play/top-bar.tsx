@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { slaBandOf } from '#domain';
+import { getSlaCreditBand } from '#domain';
 import {
   availabilityOverHorizon,
   countAllAffectedUsers,
@@ -91,7 +91,7 @@ function Availability({ session }: { readonly session: Game['session'] }) {
   const { t } = useTranslation('room');
   const world = useWorld(session);
   const availability = availabilityOverHorizon(world, session.level.horizonMs);
-  const band = slaBandOf(availability);
+  const band = getSlaCreditBand(availability);
   const names = { label: t('play.availability'), short: t('play.short.availability') };
   if (!hasMailServiceStarted(world))
     return (

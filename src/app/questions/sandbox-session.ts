@@ -2,7 +2,7 @@ import { type Command, simVersion } from '#domain';
 import { type CommandLogEntry, ms } from '#kernel';
 import { type CompiledLevel, consoleIds, type LevelText } from '#levels';
 import type { ScenarioLab } from '#scenarios';
-import { restoreSession, type Session } from '#session';
+import { restoreSessionFromLog, type Session } from '#session';
 
 /** A sandbox's command log and the simulated time that it has reached. */
 export interface SavedSandboxRun {
@@ -36,7 +36,7 @@ export function createSandboxSession(
     texts: Object.fromEntries(Object.entries(titles).map(([language, title]) => [language, textOf(title)])),
   };
   const begin = ({ log, at }: SavedSandboxRun) =>
-    restoreSession(level, world.seed, log, ms(at), { base: { world, rules: simVersion } });
+    restoreSessionFromLog(level, world.seed, log, ms(at), { base: { world, rules: simVersion } });
   const initial: SavedSandboxRun = { log: [], at: world.now };
   try {
     return begin(progress ?? initial);

@@ -1,6 +1,6 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import { describeReason } from '#content';
-import { findComputerByDevice, listPlugTargets, type PlugTarget } from '#domain/selectors';
+import { evaluatePlugCandidates, findComputerByDevice, type PlugCandidate } from '#domain/selectors';
 import { onLanguageChange, translate } from '#i18n';
 import { buildRackViewModel, type CableTargetVerdict, type RackIntent } from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
@@ -125,12 +125,12 @@ function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOption
       if (note !== '') showNotice('refused', note);
     },
     getLegalTargets: (port, cable, lifted) =>
-      listPlugTargets(session.frame().world, port, cable, lifted).map(toLegalTarget),
+      evaluatePlugCandidates(session.frame().world, port, cable, lifted).map(toLegalTarget),
   };
 }
 
 /** Converts a candidate port to a drop target for cable dragging, with any rejection reason or warning. */
-function toLegalTarget({ port, cableKind, verdict }: PlugTarget): CableTargetVerdict {
+function toLegalTarget({ port, cableKind, verdict }: PlugCandidate): CableTargetVerdict {
   const reason = verdict.ok ? verdict.warnings[0] : verdict;
   const note = reason === undefined ? '' : describeReason(reason, translate);
   return { port, ok: verdict.ok, cableKind, note };

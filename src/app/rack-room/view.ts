@@ -1,2 +1,2 @@
 /** The active view. On wide screens, the pager is always visible, and `wiring` and `kvm` are overlays. */
-export type PlayViewId = 'room' | 'wiring' | 'kvm' | 'pager';
+export type PlayScreenPaneId = 'room' | 'wiring' | 'kvm' | 'pager';

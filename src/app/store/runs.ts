@@ -19,12 +19,12 @@ const RUN_PREFIX = 'run:';
 const ARCHIVE_PREFIX = 'set-aside:';
 
 /** Returns the level's latest run, or null if it has none. */
-export async function readRun(store: KeyValueStore, levelId: string): Promise<RunRecord | null> {
+export async function readCurrentRun(store: KeyValueStore, levelId: string): Promise<RunRecord | null> {
   return parseRun(await store.read(RUN_PREFIX + levelId), levelId);
 }
 
 /** Stores a run, replacing the level's previous run. */
-export async function writeRun(store: KeyValueStore, run: RunRecord): Promise<void> {
+export async function writeCurrentRun(store: KeyValueStore, run: RunRecord): Promise<void> {
   await store.write(RUN_PREFIX + run.levelId, run);
 }
 
@@ -33,7 +33,7 @@ export async function readLatestRuns(store: KeyValueStore): Promise<readonly Run
   const found: RunRecord[] = [];
   for (const key of await store.keys()) {
     if (!key.startsWith(RUN_PREFIX)) continue;
-    const run = await readRun(store, key.slice(RUN_PREFIX.length));
+    const run = await readCurrentRun(store, key.slice(RUN_PREFIX.length));
     if (run !== null) found.push(run);
   }
   return found.toSorted((a, b) => b.updatedAt - a.updatedAt);
@@ -74,7 +74,7 @@ export async function readArchivedRuns(store: KeyValueStore): Promise<readonly A
 
 /** Makes an archived run the level's current run. The caller must archive any existing run first. */
 export async function restoreArchivedRun(store: KeyValueStore, { key, run }: ArchivedRun): Promise<void> {
-  await writeRun(store, run);
+  await writeCurrentRun(store, run);
   await store.remove(key);
 }
 

@@ -5,7 +5,7 @@ import type { HandbookPage } from '../handbook/pages.ts';
 import { RichText } from '../handbook/rich-text.tsx';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
 import type { Sandbox } from './enter-sandbox.ts';
-import { createLiveSandboxLab } from './sandbox-step-context.ts';
+import { sandboxToScenarioLab } from './sandbox-step-context.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 
 /** The side panel of a handbook sandbox. It describes the starting state and suggests actions. */
@@ -20,7 +20,7 @@ export function HandbookSandboxPanel({
   const lines = t(`room.${page.room}.acts`).split('\n');
   const act = (steps: readonly ScenarioStep[]) => {
     clearNotices();
-    if (runDemoSteps(createLiveSandboxLab(trial), steps) !== null)
+    if (runDemoSteps(sandboxToScenarioLab(trial), steps) !== null)
       showNotice('refused', t('trial.otherwise'));
   };
   return (

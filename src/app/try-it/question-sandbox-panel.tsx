@@ -13,7 +13,7 @@ import {
 } from '#scenarios';
 import { CaseStudyPanel } from '../questions/case-study-panel.tsx';
 import type { Sandbox } from './enter-sandbox.ts';
-import { createLiveSandboxLab } from './sandbox-step-context.ts';
+import { sandboxToScenarioLab } from './sandbox-step-context.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 import './try.css';
 
@@ -73,7 +73,7 @@ export function QuestionSandboxPanel({
 }
 
 function play(trial: Sandbox, steps: readonly ScenarioStep[]): void {
-  const runStep = createStepRunner(createLiveSandboxLab(trial));
+  const runStep = createStepRunner(sandboxToScenarioLab(trial));
   for (const step of steps) runStep(step);
 }
 

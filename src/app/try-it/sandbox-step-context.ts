@@ -1,5 +1,5 @@
 import { describeReason } from '#content';
-import { type Command, canIssueCommand } from '#domain';
+import { type Command, isCommandAllowedForActor } from '#domain';
 import { translate } from '#i18n';
 import type { ScenarioLab } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
@@ -10,9 +10,9 @@ import type { Sandbox } from './enter-sandbox.ts';
  * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and
  * rejections are shown as notifications.
  */
-export function createLiveSandboxLab({ game, lab }: Sandbox): ScenarioLab {
+export function sandboxToScenarioLab({ game, lab }: Sandbox): ScenarioLab {
   const stage = sessionToScriptTarget(game.session, ({ type }) =>
-    canIssueCommand('trainee:1', type) ? 'trainee:1' : 'script',
+    isCommandAllowedForActor('trainee:1', type) ? 'trainee:1' : 'script',
   );
   const notifyingStage = {
     ...stage,

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
-import { coreFacts, FACT_SUBJECTS } from './fact-catalog.ts';
+import { FACT_SUBJECTS, factsRequiringTests } from './fact-catalog.ts';
 import { findTestsByFact, TEST_FOLDER, type TestsByFact } from './find-tests.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
@@ -24,7 +24,7 @@ export function runCoverageCommand({ json }: JsonOption, output: Output): number
     });
   const tests = findTestsByFact();
   if (!tests.ok) return reportLevelErrors(output, tests.error);
-  const list = computeFactCoverage(Object.keys(coreFacts), reasons, tests.value);
+  const list = computeFactCoverage(Object.keys(factsRequiringTests), reasons, tests.value);
   if (json) output.line(JSON.stringify(list, null, 2));
   else for (const line of reportLines(list)) output.line(line);
   return list.some(isMissing) ? exitCodes.notWon : exitCodes.ok;
@@ -48,7 +48,7 @@ function reportLines(list: readonly FactCoverage[]): readonly string[] {
   const lines = list.flatMap((row) => {
     const [first = row.reason === null ? 'MISSING' : `Exempt: ${row.reason}`, ...more] = row.proofs;
     return [
-      `${row.id.padEnd(6)}${coreFacts[row.id]?.title ?? ''}`,
+      `${row.id.padEnd(6)}${factsRequiringTests[row.id]?.title ?? ''}`,
       `${' '.repeat(8)}${first}`,
       ...more.map((proof) => `${' '.repeat(8)}${proof}`),
     ];

@@ -42,7 +42,7 @@ export interface Fact {
 }
 
 /** Facts that require either a test or an exemption in `reasons.json`. */
-export const coreFacts: Readonly<Record<string, Fact>> = {
+export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...versions,
   ...nodes,
   ...resources,
@@ -63,7 +63,7 @@ export const coreFacts: Readonly<Record<string, Fact>> = {
 
 /** The core facts and the background facts, for which tests are optional. */
 export const allFacts: Readonly<Record<string, Fact>> = {
-  ...coreFacts,
+  ...factsRequiringTests,
   ...practices,
   ...terms,
   ...hardware,

@@ -10,7 +10,7 @@ import {
   readCustomExamContent,
   readCustomObjectives,
 } from './custom-content.ts';
-import { formatObjectiveTable } from './objective-table.ts';
+import { formatObjectiveCoverageTable } from './objective-table.ts';
 import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
 import { readQuestionBank, toExamQuestion } from './read-question-bank.ts';
 import {
@@ -21,7 +21,7 @@ import {
 } from './read-questions.ts';
 import { type AnswerKeyError, findAnswerKeyErrors } from './validate-question.ts';
 
-export interface ItemsCommandOptions {
+export interface ValidateQuestionsOptions {
   readonly only?: string;
   readonly data?: string;
 }
@@ -30,9 +30,9 @@ export interface ItemsCommandOptions {
  * Runs `sim items`, which validates all answer keys and exams, or only the keys in the specified files.
  * Returns 0 on success, 1 if an answer key is wrong, or 2 if a file is invalid.
  */
-export function runItemsCommand(
+export function runValidateQuestionsCommand(
   files: readonly string[],
-  { only, data }: ItemsCommandOptions,
+  { only, data }: ValidateQuestionsOptions,
   output: Output,
 ): number {
   if (data !== undefined && !existsSync(data))
@@ -81,7 +81,7 @@ export function runItemsCommand(
       ...listBuiltInLevelIds().map((id) => join(levelsRoot, id)),
       ...(data === undefined ? [] : listNonConflictingCustomLevelFolders(data)),
     ];
-    for (const line of formatObjectiveTable(
+    for (const line of formatObjectiveCoverageTable(
       objectives.value,
       questions.map(({ item }) => item),
       levels,

@@ -7,7 +7,7 @@ import { readExamLabIfEligible } from './read-exams.ts';
 /**
  * Formats the number of levels, labs and questions per exam objective, then lists the objectives with gaps.
  */
-export function formatObjectiveTable(
+export function formatObjectiveCoverageTable(
   objectives: readonly ExamObjective[],
   items: readonly Pick<QuestionDefinition, 'objective'>[],
   levelFolders: readonly string[],

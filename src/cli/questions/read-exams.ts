@@ -1,5 +1,5 @@
 import { basename, join } from 'node:path';
-import { type Exam, type ExamLab, examSchema, listCaseStudyIds, type QuestionBank } from '#exam';
+import { type Exam, type ExamLab, examSchema, listObjectiveCaseStudyIds, type QuestionBank } from '#exam';
 import { normalizeFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import { type LevelError, LevelErrorCollector, type LevelFileInput, parseWithSchema } from '#levels';
@@ -78,7 +78,7 @@ export function readExam(
     const eligibleLabs = rooms.filter((room) => room.objectives.includes(objective));
     const available = {
       items: items.filter((item) => item.objective === objective && item.study === undefined).length,
-      cases: listCaseStudyIds(items, objective).length,
+      cases: listObjectiveCaseStudyIds(items, objective).length,
       rooms: eligibleLabs.length,
     };
     for (const kind of ['items', 'cases', 'rooms'] as const)

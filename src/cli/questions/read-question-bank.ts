@@ -6,8 +6,8 @@ import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
 import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
+  readObjectivesAndExclusions,
   readQuestions,
-  readSyllabus,
 } from './read-questions.ts';
 
 /** Converts a question to the form that the browser uses, without the steps that validate its answer key. */
@@ -45,7 +45,7 @@ const withCaseStudy = (
  * Reads the built-in questions, labs and exams in the form that the browser uses. Throws if any are invalid.
  */
 export function readQuestionBank(): QuestionBank {
-  const { objectives, outside } = unwrapOrThrow(readSyllabus());
+  const { objectives, outside } = unwrapOrThrow(readObjectivesAndExclusions());
   const items = listBuiltInQuestionFiles().flatMap((path) =>
     unwrapOrThrow(readQuestions(path, objectives)).map(toExamQuestion),
   );

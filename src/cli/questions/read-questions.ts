@@ -38,12 +38,12 @@ export const listBuiltInQuestionFiles = (): readonly string[] => listYamlFiles(j
 
 /** Reads the exam objectives. */
 export function readExamObjectives(folder = examsRoot): ReadResult<readonly ExamObjective[]> {
-  const read = readSyllabus(folder);
+  const read = readObjectivesAndExclusions(folder);
   return read.ok ? ok(read.value.objectives) : read;
 }
 
 /** Reads the exam objectives, along with the exam topics that the product does not cover. */
-export function readSyllabus(folder = examsRoot): ReadResult<Syllabus> {
+export function readObjectivesAndExclusions(folder = examsRoot): ReadResult<Syllabus> {
   const file = readYamlFile(joinIgnoringCase(folder, OBJECTIVES_FILE));
   if (file.problems.length > 0) return err(file.problems);
   const errors = new LevelErrorCollector(([, ...path]) => file.locate(path));

@@ -1,5 +1,5 @@
 import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode } from '#domain';
-import { backupsOf } from '#domain/selectors';
+import { listComputerBackups } from '#domain/selectors';
 
 /** The backup destination entered in a wizard or on the Backup tab. */
 export interface BackupDestination {
@@ -34,7 +34,7 @@ export interface BackupSetRow {
 
 /** Lists a computer's backup sets, newest first. */
 export function listBackupSetRows(node: ComputerNode): readonly BackupSetRow[] {
-  return backupsOf(node)
+  return listComputerBackups(node)
     .map((set) => ({ id: String(set.number), set }))
     .toReversed();
 }

@@ -1,4 +1,8 @@
-import { clusterLogComponentKey, clusterLogLevelKey, explainClusterLogLine } from '#content';
+import {
+  clusterLogComponentDescriptionKey,
+  clusterLogLevelDescriptionKey,
+  explainClusterLogLine,
+} from '#content';
 import type { ClusterLogComponent, ClusterLogLine } from '#domain/selectors';
 import { translate } from '#i18n';
 
@@ -34,7 +38,7 @@ export function explainLogLine({ type }: ClusterLogLine): string {
 
 /** Returns a description of the line's component and severity. */
 export function describeComponentAndSeverity(line: ClusterLogLine): string {
-  return [clusterLogComponentKey(line.component), clusterLogLevelKey(line.level)]
+  return [clusterLogComponentDescriptionKey(line.component), clusterLogLevelDescriptionKey(line.level)]
     .map((key) => translate(key, {}))
     .join(' ');
 }

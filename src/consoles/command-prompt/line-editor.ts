@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { type Completion, getTabCompletions } from '#prompt';
+import { getTabCompletions, type TabCompletions } from '#prompt';
 
 /** The input line, with its history navigation and tab completion state. */
 export interface LineEditorState {
@@ -9,7 +9,7 @@ export interface LineEditorState {
   /** The unfinished input, saved while a history entry is displayed. */
   readonly draft: string;
   /** The completions that Tab cycles through, and the current index. */
-  readonly completion: (Completion & { readonly at: number }) | null;
+  readonly completion: (TabCompletions & { readonly at: number }) | null;
 }
 
 export const emptyLineEditorState: LineEditorState = {

@@ -1,6 +1,6 @@
-import { localizeAdminGroupNames } from '#content';
+import { localizeAdminGroupParams } from '#content';
 import { translate } from '#i18n';
-import type { PromptFormatter } from '#prompt';
+import type { PipedTextFormatter } from '#prompt';
 import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
 import { translateReason } from '../shared/reason-text.ts';
 
@@ -8,10 +8,10 @@ import { translateReason } from '../shared/reason-text.ts';
  * Creates the formatter for text that commands take as input: piped output in the current language, and
  * cluster log lines in the log window's format.
  */
-export function createPromptFormatter(startsAtMs: number): PromptFormatter {
+export function createPipedTextFormatter(startsAtMs: number): PipedTextFormatter {
   return {
     text: (key, params) =>
-      translate(`consoles-prompt:line.${key}`, localizeAdminGroupNames(params, translate)),
+      translate(`consoles-prompt:line.${key}`, localizeAdminGroupParams(params, translate)),
     reason: (reason, params) => translateReason({ reason, params }),
     logLine: (line) => formatClusterLogLine(line, startsAtMs),
   };

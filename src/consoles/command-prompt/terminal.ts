@@ -8,7 +8,7 @@ import {
   type ShellState,
 } from '#prompt';
 import type { Session } from '#session';
-import { createPromptFormatter } from './prompt-reader.ts';
+import { createPipedTextFormatter } from './prompt-reader.ts';
 
 /** A scrollback entry: the banner, a typed command or its output. */
 export type ScrollbackEntry =
@@ -92,7 +92,7 @@ export function runTerminalLines(
   let next = terminal;
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
-    const run = interpretCommandLine(before, next.place, line, createPromptFormatter(before.startsAtMs));
+    const run = interpretCommandLine(before, next.place, line, createPipedTextFormatter(before.startsAtMs));
     next = addToHistory(add(next, { kind: 'typed', prompt: formatPromptString(next.place), line }), line);
     if (run.effect === 'exit') return { terminal: next, waiting: null, isOver: true };
     if (run.effect === 'openBackup') next = { ...next, backupsOpened: next.backupsOpened + 1 };

@@ -8,7 +8,7 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import { AdministratorsSheet } from './administrators-sheet.tsx';
-import { builtInLocalGroupIds, builtInLocalUserNames, localGroupNames } from './local-groups.ts';
+import { builtInLocalGroupIds, builtInLocalUserNames, canonicalLocalGroupNames } from './local-groups.ts';
 import '../shared/windows-consoles.css';
 
 type TreeLocation = 'root' | 'local' | 'users' | 'groups';
@@ -112,7 +112,7 @@ function listRows(place: TreeLocation, t: Translate): readonly ListRow[] {
     }));
   return builtInLocalGroupIds.map((id) => ({
     id,
-    name: localizeBuiltInName(localGroupNames[id], translate),
+    name: localizeBuiltInName(canonicalLocalGroupNames[id], translate),
     description: t(`management.group.${id}.description`),
     icon: 'users',
     opens: null,

@@ -14,7 +14,7 @@ export const builtInLocalGroupIds = [
 export type LocalGroup = (typeof builtInLocalGroupIds)[number];
 
 /** The untranslated group names used in commands and files. */
-export const localGroupNames: Readonly<Record<LocalGroup, string>> = {
+export const canonicalLocalGroupNames: Readonly<Record<LocalGroup, string>> = {
   administrators: localAdministratorsGroup,
   backupOperators: 'Backup Operators',
   guests: 'Guests',

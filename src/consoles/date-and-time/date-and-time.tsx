@@ -1,7 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, ComputerNode, World } from '#domain';
-import { clockOffset, findNodeByName, parseTimeOfDaySeconds, secondsAheadOfDomain } from '#domain/selectors';
+import {
+  clockOffset,
+  findNodeByName,
+  parseTimeOfDaySeconds,
+  timeOfDayToClockOffsetSeconds,
+} from '#domain/selectors';
 import { formatClock } from '#i18n';
 import { Button, TextField, useCloseWindow } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
@@ -31,7 +36,7 @@ export function DateAndTime({ session, node }: ConsoleProps): ReactNode {
   const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
   const seconds = typed === null ? null : parseTimeOfDaySeconds(typed);
-  const ahead = seconds === null ? null : secondsAheadOfDomain(world, seconds);
+  const ahead = seconds === null ? null : timeOfDayToClockOffsetSeconds(world, seconds);
   const command: CommandOf<'setClock'> | null =
     ahead === null ? null : { type: 'setClock', node, aheadSeconds: ahead };
   const verdict = command === null ? null : commands.query(command);

@@ -4,8 +4,8 @@ import { Button, Dialog, MessageBox } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
-import { FormatPage } from './format-page.tsx';
 import { buildFormatVolumeCommand, type PartitionFields } from './partition-wizard-model.ts';
+import { VolumeFormatFields } from './volume-format-fields.tsx';
 
 export interface FormatDialogProps {
   /** The volume's current settings. Formatting does not change the letter or disk. */
@@ -39,7 +39,7 @@ export function FormatDialog({ volume, place, commands, onClose }: FormatDialogP
           </>
         }
       >
-        <FormatPage fields={fields} change={(patch) => setFields({ ...fields, ...patch })} />
+        <VolumeFormatFields fields={fields} change={(patch) => setFields({ ...fields, ...patch })} />
         <WarningList texts={warningTexts(verdict)} />
       </Dialog>
       {isConfirming ? (

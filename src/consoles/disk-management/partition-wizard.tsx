@@ -9,7 +9,6 @@ import { WarningList } from '../shared/warning-list.tsx';
 import { useDiskFormatters } from './disk-formatters.ts';
 import { DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
 import { listAvailableDriveLetters } from './drive-letters.ts';
-import { FormatPage } from './format-page.tsx';
 import {
   buildFormatVolumeCommand,
   initialPartitionWizardState,
@@ -18,6 +17,7 @@ import {
   partitionPageIds,
   partitionWizardSpec,
 } from './partition-wizard-model.ts';
+import { VolumeFormatFields } from './volume-format-fields.tsx';
 
 export interface PartitionWizardProps {
   readonly node: string;
@@ -69,7 +69,7 @@ export function PartitionWizard({
         onPath={(mountPath) => change({ mountPath })}
       />
     ),
-    format: <FormatPage fields={fields} change={change} />,
+    format: <VolumeFormatFields fields={fields} change={change} />,
     completing: (
       <>
         <Summary fields={fields} sizeMb={sizeMb} keyPrefix={keyPrefix} />

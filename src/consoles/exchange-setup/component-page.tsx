@@ -5,7 +5,7 @@ import { Select, TextField, WizardError } from '#ui';
 import { translateReason } from '../shared/reason-text.ts';
 import {
   getActionLabelKey,
-  getInstallLabelKey,
+  getComponentActionLabelKey,
   isInstallAction,
   listSetupActions,
   type SetupAction,
@@ -72,7 +72,7 @@ export function ComponentPage({ form, onChange, rejection, computer }: Component
                     onChange(withComponentSelection(form, component, action === 'install'))
                   }
                   options={[
-                    { id: 'install', label: t(`setup.action.${getInstallLabelKey(computer)}`) },
+                    { id: 'install', label: t(`setup.action.${getComponentActionLabelKey(computer)}`) },
                     { id: 'none', label: t('setup.action.none') },
                     ...(form.action === 'remove' ? [{ id: 'remove', label: t('setup.action.remove') }] : []),
                   ]}

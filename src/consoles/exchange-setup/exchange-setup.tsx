@@ -18,7 +18,7 @@ import { ProgressPage } from './progress-page.tsx';
 import {
   buildExchangeSetupCommand,
   getCompletionMessageKey,
-  getInstallLabelKey,
+  getComponentActionLabelKey,
   isInstallAction,
   type SetupForm,
   setupJobKinds,
@@ -232,7 +232,7 @@ function SummaryPage({
       <ul className="k-summary">
         {form.chosen.map((component) => (
           <li key={component}>
-            {t(`setup.action.${getInstallLabelKey(computer)}`)}: {t(`setup.component.${component}`)}
+            {t(`setup.action.${getComponentActionLabelKey(computer)}`)}: {t(`setup.component.${component}`)}
           </li>
         ))}
         <li>{t('setup.summaryPath', { path: form.path.trim() })}</li>

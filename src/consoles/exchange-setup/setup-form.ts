@@ -29,7 +29,7 @@ export function getActionLabelKey(
 /**
  * Returns the action label key for a selected component: Upgrade on Exchange 2000, otherwise Install (E-77).
  */
-export function getInstallLabelKey(computer: ComputerNode | undefined): 'install' | 'upgrade' {
+export function getComponentActionLabelKey(computer: ComputerNode | undefined): 'install' | 'upgrade' {
   return computer?.exchange?.version === '2000' ? 'upgrade' : 'install';
 }
 

@@ -4,7 +4,7 @@ import type { ComputerNode } from '#domain';
 import { findLicenseProblem, findNodeByName } from '#domain/selectors';
 import { useCloseWindow, Wizard, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { useGoExchangeLicensePage } from '../shared/license-page.tsx';
+import { useLicenseSelectionPage } from '../shared/license-page.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import '../shared/windows-consoles.css';
 
@@ -27,7 +27,7 @@ function Setup({
   const commands = useCommands(session);
   const close = useCloseWindow();
   const [isUninstall] = useState(computer.goexchange !== undefined);
-  const { page, command } = useGoExchangeLicensePage('installGoExchange', world, computer, commands);
+  const { page, command } = useLicenseSelectionPage('installGoExchange', world, computer, commands);
   const names = { node, evs: computer.goexchange?.evs ?? '' };
   const removal: WizardPage = {
     id: 'remove',

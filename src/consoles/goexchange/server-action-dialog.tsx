@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MessageBox, Wizard } from '#ui';
-import { useGoExchangeLicensePage } from '../shared/license-page.tsx';
+import { useLicenseSelectionPage } from '../shared/license-page.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
 import { NewJobDialog, ScheduleJobDialog } from './job-dialogs.tsx';
 import { confirmableCommandBuilders, type ServerDialogProps, type ServerDialogRequest } from './menus.ts';
@@ -45,7 +45,7 @@ export function ServerActionDialog({
 
 function LicenseWizard({ world, computer, commands, onClose }: ServerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  const { page, command } = useGoExchangeLicensePage('licenseGoExchange', world, computer, commands);
+  const { page, command } = useLicenseSelectionPage('licenseGoExchange', world, computer, commands);
   const content = <p>{t('licence.summary', { node: computer.name, evs: command.evs ?? '' })}</p>;
   return (
     <Wizard

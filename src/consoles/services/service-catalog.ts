@@ -2,7 +2,7 @@ import type { ComputerNode, WindowsComponent } from '#domain';
 import { isIisInstalled, supportsClustering } from '#domain/selectors';
 
 /** The categories that determine a service's status, its startup type and whether users can control it. */
-export type ServiceRunPolicy =
+export type ServiceCategory =
   /** Runs whenever Windows is running. Stopping it is not simulated. */
   | { readonly kind: 'windows' }
   /** A critical service that Windows does not allow users to stop. */
@@ -25,7 +25,7 @@ export type StartType = 'automatic' | 'manual' | 'disabled';
 export type ServiceLogonAccount = 'localSystem' | 'networkService' | 'localService' | 'cluster';
 
 /** The edition or component that a computer needs for a service to be installed. */
-export type ServicePrerequisite =
+export type ServiceInstallCondition =
   | 'nothing'
   | 'clusterEdition'
   | 'webServer'
@@ -37,8 +37,8 @@ export type ServicePrerequisite =
 export interface ServiceEntry {
   /** The service name, as used by `net start`. */
   readonly name: string;
-  readonly needs: ServicePrerequisite;
-  readonly rule: ServiceRunPolicy;
+  readonly needs: ServiceInstallCondition;
+  readonly rule: ServiceCategory;
   readonly logOn: ServiceLogonAccount;
   /** The executable, relative to `%SystemRoot%` or, for Exchange services, to Exchange's bin folder. */
   readonly program: string;
@@ -191,7 +191,7 @@ export type ServiceId = keyof typeof serviceCatalog;
 const has = (component: WindowsComponent) => (node: ComputerNode) =>
   node.windowsComponents.includes(component);
 
-const prerequisiteChecks: Readonly<Record<ServicePrerequisite, (node: ComputerNode) => boolean>> = {
+const prerequisiteChecks: Readonly<Record<ServiceInstallCondition, (node: ComputerNode) => boolean>> = {
   nothing: () => true,
   clusterEdition: (node) => supportsClustering(node.edition),
   webServer: isIisInstalled,

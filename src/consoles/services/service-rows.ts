@@ -1,7 +1,7 @@
 import type { Command, ComputerNode, ProtocolService, ResourceState, World } from '#domain';
 import {
   chartStatePath,
-  isClusterServiceActive,
+  isRunningAsClusterMember,
   pop3AndImap4Services,
   resourceState,
   rows,
@@ -10,10 +10,10 @@ import {
 import {
   getServiceEntry,
   installedServices,
+  type ServiceCategory,
   type ServiceEntry,
   type ServiceId,
   type ServiceLogonAccount,
-  type ServiceRunPolicy,
   type StartType,
   serviceCatalog,
 } from './service-catalog.ts';
@@ -40,8 +40,8 @@ export interface ServiceRow {
   readonly untouchable: ServiceReadOnlyReason | null;
 }
 
-type RuleKind = ServiceRunPolicy['kind'];
-type RuleOf<K extends RuleKind> = Extract<ServiceRunPolicy, { kind: K }>;
+type RuleKind = ServiceCategory['kind'];
+type RuleOf<K extends RuleKind> = Extract<ServiceCategory, { kind: K }>;
 
 interface Behavior<K extends RuleKind> {
   readonly status: (rule: RuleOf<K>, world: World, node: ComputerNode) => ServiceStatus;
@@ -184,7 +184,7 @@ function isClustered(rule: RuleOf<'resource'>, node: ComputerNode): boolean {
 
 /** Returns the most active status among this node's resources of the given type. */
 function resourceStatusOn(world: World, node: ComputerNode, resourceType: string): ServiceStatus {
-  if (!isClusterServiceActive(world, node.id)) return 'stopped';
+  if (!isRunningAsClusterMember(world, node.id)) return 'stopped';
   const found = rows(world, 'resource')
     .filter((row) => row.resourceType === resourceType)
     .filter((row) => world.entities.group[row.group]?.owner === node.id)

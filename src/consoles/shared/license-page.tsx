@@ -11,7 +11,7 @@ import { WarningList } from './warning-list.tsx';
  * Returns the wizard page for choosing the virtual server and license size, and the resulting command.
  * GOexchange Setup and the license wizard share it (GX-43).
  */
-export function useGoExchangeLicensePage(
+export function useLicenseSelectionPage(
   type: 'installGoExchange' | 'licenseGoExchange',
   world: World,
   computer: ComputerNode,

@@ -1,6 +1,6 @@
 import { createContext, type ReactNode, use, useCallback, useMemo, useState } from 'react';
 import type { Command, Reason, Verdict } from '#domain';
-import { withSourceComputer } from '#domain/selectors';
+import { addSourceComputerToCommand } from '#domain/selectors';
 import type { Session } from '#session';
 import { MessageBox } from '#ui';
 import { translateReason } from './reason-text.ts';
@@ -49,7 +49,7 @@ export function CommandErrorHost({ title, children }: { title: string; children:
 export function useCommands(session: Session, node?: string): CommandRunner {
   const show = use(CommandErrorContext);
   const withOrigin = useCallback(
-    (command: Command) => (node === undefined ? command : withSourceComputer(command, node)),
+    (command: Command) => (node === undefined ? command : addSourceComputerToCommand(command, node)),
     [node],
   );
   const query = useCallback((command: Command) => session.query(withOrigin(command)), [session, withOrigin]);

@@ -1,5 +1,5 @@
 import type { BackupSet, ComputerNode } from '#domain';
-import { backupsOf } from '#domain/selectors';
+import { listComputerBackups } from '#domain/selectors';
 
 /** The interactive pages of text-mode Setup. */
 export type TextModePageId = 'boot' | 'welcome' | 'floppy' | 'media' | 'install';
@@ -61,7 +61,7 @@ export function listAsrSetsWithFloppy(node: ComputerNode): readonly BackupSet[] 
 
 /** Lists a computer's ASR backup sets, newest first. */
 export function listAsrBackupSets(node: ComputerNode): readonly BackupSet[] {
-  return backupsOf(node)
+  return listComputerBackups(node)
     .filter(({ backupKind }) => backupKind === 'asr')
     .toReversed();
 }

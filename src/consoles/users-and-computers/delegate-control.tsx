@@ -7,7 +7,7 @@ import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } fr
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 
-export interface DelegateControlDialogProps {
+export interface DelegateExchangeRoleDialogProps {
   readonly world: World;
   readonly commands: CommandRunner;
   /** The delegation being edited, or null when adding one. */
@@ -17,13 +17,13 @@ export interface DelegateControlDialogProps {
 }
 
 /** The Delegation Wizard's dialog for choosing an account or group and its Exchange role (E-35). */
-export function DelegateControlDialog({
+export function DelegateExchangeRoleDialog({
   world,
   commands,
   entry,
   onClose,
   onChoose,
-}: DelegateControlDialogProps): ReactNode {
+}: DelegateExchangeRoleDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'events', 'ui']);
   const [typed, setTyped] = useState('');
   const [role, setRole] = useState<ExchangeRole>(entry?.role ?? 'viewOnly');

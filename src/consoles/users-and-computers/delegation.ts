@@ -2,9 +2,9 @@ import type { Command, CommandOf, ExchangeDelegation, ExchangeRole } from '#doma
 import { sameName } from '#domain/selectors';
 
 /** The Delegation Wizard's pages, in order. */
-export const delegationPageIds = ['welcome', 'users', 'summary'] as const;
+export const exchangeDelegationPageIds = ['welcome', 'users', 'summary'] as const;
 
-export type DelegationPageId = (typeof delegationPageIds)[number];
+export type ExchangeDelegationPageId = (typeof exchangeDelegationPageIds)[number];
 
 /** Returns the list with an account's role added or replaced. */
 export function withDelegation(

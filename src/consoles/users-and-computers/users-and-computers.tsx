@@ -17,13 +17,13 @@ import {
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
-import { DelegationWizard } from './delegation-wizard.tsx';
 import {
   type DirectoryContainerId,
   type DirectoryObject,
   directoryContainerIds,
   listDirectoryObjects,
 } from './directory-tree.ts';
+import { ExchangeDelegationWizard } from './exchange-delegation-wizard.tsx';
 import { useAccountActions } from './use-account-actions.tsx';
 import { UserWizard } from './user-wizard.tsx';
 import '../shared/windows-consoles.css';
@@ -144,7 +144,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
         />
       ) : null}
       {wizard === 'delegation' ? (
-        <DelegationWizard world={world} commands={commands} onClose={() => setWizard(null)} />
+        <ExchangeDelegationWizard world={world} commands={commands} onClose={() => setWizard(null)} />
       ) : null}
       {actions.dialog}
     </ConsoleFrame>

@@ -25,7 +25,7 @@ export function toggleComponent(
 }
 
 /** Whether all the offered components are installed. */
-export function hasAllExchangePrerequisites(node: ComputerNode): boolean {
+export function areExchangePrerequisitesInstalled(node: ComputerNode): boolean {
   return componentsToInstall(node, exchangePrerequisiteComponents).length === 0;
 }
 

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, WindowsComponent } from '#domain';
 import { CheckBox } from '#ui';
-import { componentGroups, hasAllExchangePrerequisites, toggleComponent } from './component-choice.ts';
+import { areExchangePrerequisitesInstalled, componentGroups, toggleComponent } from './component-choice.ts';
 
 export interface ComponentSelectionPageProps {
   readonly node: ComputerNode;
@@ -16,7 +16,7 @@ export function ComponentSelectionPage({ node, chosen, onChange }: ComponentSele
   return (
     <div className="k-stack">
       <p>
-        {hasAllExchangePrerequisites(node)
+        {areExchangePrerequisitesInstalled(node)
           ? t('components.allInstalled', { node: node.name })
           : t('components.hint')}
       </p>

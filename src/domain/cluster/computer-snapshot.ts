@@ -4,7 +4,7 @@ import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import type { BackupContent, BackupKind, ComputerNode, SavedComputer } from '../windows/world.ts';
 import { findClusterServiceAccount, quorumResource } from './members.ts';
-import { isClusterServiceActive } from './states.ts';
+import { isRunningAsClusterMember } from './states.ts';
 
 /** Captures the computer's local state for a backup. Shared disks are excluded. */
 export function snapshotComputer(world: World, node: ComputerNode): SavedComputer {
@@ -29,7 +29,7 @@ export function listBackupContents(
 ): readonly BackupContent[] {
   const quorum = quorumResource(world);
   const owner = quorum === undefined ? undefined : world.entities.group[quorum.group]?.owner;
-  const serves = isClusterServiceActive(world, node.id);
+  const serves = isRunningAsClusterMember(world, node.id);
   return [
     'systemState',
     ...(serves ? (['clusterDatabase'] as const) : []),

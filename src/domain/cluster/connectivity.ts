@@ -4,7 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
 import {
-  isReachableByUsers,
+  isNicReachableByUsers,
   isWindowsResponsive,
   networkAddress,
   nicHasLink,
@@ -16,7 +16,7 @@ import type { InterfaceDiagnosis } from './membership/interface-machine.ts';
 import {
   type InterfaceState,
   interfaceChartId,
-  isClusterServiceActive,
+  isRunningAsClusterMember,
   type NetworkState,
 } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
@@ -44,7 +44,7 @@ export function findNicOnNetwork(world: World, node: NodeId, network: ClusterNet
 }
 
 /** Whether an injected partition separates the two nodes on this network, even if all links are up. */
-export function arePartitionedOnNetwork(
+export function isSplitByInjectedPartition(
   world: World,
   a: NodeId,
   b: NodeId,
@@ -65,7 +65,7 @@ export function canReachOverNetwork(world: World, a: NodeId, b: NodeId, network:
   return (
     nicA !== undefined &&
     nicB !== undefined &&
-    !arePartitionedOnNetwork(world, a, b, network) &&
+    !isSplitByInjectedPartition(world, a, b, network) &&
     nicsReachEachOther(world, nicA, nicB)
   );
 }
@@ -93,7 +93,7 @@ export function isNodeOperational(world: World, node: NodeId): boolean {
     row !== undefined &&
     isDeviceOn(world, row.device) &&
     isWindowsResponsive(world, node) &&
-    isClusterServiceActive(world, node)
+    isRunningAsClusterMember(world, node)
   );
 }
 
@@ -157,7 +157,7 @@ export function diagnoseInterface(
   );
   if (peers.length === 0) return { verdict: linked ? 'up' : 'failed', mediaLost };
   if (reached.length === peers.length) return { verdict: 'up', mediaLost };
-  const alive = reached.length > 0 || (linked && isReachableByUsers(world, nic)); // W-17: the echo test
+  const alive = reached.length > 0 || (linked && isNicReachableByUsers(world, nic)); // W-17: the echo test
   const healthyUnreachedPeers = peers.filter(
     (other) => !reached.includes(other) && hasConnectivity(world, other, peers, network),
   );
@@ -175,7 +175,7 @@ function hasConnectivity(
   const nic = findNicOnNetwork(world, node, network);
   if (nic === undefined || !isNodeOperational(world, node)) return false;
   return (
-    isReachableByUsers(world, nic) ||
+    isNicReachableByUsers(world, nic) ||
     others.some((third) => third !== node && canReachOverNetwork(world, node, third, network))
   );
 }

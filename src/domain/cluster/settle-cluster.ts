@@ -11,11 +11,11 @@ import { listClusterNodes } from './members.ts';
 import { canAccessQuorum } from './membership/quorum-actions.ts';
 import { quorumKind } from './membership/quorum-kind.ts';
 import { isFixQuorumMode } from './resources/core-resources.ts';
-import { canFailHealthCheck, predictHealthFailure } from './resources/health.ts';
+import { canCurrentlyFailHealthCheck, predictHealthFailure } from './resources/health.ts';
 import { syncNetworksWithAdapters } from './settle-networks.ts';
 import {
   interfaceChartId,
-  isClusterServiceActive,
+  isRunningAsClusterMember,
   resourceChartId,
   resourceIdFromChartId,
   resourceState,
@@ -52,7 +52,8 @@ function settleMembership(tx: Tx): void {
  */
 function settleQuorum(tx: Tx): void {
   const owner = quorumOwner(tx.world);
-  if (owner === null || !isClusterServiceActive(tx.world, owner) || canAccessQuorum(tx.world, owner)) return;
+  if (owner === null || !isRunningAsClusterMember(tx.world, owner) || canAccessQuorum(tx.world, owner))
+    return;
   if (isFixQuorumMode(tx.world) || (quorumKind(tx.world) === 'mns' && hasUnreachableMembers(tx.world)))
     return;
   const waiting = tx.world.queue.some(
@@ -88,9 +89,9 @@ function settleHealth(tx: Tx): void {
     const group = world.entities.group[resource.group];
     if (
       group === undefined ||
-      !canFailHealthCheck(resource) ||
+      !canCurrentlyFailHealthCheck(resource) ||
       resourceState(world, resource.id) !== 'Online' ||
-      !isClusterServiceActive(world, group.owner)
+      !isRunningAsClusterMember(world, group.owner)
     )
       continue;
     const failure = predictHealthFailure(world, resource, group.owner);

@@ -32,7 +32,7 @@ export function nodeState(world: World, node: NodeId): NodeState {
  * Whether the node's Cluster service is running as a member, regardless of the state that the cluster
  * reports.
  */
-export function isClusterServiceActive(world: World, node: NodeId): boolean {
+export function isRunningAsClusterMember(world: World, node: NodeId): boolean {
   const path = chartStatePath(world, `clussvc:${node}`);
   return path === 'up' || path === 'paused' || path === 'hung' || path === 'stopping';
 }

@@ -4,7 +4,7 @@ import type { ServerRole } from '../windows/directory-roles.ts';
  * Maps each event type to its payload. Payloads use names instead of IDs because they appear in messages.
  * Numbers in parentheses are Windows event IDs.
  */
-export interface DomainEventData {
+export interface DomainEventDataByType {
   'cable.connected': { from: string; to: string; cableKind: string };
   'cable.disconnected': { from: string; to: string; cableKind: string };
   'device.placed': { device: string; model: string; rack: string; unit: number };
@@ -331,4 +331,4 @@ export interface DomainEventData {
   'level.ended': { outcome: string };
 }
 
-export type DomainEventType = keyof DomainEventData;
+export type DomainEventType = keyof DomainEventDataByType;

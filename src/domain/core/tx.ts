@@ -17,7 +17,7 @@ import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
 import type { Directory } from '../windows/world.ts';
 import type { Cause, DomainEvent, Severity } from './domain-event.ts';
-import type { DomainEventData, DomainEventType } from './event-types.ts';
+import type { DomainEventDataByType, DomainEventType } from './event-types.ts';
 import type { NetworkEnvironment } from './network-environment.ts';
 import type { Entities, EntityKind, World } from './world.ts';
 
@@ -236,7 +236,7 @@ export class Tx {
   emit<T extends DomainEventType>(
     type: T,
     subject: string,
-    data: DomainEventData[T],
+    data: DomainEventDataByType[T],
     severity: Severity = 'info',
   ): void {
     const events = this.own.eventsOf(this.world);

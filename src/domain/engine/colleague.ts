@@ -2,7 +2,7 @@ import type { QueuedEvent } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
-import { queryCommand } from './query-command.ts';
+import { validateCommand } from './validate-command.ts';
 
 /** A queued event that runs a colleague's scripted command. */
 interface ColleagueActionEvent extends QueuedEvent {
@@ -13,7 +13,7 @@ interface ColleagueActionEvent extends QueuedEvent {
 /** Runs a colleague's command with the usual validation. A rejected command is ignored. */
 export function runColleagueAction(tx: Tx, event: QueuedEvent): void {
   const { id, command } = event as ColleagueActionEvent;
-  if (!queryCommand(tx.world, command).ok) return;
+  if (!validateCommand(tx.world, command).ok) return;
   tx.emit('colleague.acted', id, { fault: id, command: command.type }, 'debug');
   getCommandSpec(command.type).execute(tx, command as never);
 }

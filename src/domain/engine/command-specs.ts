@@ -319,7 +319,7 @@ function getCommandSchema(type: CommandType): ReturnType<CommandSpec<never>['sch
 }
 
 /** Whether the actor is allowed to issue commands of this type. */
-export function canIssueCommand(actor: Actor, type: CommandType): boolean {
+export function isCommandAllowedForActor(actor: Actor, type: CommandType): boolean {
   const { by } = getCommandSpec(type);
   return by === undefined || by.some((one) => one === actor);
 }

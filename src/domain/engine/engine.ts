@@ -13,8 +13,8 @@ import { settleLedger } from '../run/settle-ledger.ts';
 import { settleHardware } from '../windows/settle-hardware.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
 import { queuedEventHandlers } from './handlers.ts';
-import { machineSpecOf } from './machine-specs.ts';
-import { queryCommand } from './query-command.ts';
+import { getMachineSpec } from './machine-specs.ts';
+import { validateCommand } from './validate-command.ts';
 
 /**
  * The version of the simulation rules. When a rule changes, increment it and add a migration for older saves
@@ -45,7 +45,7 @@ function deliver(world: World, item: QueueItem, own: CopyOnWriteTables): World {
   if (handler !== undefined) handler(tx, item.event);
   else {
     const chart = tx.world.charts[item.to];
-    if (chart !== undefined) deliverStatechartEvent(tx, item.to, machineSpecOf(chart.machine), item.event);
+    if (chart !== undefined) deliverStatechartEvent(tx, item.to, getMachineSpec(chart.machine), item.event);
   }
   settleDerivedState(tx);
   return tx.world;
@@ -92,7 +92,7 @@ export function executeCommand(
     `command ${envelope.seq} is for ${envelope.at} ms, but the current time is ${world.now} ms`,
   );
   const { command, seq, actor } = envelope;
-  const verdict = queryCommand(world, command);
+  const verdict = validateCommand(world, command);
   if (world.goal.outcome !== 'running') return { world, verdict };
   const tx = new Tx(world, { kind: 'command', seq, actor }, own);
   if (verdict.ok) {

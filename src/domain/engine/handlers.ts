@@ -8,10 +8,10 @@ import { finishRestoreSystemState } from '../cluster/commands/restore-system-sta
 import { listOperationalMemberIds } from '../cluster/connectivity.ts';
 import { failBackIfEligible } from '../cluster/groups/failback.ts';
 import { failOverOrphanedGroup, orphanedGroups } from '../cluster/groups/failover.ts';
-import { handleNodeUp } from '../cluster/membership/cluster-service-actions.ts';
+import { startGroupsOnNodeUp } from '../cluster/membership/cluster-service-actions.ts';
 import { canAccessQuorum } from '../cluster/membership/quorum-actions.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
-import { isClusterServiceActive } from '../cluster/states.ts';
+import { isRunningAsClusterMember } from '../cluster/states.ts';
 import { assertDefined } from '../core/checks.ts';
 import type { DeviceId, FaultId, GroupId, JobId, NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
@@ -89,12 +89,12 @@ function loseQuorum(tx: Tx, owner: NodeId): void {
 
 function onCluster(tx: Tx, event: QueuedEvent): void {
   const node = event.node as NodeId;
-  if (event.type === 'NODE_UP') handleNodeUp(tx, node);
+  if (event.type === 'NODE_UP') startGroupsOnNodeUp(tx, node);
   else if (event.type === 'NODE_LEFT')
     for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
   else if (
     event.type === 'RESERVATION' &&
-    isClusterServiceActive(tx.world, node) &&
+    isRunningAsClusterMember(tx.world, node) &&
     !canAccessQuorum(tx.world, node)
   ) {
     loseQuorum(tx, node);

@@ -8,7 +8,7 @@ import { addNic } from '../windows/clean-install.ts';
 import { dissolveNicTeam, removeNic } from '../windows/nic-team-changes.ts';
 import { findTeamByPort } from '../windows/nic-teams.ts';
 import { initialHardwareStatecharts } from '../windows/settle-hardware.ts';
-import { machineSpecOf } from './machine-specs.ts';
+import { getMachineSpec } from './machine-specs.ts';
 
 /**
  * Adds a card's port to an existing device. An Ethernet port on a computer also gets a Windows network
@@ -28,10 +28,10 @@ export function addCardPort(tx: Tx, device: DeviceId, port: PartPort): PortId {
 /** Starts the statecharts of all hardware and nodes that do not have one yet. */
 export function startMissingStatecharts(tx: Tx): void {
   for (const { id, machineName, input } of initialHardwareStatecharts(tx.world))
-    if (tx.world.charts[id] === undefined) spawnStatechart(tx, id, machineSpecOf(machineName), input);
+    if (tx.world.charts[id] === undefined) spawnStatechart(tx, id, getMachineSpec(machineName), input);
   for (const { id } of rows(tx.world, 'node'))
     if (tx.world.charts[`clussvc:${id}`] === undefined)
-      spawnStatechart(tx, `clussvc:${id}`, machineSpecOf('clusterService'));
+      spawnStatechart(tx, `clussvc:${id}`, getMachineSpec('clusterService'));
 }
 
 /** Deletes a port and its Windows network connection. */

@@ -22,7 +22,7 @@ export const machineSpecs: Readonly<Record<string, MachineSpec>> = {
 };
 
 /** Returns the spec of the machine with this ID. */
-export function machineSpecOf(machine: string): MachineSpec {
+export function getMachineSpec(machine: string): MachineSpec {
   const spec = machineSpecs[machine];
   invariant(spec !== undefined, `unknown state machine ${machine}`);
   return spec;

@@ -31,7 +31,7 @@ function needsSourceComputer(command: Command, node: string): boolean {
  * Returns the command with `from` set to the issuing computer, so that its logged-on user's permissions apply
  * (E-35, L-47). Commands that need no source computer, or already have one, are returned unchanged.
  */
-export function withSourceComputer(command: Command, node: string): Command {
+export function addSourceComputerToCommand(command: Command, node: string): Command {
   if ('from' in command || !needsSourceComputer(command, node)) return command;
   return { ...command, from: node } as Command;
 }

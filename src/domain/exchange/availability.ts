@@ -58,7 +58,7 @@ export function listScoredEvss(world: World): readonly ExchangeVirtualServer[] {
 }
 
 /** Counts the users of all EVSs that have entered service. */
-export function countInServiceUsers(world: World): number {
+export function countScoredUsers(world: World): number {
   return listScoredEvss(world).reduce((sum, evs) => sum + evs.users, 0);
 }
 
@@ -115,6 +115,6 @@ export function timeAtRiskMs(world: World): number {
 
 /** Returns the availability over a period of `horizonMs`, as a fraction from 0 to 1. */
 export function availabilityOverHorizon(world: World, horizonMs: number): number {
-  const users = countInServiceUsers(world);
+  const users = countScoredUsers(world);
   return users === 0 ? 1 : Math.max(0, 1 - lostUserMs(world) / (users * horizonMs));
 }

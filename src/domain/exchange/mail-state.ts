@@ -4,7 +4,7 @@ import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
-import { isReachableByUsers } from '../windows/network.ts';
+import { isNicReachableByUsers } from '../windows/network.ts';
 
 /** The resource types that must be online for users to access their mailboxes (E-22, impact 1). */
 const requiredResourceTypes: readonly string[] = [
@@ -35,7 +35,7 @@ export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
         ? undefined
         : world.entities.network[resource.parameters.network];
     const nic = network === undefined ? undefined : findNicOnNetwork(world, group.owner, network);
-    return nic !== undefined && isReachableByUsers(world, nic);
+    return nic !== undefined && isNicReachableByUsers(world, nic);
   });
   return reachable ? 'up' : 'down';
 }

@@ -28,7 +28,7 @@ export function serviceForResourceType(resourceType: ResourceTypeName): Protocol
 }
 
 /** Whether a disabled service prevents resources of this type from coming online on the node (E-23). */
-export function isServiceDisabled(node: ComputerNode, resourceType: ResourceTypeName): boolean {
+export function isResourceServiceDisabled(node: ComputerNode, resourceType: ResourceTypeName): boolean {
   const service = serviceByResourceType[resourceType];
   return service !== undefined && startTypeOf(node, service) === 'disabled';
 }

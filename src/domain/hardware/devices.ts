@@ -1,13 +1,13 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
-import { wiringGraph } from './wiring-graph.ts';
+import { getWiringState } from './wiring-graph.ts';
 import type { PortLinkState } from './wiring-types.ts';
 
 export {
   checkCableFits,
   compatibleCableKinds,
-  listPlugTargets,
-  type PlugTarget,
+  evaluatePlugCandidates,
+  type PlugCandidate,
   recommendCableKind,
 } from './wiring.ts';
 export { hasPowerButton } from './wiring-graph.ts';
@@ -15,7 +15,7 @@ export type { PortLinkState };
 
 /** Whether at least one live feed supplies the device (L-65). A device without inlets always has power. */
 export function hasPower(world: World, device: DeviceId): boolean {
-  return wiringGraph(world).powered.has(device);
+  return getWiringState(world).powered.has(device);
 }
 
 /**
@@ -23,25 +23,25 @@ export function hasPower(world: World, device: DeviceId): boolean {
  * have independent paths to the building supply.
  */
 export function listLivePowerFeeds(world: World, device: DeviceId): readonly DeviceId[] {
-  return wiringGraph(world).feeds.get(device) ?? [];
+  return getWiringState(world).feeds.get(device) ?? [];
 }
 
 /** Whether the device has power, is switched on and is not broken. Windows need not be running. */
 export function isDeviceOn(world: World, device: DeviceId): boolean {
-  return wiringGraph(world).on.has(device);
+  return getWiringState(world).on.has(device);
 }
 
 /** Returns a port's link state. For a power port, `up` means that the cable supplies power. */
 export function portLinkState(world: World, port: PortId): PortLinkState {
-  return wiringGraph(world).link.get(port) ?? 'none';
+  return getWiringState(world).link.get(port) ?? 'none';
 }
 
 /** Returns the ID of the LAN or storage network segment that a port is on, or null if it has no link. */
 export function getPortSegmentId(world: World, port: PortId): string | null {
-  return wiringGraph(world).segment.get(port) ?? null;
+  return getWiringState(world).segment.get(port) ?? null;
 }
 
 /** Whether the segment is connected to the users outside the rack room. */
 export function segmentHasUplink(world: World, segment: string): boolean {
-  return wiringGraph(world).uplinks.has(segment);
+  return getWiringState(world).uplinks.has(segment);
 }

@@ -7,7 +7,7 @@ import type { HardwareTables, PortLinkState } from './wiring-types.ts';
 import type { Cable, Device, Port, PortKind } from './world.ts';
 
 /** Power and connectivity state derived from devices, ports and cables. */
-export interface WiringGraph {
+export interface WiringState {
   readonly cableAt: ReadonlyMap<PortId, Cable>;
   /** The live power strips and UPSs that supply each device. */
   readonly feeds: ReadonlyMap<DeviceId, readonly DeviceId[]>;
@@ -25,10 +25,10 @@ export interface WiringGraph {
 }
 
 /** Caches the wiring graph until the device, port or cable table is replaced. */
-const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: WiringGraph }>();
+const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: WiringState }>();
 
 /** Returns the current power, link and segment state (L-60 to L-65). */
-export function wiringGraph(world: World): WiringGraph {
+export function getWiringState(world: World): WiringState {
   const { device, port, cable } = world.entities;
   const cached = graphCache.get(cable);
   if (cached?.device === device && cached.port === port) return cached.graph;
@@ -56,7 +56,7 @@ export function hasPowerButton(device: Device): boolean {
   );
 }
 
-function buildGraph(tables: HardwareTables): WiringGraph {
+function buildGraph(tables: HardwareTables): WiringState {
   const devices = Object.values(tables.device) as Device[];
   const cables = Object.values(tables.cable) as Cable[];
   const cableAt = new Map<PortId, Cable>();

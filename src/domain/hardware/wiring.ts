@@ -1,7 +1,7 @@
 import type { PortId } from '../core/ids.ts';
 import { allowedVerdict, rejectedVerdict, type Verdict } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
-import { isSwitchOrHub, wiringGraph } from './wiring-graph.ts';
+import { getWiringState, isSwitchOrHub } from './wiring-graph.ts';
 import type { CableKind, Port, PortKind } from './world.ts';
 
 /** The port types that each cable fits. Straight-through and crossover cables both fit any RJ45 port. */
@@ -27,7 +27,7 @@ export function checkCableFits(world: World, from: PortId, to: PortId, cableKind
   if (!plugPairs[cableKind].some(([one, other]) => a.portKind === one && b.portKind === other)) {
     return rejectedVerdict('plug.doesNotFit', { from, to, cableKind });
   }
-  const { cableAt } = wiringGraph(world);
+  const { cableAt } = getWiringState(world);
   if (cableAt.has(from)) return rejectedVerdict('port.occupied', { port: from });
   if (cableAt.has(to)) return rejectedVerdict('port.occupied', { port: to });
   return allowedVerdict;
@@ -58,7 +58,7 @@ export function recommendCableKind(world: World, from: PortId, to: PortId): Cabl
 }
 
 /** A candidate port for the free end of a cable. */
-export interface PlugTarget {
+export interface PlugCandidate {
   readonly port: PortId;
   /** The requested cable type, or the recommended type if `auto` was requested. */
   readonly cableKind: CableKind;
@@ -70,12 +70,12 @@ export interface PlugTarget {
  * Evaluates every other port, in panel order, as a destination for a cable connected to `from`. `lifted` is
  * the ID of a cable that the user is moving, which is treated as unplugged.
  */
-export function listPlugTargets(
+export function evaluatePlugCandidates(
   world: World,
   from: PortId,
   cable: CableKind | 'auto',
   lifted: string | null = null,
-): readonly PlugTarget[] {
+): readonly PlugCandidate[] {
   const effectiveWorld = lifted === null ? world : withoutCable(world, lifted);
   const others = (Object.keys(effectiveWorld.entities.port) as PortId[]).filter((port) => port !== from);
   return others.map((port) => {

@@ -1,4 +1,4 @@
-import type { DomainEventData, DomainEventType } from '../core/event-types.ts';
+import type { DomainEventDataByType, DomainEventType } from '../core/event-types.ts';
 
 /**
  * The tag of the Cluster service component that writes a line, such as `FM` (Failover Manager) or `NM` (Node
@@ -49,7 +49,7 @@ export interface ClusterLogLineDefinition<T extends DomainEventType> {
   /** The message key. */
   readonly text: T | `${T}.${string}`;
   /** If present, the line is written only when this returns true for the event data. */
-  readonly when?: (data: DomainEventData[T]) => boolean;
+  readonly when?: (data: DomainEventDataByType[T]) => boolean;
 }
 
 type Catalog = { readonly [T in DomainEventType]?: readonly ClusterLogLineDefinition<T>[] };

@@ -1,4 +1,4 @@
-import { isClusterServiceActive } from '../cluster/states.ts';
+import { isRunningAsClusterMember } from '../cluster/states.ts';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { World } from '../core/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
@@ -84,5 +84,5 @@ function wasRunningInitially(world: World, node: ComputerNode): boolean {
     if (event.type === 'node.stateChanged' && event.data.node === node.name)
       return !stoppedStates.includes(event.data.from);
   }
-  return isClusterServiceActive(world, node.id);
+  return isRunningAsClusterMember(world, node.id);
 }

@@ -1,5 +1,5 @@
 import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
-import { isClusterServiceActive, resourceChartId } from '../cluster/states.ts';
+import { isRunningAsClusterMember, resourceChartId } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
 import { chartStatePath } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
@@ -211,7 +211,7 @@ export function runningProcesses(world: World, node: ComputerNode): readonly Pro
 }
 
 function factsOf(world: World, node: ComputerNode): ProcessFacts {
-  const hosted = isClusterServiceActive(world, node.id) ? hostedResources(world, node.id) : [];
+  const hosted = isRunningAsClusterMember(world, node.id) ? hostedResources(world, node.id) : [];
   return {
     world,
     node,

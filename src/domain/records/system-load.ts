@@ -1,6 +1,6 @@
 import { findNicOnNetwork, listAgreedMemberIds } from '../cluster/connectivity.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
-import { isClusterServiceActive } from '../cluster/states.ts';
+import { isRunningAsClusterMember } from '../cluster/states.ts';
 import type { NicId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -101,7 +101,7 @@ function findEvsNic(world: World, evs: `evs:${string}`, node: NodeId): Nic | und
  */
 function heartbeatTraffic(world: World, nic: Nic): number {
   if (
-    !isClusterServiceActive(world, nic.node) ||
+    !isRunningAsClusterMember(world, nic.node) ||
     !isWindowsResponsive(world, nic.node) ||
     !isNicOperational(world, nic)
   )

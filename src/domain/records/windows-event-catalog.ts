@@ -1,4 +1,4 @@
-import type { DomainEventData, DomainEventType } from '../core/event-types.ts';
+import type { DomainEventDataByType, DomainEventType } from '../core/event-types.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
 
 /** The name of a log in Event Viewer. */
@@ -18,7 +18,7 @@ export interface WindowsEventDefinition<T extends DomainEventType> {
   readonly level: WindowsEventLevel;
   readonly loggedOn: EventLogNodeSelector;
   /** If present, the entry is logged only when this returns true for the event data. */
-  readonly when?: (data: DomainEventData[T]) => boolean;
+  readonly when?: (data: DomainEventDataByType[T]) => boolean;
 }
 
 type Catalog = { readonly [T in DomainEventType]?: readonly WindowsEventDefinition<T>[] };

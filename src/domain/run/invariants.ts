@@ -1,7 +1,7 @@
 import { listAgreedMemberIds, quorumOwner } from '../cluster/connectivity.ts';
 import { quorumResource } from '../cluster/members.ts';
 import { isFixQuorumMode } from '../cluster/resources/core-resources.ts';
-import { isClusterServiceActive, resourceState } from '../cluster/states.ts';
+import { isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -38,7 +38,7 @@ const quorumOwners: Check = (world) => {
     diskOwner !== undefined &&
     diskOwner !== owner &&
     resourceState(world, resource.id) === 'Online' &&
-    isClusterServiceActive(world, diskOwner);
+    isRunningAsClusterMember(world, diskOwner);
   return elsewhere
     ? [...found, `${owner ?? 'no node'} owns the quorum, but ${diskOwner} has its disk online`]
     : found;
@@ -50,7 +50,7 @@ const quorumOwners: Check = (world) => {
 const oneCluster: Check = (world) => {
   const agreed = listAgreedMemberIds(world);
   return rows(world, 'node')
-    .filter((node) => isClusterServiceActive(world, node.id) && !agreed.includes(node.id))
+    .filter((node) => isRunningAsClusterMember(world, node.id) && !agreed.includes(node.id))
     .map((node) => `${node.name} has an active Cluster service but is not a member`);
 };
 

@@ -11,15 +11,15 @@ import type { Predicate } from './goal.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { getRedundancyProgress } from './redundancy-progress.ts';
 import {
-  cablingProgressItems,
   hasAddressesOnTwoSubnets,
   hasServiceAccountCandidate,
   isStepOnlyCondition,
+  listCablingProgress,
+  listDiskPreparationProgress,
+  listProgressPerServer,
+  listResourceOnlineProgress,
   type ProgressItem,
-  resourceProgressItems,
   type StepOnlyCondition,
-  serverProgressItems,
-  volumeProgressItems,
 } from './step-prerequisites.ts';
 
 /** The completion condition of a step: either an objective predicate or a step-only condition. */
@@ -70,14 +70,17 @@ const isFaultPending = (world: World, fault: string): boolean =>
 const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   clusterFormed: (world, { nodes }) => {
     const up = new Set(listClusterNodes(world).filter((node) => nodeState(world, node.id) === 'Up'));
-    return { parts: serverProgressItems(world, (node) => up.has(node)), wanted: nodes };
+    return { parts: listProgressPerServer(world, (node) => up.has(node)), wanted: nodes };
   },
   resourceTypeOnline: (world, { resourceType }) => ({
-    parts: resourceProgressItems(world, resourceType),
+    parts: listResourceOnlineProgress(world, resourceType),
     wanted: 1,
   }),
   exchangeInstalled: (world, { nodes }) => ({
-    parts: serverProgressItems(world, ({ exchange }) => exchange !== null && exchange.version === undefined),
+    parts: listProgressPerServer(
+      world,
+      ({ exchange }) => exchange !== null && exchange.version === undefined,
+    ),
     wanted: nodes,
   }),
   evsOnline: (world, { count }) => ({ parts: onlineEvsItems(world), wanted: count }),
@@ -126,25 +129,25 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   storesMaintained: allOrNothing,
   maintenancePlanned: allOrNothing,
   cabled: (world, condition) => ({
-    parts: cablingProgressItems(world, condition),
+    parts: listCablingProgress(world, condition),
     wanted: condition.devices,
   }),
   windowsInstalled: (world, { nodes }) => ({
-    parts: serverProgressItems(world, ({ edition }) => edition !== 'none'),
+    parts: listProgressPerServer(world, ({ edition }) => edition !== 'none'),
     wanted: nodes,
   }),
   addressesSet: (world, { nodes }) => ({
-    parts: serverProgressItems(world, (node) => hasAddressesOnTwoSubnets(world, node)),
+    parts: listProgressPerServer(world, (node) => hasAddressesOnTwoSubnets(world, node)),
     wanted: nodes,
   }),
   domainJoined: (world, { nodes }) => ({
-    parts: serverProgressItems(world, ({ domain }) => domain !== null),
+    parts: listProgressPerServer(world, ({ domain }) => domain !== null),
     wanted: nodes,
   }),
-  volumesReady: (world, { disks }) => ({ parts: volumeProgressItems(world), wanted: disks }),
+  volumesReady: (world, { disks }) => ({ parts: listDiskPreparationProgress(world), wanted: disks }),
   serviceAccountMade: (world) => ({ parts: [], done: hasServiceAccountCandidate(world) ? 1 : 0 }),
   resourcesOnline: (world, { resourceType, count }) => ({
-    parts: resourceProgressItems(world, resourceType),
+    parts: listResourceOnlineProgress(world, resourceType),
     wanted: count,
   }),
 };

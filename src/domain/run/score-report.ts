@@ -5,7 +5,7 @@ import type { DowntimeKind } from './ledger.ts';
  * The SLA service credit band: 0 for at least 99.9% availability (no credit), 1 below 99.9%, 2 below 99%, and
  * 3 below 95%.
  */
-export type SlaBand = 0 | 1 | 2 | 3;
+export type SlaCreditBand = 0 | 1 | 2 | 3;
 
 /** The medal for a run, based on how its downtime compares with par. */
 export type Medal = 'gold' | 'silver' | 'bronze' | 'none';
@@ -31,7 +31,7 @@ export interface ScoreReport {
   readonly served: boolean;
   /** The fraction of user time with mailbox access over the scoring period, from 0 to 1. */
   readonly availability: number;
-  readonly slaBand: SlaBand;
+  readonly slaBand: SlaCreditBand;
   readonly timeAtRiskMs: number;
   /** Whether delivered mail was permanently lost, which limits the medal to bronze. */
   readonly dataLoss: boolean;

@@ -10,7 +10,7 @@ import {
   lostUserMsForEvs,
   timeAtRiskMs,
 } from '../exchange/availability.ts';
-import type { DowntimeCauseRow, Medal, ScoreReport, SlaBand } from './score-report.ts';
+import type { DowntimeCauseRow, Medal, ScoreReport, SlaCreditBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
 export interface ScoringParameters {
@@ -38,7 +38,7 @@ const grace = { gold: 600_000, silver: 6_000_000 } as const;
 /**
  * Returns the SLA service credit band for an availability from 0 to 1. The thresholds are 99.9%, 99% and 95%.
  */
-export function slaBandOf(availability: number): SlaBand {
+export function getSlaCreditBand(availability: number): SlaCreditBand {
   if (availability >= 0.999) return 0;
   if (availability >= 0.99) return 1;
   return availability >= 0.95 ? 2 : 3;
@@ -112,7 +112,7 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     lostUserMinutesByEvs: Object.fromEntries(byEvs),
     served: hasMailServiceStarted(world),
     availability,
-    slaBand: slaBandOf(availability),
+    slaBand: getSlaCreditBand(availability),
     timeAtRiskMs: timeAtRiskMs(world),
     dataLoss: world.ledger.dataLoss === true,
     causes: buildCauseRows(world),

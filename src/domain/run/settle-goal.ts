@@ -2,7 +2,7 @@ import { addDelay } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import { faultSpecs, resolveFaultTargetName } from './faults/fault-specs.ts';
+import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
 import type { DelayedTrigger, Goal, PlannedFault } from './goal.ts';
 import { evaluatePredicate } from './predicates.ts';
@@ -62,7 +62,7 @@ function settleHealed(tx: Tx): void {
 export function triggerPlannedFault(tx: Tx, faultId: FaultId): void {
   const fault: PlannedFault = tx.get('fault', faultId);
   const spec = faultSpecs[fault.faultKind];
-  const hit = resolveFaultTargetName(tx.world, fault.faultKind, fault.target);
+  const hit = findAffectedObjectName(tx.world, fault.faultKind, fault.target);
   tx.patch('fault', faultId, { state: hit === null ? 'healed' : 'active', hit });
   if (hit === null) return;
   tx.emit('fault.struck', faultId, { fault: faultId, faultKind: fault.faultKind, hit }, 'debug');

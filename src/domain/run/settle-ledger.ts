@@ -1,4 +1,4 @@
-import { groupState, isClusterServiceActive } from '../cluster/states.ts';
+import { groupState, isRunningAsClusterMember } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -32,7 +32,7 @@ function isClusterRecovering(world: World, evs: EvsId): boolean {
     world.nlb?.phase === 'converging' ||
     regroup ||
     quorumBusy ||
-    (isClusterServiceActive(world, group.owner) && (groupBusy || groupState(world, group) === 'Pending'))
+    (isRunningAsClusterMember(world, group.owner) && (groupBusy || groupState(world, group) === 'Pending'))
   );
 }
 

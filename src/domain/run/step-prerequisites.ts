@@ -54,7 +54,7 @@ export interface ProgressItem {
 }
 
 /** Returns a progress item for each server, evaluated with the given test. */
-export function serverProgressItems(
+export function listProgressPerServer(
   world: World,
   isThere: (node: ComputerNode) => boolean,
 ): readonly ProgressItem[] {
@@ -62,7 +62,7 @@ export function serverProgressItems(
 }
 
 /** Returns a progress item for each resource of this type. An item is satisfied if the resource is online. */
-export function resourceProgressItems(world: World, resourceType: string): readonly ProgressItem[] {
+export function listResourceOnlineProgress(world: World, resourceType: string): readonly ProgressItem[] {
   return rows(world, 'resource')
     .filter((row) => row.resourceType === resourceType)
     .map((row) => ({ name: row.name, isThere: resourceState(world, row.id) === 'Online' }));
@@ -80,7 +80,7 @@ function countCables(world: World, device: Device, cables: Cabled['cables']): nu
 }
 
 /** Returns a progress item for each device that needs cables: servers and, for power, storage arrays. */
-export function cablingProgressItems(world: World, { cables, each }: Cabled): readonly ProgressItem[] {
+export function listCablingProgress(world: World, { cables, each }: Cabled): readonly ProgressItem[] {
   const computers = new Set(rows(world, 'node').map(({ device }) => device));
   const needsCables = ({ id, deviceKind }: Device): boolean =>
     computers.has(id) || (cables === 'power' && deviceKind === 'storageArray');
@@ -102,7 +102,7 @@ export function hasAddressesOnTwoSubnets(world: World, node: ComputerNode): bool
  * Returns a progress item for each shared disk. An item is satisfied if the disk has a volume that a cluster
  * can use (L-31, L-33).
  */
-export function volumeProgressItems(world: World): readonly ProgressItem[] {
+export function listDiskPreparationProgress(world: World): readonly ProgressItem[] {
   return rows(world, 'disk').map(({ number, volume, dynamic, gpt }) => ({
     name: String(number),
     isThere: volume?.fileSystem === 'NTFS' && dynamic !== true && gpt !== true,

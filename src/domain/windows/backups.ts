@@ -10,20 +10,20 @@ export const TAPE_MEDIA = 'Tape';
 const BACKUP_PATH_PATTERN = /^([A-Z]):\\[^"*?<>|/:]*[^"*?<>|/:\\]$/i;
 
 /** Returns a computer's backup sets, oldest first. */
-export const backupsOf = (node: ComputerNode): readonly BackupSet[] => node.backups ?? [];
+export const listComputerBackups = (node: ComputerNode): readonly BackupSet[] => node.backups ?? [];
 
 export function findBackupByNumber(node: ComputerNode, number: number): BackupSet | undefined {
-  return backupsOf(node).find((set) => set.number === number);
+  return listComputerBackups(node).find((set) => set.number === number);
 }
 
 /** Returns the latest Automated System Recovery (ASR) backup set, even if it has no floppy disk. */
 export function findLatestAsrSet(node: ComputerNode): BackupSet | undefined {
-  return backupsOf(node).findLast(({ backupKind }) => backupKind === 'asr');
+  return listComputerBackups(node).findLast(({ backupKind }) => backupKind === 'asr');
 }
 
 /** Whether the computer has an ASR set that includes both the backup and the floppy disk. */
 export function hasCompleteAsrSet(node: ComputerNode): boolean {
-  return backupsOf(node).some(({ backupKind, floppy }) => backupKind === 'asr' && floppy);
+  return listComputerBackups(node).some(({ backupKind, floppy }) => backupKind === 'asr' && floppy);
 }
 
 /** Returns the drive letter of a backup file, null for tape, or undefined for an invalid media name. */

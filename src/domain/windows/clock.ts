@@ -33,7 +33,7 @@ export function parseTimeOfDaySeconds(text: string): number | null {
 }
 
 /** Returns how many seconds the time of day `shown` is ahead of domain time, within ±12 hours. */
-export function secondsAheadOfDomain({ startsAtMs, now }: World, shown: number): number {
+export function timeOfDayToClockOffsetSeconds({ startsAtMs, now }: World, shown: number): number {
   const domainSeconds = Math.floor((startsAtMs + now) / 1000) % SECONDS_PER_DAY;
   const ahead = (shown - domainSeconds + SECONDS_PER_DAY) % SECONDS_PER_DAY;
   return ahead > SECONDS_PER_DAY / 2 ? ahead - SECONDS_PER_DAY : ahead;

@@ -21,7 +21,7 @@ export interface IscsiPortal {
 const FIRST_FACTORY_SUBNET = 130;
 
 /** Returns a storage array's iSCSI ports in panel order, or an empty list for any other device. */
-export function portalsOf(world: World, array: DeviceId): readonly IscsiPortal[] {
+export function listStorageArrayPortals(world: World, array: DeviceId): readonly IscsiPortal[] {
   const device = world.entities.device[array];
   if (device?.deviceKind !== 'storageArray') return [];
   const ports = device.ports.flatMap((id) => {
@@ -37,7 +37,7 @@ export function portalsOf(world: World, array: DeviceId): readonly IscsiPortal[]
 
 /** Returns the iSCSI ports of all storage arrays. */
 export function allPortals(world: World): readonly IscsiPortal[] {
-  return rows(world, 'device').flatMap(({ id }) => portalsOf(world, id));
+  return rows(world, 'device').flatMap(({ id }) => listStorageArrayPortals(world, id));
 }
 
 /** Whether the portal responds. If two portals on a segment share an address, only the first one does. */
@@ -64,10 +64,16 @@ function nicsReachingPortal(world: World, node: ComputerNode, portal: IscsiPorta
 }
 
 /** Returns the portals of a storage array that the computer can reach. */
-export function reachablePortals(world: World, node: NodeId, array: DeviceId): readonly IscsiPortal[] {
+export function listReachableArrayPortals(
+  world: World,
+  node: NodeId,
+  array: DeviceId,
+): readonly IscsiPortal[] {
   const computer = world.entities.node[node];
   if (computer === undefined) return [];
-  return portalsOf(world, array).filter((portal) => nicsReachingPortal(world, computer, portal).length > 0);
+  return listStorageArrayPortals(world, array).filter(
+    (portal) => nicsReachingPortal(world, computer, portal).length > 0,
+  );
 }
 
 /** Returns the computer's initiator configuration, which is empty by default. */
@@ -82,7 +88,7 @@ export function findIscsiTarget(node: ComputerNode, array: DeviceId): IscsiTarge
 export function listDiscoveredTargets(world: World, node: ComputerNode): readonly DeviceId[] {
   const { portals, targets } = initiatorOf(node);
   return rows(world, 'device').flatMap(({ id }) => {
-    const isDiscovered = portalsOf(world, id).some(({ address }) => portals.includes(address));
+    const isDiscovered = listStorageArrayPortals(world, id).some(({ address }) => portals.includes(address));
     return isDiscovered || targets.some(({ array }) => array === id) ? [id] : [];
   });
 }
@@ -94,7 +100,9 @@ export function listDiscoveredTargets(world: World, node: ComputerNode): readonl
 export function iscsiPathCount(world: World, node: NodeId, array: DeviceId): number {
   const computer = world.entities.node[node];
   if (computer === undefined || findIscsiTarget(computer, array)?.loggedOn !== true) return 0;
-  const nicsByPortal = portalsOf(world, array).map((portal) => nicsReachingPortal(world, computer, portal));
+  const nicsByPortal = listStorageArrayPortals(world, array).map((portal) =>
+    nicsReachingPortal(world, computer, portal),
+  );
   const nics = new Set(nicsByPortal.flat().map(({ id }) => id));
   return Math.min(nics.size, nicsByPortal.filter((portalNics) => portalNics.length > 0).length);
 }

@@ -3,7 +3,7 @@ import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { portLinkState, segmentHasUplink } from '../hardware/devices.ts';
-import { wiringGraph } from '../hardware/wiring-graph.ts';
+import { getWiringState } from '../hardware/wiring-graph.ts';
 import { computerState } from './computers.ts';
 import { activeNicPort, getNicSegmentId } from './nic-teams.ts';
 import type { Nic } from './world.ts';
@@ -76,7 +76,7 @@ export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
 
 /** Returns the segments connected to the domain controller, or an empty list if it is off. */
 export function domainControllerSegments(world: World): readonly string[] {
-  const { on, segment } = wiringGraph(world);
+  const { on, segment } = getWiringState(world);
   const controller = world.entities.device[world.directory.controller];
   if (controller === undefined || !on.has(controller.id)) return [];
   return controller.ports.map((port) => segment.get(port)).filter((name) => name !== undefined);
@@ -109,7 +109,7 @@ export function canReachDomainController(world: World, node: NodeId): boolean {
  * Whether mail users can reach this connection. It must be operational, on the public subnet and on a segment
  * with an uplink (L-63).
  */
-export function isReachableByUsers(world: World, nic: Nic): boolean {
+export function isNicReachableByUsers(world: World, nic: Nic): boolean {
   const segment = getNicSegmentId(world, nic);
   return (
     segment !== null &&

@@ -128,7 +128,7 @@ export function exchangeRoleOf(world: World, user: string): ExchangeRole | null 
 }
 
 /** Whether the name is a domain account or group that can be granted rights and roles. */
-export function isPrincipal(world: World, name: string): boolean {
+export function domainPrincipalExists(world: World, name: string): boolean {
   return findAccountByName(world, name) !== undefined || includesAnyName([name], domainAdministratorGroups);
 }
 

@@ -4,10 +4,10 @@ import type { DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
-import { wiringGraph } from '../hardware/wiring-graph.ts';
+import { getWiringState } from '../hardware/wiring-graph.ts';
 import type { Disk } from '../hardware/world.ts';
 import { isWindowsRunning } from './computers.ts';
-import { findIscsiTarget, iscsiPathCount, reachablePortals } from './iscsi.ts';
+import { findIscsiTarget, iscsiPathCount, listReachableArrayPortals } from './iscsi.ts';
 import { isWindowsResponsive } from './network.ts';
 
 /** Returns a device's Fibre Channel and SCSI ports. */
@@ -25,7 +25,7 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 0;
   if (row.presentedTo !== undefined && !row.presentedTo.includes(node)) return 0;
-  const { reach } = wiringGraph(world);
+  const { reach } = getWiringState(world);
   const serverPorts = fcAndScsiPorts(world, computer.device);
   return (
     serverPorts.filter((port) => reach.get(port)?.has(row.array) === true).length +
@@ -48,14 +48,14 @@ export function diskUnreachableReason(
   const row = world.entities.disk[disk];
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 'noPath';
-  const { reach, segment, busProblem } = wiringGraph(world);
+  const { reach, segment, busProblem } = getWiringState(world);
   const serverPorts = fcAndScsiPorts(world, computer.device);
   const isReachable =
     serverPorts.some((port) => reach.get(port)?.has(row.array) === true) ||
     iscsiPathCount(world, node, row.array) > 0;
   if (isReachable) return row.presentedTo === undefined || row.presentedTo.includes(node) ? null : 'masked';
   if (
-    reachablePortals(world, node, row.array).length > 0 &&
+    listReachableArrayPortals(world, node, row.array).length > 0 &&
     findIscsiTarget(computer, row.array)?.loggedOn !== true
   )
     return 'notLoggedOn';

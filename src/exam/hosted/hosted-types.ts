@@ -42,7 +42,7 @@ export interface HostedExamStatus {
 }
 
 /** The details that a candidate can see before starting. */
-export interface HostedExamInfo extends ExamAvailabilityWindow {
+export interface ExamDetailsBeforeStart extends ExamAvailabilityWindow {
   readonly title: string;
   readonly name: string;
   readonly exam: Exam;
@@ -58,8 +58,8 @@ export interface ExamPaper<Level = unknown> {
 }
 
 /** The data that a candidate's browser loads when it opens the exam. */
-export interface CandidateExamData<Level = unknown> {
-  readonly facts: HostedExamInfo;
+export interface OpenExamResponse<Level = unknown> {
+  readonly facts: ExamDetailsBeforeStart;
   readonly now: HostedExamStatus;
   /** The candidate's tasks, or null until they start. */
   readonly paper: ExamPaper<Level> | null;
@@ -92,7 +92,7 @@ export interface WithdrawnTask {
 }
 
 /** The parts of a result that can change after it is issued: its code, appeals and withdrawn tasks. */
-export interface ExamResultUpdate {
+export interface ExamResultAmendments {
   readonly code: string;
   readonly appeals: readonly Appeal[];
   readonly withdrawn: readonly WithdrawnTask[];
@@ -156,7 +156,7 @@ export type ExamScore = Pick<ExamEvidence['result'], 'points' | 'isPassed'>;
 
 /** An exam session as shown on the instructor dashboard. */
 export interface ExamSessionOverview {
-  readonly facts: Omit<HostedExamInfo, 'name'> & Pick<ExamSessionSettings, 'password' | 'draw'>;
+  readonly facts: Omit<ExamDetailsBeforeStart, 'name'> & Pick<ExamSessionSettings, 'password' | 'draw'>;
   readonly pin: string;
   readonly isLocked: boolean;
   readonly isReviewHeld: boolean;
@@ -174,4 +174,4 @@ export interface AnswerKeyValidation {
 }
 
 /** An exam for which an instructor can create a session. */
-export type AvailableExam = Pick<Exam, 'id' | 'minutes' | 'text'>;
+export type HostableExam = Pick<Exam, 'id' | 'minutes' | 'text'>;

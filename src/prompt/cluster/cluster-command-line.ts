@@ -43,7 +43,7 @@ const spellings: readonly (readonly [pattern: string, object: ClusterObjectType]
 ];
 
 /** The command name shown in help references, such as `CLUSTER NODE /?`. */
-export const helpCommandNames: Readonly<Record<ClusterObjectType, string>> = {
+export const commandNameByObjectType: Readonly<Record<ClusterObjectType, string>> = {
   cluster: 'CLUSTER',
   node: 'CLUSTER NODE',
   group: 'CLUSTER GROUP',
@@ -60,7 +60,7 @@ export function usageErrorResponse(
   params: Readonly<Record<string, string | number>> = {},
 ): ProgramResponse {
   return outputResponse(
-    [messageLine(key, params), messageLine('usage.see', { command: helpCommandNames[object] })],
+    [messageLine(key, params), messageLine('usage.see', { command: commandNameByObjectType[object] })],
     87,
   );
 }

@@ -21,10 +21,10 @@ import {
 import { splitList } from '../tokens.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { columns } from './columns.ts';
-import { nameTable } from './listings.ts';
+import { singleColumnTable } from './listings.ts';
 import {
-  getOptionArgs,
   getOptionValue,
+  getOptionValueAndArgs,
   getOptionValues,
   hasOption,
   type SubcommandCall,
@@ -93,7 +93,7 @@ export const clusterRootCommand: SubcommandSpec = {
       ]),
     quorum: (call) => quorum(call),
     list: ({ world }) =>
-      outputResponse([nameTable('cluster', world.cluster === null ? [] : [world.cluster.name])]),
+      outputResponse([singleColumnTable('cluster', world.cluster === null ? [] : [world.cluster.name])]),
     listNetPri: ({ world }) =>
       outputResponse([messageLine('listing.netPriority'), blankLine, ...priorities(world).map(rawLine)]),
     setNetPri: (call) => setPriority(call),
@@ -262,7 +262,7 @@ function setPriority(call: SubcommandCall): ProgramResponse {
 }
 
 function listProperties(call: SubcommandCall, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, option), known);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
   if (!read.ok) return read.error;
   const row = call.world.cluster;
   if (row === null) return systemErrorResponse(1722);

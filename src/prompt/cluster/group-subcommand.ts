@@ -22,10 +22,10 @@ import {
   tryBuildCommand,
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
-import { groupTable, nameTable, nodeName } from './listings.ts';
+import { groupTable, nodeName, singleColumnTable } from './listings.ts';
 import {
-  getOptionArgs,
   getOptionValue,
+  getOptionValueAndArgs,
   getOptionValues,
   type SubcommandCall,
   type SubcommandSpec,
@@ -294,12 +294,12 @@ function owners(call: SubcommandCall, name: string): ProgramResponse {
   return outputResponse([
     messageLine('listing.preferredOwners', { name }),
     blankLine,
-    nameTable('node', names),
+    singleColumnTable('node', names),
   ]);
 }
 
 function list(call: SubcommandCall, name: string, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, option), known);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
   if (!read.ok) return read.error;
   const row = findGroupByName(call.world, name);
   if (row === undefined) return systemErrorResponse(5013);
@@ -307,7 +307,7 @@ function list(call: SubcommandCall, name: string, known: typeof properties, opti
 }
 
 function getOrSetProperties(call: SubcommandCall, group: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, 'prop'), properties);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, 'prop'), properties);
   if (!read.ok) return read.error;
   if (read.value.patches.length === 0) return list(call, group, properties, 'prop');
   const { failbackType, windowStart, windowEnd, ...fields } = Object.assign(

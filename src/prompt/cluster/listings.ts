@@ -86,7 +86,7 @@ export function interfaceTable(world: World, interfaces: readonly NetInterface[]
 }
 
 /** Builds a single-column table of names. */
-export function nameTable(column: keyof typeof columns, names: readonly string[]): PromptOutputItem {
+export function singleColumnTable(column: keyof typeof columns, names: readonly string[]): PromptOutputItem {
   return tableOutput(
     [columns[column]],
     names.map((name) => [name]),

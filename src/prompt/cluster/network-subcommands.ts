@@ -18,7 +18,12 @@ import {
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, type NetInterface, networkTable } from './listings.ts';
-import { getOptionArgs, getOptionValue, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import {
+  getOptionValue,
+  getOptionValueAndArgs,
+  type SubcommandCall,
+  type SubcommandSpec,
+} from './options.ts';
 import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
 
 type NetworkPatch = Partial<Omit<CommandOf<'setNetworkProperties'>, 'type' | 'network'>>;
@@ -135,7 +140,7 @@ function getOrSetProperties(
   option: string,
 ): ProgramResponse {
   return withNetworkName(call, (name) => {
-    const read = parsePropertyArgs(getOptionArgs(call, option), known);
+    const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
     if (!read.ok) return read.error;
     const { patches, shown } = read.value;
     if (patches.length > 0) return change(name, Object.assign({}, ...patches), 'network.setting');
@@ -202,7 +207,7 @@ function interfaceListing(
   known: typeof interfaceProperties,
   option: string,
 ): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, option), known);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
   if (!read.ok) return read.error;
   const { shown } = read.value;
   return withMatchingInterfaces(call, (matching) =>

@@ -17,7 +17,7 @@ import {
 import type { PromptMessageKey } from '../text-keys.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, nodeTable } from './listings.ts';
-import { getOptionArgs, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import { getOptionValueAndArgs, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
 import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
 import { parseWaitOption } from './waits.ts';
 
@@ -102,7 +102,7 @@ function listInterfaces(call: SubcommandCall): ProgramResponse {
 }
 
 function list(call: SubcommandCall, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, option), known);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
   if (!read.ok) return read.error;
   const nodes = selectNodes(call);
   if (nodes.length === 0) return systemErrorResponse(5042);

@@ -69,7 +69,7 @@ export function getOptionValues(call: SubcommandCall, id: string): readonly stri
 }
 
 /** Returns an option's value and following arguments, so `/prop:Name` and `/prop Name` are equivalent. */
-export function getOptionArgs(call: SubcommandCall, id: string): readonly string[] {
+export function getOptionValueAndArgs(call: SubcommandCall, id: string): readonly string[] {
   return call.uses
     .filter(([use]) => use === id)
     .flatMap(([, { value, params }]) => [...(value === null || value === '' ? [] : [value]), ...params]);

@@ -18,7 +18,13 @@ import {
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { nodeName, resourceTable } from './listings.ts';
-import { getOptionArgs, getOptionValue, getOptionValues, hasOption, type SubcommandCall } from './options.ts';
+import {
+  getOptionValue,
+  getOptionValueAndArgs,
+  getOptionValues,
+  hasOption,
+  type SubcommandCall,
+} from './options.ts';
 import { parsePropertyArgs } from './properties.ts';
 import { commonProperties, getPrivateProperties, type ResourcePatch } from './resource-properties.ts';
 
@@ -34,9 +40,12 @@ export function parseResourceEdit(
   resourceType: ResourceTypeName,
   row: Resource | null,
 ): Result<ResourceEdit, ProgramResponse> {
-  const common = parsePropertyArgs(getOptionArgs(call, 'prop'), commonProperties);
+  const common = parsePropertyArgs(getOptionValueAndArgs(call, 'prop'), commonProperties);
   if (!common.ok) return common;
-  const privateArgs = parsePropertyArgs(getOptionArgs(call, 'priv'), getPrivateProperties(resourceType));
+  const privateArgs = parsePropertyArgs(
+    getOptionValueAndArgs(call, 'priv'),
+    getPrivateProperties(resourceType),
+  );
   if (!privateArgs.ok) return privateArgs;
   const shown = [...common.value.shown, ...privateArgs.value.shown][0];
   if (shown !== undefined)

@@ -18,10 +18,10 @@ import {
 } from '../responses.ts';
 import { handleChangeCheckpoints, handleListCheckpoints } from './checkpoints.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
-import { nameTable, nodeName, resourceTable } from './listings.ts';
+import { nodeName, resourceTable, singleColumnTable } from './listings.ts';
 import {
-  getOptionArgs,
   getOptionValue,
+  getOptionValueAndArgs,
   hasOption,
   type SubcommandCall,
   type SubcommandSpec,
@@ -96,7 +96,7 @@ export const resourceSubcommand: SubcommandSpec = {
         outputResponse([
           messageLine('listing.possibleOwners', { name: row.name }),
           blankLine,
-          nameTable(
+          singleColumnTable(
             'node',
             row.possibleOwners.map((id) => nodeName(call.world, id)),
           ),
@@ -229,12 +229,12 @@ function issueAndWait(
  */
 function getOrSetProperties(call: SubcommandCall): ProgramResponse {
   return withResource(call, (row) => {
-    const args = [...getOptionArgs(call, 'prop'), ...getOptionArgs(call, 'priv')];
+    const args = [...getOptionValueAndArgs(call, 'prop'), ...getOptionValueAndArgs(call, 'priv')];
     const changes = ['addOwner', 'removeOwner', 'addDep', 'removeDep'].some((id) => hasOption(call, id));
     if (changes || args.some((word) => word.includes('='))) return handleEditResource(call, row.name);
     const option = hasOption(call, 'prop') ? 'prop' : 'priv';
     const known = option === 'prop' ? commonProperties : getPrivateProperties(row.resourceType);
-    const read = parsePropertyArgs(getOptionArgs(call, option), known);
+    const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
     if (!read.ok) return read.error;
     return propertyListing(call.world, known, [{ label: row.name, row }], read.value.shown);
   });

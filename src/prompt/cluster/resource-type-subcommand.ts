@@ -14,8 +14,13 @@ import {
   tryBuildCommand,
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
-import { nameTable } from './listings.ts';
-import { getOptionArgs, getOptionValue, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import { singleColumnTable } from './listings.ts';
+import {
+  getOptionValue,
+  getOptionValueAndArgs,
+  type SubcommandCall,
+  type SubcommandSpec,
+} from './options.ts';
 import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
 
 type TypePatch = Partial<Omit<CommandOf<'setResourceTypeProperties'>, 'type' | 'resourceType'>>;
@@ -77,7 +82,7 @@ export const resourceTypeSubcommand: SubcommandSpec = {
         outputResponse([
           messageLine('listing.possibleOwnersOfType', { name }),
           blankLine,
-          nameTable('node', nodes),
+          singleColumnTable('node', nodes),
         ]),
       ),
     create: (call) => {
@@ -98,7 +103,7 @@ export const resourceTypeSubcommand: SubcommandSpec = {
 };
 
 const typeTable = (types: readonly RegisteredResourceType[]) =>
-  nameTable(
+  singleColumnTable(
     'displayName',
     types.map(({ name }) => name),
   );
@@ -126,7 +131,7 @@ function withResourceType(
 }
 
 function listProperties(call: SubcommandCall, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, option), known);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
   if (!read.ok) return read.error;
   const { shown } = read.value;
   return withResourceType(call, (row) =>
@@ -135,7 +140,7 @@ function listProperties(call: SubcommandCall, known: typeof properties, option: 
 }
 
 function getOrSetProperties(call: SubcommandCall): ProgramResponse {
-  const read = parsePropertyArgs(getOptionArgs(call, 'prop'), properties);
+  const read = parsePropertyArgs(getOptionValueAndArgs(call, 'prop'), properties);
   if (!read.ok) return read.error;
   const { patches } = read.value;
   if (patches.length === 0) return listProperties(call, properties, 'prop');

@@ -1,12 +1,12 @@
 import {
-  arePartitionedOnNetwork,
   type ComputerNode,
   canReachDomainController,
   findNicOnNetwork,
   findNodeByName,
   getActiveNetworkName,
   isNicOperational,
-  isReachableByUsers,
+  isNicReachableByUsers,
+  isSplitByInjectedPartition,
   isWindowsResponsive,
   type Nic,
   networkAddress,
@@ -105,7 +105,7 @@ export function sendEchoRequest(world: World, from: ComputerNode, address: strin
       ? 'replies'
       : noReplyResult(world, localNics);
   if (address === gateway)
-    return localNics.some((nic) => isReachableByUsers(world, nic))
+    return localNics.some((nic) => isNicReachableByUsers(world, nic))
       ? 'replies'
       : noReplyResult(world, localNics);
   if (
@@ -128,7 +128,7 @@ export function sendEchoRequest(world: World, from: ComputerNode, address: strin
  * (F-21).
  */
 const reachesOutside = (world: World, nic: Nic, address: string): boolean =>
-  isReachableByUsers(world, nic) &&
+  isNicReachableByUsers(world, nic) &&
   networkAddress(nic.address, nic.mask) === networkAddress(address, nic.mask);
 
 /**
@@ -138,7 +138,7 @@ function canCommunicate(world: World, mine: Nic, theirs: Nic): boolean {
   const subnet = networkAddress(mine.address, mine.mask);
   return (
     nicsReachEachOther(world, mine, theirs) &&
-    !arePartitionedOnNetwork(world, mine.node, theirs.node, { subnet })
+    !isSplitByInjectedPartition(world, mine.node, theirs.node, { subnet })
   );
 }
 

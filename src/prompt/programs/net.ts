@@ -1,4 +1,4 @@
-import { findNodeByName, isClusterServiceActive } from '#domain';
+import { findNodeByName, isRunningAsClusterMember } from '#domain';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
@@ -53,8 +53,10 @@ function listStartedServices({ world, at }: ProgramCall): ProgramResponse {
   if (node === undefined) return netErrorResponse(53);
   const services = [
     ...standardServices.filter((name) => name !== 'Net Logon' || node.domain !== null),
-    ...(isClusterServiceActive(world, node.id) ? ['Cluster Service'] : []),
-    ...(isClusterServiceActive(world, node.id) && node.exchange !== null ? exchangeServices.slice(0, 1) : []),
+    ...(isRunningAsClusterMember(world, node.id) ? ['Cluster Service'] : []),
+    ...(isRunningAsClusterMember(world, node.id) && node.exchange !== null
+      ? exchangeServices.slice(0, 1)
+      : []),
   ].toSorted();
   return outputResponse([
     messageLine('net.started'),

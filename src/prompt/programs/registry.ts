@@ -54,6 +54,6 @@ export const programs: Readonly<Record<string, Program>> = {
 };
 
 /** The program names that tab completion offers. */
-export const programNames: readonly string[] = Object.keys(programs).filter((name) =>
+export const completableProgramNames: readonly string[] = Object.keys(programs).filter((name) =>
   /^[a-z]+$/.test(stripQuotes(name)),
 );

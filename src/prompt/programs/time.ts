@@ -2,7 +2,7 @@ import {
   clockOffset,
   findNodeByName,
   parseTimeOfDaySeconds,
-  secondsAheadOfDomain,
+  timeOfDayToClockOffsetSeconds,
   type World,
 } from '#domain';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
@@ -32,7 +32,9 @@ export const timeProgram: Program = ({ world, at, words }) => {
   const seconds = typed.length > 1 ? null : parseTimeOfDaySeconds(newTime);
   if (seconds === null) return outputResponse([messageLine('time.invalid')], 1);
   return commandResponse({
-    commands: [{ type: 'setClock', node: node.name, aheadSeconds: secondsAheadOfDomain(world, seconds) }],
+    commands: [
+      { type: 'setClock', node: node.name, aheadSeconds: timeOfDayToClockOffsetSeconds(world, seconds) },
+    ],
     tellsWarnings: true,
   });
 };

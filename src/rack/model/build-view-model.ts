@@ -20,8 +20,8 @@ import type {
   DiskView,
   LedState,
   PortView,
-  RackView,
   RackViewModel,
+  SingleRackView,
 } from './view-model.ts';
 
 const MIN_RACK_UNITS = 8;
@@ -43,7 +43,7 @@ export function buildRackViewModel(world: World): RackViewModel {
  * Gives every rack the smallest height that fits the topmost device and the space reserved for installing
  * more. Shorter racks can be displayed at a larger scale.
  */
-function buildRacks(devices: readonly DeviceView[], minUnits: number): readonly RackView[] {
+function buildRacks(devices: readonly DeviceView[], minUnits: number): readonly SingleRackView[] {
   const tops = devices.map((device) => device.unit + device.heightUnits - 1);
   const units = Math.max(MIN_RACK_UNITS, minUnits, ...tops);
   const ids = new Set(devices.map((device) => device.rack));

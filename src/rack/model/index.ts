@@ -48,9 +48,9 @@ export type {
   PortView,
   RackIntent,
   RackSide,
-  RackView,
   RackViewModel,
   SelectedCableKind,
+  SingleRackView,
 } from './view-model.ts';
 export {
   canvasToRoom,

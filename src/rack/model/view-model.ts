@@ -76,14 +76,14 @@ export interface CableView {
   readonly to: PortId;
 }
 
-export interface RackView {
+export interface SingleRackView {
   readonly id: string;
   readonly units: number;
 }
 
 /** Everything that the rack room displays, as plain data in a stable order. */
 export interface RackViewModel {
-  readonly racks: readonly RackView[];
+  readonly racks: readonly SingleRackView[];
   readonly devices: readonly DeviceView[];
   readonly cables: readonly CableView[];
 }

@@ -1,5 +1,5 @@
 /** A detached canvas and its WebGL context. */
-export interface RoomCanvas {
+export interface CanvasWithWebGlContext {
   readonly canvas: HTMLCanvasElement;
   readonly context: WebGLRenderingContext;
 }
@@ -7,12 +7,12 @@ export interface RoomCanvas {
 declare global {
   interface Window {
     /** The canvas that `scripts/vite/preload-rack-room.ts` creates for the first scene. */
-    clusterRoomCanvas?: RoomCanvas | null;
+    clusterRoomCanvas?: CanvasWithWebGlContext | null;
   }
 }
 
 /** Returns the preloaded canvas or creates a new one. Returns null if WebGL is unavailable. */
-export function acquireWebGlCanvas(): RoomCanvas | null {
+export function acquireWebGlCanvas(): CanvasWithWebGlContext | null {
   const preloaded = window.clusterRoomCanvas;
   delete window.clusterRoomCanvas;
   return preloaded ?? createWebGlCanvas(getClampedPixelRatio());
@@ -30,7 +30,7 @@ export function getClampedPixelRatio(): number {
  * Creates a canvas as large as the window, which is the maximum size of a scene. This function is serialized
  * into the preload script, so it cannot refer to anything else in this module.
  */
-export function createWebGlCanvas(ratio: number): RoomCanvas | null {
+export function createWebGlCanvas(ratio: number): CanvasWithWebGlContext | null {
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(window.innerWidth * ratio);
   canvas.height = Math.round(window.innerHeight * ratio);

@@ -1,5 +1,5 @@
 import { Game, Scene } from 'phaser';
-import { acquireWebGlCanvas, type RoomCanvas } from './room-canvas.ts';
+import { acquireWebGlCanvas, type CanvasWithWebGlContext } from './room-canvas.ts';
 
 /** A booted Phaser game with a detached canvas and a stopped render loop. */
 export interface PhaserInstance {
@@ -62,7 +62,7 @@ async function waitForDom(): Promise<void> {
   await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve, { once: true }));
 }
 
-function bootPhaser({ canvas, context }: RoomCanvas): Promise<PhaserInstance> {
+function bootPhaser({ canvas, context }: CanvasWithWebGlContext): Promise<PhaserInstance> {
   return new Promise((resolve, reject) => {
     class RoomScene extends Scene {
       create(): void {

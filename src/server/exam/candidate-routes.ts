@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Seat } from '#classroom';
-import type { ExamResultUpdate, ExamScore, HostedExamResult } from '#exam';
+import type { ExamResultAmendments, ExamScore, HostedExamResult } from '#exam';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -41,7 +41,7 @@ export function addCandidateRoutes(
   app.get('/class/exam/result', async (request) =>
     getCandidateResult(exams, grader, await reviewSeatOf(request)),
   );
-  app.get('/class/exam/result/news', async (request): Promise<ExamResultUpdate> => {
+  app.get('/class/exam/result/news', async (request): Promise<ExamResultAmendments> => {
     const { id, classId, name } = await reviewSeatOf(request);
     const result = await grader.requireResult({ id, classId, name });
     const appeals = await exams.store.appeals(classId);

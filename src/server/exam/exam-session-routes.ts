@@ -1,6 +1,6 @@
 import type { FastifyInstance } from 'fastify';
 import type { ClassRecord } from '#classroom';
-import type { AvailableExam } from '#exam';
+import type { HostableExam } from '#exam';
 import { HttpError, parseRequest } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getCandidateResult } from './candidate-routes.ts';
@@ -36,7 +36,7 @@ export function addExamSessionRoutes(
 
   app.get(
     '/exams',
-    async (): Promise<{ exams: readonly AvailableExam[] }> => ({
+    async (): Promise<{ exams: readonly HostableExam[] }> => ({
       exams: source.exams().map(({ id, minutes, text }) => ({ id, minutes, text })),
     }),
   );

@@ -2,7 +2,6 @@ import { randomInt } from 'node:crypto';
 import type { Seat } from '#classroom';
 import {
   applyExamActions,
-  type CandidateExamData,
   createExamAttempt,
   type ExamPaper,
   type ExamProgressUpdate,
@@ -13,6 +12,7 @@ import {
   type HostedExamStatus,
   type LabRun,
   maskQuestion,
+  type OpenExamResponse,
   type ReceivedExamAction,
   type TimedExamAction,
 } from '#exam';
@@ -103,7 +103,7 @@ export class HostedExamService {
   }
 
   /** Returns everything that a candidate needs to resume the exam in any browser. */
-  async seat(seat: ExamSeat): Promise<CandidateExamData<CompiledLevel>> {
+  async seat(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
     const [candidate, settings, { exam }] = await Promise.all([
       this.candidate(seat.id),
       this.settings(seat.classId),
@@ -122,7 +122,7 @@ export class HostedExamService {
   }
 
   /** Starts a candidate's exam if the session is open. */
-  async begin(seat: ExamSeat): Promise<CandidateExamData<CompiledLevel>> {
+  async begin(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
     const { from, until } = await this.settings(seat.classId);
     const now = this.now();
     const { begunAt } = await this.candidate(seat.id);

@@ -6,12 +6,12 @@ import type { CompiledLevel } from '#levels';
 import { fullLog, type RecordedRun } from '#session';
 import {
   continueVerification,
-  type VerificationContext,
+  type ExpectedRunParameters,
   type VerificationOutcome,
   verifyFromStart,
 } from './verify-run.ts';
 
-export interface LogUpdate extends Omit<VerificationContext, 'level'> {
+export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
   readonly seat: string;
   readonly levelKey: string;
   /** Whether `run` is complete. If false, it holds only the entries since this seat's previous update. */

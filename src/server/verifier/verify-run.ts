@@ -9,7 +9,7 @@ export type VerificationOutcome =
   | { readonly follower: LogReplayer; readonly doubt: null }
   | { readonly follower: LogReplayer | null; readonly doubt: VerificationFailure };
 
-export interface VerificationContext {
+export interface ExpectedRunParameters {
   readonly level: CompiledLevel;
   readonly seed: number;
   readonly orders: readonly InstructorCommand[];
@@ -21,7 +21,7 @@ export const UNSUPPORTED_RULES_FAILURE: VerificationFailure = { seq: null, why: 
 
 /** Verifies a run from its start. The returned replayer can then continue with later entries. */
 export async function verifyFromStart(
-  { level, seed, orders, oldestRules }: VerificationContext,
+  { level, seed, orders, oldestRules }: ExpectedRunParameters,
   run: RecordedRun,
 ): Promise<VerificationOutcome> {
   if (listRunSegments(run).some((segment) => segment.simVersion < oldestRules))

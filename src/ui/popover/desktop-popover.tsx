@@ -1,7 +1,7 @@
 import { type ReactNode, use } from 'react';
 import { Popover, type PopoverProps } from 'react-aria-components';
 import { classNames } from '../class-names.ts';
-import { DesktopContext } from '../window/desktop-context.ts';
+import { DesktopElementContext } from '../window/desktop-element-context.ts';
 
 export interface DesktopPopoverProps extends Omit<PopoverProps, 'className' | 'boundaryElement'> {
   readonly className?: string;
@@ -9,7 +9,7 @@ export interface DesktopPopoverProps extends Omit<PopoverProps, 'className' | 'b
 
 /** A popover for menus and drop-down lists that stays within the bounds of its simulated desktop. */
 export function DesktopPopover({ className, ...props }: DesktopPopoverProps): ReactNode {
-  const desktop = use(DesktopContext);
+  const desktop = use(DesktopElementContext);
   return (
     <Popover
       containerPadding={0}

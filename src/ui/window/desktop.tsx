@@ -2,7 +2,7 @@ import { type KeyboardEvent, type ReactNode, useCallback, useEffect, useRef, use
 import { AriaLocaleProvider } from '../aria-locale-provider.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useTranslator } from '../use-text.ts';
-import { DesktopContext } from './desktop-context.ts';
+import { DesktopElementContext } from './desktop-element-context.ts';
 import { Taskbar } from './taskbar.tsx';
 import type { WindowHelp } from './title-bar.tsx';
 import type { WindowManager } from './use-window-manager.ts';
@@ -82,7 +82,7 @@ export function Desktop(props: DesktopProps): ReactNode {
         aria-label={props.label}
         onKeyDown={(event) => cycleOnF6(event, actions)}
       >
-        <DesktopContext value={area}>
+        <DesktopElementContext value={area}>
           <div
             ref={layer}
             className="c-desktop-layer"
@@ -105,7 +105,7 @@ export function Desktop(props: DesktopProps): ReactNode {
             actions={actions}
             clock={props.clock}
           />
-        </DesktopContext>
+        </DesktopElementContext>
       </section>
     </AriaLocaleProvider>
   );

@@ -1,10 +1,10 @@
 import type {
-  CandidateExamData,
   ExamAction,
   ExamQuestion,
   HostedExamResult,
   HostedExamStatus,
   LabRun,
+  OpenExamResponse,
   TimedExamAction,
 } from '#exam';
 import type { CompiledLevel } from '#levels';
@@ -15,7 +15,7 @@ export class Candidate {
   readonly name: string;
   private readonly client: InstructorClient;
   private sent: TimedExamAction[] = [];
-  seat: CandidateExamData<CompiledLevel> | null = null;
+  seat: OpenExamResponse<CompiledLevel> | null = null;
 
   constructor(url: string, name: string) {
     this.name = name;
@@ -48,8 +48,8 @@ export class Candidate {
     this.client.setToken(token);
   }
 
-  async begin(): Promise<CandidateExamData<CompiledLevel>> {
-    const seat = await this.client.request<CandidateExamData<CompiledLevel>>('POST', 'exam/begin', {});
+  async begin(): Promise<OpenExamResponse<CompiledLevel>> {
+    const seat = await this.client.request<OpenExamResponse<CompiledLevel>>('POST', 'exam/begin', {});
     this.seat = seat;
     return seat;
   }

@@ -2,7 +2,7 @@ import { loadLevel } from 'virtual:levels';
 import { type ReactNode, StrictMode, useState } from 'react';
 import { createRoot } from 'react-dom/client';
 import { setI18n } from 'react-i18next';
-import { ClusterStateView, KvmSwitch } from '#consoles';
+import { KvmSwitch, ReadOnlyClusterAdministrator } from '#consoles';
 import { getLanguageById, i18n, initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -20,7 +20,7 @@ const servers = ['NODE1', 'NODE2'] as const;
 
 function Page({ session }: { session: Session }): ReactNode {
   const [node, setNode] = useState<string | null>(query.get('node') ?? 'NODE1');
-  if (query.get('view') === 'state') return <ClusterStateView world={session.frame().world} />;
+  if (query.get('view') === 'state') return <ReadOnlyClusterAdministrator world={session.frame().world} />;
   return (
     <div style={{ display: 'flex', flexDirection: 'column', blockSize: '100%' }}>
       <nav aria-label="Servers">

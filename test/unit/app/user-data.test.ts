@@ -17,9 +17,9 @@ import {
   archiveRun,
   getRunSeed,
   type RunRecord,
+  readCurrentRun,
   readLatestRuns,
-  readRun,
-  writeRun,
+  writeCurrentRun,
 } from '../../../src/app/store/runs.ts';
 import { defaultSettings, parseSettings } from '../../../src/app/store/settings.ts';
 
@@ -110,18 +110,18 @@ describe('progress', () => {
 describe('saved runs', () => {
   it('load unchanged, newest first', async () => {
     const store = createInMemoryStore();
-    await writeRun(store, run('a', 1));
-    await writeRun(store, run('b', 2));
+    await writeCurrentRun(store, run('a', 1));
+    await writeCurrentRun(store, run('b', 2));
     expect((await readLatestRuns(store)).map((stored) => stored.levelId)).toEqual(['b', 'a']);
-    expect(await readRun(store, 'a')).toEqual(run('a', 1));
+    expect(await readCurrentRun(store, 'a')).toEqual(run('a', 1));
     expect(getRunSeed(run('a', 1))).toBe(7);
   });
 
   it('are moved to a backup key instead of being deleted', async () => {
     const store = createInMemoryStore();
-    await writeRun(store, run(level, 1));
+    await writeCurrentRun(store, run(level, 1));
     await archiveRun(store, level);
-    expect(await readRun(store, level)).toBeNull();
+    expect(await readCurrentRun(store, level)).toBeNull();
     const [aside] = await store.keys();
     expect(aside).toMatch(/^set-aside:01-first-cluster:/);
     expect(await store.read(aside ?? '')).toEqual(run(level, 1));
@@ -130,7 +130,7 @@ describe('saved runs', () => {
   it('pass a corrupt record through so that opening it reports the error', async () => {
     const store = createInMemoryStore();
     await store.write(`run:${level}`, '{"cut off');
-    expect(await readRun(store, level)).toMatchObject({ save: '{"cut off', outcome: 'running' });
+    expect(await readCurrentRun(store, level)).toMatchObject({ save: '{"cut off', outcome: 'running' });
   });
 });
 

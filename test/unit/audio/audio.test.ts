@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { createGameAudio } from '#audio';
-import type { DomainEvent, DomainEventData } from '#domain';
+import type { DomainEvent, DomainEventDataByType } from '#domain';
 import type { SimTime } from '#kernel';
 
-function event<T extends keyof DomainEventData>(type: T, data: DomainEventData[T]): DomainEvent {
+function event<T extends keyof DomainEventDataByType>(type: T, data: DomainEventDataByType[T]): DomainEvent {
   const at = 0 as SimTime;
   return { id: 1, at, cause: { kind: 'start' }, type, subject: 's', data, severity: 'info' } as DomainEvent;
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { computeFactCoverage } from '../../../src/cli/coverage/coverage.ts';
-import { coreFacts } from '../../../src/cli/coverage/fact-catalog.ts';
+import { factsRequiringTests } from '../../../src/cli/coverage/fact-catalog.ts';
 import reasons from '../../../src/cli/coverage/reasons.json' with { type: 'json' };
 import { findFactCitations } from '../../../src/cli/coverage/test-citations.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
@@ -51,7 +51,7 @@ describe('coverage', async () => {
   const findRow = (id: string) => list.find((row) => row.id === id);
 
   it('lists each core fact once, in catalog order', () => {
-    expect(list.map(({ id }) => id)).toEqual(Object.keys(coreFacts));
+    expect(list.map(({ id }) => id)).toEqual(Object.keys(factsRequiringTests));
     for (const [letter, last] of Object.entries({
       N: 36,
       R: 59,
@@ -79,7 +79,7 @@ describe('coverage', async () => {
   });
 
   it('reports exemptions only for known facts that have no tests', () => {
-    expect(Object.keys(coreFacts)).toEqual(expect.arrayContaining(Object.keys(reasons)));
+    expect(Object.keys(factsRequiringTests)).toEqual(expect.arrayContaining(Object.keys(reasons)));
     for (const { proofs, reason } of list) expect(proofs.length === 0 || reason === null).toBe(true);
     expect(findRow('Q-26')).toMatchObject({ proofs: [], reason: expect.stringContaining('Windows 2000') });
   });

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { levelsRoot } from '../../../src/cli/load-level.ts';
-import { formatObjectiveTable } from '../../../src/cli/questions/objective-table.ts';
+import { formatObjectiveCoverageTable } from '../../../src/cli/questions/objective-table.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
 
 it('counts content per exam objective and does not count coached levels as labs', () => {
@@ -12,7 +12,7 @@ it('counts content per exam objective and does not count coached levels as labs'
     text: {},
   }));
   const levels = [join(levelsRoot, '01-first-cluster'), join(levelsRoot, '00-first-five-minutes')];
-  expect(formatObjectiveTable(objectives, [{ objective: 'ours' }], levels)).toEqual([
+  expect(formatObjectiveCoverageTable(objectives, [{ objective: 'ours' }], levels)).toEqual([
     'objective                   levels       labs  questions',
     '70-223.prepare-hardware          2          1          0',
     'ours                             0          0          1',

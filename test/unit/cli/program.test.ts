@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { runProgram } from '../../../src/cli/run.ts';
+import { runClusterRoomCli } from '../../../src/cli/run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'program-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -10,7 +10,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 async function run(line: string, ...more: readonly string[]) {
   const out: string[] = [];
   const errors: string[] = [];
-  const code = await runProgram([...line.split(' ').filter(Boolean), ...more], {
+  const code = await runClusterRoomCli([...line.split(' ').filter(Boolean), ...more], {
     line: (text) => out.push(text),
     error: (text) => errors.push(text),
   });

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
-import { isClusterServiceActive, rows } from '#domain/selectors';
+import { isRunningAsClusterMember, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { getNextSolutionStep } from '../../../src/app/coach/next-step.ts';
@@ -77,7 +77,7 @@ describe("the coach's next step", () => {
     session.advanceTo(seconds(20));
     const isUp = () =>
       rows(session.frame().world, 'node').every(({ id }) =>
-        isClusterServiceActive(session.frame().world, id),
+        isRunningAsClusterMember(session.frame().world, id),
       );
     while (!isUp()) {
       expect(getNextSolutionStep(session)).toEqual({ kind: 'wait', isBusy: true });

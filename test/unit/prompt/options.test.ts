@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { helpCommandNames } from '../../../src/prompt/cluster/cluster-command-line.ts';
+import { commandNameByObjectType } from '../../../src/prompt/cluster/cluster-command-line.ts';
 import { clusterSubcommands } from '../../../src/prompt/cluster/cluster-program.ts';
 import type { OptionSpec } from '../../../src/prompt/cluster/options.ts';
 import { clusterRun, commandsForLine, typeLine } from './support.ts';
@@ -23,7 +23,10 @@ describe('cluster.exe options', () => {
     '%s /%s is recognized and can be abbreviated to /%s',
     (object, full, shortest, spec) => {
       for (const word of [full, shortest, full.toUpperCase(), shortest.toUpperCase()]) {
-        const { text } = typeLine(clusterRun(), `${helpCommandNames[object]} /${word}${sampleOf(spec)}`);
+        const { text } = typeLine(
+          clusterRun(),
+          `${commandNameByObjectType[object]} /${word}${sampleOf(spec)}`,
+        );
         expect(text).not.toContain('is unknown');
         expect(text).not.toContain('must be followed by a colon and a value');
       }
@@ -33,7 +36,7 @@ describe('cluster.exe options', () => {
   it.each(allOptions.filter(([, , , { value }]) => value === 'required'))(
     '%s /%s requires a value',
     (object, full) => {
-      const typed = typeLine(clusterRun(), `${helpCommandNames[object]} /${full}`);
+      const typed = typeLine(clusterRun(), `${commandNameByObjectType[object]} /${full}`);
       expect(typed).toMatchObject({ exitCode: 87, commands: [] });
       expect(typed.text).toContain('must be followed by a colon and a value');
     },
@@ -42,7 +45,7 @@ describe('cluster.exe options', () => {
   it.each(allOptions.filter(([, , , { value }]) => value === 'none'))(
     '%s /%s rejects a value',
     (object, full) => {
-      const typed = typeLine(clusterRun(), `${helpCommandNames[object]} /${full}:X`);
+      const typed = typeLine(clusterRun(), `${commandNameByObjectType[object]} /${full}:X`);
       expect(typed).toMatchObject({ exitCode: 87, commands: [] });
       expect(typed.text).toContain('does not accept a value');
     },

@@ -3,7 +3,7 @@ import { hours } from '#kernel';
 import {
   initialShellState,
   interpretCommandLine,
-  type PromptFormatter,
+  type PipedTextFormatter,
   type PromptOutputItem,
   renderOutput,
   type ShellState,
@@ -34,7 +34,7 @@ function textAt(tree: unknown, key: string, params: Readonly<Record<string, stri
   });
 }
 
-const reader: PromptFormatter = {
+const reader: PipedTextFormatter = {
   text: (key, params) => textAt(prompt.line, key, params),
   reason: (reason) => textAt(reasons.reason, reason, new Proxy({}, { get: () => '…' })),
   logLine: ({ id, level, type: typeLine }) => `${id} ${level} ${typeLine}`,

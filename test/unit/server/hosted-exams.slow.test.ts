@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ClassRecord } from '#classroom';
 import type {
   ExamEvidence,
-  ExamResultUpdate,
+  ExamResultAmendments,
   ExamSessionOverview,
   ExamSessionSettings,
   HostedExamResult,
@@ -212,7 +212,7 @@ it('excludes a question that is withdrawn after an appeal and notifies candidate
   await bert.answerAll(MINUTE, questionBank.items);
   for (const one of [anna, bert]) await one.act(2 * MINUTE, { act: 'finish' });
   const before = [await anna.result(), await bert.result()];
-  const news = () => anna.request<ExamResultUpdate>('GET', 'exam/result/news');
+  const news = () => anna.request<ExamResultAmendments>('GET', 'exam/result/news');
   await anna.request('POST', 'exam/appeals', { task, said: 'The question is unclear.' });
   expect(await rejectionOf(anna.request('POST', 'exam/appeals', { task, said: 'Again.' }))).toBe(
     '409 appealed',

@@ -47,4 +47,4 @@ export const activeActiveCluster: Given = {
 };
 
 /** A group on node A with one application resource. */
-export const singleResourceGroup = { name: 'G1', owner: 'A', resources: [{ name: 'R1' }] };
+export const groupWithOneResource = { name: 'G1', owner: 'A', resources: [{ name: 'R1' }] };

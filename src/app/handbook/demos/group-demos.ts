@@ -3,8 +3,8 @@ import {
   activePassiveCluster,
   cutPowerStep,
   groupOnlineExpectation,
+  groupWithOneResource,
   type HandbookDemo,
-  singleResourceGroup,
   staysTrueStep,
   waitUntilStep,
 } from './demo-definition.ts';
@@ -36,7 +36,7 @@ export const groupDemos = {
   states: {
     given: {
       nodes: ['A', 'B'],
-      groups: [{ ...singleResourceGroup, resources: [{ name: 'R1', restart: false }, { name: 'R2' }] }],
+      groups: [{ ...groupWithOneResource, resources: [{ name: 'R1', restart: false }, { name: 'R2' }] }],
     },
     before: [{ offline: { resource: 'R2' } }, { wait: '30s' }],
     holds: [
@@ -92,7 +92,7 @@ export const groupDemos = {
       nodes: ['A', 'B', 'C'],
       groups: [
         {
-          ...singleResourceGroup,
+          ...groupWithOneResource,
           preferredOwners: ['A', 'B'],
           resources: [{ name: 'R1', possibleOwners: ['A', 'C'] }],
         },
@@ -106,7 +106,7 @@ export const groupDemos = {
       nodes: ['A', 'B'],
       groups: [
         {
-          ...singleResourceGroup,
+          ...groupWithOneResource,
           resources: [
             { name: 'R1', restart: false },
             { name: 'R2', separateMonitor: true },
@@ -160,7 +160,7 @@ export const groupDemos = {
     ],
   },
   restart: {
-    given: { nodes: ['A', 'B'], groups: [singleResourceGroup] },
+    given: { nodes: ['A', 'B'], groups: [groupWithOneResource] },
     before: [...failResourceSteps, ...failResourceSteps],
     holds: [groupOnlineExpectation('A', 'G1'), { event: 1069, on: 'A', count: 2 }],
     acts: [
@@ -172,7 +172,7 @@ export const groupDemos = {
     given: {
       nodes: ['A', 'B'],
       groups: [
-        { ...singleResourceGroup, failover: { threshold: 1 }, resources: [{ name: 'R1', threshold: 0 }] },
+        { ...groupWithOneResource, failover: { threshold: 1 }, resources: [{ name: 'R1', threshold: 0 }] },
       ],
     },
     holds: [groupOnlineExpectation('A', 'G1')],
@@ -199,7 +199,10 @@ export const groupDemos = {
     ],
   },
   ring: {
-    given: { nodes: ['A', 'B', 'C'], groups: [{ ...singleResourceGroup, preferredOwners: ['A', 'B', 'C'] }] },
+    given: {
+      nodes: ['A', 'B', 'C'],
+      groups: [{ ...groupWithOneResource, preferredOwners: ['A', 'B', 'C'] }],
+    },
     holds: [groupOnlineExpectation('A', 'G1')],
     acts: [
       [cutPowerStep('A'), waitUntilStep(groupOnlineExpectation('B', 'G1'))],

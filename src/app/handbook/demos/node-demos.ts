@@ -3,8 +3,8 @@ import {
   activePassiveCluster,
   cutPowerStep,
   groupOnlineExpectation,
+  groupWithOneResource,
   type HandbookDemo,
-  singleResourceGroup,
   staysTrueStep,
   waitUntilStep,
 } from './demo-definition.ts';
@@ -61,7 +61,7 @@ export const nodeDemos = {
     ],
   },
   dynamic: {
-    given: { nodes: ['A', 'B'], groups: [singleResourceGroup], spareDisks: ['dynamic'] },
+    given: { nodes: ['A', 'B'], groups: [groupWithOneResource], spareDisks: ['dynamic'] },
     before: [{ disks: { do: 'format', node: 'A', disk: 2, letter: 'S' } }, { wait: '2m' }],
     holds: [{ volume: { disk: 2 }, fileSystem: 'NTFS', at: 'S:' }],
     acts: [
@@ -133,7 +133,7 @@ export const nodeDemos = {
     ],
   },
   majority: {
-    given: { nodes: ['A', 'B', 'C'], quorum: 'mns', groups: [singleResourceGroup] },
+    given: { nodes: ['A', 'B', 'C'], quorum: 'mns', groups: [groupWithOneResource] },
     holds: [groupOnlineExpectation('A', 'G1'), { resource: 'Majority Node Set', state: 'Online' }],
     acts: [
       [cutPowerStep('C'), staysTrueStep(groupOnlineExpectation('A', 'G1'))],

@@ -2,11 +2,14 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DrawingId } from '../pages.ts';
 import { topologyDrawings } from './layouts.ts';
-import { sequenceDrawings } from './sequences.ts';
+import { stateAndTimingDrawings } from './sequences.ts';
 import { DRAWING_WIDTH, type LabeledShape, type LineShape, type Shapes, TEXT_LINE_HEIGHT } from './shapes.ts';
 import './drawing.css';
 
-const drawings: Readonly<Record<DrawingId, () => Shapes>> = { ...topologyDrawings, ...sequenceDrawings };
+const drawings: Readonly<Record<DrawingId, () => Shapes>> = {
+  ...topologyDrawings,
+  ...stateAndTimingDrawings,
+};
 
 /** A diagram with a caption that describes it. */
 export function HandbookDiagram({ id }: { readonly id: DrawingId }) {

@@ -33,7 +33,7 @@ const state = (x: number, y: number, label: ShapeLabel, tone: ShapeTone) => box(
  * Diagrams of state transitions, timing and dependencies (N-14 to N-21, R-10 to R-17, G-1 to G-5, E-8 to
  * E-17).
  */
-export const sequenceDrawings = {
+export const stateAndTimingDrawings = {
   nodeStates: () => {
     const [down, joining] = [state(62, 20, 'down', 'bad'), state(238, 20, 'joining', 'busy')];
     const [paused, up] = [state(62, 110, 'paused', 'idle'), state(238, 110, 'up', 'good')];

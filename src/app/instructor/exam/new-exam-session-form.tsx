@@ -1,7 +1,7 @@
 import { type FormEvent, type InputHTMLAttributes, useEffect, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassRecord } from '#classroom';
-import type { AvailableExam, ExamSessionSettings } from '#exam';
+import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
 import type { ApiError } from '../../api/api-request.ts';
 import { formatApiError } from '../../api/error-text.ts';
@@ -35,10 +35,10 @@ export function NewExamSessionForm() {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
   const id = useId();
-  const [exams, setExams] = useState<readonly AvailableExam[]>([]);
+  const [exams, setExams] = useState<readonly HostableExam[]>([]);
   const [problem, setProblem] = useState<ApiError | null>(null);
   useEffect(() => {
-    void api<{ exams: readonly AvailableExam[] }>('GET', 'exams').then((response) => {
+    void api<{ exams: readonly HostableExam[] }>('GET', 'exams').then((response) => {
       if (response.ok) setExams(response.value.exams);
       else setProblem(response.error);
     });
@@ -67,7 +67,7 @@ export function NewExamSessionForm() {
   );
 }
 
-function Fields({ exams }: { readonly exams: readonly AvailableExam[] }) {
+function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
   const { t, i18n } = useTranslation('class');
   const id = useId();
   const [now] = useState(() => Math.floor(Date.now() / FIVE_MINUTES_MS) * FIVE_MINUTES_MS);

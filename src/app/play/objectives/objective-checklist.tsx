@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { ConditionProgress, StepCondition } from '#domain';
 import { translate } from '#i18n';
 import type { ObjectiveView } from '#session';
-import { formatProgress, formatRequirementItem } from './progress-text.ts';
+import { formatProgress, formatRequiredItemName } from './progress-text.ts';
 
 /** A live checklist of an objective's steps or, if it has none, its required items. */
 export function ObjectiveChecklist(props: {
@@ -48,7 +48,7 @@ function RequiredItems({
             <ChecklistItem
               key={name}
               isComplete={isThere}
-              name={formatRequirementItem(need, name, translate)}
+              name={formatRequiredItemName(need, name, translate)}
               detail=""
             />
           ))}

@@ -2,7 +2,7 @@ import type { ConditionProgress, StepCondition } from '#domain';
 import type { Translate } from '#i18n';
 
 /** Returns the display name of one item that a requirement counts, such as a disk or node. */
-export function formatRequirementItem(need: StepCondition, name: string, translate: Translate): string {
+export function formatRequiredItemName(need: StepCondition, name: string, translate: Translate): string {
   return need.kind === 'volumesReady' ? translate('room:progress.disk', { name }) : name;
 }
 
@@ -19,7 +19,7 @@ export function formatMissingItems(
   if (isAwaited) return translate('room:progress.awaited', {});
   const missing = parts
     .filter(({ isThere }) => !isThere)
-    .map(({ name }) => formatRequirementItem(need, name, translate));
+    .map(({ name }) => formatRequiredItemName(need, name, translate));
   // If there are more candidates than required, no particular item is missing.
   if (done === 0 || done === wanted || missing.length === 0 || parts.length > wanted) return '';
   return translate('room:progress.missing', { parts: missing.join(', ') });

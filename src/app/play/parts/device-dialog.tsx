@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
 import type { Command, Device, Verdict, World } from '#domain';
-import { getScsiPortStatus, portalsOf, rows } from '#domain/selectors';
+import { getScsiPortStatus, listStorageArrayPortals, rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
@@ -16,7 +16,7 @@ import './parts.css';
 const sectionsOf = (world: World, device: Device) => ({
   slots: (device.slots ?? 0) > 0,
   scsi: device.ports.some((port) => getScsiPortStatus(world, port) !== null),
-  iscsi: portalsOf(world, device.id).length > 0,
+  iscsi: listStorageArrayPortals(world, device.id).length > 0,
   zones: device.deviceKind === 'fcSwitch',
   disks: rows(world, 'disk').some(({ array }) => array === device.id),
   remove: device.fromShelf === true,

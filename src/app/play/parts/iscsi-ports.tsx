@@ -1,6 +1,6 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type IscsiPortal, portalsOf } from '#domain/selectors';
+import { type IscsiPortal, listStorageArrayPortals } from '#domain/selectors';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import type { DeviceSectionProps } from './section-props.ts';
 
@@ -11,7 +11,7 @@ export function IscsiPortEditor(props: DeviceSectionProps) {
     <section className="parts-section" aria-labelledby="iscsi-title">
       <h3 id="iscsi-title">{t('parts.iscsiTitle')}</h3>
       <p>{t('parts.iscsiLead')}</p>
-      {portalsOf(props.world, props.device.id).map((portal) => (
+      {listStorageArrayPortals(props.world, props.device.id).map((portal) => (
         <IscsiPort key={portal.port} {...props} portal={portal} />
       ))}
     </section>

@@ -1,7 +1,7 @@
 import { useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId, World } from '#domain';
-import { compatibleCableKinds, listPlugTargets } from '#domain/selectors';
+import { compatibleCableKinds, evaluatePlugCandidates } from '#domain/selectors';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
 import { plugInCable } from '../../rack-room/hardware-commands.ts';
@@ -21,7 +21,8 @@ export function ConnectCableDialog(props: {
   const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [selectedPort, setSelectedPort] = useState<PortId | ''>('');
   const targets = useMemo(
-    () => listPlugTargets(world, port, cable).flatMap((other) => (other.verdict.ok ? [other.port] : [])),
+    () =>
+      evaluatePlugCandidates(world, port, cable).flatMap((other) => (other.verdict.ok ? [other.port] : [])),
     [world, port, cable],
   );
   const target = targets.find((other) => other === selectedPort) ?? targets[0];

@@ -1,8 +1,8 @@
 import type { AnalysisCode, AnalysisStatus, AnalysisTask } from '#domain/selectors';
 
 /** Counts the findings (leaf tasks). The progress animation has one step per finding. */
-export function countFindings(tasks: readonly AnalysisTask[]): number {
-  return tasks.reduce((sum, task) => sum + (isLeaf(task) ? 1 : countFindings(task.children)), 0);
+export function countLeafAnalysisTasks(tasks: readonly AnalysisTask[]): number {
+  return tasks.reduce((sum, task) => sum + (isLeaf(task) ? 1 : countLeafAnalysisTasks(task.children)), 0);
 }
 
 /** An analysis task as displayed during the progress animation. */

@@ -3,7 +3,7 @@ import {
   clusterNameResource,
   clusterNetworkName,
   findNodeByName,
-  isClusterServiceActive,
+  isRunningAsClusterMember,
   isWindowsRunning,
   listClusterNodes,
   nicsOf,
@@ -46,11 +46,11 @@ export function findConnectionProblem(
   if (node === undefined) return 'unreachable';
   if (world.cluster === null || !node.clusterMember) return 'notAMember';
   if (!canReach(world, from, node)) return 'unreachable';
-  return isClusterServiceActive(world, node.id) ? null : 'serviceNotRunning';
+  return isRunningAsClusterMember(world, node.id) ? null : 'serviceNotRunning';
 }
 
 /** Lists the names that Open Connection suggests: the local computer, the cluster and its nodes. */
-export function listConnectionTargets(world: World): readonly string[] {
+export function listSuggestedConnectionNames(world: World): readonly string[] {
   const cluster = clusterNetworkName(world);
   if (cluster === null) return ['.'];
   return ['.', cluster, ...listClusterNodes(world).map((node) => node.name)];

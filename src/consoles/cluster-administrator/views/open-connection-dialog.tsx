@@ -8,7 +8,7 @@ import {
   type ClusterConnectionTarget,
   type ConnectionProblem,
   connectToCluster,
-  listConnectionTargets,
+  listSuggestedConnectionNames,
 } from '../model/connection.ts';
 import { BrowseClustersDialog } from './browse-clusters.tsx';
 
@@ -96,7 +96,7 @@ function ClusterName(props: {
         value={name}
         onChange={onChange}
         isDisabled={isDisabled}
-        options={listConnectionTargets(world).map((id) => ({ id, label: id }))}
+        options={listSuggestedConnectionNames(world).map((id) => ({ id, label: id }))}
         description={t('openConnection.hint')}
       />
       <div className="k-end">

@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { AnalysisTask } from '#domain/selectors';
 import { Button, Dialog, Icon, isMotionReduced, ProgressBar, TaskList, TextField } from '#ui';
-import { countFindings, getWorstStatus, revealAnalysisTasks } from '../model/analysis-tasks.ts';
+import { countLeafAnalysisTasks, getWorstStatus, revealAnalysisTasks } from '../model/analysis-tasks.ts';
 import {
   analysisLabel,
   findTask,
@@ -35,7 +35,7 @@ export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTa
   }
   const tasks = run?.tasks ?? [];
   const done = run?.done ?? 0;
-  const isDone = run !== null && done >= countFindings(tasks);
+  const isDone = run !== null && done >= countLeafAnalysisTasks(tasks);
   const isRunning = isShown && run !== null && !isDone;
   useEffect(() => {
     if (!isRunning) return;
@@ -49,7 +49,7 @@ export function useAnalysis(isShown: boolean, analyze: () => readonly AnalysisTa
 }
 
 function start(tasks: readonly AnalysisTask[]) {
-  return { tasks, done: isMotionReduced() ? countFindings(tasks) : 0 };
+  return { tasks, done: isMotionReduced() ? countLeafAnalysisTasks(tasks) : 0 };
 }
 
 /** The content of the Analyzing Configuration page (U-21). */
@@ -58,7 +58,7 @@ export function AnalysisPage({ run }: { run: AnalysisProgress }): ReactNode {
   const [selected, setSelected] = useState<string | null>(null);
   const [shown, setShown] = useState<'log' | 'details' | null>(null);
   const { tasks, done, isDone } = run;
-  const total = countFindings(tasks);
+  const total = countLeafAnalysisTasks(tasks);
   const task = selected === null ? null : findTask(tasks, selected);
   return (
     <div className="wizard-analysis">

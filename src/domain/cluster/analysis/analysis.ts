@@ -2,7 +2,7 @@ import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { analyzeClusterNameAndMembership, analyzeConnectivity, analyzeNodeFeasibility } from './computers.ts';
-import { analyzeHardware } from './hardware.ts';
+import { analyzeHardwareCompatibility } from './hardware.ts';
 import { analyzeNetworks } from './networks.ts';
 import { analyzeStorage } from './storage.ts';
 import { type AnalysisRequest, type AnalysisTask, assignAnalysisTaskIds } from './task.ts';
@@ -29,7 +29,7 @@ export function analyzeConfiguration(world: World, request: AnalysisRequest): re
     .filter((node) => node !== undefined)
     .filter((node) => isWindowsRunning(world, node.id));
   if (runningNodes.length > 0) {
-    const hardware = analyzeHardware(world, request, runningNodes);
+    const hardware = analyzeHardwareCompatibility(world, request, runningNodes);
     tasks.push(
       analyzeNodeFeasibility(world, request, runningNodes),
       ...(hardware === null ? [] : [hardware]),

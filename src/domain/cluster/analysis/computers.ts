@@ -6,7 +6,7 @@ import { supportsClustering } from '../../windows/editions.ts';
 import { canReachDomainController, nicsReachEachOther, usesDomainDns } from '../../windows/network.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { listClusterNodes } from '../members.ts';
-import { isClusterServiceActive } from '../states.ts';
+import { isRunningAsClusterMember } from '../states.ts';
 import {
   type AnalysisRequest,
   type AnalysisTask,
@@ -19,7 +19,7 @@ const maxNodes = 8;
 
 /** Returns the nodes whose Cluster service is running and that can therefore sponsor a joining node. */
 export function listSponsorNodes(world: World): readonly ComputerNode[] {
-  return listClusterNodes(world).filter((node) => isClusterServiceActive(world, node.id));
+  return listClusterNodes(world).filter((node) => isRunningAsClusterMember(world, node.id));
 }
 
 /** Whether the two computers can communicate over any network. */

@@ -47,7 +47,7 @@ function mismatchTasks(
 }
 
 /** Returns the hardware compatibility warnings (L-49, L-53), or null if there are none. */
-export function analyzeHardware(
+export function analyzeHardwareCompatibility(
   world: World,
   request: AnalysisRequest,
   nodes: readonly ComputerNode[],

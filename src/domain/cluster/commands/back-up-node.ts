@@ -4,7 +4,7 @@ import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { backupDriveLetter, backupsOf, canWriteMedia, TAPE_MEDIA } from '../../windows/backups.ts';
+import { backupDriveLetter, canWriteMedia, listComputerBackups, TAPE_MEDIA } from '../../windows/backups.ts';
 import {
   checkNodeRunning,
   checkNoRunningJob,
@@ -13,7 +13,7 @@ import {
 import { startJob } from '../../windows/jobs.ts';
 import type { BackupKind, JobOf } from '../../windows/world.ts';
 import { listBackupContents, snapshotComputer } from '../computer-snapshot.ts';
-import { isClusterServiceActive } from '../states.ts';
+import { isRunningAsClusterMember } from '../states.ts';
 
 /** Backs up a computer to `media`, which is `Tape` or a file path such as `C:\Backup.bkf` (A-1, A-10). */
 export interface BackUpNode {
@@ -30,7 +30,7 @@ export interface BackUpNode {
 function warningsOf(world: World, { node, kind, media }: BackUpNode): readonly Reason[] {
   const { id, clusterMember } = getNodeByName(world, node);
   const onSystemDisk = backupDriveLetter(media) === 'C' && kind === 'asr';
-  const withoutCluster = clusterMember && !isClusterServiceActive(world, id);
+  const withoutCluster = clusterMember && !isRunningAsClusterMember(world, id);
   return [
     ...(onSystemDisk ? [{ reason: 'backup.onSystemDisk', params: { node } } as const] : []),
     ...(withoutCluster ? [{ reason: 'backup.serviceStopped', params: { node } } as const] : []),
@@ -48,7 +48,7 @@ export function finishBackUpNode(tx: Tx, job: JobOf<'backUpNode'>): string | nul
   const { node: name, kind, media } = job.payload;
   const node = getNodeByName(tx.world, name);
   if (!canWriteMedia(tx.world, node, media)) return 'backup.mediaMissing';
-  const before = backupsOf(node);
+  const before = listComputerBackups(node);
   const set = {
     number: (before.at(-1)?.number ?? 0) + 1,
     backupKind: kind,

@@ -12,7 +12,7 @@ import {
 import { startJob } from '../../windows/jobs.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { restoreComputerSnapshot } from '../computer-snapshot.ts';
-import { isClusterServiceActive } from '../states.ts';
+import { isRunningAsClusterMember } from '../states.ts';
 
 /** Restores a computer's System State from the backup set whose number is `backup`. */
 export interface RestoreSystemState {
@@ -32,7 +32,7 @@ function checkRestorable(
     rejectIf(!canReadMedia(world, node, assertDefined(set)), 'restore.mediaUnreachable', {
       media: assertDefined(set).media,
     }) ??
-    rejectIf(isClusterServiceActive(world, node.id), 'node.serviceRunning', { node: name })
+    rejectIf(isRunningAsClusterMember(world, node.id), 'node.serviceRunning', { node: name })
   );
 }
 

@@ -1,6 +1,6 @@
 import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { backupsOf, findLatestAsrSet } from '../../windows/backups.ts';
+import { findLatestAsrSet, listComputerBackups } from '../../windows/backups.ts';
 import {
   checkNodeRunning,
   checkNoRunningJob,
@@ -33,7 +33,9 @@ export const writeRecoveryFloppy: CommandSpec<WriteRecoveryFloppy> = {
   execute(tx, { node }) {
     const row = getNodeByName(tx.world, node);
     const { number } = assertDefined(findLatestAsrSet(row));
-    const backups = backupsOf(row).map((set) => (set.number === number ? { ...set, floppy: true } : set));
+    const backups = listComputerBackups(row).map((set) =>
+      set.number === number ? { ...set, floppy: true } : set,
+    );
     tx.patch('node', row.id, { backups });
     tx.emit('backup.floppyWritten', row.id, { node });
   },

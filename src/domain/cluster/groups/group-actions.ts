@@ -5,7 +5,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { listAgreedMemberIds } from '../connectivity.ts';
 import { listGroupResources } from '../resources/resources.ts';
-import { groupState, isClusterServiceActive, resourceChartId, resourceState } from '../states.ts';
+import { groupState, isRunningAsClusterMember, resourceChartId, resourceState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 import {
   changeGroupOwner,
@@ -43,7 +43,7 @@ function facts(world: World, chartId: string): GroupFacts & Record<string, unkno
   const states = resources.map((resource) => resourceState(world, resource.id));
   // If the owner's failure has not been detected yet, the move waits for the regroup to reassign the group.
   const ownerFailureUndetected =
-    listAgreedMemberIds(world).includes(group.owner) && !isClusterServiceActive(world, group.owner);
+    listAgreedMemberIds(world).includes(group.owner) && !isRunningAsClusterMember(world, group.owner);
   return {
     settled: !states.some((state) => state.endsWith('Pending')) && !hasQueuedOnlineEvent(world, resources),
     allStopped: !ownerFailureUndetected && states.every((state) => state === 'Offline' || state === 'Failed'),

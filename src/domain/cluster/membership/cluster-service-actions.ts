@@ -30,8 +30,8 @@ import { findOnlineBlocker } from '../resources/health.ts';
 import { listGroupResources } from '../resources/resources.ts';
 import {
   groupState,
-  isClusterServiceActive,
   isGroupBusy,
+  isRunningAsClusterMember,
   resourceChartId,
   resourceState,
 } from '../states.ts';
@@ -53,7 +53,7 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
     automatic: node?.serviceAutomatic ?? false,
     sponsorFound: listAgreedMemberIds(world).some(
       (other) =>
-        other !== id && isClusterServiceActive(world, other) && canExchangeHeartbeats(world, id, other),
+        other !== id && isRunningAsClusterMember(world, other) && canExchangeHeartbeats(world, id, other),
     ),
     pausedBefore: node?.paused ?? false,
     staleConfiguration: node?.staleConfiguration ?? false,
@@ -87,7 +87,7 @@ function hasConfiguration({ cluster }: World, node: ComputerNode | undefined): b
  * still arbitrate if unreachable nodes are running (Q-41, W-26).
  */
 function hasOtherActiveNode(world: World, id: NodeId): boolean {
-  return rows(world, 'node').some((other) => other.id !== id && isClusterServiceActive(world, other.id));
+  return rows(world, 'node').some((other) => other.id !== id && isRunningAsClusterMember(world, other.id));
 }
 
 /**
@@ -258,7 +258,7 @@ function form(tx: Tx, chartId: string): void {
  * Reassigns orphaned groups, starts the node's groups and schedules failback after a node comes up or resumes
  * (N-24 step 7, N-26 step 7, P-31).
  */
-export function handleNodeUp(tx: Tx, node: NodeId): void {
+export function startGroupsOnNodeUp(tx: Tx, node: NodeId): void {
   if (isFixQuorumMode(tx.world)) {
     bringUpCoreOnly(tx, node);
     return;

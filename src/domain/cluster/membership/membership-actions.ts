@@ -15,7 +15,7 @@ import {
 } from '../connectivity.ts';
 import { failOverOrphanedGroup, markResourcesLost, orphanedGroups } from '../groups/failover.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
-import { isClusterServiceActive } from '../states.ts';
+import { isRunningAsClusterMember } from '../states.ts';
 import { membershipMachine } from './membership-machine.ts';
 import { isQuorumDefended } from './quorum-actions.ts';
 import { quorumKind } from './quorum-kind.ts';
@@ -76,7 +76,7 @@ function survivorsOf(world: World): readonly NodeId[] {
   if (quorumKind(world) === 'mns') return majorityPartition(world);
   if (isFixQuorumMode(world)) return listOperationalMemberIds(world);
   const owner = quorumOwner(world);
-  return owner !== null && isClusterServiceActive(world, owner)
+  return owner !== null && isRunningAsClusterMember(world, owner)
     ? listNodeIdsInSamePartition(world, owner)
     : [];
 }
@@ -96,7 +96,7 @@ function removeLost(tx: Tx): void {
   const name = (node: NodeId): string => world.entities.node[node]?.name ?? node;
   for (const lost of listAgreedMemberIds(world).filter((node) => !survivors.includes(node))) {
     for (const on of survivors) tx.emit('node.removed', lost, { node: name(lost), on: name(on) }, 'error');
-    if (isClusterServiceActive(world, lost)) {
+    if (isRunningAsClusterMember(world, lost)) {
       tx.emit('node.poisoned', lost, { node: name(lost) }, 'error'); // W-25
       tx.ask(`clussvc:${lost}`, { type: 'TERMINATE' });
     }

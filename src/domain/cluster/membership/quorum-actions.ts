@@ -7,7 +7,7 @@ import { isWindowsResponsive } from '../../windows/network.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
 import { listNodeIdsInSamePartition, quorumOwner } from '../connectivity.ts';
 import { quorumResource } from '../members.ts';
-import { isClusterServiceActive } from '../states.ts';
+import { isRunningAsClusterMember } from '../states.ts';
 import { quorumKind } from './quorum-kind.ts';
 import { quorumMachine } from './quorum-machine.ts';
 import { hasVoteMajority } from './quorum-votes.ts';
@@ -24,13 +24,13 @@ export function canAccessQuorum(world: World, node: NodeId): boolean {
 
 /** Returns the node's partition. A node that has not joined yet is in a partition of its own. */
 function effectivePartition(world: World, node: NodeId): readonly NodeId[] {
-  return isClusterServiceActive(world, node) ? listNodeIdsInSamePartition(world, node) : [node];
+  return isRunningAsClusterMember(world, node) ? listNodeIdsInSamePartition(world, node) : [node];
 }
 
 /** Whether the quorum owner is active and can access the quorum, so it renews its reservation (Q-14). */
 export function isQuorumDefended(world: World): boolean {
   const owner = quorumOwner(world);
-  return owner !== null && isClusterServiceActive(world, owner) && canAccessQuorum(world, owner);
+  return owner !== null && isRunningAsClusterMember(world, owner) && canAccessQuorum(world, owner);
 }
 
 function name(world: World, node: unknown): string {
@@ -60,7 +60,7 @@ function rejectChallenge(tx: Tx, _chartId: string, params: Readonly<Record<strin
 function stopChallenger(tx: Tx, challenger: NodeId): void {
   if (chartStatePath(tx.world, `clussvc:${challenger}`) === 'arbitrating')
     tx.ask(`clussvc:${challenger}`, { type: 'QUORUM_REFUSED' });
-  else if (isClusterServiceActive(tx.world, challenger)) {
+  else if (isRunningAsClusterMember(tx.world, challenger)) {
     for (const node of listNodeIdsInSamePartition(tx.world, challenger))
       tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
   }
@@ -79,7 +79,7 @@ function acquire(tx: Tx): void {
  */
 function canArbitrate(world: World, node: NodeId): boolean {
   const path = chartStatePath(world, `clussvc:${node}`);
-  return path === 'arbitrating' || (isClusterServiceActive(world, node) && path !== 'hung');
+  return path === 'arbitrating' || (isRunningAsClusterMember(world, node) && path !== 'hung');
 }
 
 /** The quorum state machine, with its guard inputs and side effects. */

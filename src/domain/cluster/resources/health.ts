@@ -4,7 +4,7 @@ import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { findExchangeVersionMismatch } from '../../exchange/exchange-upgrade.ts';
 import { hasBindingConflict } from '../../exchange/protocol-bindings.ts';
-import { isServiceDisabled } from '../../exchange/protocol-services.ts';
+import { isResourceServiceDisabled } from '../../exchange/protocol-services.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { exceedsKerberosSkew } from '../../windows/clock.ts';
 import {
@@ -80,7 +80,7 @@ function exchangeProblem(world: World, _resource: Resource, owner: NodeId): Prob
 /** Checks POP3 and IMAP4: the listener checks must pass, and the Windows service must be enabled (E-23). */
 function protocolProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const node = world.entities.node[owner];
-  const disabled = node !== undefined && isServiceDisabled(node, resource.resourceType);
+  const disabled = node !== undefined && isResourceServiceDisabled(node, resource.resourceType);
   return listenerProblem(world, resource, owner) ?? (disabled ? 'serviceDisabled' : null);
 }
 
@@ -192,7 +192,7 @@ function faultDetectionTime(world: World, resource: Resource, ailment: ResourceP
  * Whether a health check could currently fail: the resource has a process fault, or is an IP address or disk,
  * whose checks depend on external conditions.
  */
-export function canFailHealthCheck({ ailment, resourceType }: Resource): boolean {
+export function canCurrentlyFailHealthCheck({ ailment, resourceType }: Resource): boolean {
   return ailment !== null || resourceType === 'IP Address' || resourceType === 'Physical Disk';
 }
 
@@ -204,7 +204,7 @@ export function predictHealthFailure(
   resource: Resource,
   owner: NodeId,
 ): PredictedHealthFailure | null {
-  if (!canFailHealthCheck(resource)) return null;
+  if (!canCurrentlyFailHealthCheck(resource)) return null;
   const { timing } = world;
   const { ailment } = resource;
   const found: PredictedHealthFailure[] = [];

@@ -7,7 +7,7 @@ import { checkRegistryKeyPath } from '../../windows/commands/computer-checks.ts'
 import { findCanonicalRegistryKey, isKeyOrSubkey, listAllRegistryValues } from '../../windows/registry.ts';
 import type { CheckpointCopy, RegistryValue } from '../../windows/registry-values.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { isClusterServiceActive, resourceState } from '../states.ts';
+import { isRunningAsClusterMember, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { isFixQuorumMode } from './core-resources.ts';
 
@@ -42,7 +42,7 @@ function putCopies(tx: Tx, copies: readonly CheckpointCopy[]): void {
 }
 
 /** A request to add a registry checkpoint to a resource. */
-export interface RegistryCheckpointInput {
+export interface NewCheckpointRequest {
   /** The resource name. */
   readonly resource: string;
   readonly owner: ComputerNode;
@@ -52,7 +52,7 @@ export interface RegistryCheckpointInput {
 }
 
 /** Returns a rejection if the key cannot be checkpointed, or null otherwise. */
-export function checkNewRegistryCheckpoint(world: World, input: RegistryCheckpointInput): CheckResult {
+export function checkNewRegistryCheckpoint(world: World, input: NewCheckpointRequest): CheckResult {
   const { resource, owner, key, others } = input;
   const node = owner.name;
   return (
@@ -62,7 +62,7 @@ export function checkNewRegistryCheckpoint(world: World, input: RegistryCheckpoi
       'checkpoint.exists',
       { resource, key },
     ) ??
-    rejectIf(!isClusterServiceActive(world, owner.id), 'node.notUp', { node }) ??
+    rejectIf(!isRunningAsClusterMember(world, owner.id), 'node.notUp', { node }) ??
     rejectIf(findCanonicalRegistryKey(owner, key) === null, 'registry.keyUnknown', { node, key }) ??
     rejectIf(isFixQuorumMode(world), 'cluster.startedWithoutQuorum')
   );

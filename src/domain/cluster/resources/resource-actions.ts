@@ -9,9 +9,9 @@ import { mountStorageGroups } from '../../exchange/storage-groups.ts';
 import { mountPath } from '../../windows/volumes.ts';
 import { shouldBeOnline } from '../groups/persistent-state.ts';
 import {
-  isClusterServiceActive,
   isGroupBusy,
   isGroupStopping,
+  isRunningAsClusterMember,
   resourceChartId,
   resourceIdFromChartId,
   resourceState,
@@ -56,7 +56,7 @@ function dependenciesOf(world: World, resource: Resource): ResourceFacts['depend
 
 function facts(world: World, chartId: string): ResourceFacts & Record<string, unknown> {
   const { resource, group } = rowOf(world, chartId);
-  const ownerUp = isClusterServiceActive(world, group.owner);
+  const ownerUp = isRunningAsClusterMember(world, group.owner);
   const ownerAble = chartStatePath(world, `clussvc:${group.owner}`) === 'up';
   return {
     now: world.now,

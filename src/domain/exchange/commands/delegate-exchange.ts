@@ -11,7 +11,11 @@ import {
 import { checkExchangeFullAdmin } from '../../windows/commands/permission-checks.ts';
 import type { ExchangeRole } from '../../windows/principals.ts';
 import { type ExchangeDelegation, exchangeRoles } from '../../windows/principals.ts';
-import { exchangeDelegations, isPrincipal, normalizePrincipalName } from '../../windows/security.ts';
+import {
+  domainPrincipalExists,
+  exchangeDelegations,
+  normalizePrincipalName,
+} from '../../windows/security.ts';
 
 /**
  * The input of the Exchange Administration Delegation Wizard (E-35). The role `none` revokes a delegation.
@@ -51,7 +55,10 @@ export const delegateExchange: CommandSpec<DelegateExchange> = {
       () => checkDomainControllerOn(world),
       () => rejectIf(!world.directory.forestPrepared, 'exchange.forestNotPrepared'),
       () => checkExchangeFullAdmin(world, command.from),
-      () => rejectIf(command.role !== 'none' && !isPrincipal(world, account), 'account.unknown', { account }),
+      () =>
+        rejectIf(command.role !== 'none' && !domainPrincipalExists(world, account), 'account.unknown', {
+          account,
+        }),
       () => rejectIf(currentRole(world, account) === command.role, 'exchange.alreadyDelegated', { account }),
       () =>
         rejectIf(!hasFullAdministrator(delegationsAfter(world, command)), 'exchange.lastFullAdministrator', {

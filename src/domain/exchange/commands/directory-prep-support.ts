@@ -14,7 +14,7 @@ import { checkLocalAdmin, checkUserInGroups } from '../../windows/commands/permi
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { DomainGroup } from '../../windows/principals.ts';
-import { isPrincipal, normalizePrincipalName } from '../../windows/security.ts';
+import { domainPrincipalExists, normalizePrincipalName } from '../../windows/security.ts';
 import type { Directory, Job, JobStep } from '../../windows/world.ts';
 
 /** The settings that differ between ForestPrep and DomainPrep (E-39b). */
@@ -59,7 +59,7 @@ function checkNoConcurrentPrep(world: World, nodeName: string): CheckResult {
 function checkAdministratorAccount(world: World, administrator: string | undefined): CheckResult {
   if (administrator === undefined || world.directory.forestPrepared) return null;
   const account = normalizePrincipalName(world, administrator);
-  return rejectIf(!isPrincipal(world, account), 'account.unknown', { account });
+  return rejectIf(!domainPrincipalExists(world, account), 'account.unknown', { account });
 }
 
 function validateDirectoryPrep(

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
-import { isClusterServiceActive, resourceState } from '../../cluster/states.ts';
+import { isRunningAsClusterMember, resourceState } from '../../cluster/states.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
@@ -79,9 +79,13 @@ function validateInstall(world: World, command: CommandPayload<InstallExchange>)
     () => checkExchangeFullAdmin(world, node), // E-35
     () => checkNodeIsMember(world, node),
     () =>
-      rejectIf(!isClusterServiceActive(world, getNodeByName(world, node).id), 'exchange.serviceNotRunning', {
-        node,
-      }), // E-37: The Cluster service must be running.
+      rejectIf(
+        !isRunningAsClusterMember(world, getNodeByName(world, node).id),
+        'exchange.serviceNotRunning',
+        {
+          node,
+        },
+      ), // E-37: The Cluster service must be running.
     () =>
       rejectIf(
         !rows(world, 'resource').some(

@@ -1,5 +1,5 @@
 import { listClusterNodes } from '../../cluster/members.ts';
-import { isClusterServiceActive } from '../../cluster/states.ts';
+import { isRunningAsClusterMember } from '../../cluster/states.ts';
 import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
@@ -44,7 +44,7 @@ function validateRemoval(world: World, name: string): Verdict {
     () => rejectIf(!canReachDomainController(world, getNodeByName(world, name).id), 'directory.unreachable'),
     () => {
       const { clusterMember, id } = getNodeByName(world, name);
-      return rejectIf(clusterMember && !isClusterServiceActive(world, id), 'exchange.serviceNotRunning', {
+      return rejectIf(clusterMember && !isRunningAsClusterMember(world, id), 'exchange.serviceNotRunning', {
         node: name,
       });
     },

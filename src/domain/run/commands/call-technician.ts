@@ -3,7 +3,7 @@ import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
+import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { needsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultCommandSchema } from './inject-fault.ts';
@@ -38,11 +38,11 @@ export const callTechnician: CommandSpec<CallTechnician> = {
   query: (world, { fault, target }) =>
     runChecks([
       () => rejectIf(faultSpecs[fault].visitMs === undefined, 'fault.mendedByHand', { fault }),
-      () => rejectIf(resolveFaultTargetName(world, fault, target) === null, 'fault.noTarget', { fault }),
+      () => rejectIf(findAffectedObjectName(world, fault, target) === null, 'fault.noTarget', { fault }),
       () => rejectIf(isTechnicianBusy(world), 'technician.busy'),
     ]),
   execute(tx, { fault, target }) {
-    const hit = assertDefined(resolveFaultTargetName(tx.world, fault, target) ?? undefined);
+    const hit = assertDefined(findAffectedObjectName(tx.world, fault, target) ?? undefined);
     const visit: VisitEvent = { type: 'VISIT', faultKind: fault, hit };
     const visitMs = faultSpecs[fault].visitMs ?? 0;
     tx.emit('technician.called', hit, { faultKind: fault, hit, minutes: visitMs / 60_000 });

@@ -1,6 +1,6 @@
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
+import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { needsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultCommandSchema } from './inject-fault.ts';
@@ -22,7 +22,7 @@ export const healFault: CommandSpec<HealFault> = {
   place: 'Instructor ▸ Repair',
   query: (world, { fault, target }) => {
     const spec = faultSpecs[fault];
-    const hit = resolveFaultTargetName(world, fault, target);
+    const hit = findAffectedObjectName(world, fault, target);
     return runChecks([
       () => rejectIf(hit === null, 'fault.noTarget', { fault }),
       () => rejectIf(spec.heal === undefined, 'fault.mendedByHand', { fault }),
@@ -30,7 +30,7 @@ export const healFault: CommandSpec<HealFault> = {
     ]);
   },
   execute(tx, { fault, target }) {
-    const hit = assertDefined(resolveFaultTargetName(tx.world, fault, target) ?? undefined);
+    const hit = assertDefined(findAffectedObjectName(tx.world, fault, target) ?? undefined);
     tx.emit('fault.healed', hit, { fault, hit });
     repairFault(tx, fault, hit);
   },

@@ -4,7 +4,7 @@ import { assertDefined } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { rejectedVerdict } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
-import { faultSpecs, resolveFaultTargetName } from '../faults/fault-specs.ts';
+import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 
 /** The command to inject a fault at `target`. Only instructors and scripts can issue it. */
@@ -77,12 +77,12 @@ export const injectFault: CommandSpec<InjectFault> = {
   place: 'Instructor ▸ Inject fault',
   by: ['instructor', 'script'],
   query: (world, { fault, target }) =>
-    resolveFaultTargetName(world, fault, target) === null
+    findAffectedObjectName(world, fault, target) === null
       ? rejectedVerdict('fault.noTarget', { fault })
       : { ok: true, warnings: [] },
   execute(tx, { fault: faultKind, target }) {
     const { cause, world } = tx;
-    const hit = assertDefined(resolveFaultTargetName(world, faultKind, target) ?? undefined);
+    const hit = assertDefined(findAffectedObjectName(world, faultKind, target) ?? undefined);
     const injection: InjectionEvent = { type: 'INJECT', fault: faultKind, faultKind, hit, target };
     const isCommand = cause.kind === 'command';
     if (isCommand && (world.simVersion > LAST_COMMAND_CAUSE_VERSION || cause.actor === 'instructor')) {

@@ -1,4 +1,4 @@
-import { isClusterServiceActive } from '../../cluster/states.ts';
+import { isRunningAsClusterMember } from '../../cluster/states.ts';
 import { chartStatePath } from '../../core/charts.ts';
 import { assertDefined } from '../../core/checks.ts';
 import { nodeId } from '../../core/ids.ts';
@@ -55,7 +55,7 @@ const serviceCrashFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
   inject: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'CRASH' }),
-  healed: (world, hit) => isClusterServiceActive(world, targetNodeId(world, hit)),
+  healed: (world, hit) => isRunningAsClusterMember(world, targetNodeId(world, hit)),
 };
 
 /**

@@ -9,7 +9,7 @@ import { networkFaults } from './network-faults.ts';
 import { quorumFaults } from './quorum-faults.ts';
 import { resourceFaults } from './resource-faults.ts';
 import { storeFaults } from './store-faults.ts';
-import { nameOfTarget } from './targets.ts';
+import { resolveTargetToObjectName } from './targets.ts';
 
 /** The specs of all faults, keyed by kind. */
 export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
@@ -27,6 +27,6 @@ export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
  * Returns the name of the object that the fault would affect now, or null if the target is unsupported or
  * does not exist.
  */
-export function resolveFaultTargetName(world: World, kind: FaultKind, target: FaultTarget): string | null {
-  return faultSpecs[kind].hits.includes(target.kind) ? nameOfTarget(world, target) : null;
+export function findAffectedObjectName(world: World, kind: FaultKind, target: FaultTarget): string | null {
+  return faultSpecs[kind].hits.includes(target.kind) ? resolveTargetToObjectName(world, target) : null;
 }

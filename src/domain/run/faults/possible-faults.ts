@@ -1,6 +1,6 @@
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { faultSpecs, resolveFaultTargetName } from './fault-specs.ts';
+import { faultSpecs, findAffectedObjectName } from './fault-specs.ts';
 import { faultTargetSets } from './target-sets.ts';
 
 /** A fault kind paired with a target. */
@@ -12,7 +12,7 @@ export interface FaultOnTarget {
 /** Lists the faults that can be injected now, each with its target. */
 export function listInjectableFaults(world: World): readonly FaultOnTarget[] {
   return listAllFaultTargetPairs(world).filter(
-    ({ fault, target }) => resolveFaultTargetName(world, fault, target) !== null,
+    ({ fault, target }) => findAffectedObjectName(world, fault, target) !== null,
   );
 }
 

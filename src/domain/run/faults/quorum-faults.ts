@@ -1,7 +1,7 @@
 import { minutes } from '#kernel';
 import { quorumOwner } from '../../cluster/connectivity.ts';
 import { setCheckpointsLost } from '../../cluster/resources/registry-checkpoints.ts';
-import { isClusterServiceActive } from '../../cluster/states.ts';
+import { isRunningAsClusterMember } from '../../cluster/states.ts';
 import type { QuorumLog } from '../../cluster/world.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
@@ -22,7 +22,7 @@ const quorumFullFault: FaultSpec = {
   inject(tx) {
     patchLog(tx, { diskFull: true });
     const owner = quorumOwner(tx.world);
-    if (owner !== null && isClusterServiceActive(tx.world, owner))
+    if (owner !== null && isRunningAsClusterMember(tx.world, owner))
       tx.emit('quorum.full', owner, { node: tx.get('node', owner).name }, 'warning');
   },
   heal: (tx) => patchLog(tx, { diskFull: false }),

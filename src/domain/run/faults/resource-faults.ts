@@ -1,5 +1,5 @@
 import { minutes } from '#kernel';
-import { isClusterServiceActive, resourceChartId, resourceState } from '../../cluster/states.ts';
+import { isRunningAsClusterMember, resourceChartId, resourceState } from '../../cluster/states.ts';
 import type { Resource, ResourceProcessFault } from '../../cluster/world.ts';
 import { findNodeByName, findResourceByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -71,7 +71,7 @@ const monitorCrashFault: FaultSpec = {
   targets: 'computers',
   inject(tx, hit) {
     const node = findNodeByName(tx.world, hit);
-    if (node === undefined || !isClusterServiceActive(tx.world, node.id)) return;
+    if (node === undefined || !isRunningAsClusterMember(tx.world, node.id)) return;
     tx.emit('monitor.died', node.id, { node: node.name }, 'error');
     for (const { id } of sharedResources(tx.world, hit)) {
       const stopping = resourceState(tx.world, id) === 'Offline Pending';

@@ -52,6 +52,6 @@ const resolvers: {
 };
 
 /** Returns the name of the object that a target currently refers to, or null if there is none. */
-export function nameOfTarget(world: World, target: FaultTarget): string | null {
+export function resolveTargetToObjectName(world: World, target: FaultTarget): string | null {
   return resolvers[target.kind](world, target as never)?.name ?? null;
 }

@@ -3,7 +3,7 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import type { ClusterNetwork, Group, Resource } from '../../cluster/world.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { isServiceDisabled, serviceForResourceType } from '../../exchange/protocol-services.ts';
+import { isResourceServiceDisabled, serviceForResourceType } from '../../exchange/protocol-services.ts';
 import { listCriticalGroups, listCriticalResources } from './critical-resources.ts';
 import type { WeaknessSpec } from './weakness.ts';
 
@@ -37,7 +37,7 @@ export const protocolDisabledWeakness: WeaknessSpec = {
   standing: (world) => {
     const types = listCriticalResources(world).map(({ resourceType }) => resourceType);
     return listClusterNodes(world)
-      .filter((node) => node.exchange !== null && types.some((type) => isServiceDisabled(node, type)))
+      .filter((node) => node.exchange !== null && types.some((type) => isResourceServiceDisabled(node, type)))
       .map(({ name }) => name);
   },
   remedy: (world, node) =>

@@ -2,7 +2,7 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
 import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { listLivePowerFeeds, listPlugTargets } from '../../hardware/devices.ts';
+import { evaluatePlugCandidates, listLivePowerFeeds } from '../../hardware/devices.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
@@ -35,7 +35,7 @@ function findCablingFix(
   const taken = candidatePorts.filter((port) => !free.includes(port)).toReversed();
   for (const from of [...free, ...taken]) {
     const before = findCableAtPort(world, from);
-    for (const { port, cableKind, verdict } of listPlugTargets(world, from, 'auto', before?.id)) {
+    for (const { port, cableKind, verdict } of evaluatePlugCandidates(world, from, 'auto', before?.id)) {
       const isFree = before === undefined || findCableAtPort(world, port) === undefined;
       if (!verdict.ok || !isFree || !helps(withCable(withoutCableAt(world, from), cableKind, from, port)))
         continue;

@@ -3,7 +3,7 @@ import { isValidUnicastAddress } from '../../core/addresses.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { allPortals, initiatorOf, reachablePortals } from '../iscsi.ts';
+import { allPortals, initiatorOf, listReachableArrayPortals } from '../iscsi.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 /** The command to add an iSCSI target portal. `address` belongs to a storage array's iSCSI port (T-18). */
@@ -19,7 +19,7 @@ function checkPortalReachable(world: World, node: string, address: string): Chec
   const isReachable = allPortals(world).some(
     (portal) =>
       portal.address === address &&
-      reachablePortals(world, id, portal.array).some(({ port }) => port === portal.port),
+      listReachableArrayPortals(world, id, portal.array).some(({ port }) => port === portal.port),
   );
   return rejectIf(!isReachable, 'iscsi.portalUnreachable', { node, address });
 }

@@ -8,8 +8,8 @@ import {
   checkDiskManageable,
   checkDriveLetterAvailable,
   concurrentAccessWarnings,
-  exchangeDriveLetterWarnings,
   getDiskByNumber,
+  listExchangeFilesOnDriveWarnings,
   normalizeDriveLetter,
 } from './disk-support.ts';
 
@@ -42,7 +42,7 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
     ]);
     if (!verdict.ok) return verdict;
     const letterChanges = getDiskByNumber(world, disk).volume?.letter !== normalizeDriveLetter(letter);
-    const exchangeWarnings = letterChanges ? exchangeDriveLetterWarnings(world, disk) : [];
+    const exchangeWarnings = letterChanges ? listExchangeFilesOnDriveWarnings(world, disk) : [];
     return { ...verdict, warnings: [...concurrentAccessWarnings(world, node, disk), ...exchangeWarnings] };
   },
   execute(tx, { node, disk, letter }) {

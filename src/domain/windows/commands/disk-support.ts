@@ -4,7 +4,7 @@ import { findDiskByLetter, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { isWindowsRunning } from '../computers.ts';
-import { portalsOf } from '../iscsi.ts';
+import { listStorageArrayPortals } from '../iscsi.ts';
 import { canModifyDisk, findDiskResource, isDiskVisible } from '../storage.ts';
 import { findDiskContainingPath } from '../volumes.ts';
 import type { ComputerNode } from '../world.ts';
@@ -45,7 +45,7 @@ export function checkDiskManageable(world: World, nodeName: string, number: numb
   const params = { node: node.name, disk: number };
   return (
     rejectIf(
-      !hasStorageAdapter(world, node) && portalsOf(world, disk.array).length === 0,
+      !hasStorageAdapter(world, node) && listStorageArrayPortals(world, disk.array).length === 0,
       'node.noStorageAdapter',
       params,
     ) ??
@@ -90,7 +90,7 @@ export function checkDriveLetterAvailable(world: World, text: string, number: nu
 }
 
 /** Returns a warning for each Exchange server whose database or log paths use the disk's drive letter. */
-export function exchangeDriveLetterWarnings(world: World, number: number): readonly Reason[] {
+export function listExchangeFilesOnDriveWarnings(world: World, number: number): readonly Reason[] {
   const disk = findDiskByNumber(world, number);
   const letter = disk?.volume?.letter ?? '';
   return rows(world, 'evs')

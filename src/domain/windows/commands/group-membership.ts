@@ -10,8 +10,8 @@ import { canReachDomainController } from '../network.ts';
 import { type DomainGroup, domainAdministratorGroups, localAdministratorsGroup } from '../principals.ts';
 import {
   domainAdministratorGroupsOf,
+  domainPrincipalExists,
   isLocalUser,
-  isPrincipal,
   localAdministrators,
   normalizePrincipalName,
 } from '../security.ts';
@@ -69,7 +69,7 @@ function validateLocalChange(world: World, command: GroupCommand, node: string, 
     () => checkLocalAdmin(world, from, node),
     () => rejectIf(isAdding && isLocalUser(account), 'account.unknown', { account }),
     () => rejectIf(isAdding && !canReachDomainController(world, row().id), 'directory.unreachable'),
-    () => rejectIf(isAdding && !isPrincipal(world, account), 'account.unknown', { account }),
+    () => rejectIf(isAdding && !domainPrincipalExists(world, account), 'account.unknown', { account }),
     () =>
       checkMembershipChange(
         includesName(localAdministrators(world, row()), account),

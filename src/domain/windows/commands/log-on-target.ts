@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { reachablePortals } from '../iscsi.ts';
+import { listReachableArrayPortals } from '../iscsi.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import {
   checkTargetDiscovered,
@@ -42,7 +42,7 @@ export const logOnTarget: CommandSpec<LogOnTarget> = {
           target,
         }),
       () => {
-        const portals = reachablePortals(
+        const portals = listReachableArrayPortals(
           world,
           getNodeByName(world, node).id,
           getTargetArrayId(world, target),

@@ -13,8 +13,8 @@ import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
   checkNotBeingFormatted,
-  exchangeDriveLetterWarnings,
   getDiskByNumber,
+  listExchangeFilesOnDriveWarnings,
 } from './disk-support.ts';
 
 export interface RemoveDriveLetter {
@@ -42,7 +42,7 @@ function warningsOf(world: World, number: number): readonly Reason[] {
   return [
     { reason: 'letter.programsRely', params: { letter } },
     ...mountPointWarnings,
-    ...exchangeDriveLetterWarnings(world, number),
+    ...listExchangeFilesOnDriveWarnings(world, number),
   ];
 }
 

@@ -6,7 +6,7 @@ import type { PortId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import { findAddressOwner } from '../address-conflicts.ts';
-import { portalsOf } from '../iscsi.ts';
+import { listStorageArrayPortals } from '../iscsi.ts';
 
 /** The IP address and subnet mask for a storage array's iSCSI port (T-18). */
 export interface SetPortalAddress {
@@ -21,7 +21,7 @@ function checkPortalConfigurable(world: World, port: SetPortalAddress['port']): 
   const row = world.entities.port[port];
   const device = row === undefined ? undefined : world.entities.device[row.device];
   if (device === undefined) return rejectIf(true, 'port.unknown', { port });
-  const isPortal = portalsOf(world, device.id).some((portal) => portal.port === port);
+  const isPortal = listStorageArrayPortals(world, device.id).some((portal) => portal.port === port);
   return (
     rejectIf(!isPortal, 'port.notIscsi', { port }) ??
     rejectIf(!isDeviceOn(world, device.id), 'device.notOn', { device: device.name })

@@ -5,7 +5,7 @@ import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { UserRight } from '../principals.ts';
 import { localAdministratorsGroup, simulatedUserRights } from '../principals.ts';
-import { isPrincipal, listUserRightHolders, normalizePrincipalName } from '../security.ts';
+import { domainPrincipalExists, listUserRightHolders, normalizePrincipalName } from '../security.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import { checkLocalAdmin } from './permission-checks.ts';
 
@@ -54,7 +54,7 @@ export const setUserRight: CommandSpec<SetUserRight> = {
       () => checkLocalAdmin(world, node, node),
       () =>
         rejectIf(
-          granted && holder !== localAdministratorsGroup && !isPrincipal(world, holder),
+          granted && holder !== localAdministratorsGroup && !domainPrincipalExists(world, holder),
           'account.unknown',
           { account: holder },
         ),

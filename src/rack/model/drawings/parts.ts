@@ -50,7 +50,13 @@ export function drawLed(key: string, cx: number, cy: number, r = 2.6): ShapeTree
 }
 
 /** Marks an area for dynamic text. */
-export function textAnchor(key: string, x: number, y: number, width: number, height: number): ShapeTree {
+export function dynamicTextAnchor(
+  key: string,
+  x: number,
+  y: number,
+  width: number,
+  height: number,
+): ShapeTree {
   return rect(x, y, width, height, { id: `slot-${key}`, fill: 'none' });
 }
 
@@ -295,19 +301,19 @@ export function drawNamePlate(
     return [
       ...face,
       drawLed('status', x + 8.5, y + height / 2, 3.4),
-      textAnchor('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
-      textAnchor('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
-      console ? textAnchor('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
+      dynamicTextAnchor('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
+      dynamicTextAnchor('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
+      console ? dynamicTextAnchor('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
       hitBox,
     ];
   }
   const statusY = console ? y + height - 22 : y + height * 0.7;
   return [
     ...face,
-    textAnchor('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
+    dynamicTextAnchor('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
     drawLed('status', x + 9.5, statusY, 3.4),
-    textAnchor('status', x + 17, statusY - 7.5, width - 20, 15),
-    console ? textAnchor('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
+    dynamicTextAnchor('status', x + 17, statusY - 7.5, width - 20, 15),
+    console ? dynamicTextAnchor('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
     hitBox,
   ];
 }

@@ -17,9 +17,9 @@ import {
   drawRj45Port,
   drawRj45PortWithLeds,
   drawScsiPort,
+  dynamicTextAnchor,
   hitArea,
   labelAnchor,
-  textAnchor,
 } from './parts.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
@@ -199,7 +199,7 @@ function powerButton(cx: number, cy: number, r = 11): ShapeTree {
         'stroke-linecap': 'round',
       },
     ),
-    textAnchor('power', cx - r, cy - r, 2 * r, 2 * r),
+    dynamicTextAnchor('power', cx - r, cy - r, 2 * r, 2 * r),
     hitArea('power', cx - r - 2, cy - r - 2, 2 * r + 4, 2 * r + 4),
   ];
 }

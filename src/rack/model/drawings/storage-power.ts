@@ -18,9 +18,9 @@ import {
   drawPowerSupply,
   drawRj45Port,
   drawScsiPort,
+  dynamicTextAnchor,
   hitArea,
   labelAnchor,
-  textAnchor,
 } from './parts.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
@@ -59,7 +59,7 @@ export function drawStorageArrayFront(): SvgDrawing {
       drawVents(x + 8, y + 20, 31, 14),
       rect(x + 9, y + 37, 29, 3.6, { rx: 1.6, fill: '#4c5963' }),
       drawLed(key, x + 8, y + 9, 2.4),
-      textAnchor(key, x + 13, y + 3.5, 31, 11),
+      dynamicTextAnchor(key, x + 13, y + 3.5, 31, 11),
     ];
   });
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 3 - 1, getCommonSvgDefs(GRAPHITE), [
@@ -202,7 +202,7 @@ function lcd(x: number, y: number, width: number, height: number): ShapeTree {
     }),
     rect(x, y, width, height, { rx: 1.5, fill: '#0a2115' }),
     rect(x, y, width, height * 0.4, { rx: 1.5, fill: '#ffffff', 'fill-opacity': 0.04 }),
-    textAnchor('lcd', x + 4, y + 2, width - 8, height - 4),
+    dynamicTextAnchor('lcd', x + 4, y + 2, width - 8, height - 4),
   ];
 }
 

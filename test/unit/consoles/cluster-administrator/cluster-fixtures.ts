@@ -1,4 +1,4 @@
-import { type Command, queryCommand, type World } from '#domain';
+import { type Command, validateCommand, type World } from '#domain';
 import {
   buildCluster,
   powerOnDevices,
@@ -48,7 +48,7 @@ export function createBareClusterRun(): EngineHarness {
 
 /** Returns a function that checks a command against `world` without executing it. */
 export function createCommandQuery(world: World) {
-  return (command: Command) => queryCommand(world, command);
+  return (command: Command) => validateCommand(world, command);
 }
 
 export function getNodeByName(world: World, name: string) {

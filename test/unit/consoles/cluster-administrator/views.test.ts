@@ -4,7 +4,7 @@ import { minutes, seconds } from '#kernel';
 import {
   connectToCluster,
   findConnectionProblem,
-  listConnectionTargets,
+  listSuggestedConnectionNames,
 } from '../../../../src/consoles/cluster-administrator/model/connection.ts';
 import { clusterInterfaces } from '../../../../src/consoles/cluster-administrator/model/interfaces.ts';
 import { buildDetailsList } from '../../../../src/consoles/cluster-administrator/model/list.ts';
@@ -128,7 +128,7 @@ describe('cluster connection', () => {
     });
     expect(connectToCluster(world, from, 'mailclus')).toEqual({ ok: true, connection: { kind: 'cluster' } });
     expect(connectToCluster(world, from, 'OTHER')).toEqual({ ok: false, problem: 'noSuchCluster' });
-    expect(listConnectionTargets(world)).toEqual(['.', 'MAILCLUS', 'NODE1', 'NODE2']);
+    expect(listSuggestedConnectionNames(world)).toEqual(['.', 'MAILCLUS', 'NODE1', 'NODE2']);
   });
 
   it('uses the old name after a rename until Cluster Name is brought online again (R-28)', () => {
@@ -143,7 +143,7 @@ describe('cluster connection', () => {
     renamed.do({ type: 'onlineResource', resource: 'Cluster Name' });
     renamed.wait(seconds(20));
     expect(findConnectionProblem(renamed.world, from, connection)).toBeNull();
-    expect(listConnectionTargets(renamed.world)).toContain('POST');
+    expect(listSuggestedConnectionNames(renamed.world)).toContain('POST');
   });
 
   it('is lost when the target node fails, but can be reopened by cluster name', () => {

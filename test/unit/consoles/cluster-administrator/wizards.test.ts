@@ -16,7 +16,7 @@ import {
   validateTypedComputer,
 } from '../../../../src/consoles/cluster-administrator/model/add-nodes.ts';
 import {
-  countFindings,
+  countLeafAnalysisTasks,
   getWorstStatus,
   revealAnalysisTasks,
 } from '../../../../src/consoles/cluster-administrator/model/analysis-tasks.ts';
@@ -187,7 +187,7 @@ describe('Analyzing Configuration', () => {
   const tasks = analyzeConfiguration(ready.world, { kind: 'create', nodes: ['NODE1'], ...filled });
 
   it('reveals findings one at a time', () => {
-    const total = countFindings(tasks);
+    const total = countLeafAnalysisTasks(tasks);
     const statuses = (done: number) => revealAnalysisTasks(tasks, done).map((task) => task.status);
     expect(total).toBeGreaterThan(8);
     expect(statuses(0)[0]).toBe('running');

@@ -3,7 +3,7 @@ import { explainClusterLogLine, formatClusterLogMessage } from '#content';
 import { buildClusterLog, type ClusterLogMessageKey, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
-import { coreFacts as titles } from '../../../../src/cli/coverage/fact-catalog.ts';
+import { factsRequiringTests as titles } from '../../../../src/cli/coverage/fact-catalog.ts';
 import {
   emptyLogFilter,
   filterLogLines,

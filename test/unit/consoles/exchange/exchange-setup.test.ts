@@ -12,7 +12,7 @@ import {
   defaultExchangeSetupForm,
   getActionLabelKey,
   getCompletionMessageKey,
-  getInstallLabelKey,
+  getComponentActionLabelKey,
   isInstallAction,
   listSetupActions,
   type SetupAction,
@@ -78,8 +78,8 @@ describe('Setup actions', () => {
     expect(getActionLabelKey('typical', computer)).toBe('typical');
     const old = { path: 'C:\\Exchsrvr', components: [], version: '2000' } as const;
     expect(getActionLabelKey('typical', { ...computer, exchange: old })).toBe('upgrade');
-    expect(getInstallLabelKey({ ...computer, exchange: old })).toBe('upgrade');
-    expect(getInstallLabelKey({ ...computer, exchange: null })).toBe('install');
+    expect(getComponentActionLabelKey({ ...computer, exchange: old })).toBe('upgrade');
+    expect(getComponentActionLabelKey({ ...computer, exchange: null })).toBe('install');
     const onNode = rejectedVerdict('exchange.evsOnNode', { evs: 'EVS1', node: 'NODE1' });
     expect(verdictToPrerequisiteResults(onNode, listPrerequisitesForAction('remove'))).toContainEqual(
       expect.objectContaining({ id: 'virtualServers', status: 'error' }),

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, queryCommand, type World } from '#domain';
+import { type Command, validateCommand, type World } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { getServiceEntry, installedServices } from '../../../../src/consoles/services/service-catalog.ts';
 import { checkServiceAction } from '../../../../src/consoles/services/service-controls.ts';
@@ -21,7 +21,7 @@ function rowOf(world: World, node: string, id: ServiceRow['id']): ServiceRow {
   return row;
 }
 
-const queryIn = (world: World) => (command: Command) => queryCommand(world, command);
+const queryIn = (world: World) => (command: Command) => validateCommand(world, command);
 
 describe('service list', () => {
   it('shows the Cluster service as disabled until the server joins a cluster', () => {
@@ -84,7 +84,7 @@ describe('service list', () => {
     );
     expect(settable.toSorted()).toEqual(['IMAP4Svc', 'POP3Svc']);
     expect(
-      queryCommand(createPreClusterRun().world, {
+      validateCommand(createPreClusterRun().world, {
         type: 'setServiceStartType',
         node: 'NODE1',
         service: 'POP3Svc',

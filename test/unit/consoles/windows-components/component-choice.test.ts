@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { exchangePrerequisiteComponents } from '#domain';
 import {
+  areExchangePrerequisitesInstalled,
   buildInstallComponentsCommand,
   componentGroups,
-  hasAllExchangePrerequisites,
   toggleComponent,
 } from '../../../../src/consoles/windows-components/component-choice.ts';
 import { RackRoomFixture } from '../windows/rack-room-fixture.ts';
@@ -22,8 +22,8 @@ describe('Windows component selection', () => {
 
   it('detects when all components are installed', () => {
     const room = new RackRoomFixture();
-    expect(hasAllExchangePrerequisites(room.node('NODE1'))).toBe(true);
-    expect(hasAllExchangePrerequisites(room.node('NODE2'))).toBe(false);
+    expect(areExchangePrerequisitesInstalled(room.node('NODE1'))).toBe(true);
+    expect(areExchangePrerequisitesInstalled(room.node('NODE2'))).toBe(false);
     expect(buildInstallComponentsCommand('NODE2', ['smtp'])).toEqual({
       type: 'installWindowsComponents',
       node: 'NODE2',

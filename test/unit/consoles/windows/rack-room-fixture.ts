@@ -6,8 +6,8 @@ import {
   defaultTiming,
   exchangePrerequisiteComponents,
   executeCommand,
-  queryCommand,
   type Verdict,
+  validateCommand,
   type World,
   type WorldSetup,
 } from '#domain';
@@ -37,7 +37,7 @@ export class RackRoomFixture {
     return verdict;
   }
 
-  readonly query = (command: Command): Verdict => queryCommand(this.world, command);
+  readonly query = (command: Command): Verdict => validateCommand(this.world, command);
 
   advanceMinutes(minutes: number): void {
     this.world = advanceWorldTo(this.world, ms(this.world.now + minutes * 60_000));

@@ -7,9 +7,9 @@ import {
   isVirtualServer,
   listGroupResources,
   type NewVirtualServerFields,
-  queryCommand,
   resourceState,
   rows,
+  validateCommand,
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
@@ -245,7 +245,7 @@ describe('configureApplication (U-25, A-53)', () => {
   it('can be queried without side effects', () => {
     const { world } = createRunAfterExchangeSetup();
     const before = JSON.stringify(world);
-    expect(queryCommand(world, wizard())).toEqual({ ok: true, warnings: [] });
+    expect(validateCommand(world, wizard())).toEqual({ ok: true, warnings: [] });
     expect(JSON.stringify(world)).toBe(before);
   });
 });

@@ -9,8 +9,8 @@ import {
   listClusterNodes,
   listNodesWithDiskMounted,
   lostUserMs,
-  queryCommand,
   resourceState,
+  validateCommand,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { buildEvs, createClusterRun } from '../../../support/build-cluster.ts';
@@ -42,7 +42,7 @@ function lastNode(): EngineHarness {
 describe('evicting the last node (N-32)', () => {
   it('warns that the cluster will be removed and that Exchange will remain installed (N-33)', () => {
     const run = lastNode();
-    const verdict = queryCommand(run.world, evict('NODE1'));
+    const verdict = validateCommand(run.world, evict('NODE1'));
     expect(verdict).toMatchObject({
       ok: true,
       warnings: [

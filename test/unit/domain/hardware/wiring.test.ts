@@ -3,7 +3,7 @@ import {
   type CableKind,
   checkCableFits,
   compatibleCableKinds,
-  listPlugTargets,
+  evaluatePlugCandidates,
   type PortId,
   recommendCableKind,
 } from '#domain';
@@ -66,7 +66,9 @@ describe('automatic cable selection', () => {
   });
 
   const validTargets = (from: PortId, cable: CableKind | 'auto', lifted?: string) =>
-    listPlugTargets(world, from, cable, lifted).flatMap(({ port, verdict }) => (verdict.ok ? [port] : []));
+    evaluatePlugCandidates(world, from, cable, lifted).flatMap(({ port, verdict }) =>
+      verdict.ok ? [port] : [],
+    );
 
   it('offers only valid destination ports', () => {
     const offered = validTargets('NODE1/psu1', 'auto');
@@ -85,7 +87,7 @@ describe('a cable end that is being moved', () => {
     const run = new EngineHarness(twoNodeRoom());
     run.do({ type: 'connectCable', cableKind: 'lan', from: 'NODE1/nic1', to: 'LAN-SW1/2' });
     const answer = (lifted?: string) =>
-      listPlugTargets(run.world, 'NODE1/nic1', 'lan', lifted).find(({ port }) => port === 'LAN-SW1/2')
+      evaluatePlugCandidates(run.world, 'NODE1/nic1', 'lan', lifted).find(({ port }) => port === 'LAN-SW1/2')
         ?.verdict;
     expect(answer()).toMatchObject({ reason: 'port.occupied' });
     const cable = Object.values(run.world.entities.cable).find(({ to }) => to === 'LAN-SW1/2');

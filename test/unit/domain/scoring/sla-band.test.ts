@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { slaBandOf } from '#domain';
+import { getSlaCreditBand } from '#domain';
 
 test.each([
   [1, 0],
@@ -11,5 +11,5 @@ test.each([
   [0.9499, 3],
   [0, 3],
 ])('availability %d is in service-credit band %i', (availability, band) => {
-  expect(slaBandOf(availability)).toBe(band);
+  expect(getSlaCreditBand(availability)).toBe(band);
 });

@@ -5,7 +5,7 @@ import {
   findGroupByName,
   findNodeByName,
   getClientUserCounts,
-  queryCommand,
+  validateCommand,
   type World,
 } from '#domain';
 import { minutes, ms } from '#kernel';
@@ -63,17 +63,17 @@ describe('web server certificates (E-75)', () => {
 
   it('trigger a warning if missing when SSL is enabled, and can be installed only once per web site', () => {
     const { world } = startSession(['installCertificate']).frame();
-    expect(queryCommand(world, secure(true))).toMatchObject({
+    expect(validateCommand(world, secure(true))).toMatchObject({
       warnings: [{ reason: 'protocol.certificateMissing', params: { nodes: 'NODE2' } }],
     });
-    expect(queryCommand(world, { type: 'installCertificate', node: 'NODE1' })).toMatchObject({
+    expect(validateCommand(world, { type: 'installCertificate', node: 'NODE1' })).toMatchObject({
       reason: 'certificate.there',
     });
     const node = findNodeByName(world, 'NODE2');
     if (node === undefined) throw new Error('There is no NODE2.');
     const bare = { ...world.entities.node, [node.id]: { ...node, windowsComponents: [] } };
     const without = { ...world, entities: { ...world.entities, node: bare } };
-    expect(queryCommand(without, { type: 'installCertificate', node: 'NODE2' })).toMatchObject({
+    expect(validateCommand(without, { type: 'installCertificate', node: 'NODE2' })).toMatchObject({
       reason: 'certificate.noWebSite',
     });
   });
@@ -82,7 +82,7 @@ describe('web server certificates (E-75)', () => {
     const session = startSession();
     const { world } = session.frame();
     const withFrontEnd = { ...world, frontEnds: ['NODE2'] } as World;
-    expect(queryCommand(withFrontEnd, secure(true))).toMatchObject({
+    expect(validateCommand(withFrontEnd, secure(true))).toMatchObject({
       warnings: [{ reason: 'protocol.frontEndsSpeakPlain' }],
     });
     expect(affectedOwaUsers(withFrontEnd)).toBe(60);

@@ -5,8 +5,8 @@ import {
   findResourceByName,
   listWindowsEvents,
   nodeState,
-  queryCommand,
   resourceState,
+  validateCommand,
   type World,
   withLocalTimestamps,
 } from '#domain';
@@ -23,7 +23,7 @@ import { typeLine } from '../../prompt/support.ts';
 
 const clock = (node: string, aheadSeconds: number): Command => ({ type: 'setClock', node, aheadSeconds });
 const reasonOf = (world: World, command: Command) => {
-  const verdict = queryCommand(world, command);
+  const verdict = validateCommand(world, command);
   return verdict.ok ? null : verdict.reason;
 };
 const at = (node: string) => ({ node, cwd: 'C:\\', errorLevel: 0 });

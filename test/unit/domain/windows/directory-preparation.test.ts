@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { queryCommand, rejectedVerdict } from '#domain';
+import { rejectedVerdict, validateCommand } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, prepareWindows, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
@@ -28,22 +28,22 @@ const setup = {
 describe('ForestPrep and DomainPrep (E-39b)', () => {
   it('must run in that order before Exchange Setup', () => {
     const run = unpreparedDomain();
-    expect(queryCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
+    expect(validateCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
       rejectedVerdict('exchange.forestNotPrepared'),
     );
-    expect(queryCommand(run.world, domain())).toEqual(rejectedVerdict('exchange.forestNotPrepared'));
+    expect(validateCommand(run.world, domain())).toEqual(rejectedVerdict('exchange.forestNotPrepared'));
     run.do(forest());
     run.wait(run.world.timing.prepareForestMs - seconds(1));
     expect(run.world.directory.forestPrepared).toBe(false);
     run.wait(seconds(2));
     expect(run.world.directory).toMatchObject({ forestPrepared: true, domainPrepared: false });
-    expect(queryCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
+    expect(validateCommand(run.world, { ...setup, components: [...setup.components] })).toEqual(
       rejectedVerdict('exchange.domainNotPrepared'),
     );
     run.do(domain('NODE2'));
     run.wait(minutes(3));
     expect(run.world.directory.domainPrepared).toBe(true);
-    expect(queryCommand(run.world, { ...setup, components: [...setup.components] })).toMatchObject({
+    expect(validateCommand(run.world, { ...setup, components: [...setup.components] })).toMatchObject({
       reason: 'node.notMember',
     });
   });
@@ -51,12 +51,12 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
   it('run on one node at a time and warn if they are repeated', () => {
     const run = unpreparedDomain();
     run.do(forest());
-    expect(queryCommand(run.world, forest('NODE2'))).toEqual(
+    expect(validateCommand(run.world, forest('NODE2'))).toEqual(
       rejectedVerdict('exchange.otherNodePreparing', { node: 'NODE1' }),
     );
-    expect(queryCommand(run.world, forest())).toMatchObject({ reason: 'job.running' });
+    expect(validateCommand(run.world, forest())).toMatchObject({ reason: 'job.running' });
     run.wait(minutes(11));
-    expect(queryCommand(run.world, forest('NODE2'))).toMatchObject({
+    expect(validateCommand(run.world, forest('NODE2'))).toMatchObject({
       ok: true,
       warnings: [{ reason: 'exchange.alreadyPrepared' }],
     });
@@ -72,6 +72,6 @@ describe('ForestPrep and DomainPrep (E-39b)', () => {
     expect(run.world.events.findLast(({ type }) => type === 'job.failed')?.data).toMatchObject({
       reason: 'directory.unreachable',
     });
-    expect(queryCommand(run.world, forest())).toEqual(rejectedVerdict('directory.unreachable'));
+    expect(validateCommand(run.world, forest())).toEqual(rejectedVerdict('directory.unreachable'));
   });
 });

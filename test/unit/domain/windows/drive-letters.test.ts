@@ -4,8 +4,8 @@ import {
   countAllAffectedUsers,
   findEvsByName,
   findResourceByName,
-  queryCommand,
   resourceState,
+  validateCommand,
   volumeDisplayName,
 } from '#domain';
 import { minutes } from '#kernel';
@@ -34,11 +34,11 @@ const mount: Command = {
 };
 const dataDisk = ({ world }: EngineHarness) => world.entities.disk['disk:2'];
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = queryCommand(run.world, command);
+  const verdict = validateCommand(run.world, command);
   return verdict.ok ? null : verdict.reason;
 };
 const warningsOf = (run: EngineHarness, command: Command) => {
-  const verdict = queryCommand(run.world, command);
+  const verdict = validateCommand(run.world, command);
   return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : [];
 };
 const store = ({ world }: EngineHarness) => findEvsByName(world, 'EVS1')?.storageGroups[0]?.stores[0];

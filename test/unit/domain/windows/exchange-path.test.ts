@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Command, queryCommand } from '#domain';
+import { type Command, validateCommand } from '#domain';
 import { minutes } from '#kernel';
 import {
   buildCluster,
@@ -27,9 +27,9 @@ it('installs the Exchange program files only on a local disk (E-3)', () => {
     path,
   });
   for (const path of ['S:\\Exchsrvr', 'Q:\\Exchsrvr', 'Exchsrvr'])
-    expect(queryCommand(run.world, setup(path))).toMatchObject({
+    expect(validateCommand(run.world, setup(path))).toMatchObject({
       ok: false,
       reason: 'exchange.pathNotLocal',
     });
-  expect(queryCommand(run.world, setup('C:\\Program Files\\Exchsrvr'))).toMatchObject({ ok: true });
+  expect(validateCommand(run.world, setup('C:\\Program Files\\Exchsrvr'))).toMatchObject({ ok: true });
 });

@@ -9,8 +9,8 @@ import {
   findStoreByName,
   getDismountReason,
   getEvsMonitoringStatus,
-  queryCommand,
   rows,
+  validateCommand,
 } from '#domain';
 import { minutes, seconds } from '#kernel';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -128,7 +128,7 @@ describe('storage groups and stores', () => {
   it('warn if logs and databases share a disk, or if a dismount would affect users (A-37)', () => {
     const run = withStore();
     const warningsOf = (command: Command) => {
-      const verdict = queryCommand(run.world, command);
+      const verdict = validateCommand(run.world, command);
       return verdict.ok ? verdict.warnings.map(({ reason }) => reason) : verdict.reason;
     };
     expect(warningsOf({ ...newStore, store: 'Other', database: 'S:\\o.edb' } as Command)).toEqual([
@@ -140,7 +140,7 @@ describe('storage groups and stores', () => {
 
   it('also warn when logs are moved to the database disk (A-37)', () => {
     const run = withStore();
-    const verdict = queryCommand(run.world, {
+    const verdict = validateCommand(run.world, {
       type: 'setStorageGroupPaths',
       node,
       server,
@@ -162,7 +162,7 @@ describe('storage groups and stores', () => {
     expect(reasonOf({ type: 'deleteStore', ...second })).toBe('store.stillMounted');
     expect(reasonOf({ type: 'deleteStorageGroup', ...group })).toBe('storageGroup.notEmpty');
     run.do({ type: 'dismountStore', ...second });
-    expect(queryCommand(run.world, { type: 'deleteStore', ...second })).toMatchObject({
+    expect(validateCommand(run.world, { type: 'deleteStore', ...second })).toMatchObject({
       warnings: [{ reason: 'store.filesStay', params: { path: 'S:\\Second\\sales.edb' } }],
     });
     run.do({ type: 'deleteStore', ...second });
@@ -318,7 +318,7 @@ describe('protocols and monitoring', () => {
     expect(run.try(set({ protocol: 'http', logDirectory: 'S:\\L' }))).toMatchObject({
       reason: 'protocol.noLog',
     });
-    expect(queryCommand(run.world, set({ unassigned: true, logDirectory: 'C:\\L' }))).toMatchObject({
+    expect(validateCommand(run.world, set({ unassigned: true, logDirectory: 'C:\\L' }))).toMatchObject({
       warnings: [{ reason: 'protocol.unassigned' }, { reason: 'protocol.logLocal' }],
     });
   });

@@ -4,7 +4,7 @@ import {
   type Command,
   countAllAffectedUsers,
   findEvsByName,
-  queryCommand,
+  validateCommand,
   type World,
 } from '#domain';
 import { hours, minutes } from '#kernel';
@@ -97,7 +97,7 @@ describe('the database volume', () => {
     recreateResources(run);
     expect(firstStore(run)).toMatchObject({ dismounted: true, filesMissing: true });
     expect(countAllAffectedUsers(run.world)).toBe(findEvsByName(run.world, 'EVS1')?.users);
-    expect(queryCommand(run.world, mount)).toMatchObject({
+    expect(validateCommand(run.world, mount)).toMatchObject({
       ok: true,
       warnings: [{ reason: 'store.filesMissing' }],
     });

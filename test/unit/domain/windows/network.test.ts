@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import {
   canReachDomainController,
-  isReachableByUsers,
+  isNicReachableByUsers,
   type Nic,
   type NicId,
   nicsReachEachOther,
@@ -48,8 +48,8 @@ describe('connectivity between adapters', () => {
   it('requires a unique address, and the later adapter loses a conflict', () => {
     const twice = change(built, 'nic:NODE2/nic1', { address: '10.1.0.11' });
     expect(reach(twice, 'nic:NODE1/nic1', 'nic:NODE2/nic1')).toBe(false);
-    expect(isReachableByUsers(twice, nic(twice, 'nic:NODE1/nic1'))).toBe(true);
-    expect(isReachableByUsers(twice, nic(twice, 'nic:NODE2/nic1'))).toBe(false);
+    expect(isNicReachableByUsers(twice, nic(twice, 'nic:NODE1/nic1'))).toBe(true);
+    expect(isNicReachableByUsers(twice, nic(twice, 'nic:NODE2/nic1'))).toBe(false);
   });
 
   it('is available while Windows shuts down, but not while it boots', () => {
@@ -82,9 +82,9 @@ describe('Active Directory', () => {
 
 describe('clients', () => {
   it('connect to the public subnet through the uplink', () => {
-    expect(isReachableByUsers(built, nic(built, 'nic:NODE1/nic1'))).toBe(true);
-    expect(isReachableByUsers(built, nic(built, 'nic:NODE1/nic2'))).toBe(false);
+    expect(isNicReachableByUsers(built, nic(built, 'nic:NODE1/nic1'))).toBe(true);
+    expect(isNicReachableByUsers(built, nic(built, 'nic:NODE1/nic2'))).toBe(false);
     const wrong = change(built, 'nic:NODE1/nic1', { address: '10.10.10.99', mask: '255.255.255.0' });
-    expect(isReachableByUsers(wrong, nic(wrong, 'nic:NODE1/nic1'))).toBe(false);
+    expect(isNicReachableByUsers(wrong, nic(wrong, 'nic:NODE1/nic1'))).toBe(false);
   });
 });

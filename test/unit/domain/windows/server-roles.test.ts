@@ -7,8 +7,8 @@ import {
   findEvsHoldingRole,
   findStoreByName,
   hasServerRole,
-  queryCommand,
   type ServerRole,
+  validateCommand,
   type World,
 } from '#domain';
 import { minutes, ms } from '#kernel';
@@ -52,7 +52,7 @@ function submitOrThrow(session: Session, command: Command): void {
 
 const advanceBy = (session: Session, time: number) => session.advanceTo(ms(session.frame().world.now + time));
 const reasonOf = (world: World, command: Command) => {
-  const verdict = queryCommand(world, command);
+  const verdict = validateCommand(world, command);
   return verdict.ok ? null : verdict.reason;
 };
 const evs = (world: World, name: string) => {

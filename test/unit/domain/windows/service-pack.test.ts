@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeConfiguration, type Command, findNodeByName, queryCommand } from '#domain';
+import { analyzeConfiguration, type Command, findNodeByName, validateCommand } from '#domain';
 import { minutes } from '#kernel';
 import { createClusterRun, powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
 import { EngineHarness } from '../../../support/engine-harness.ts';
@@ -25,7 +25,7 @@ function cluster(): EngineHarness {
 }
 
 const reasonOf = (run: EngineHarness, command: Command) => {
-  const verdict = queryCommand(run.world, command);
+  const verdict = validateCommand(run.world, command);
   return verdict.ok ? null : verdict.reason;
 };
 
@@ -78,9 +78,9 @@ describe('a service pack', () => {
 describe('service packs in a cluster', () => {
   it('trigger a warning if the node still owns groups (E-76)', () => {
     const run = cluster();
-    const warned = queryCommand(run.world, install('NODE1', 1));
+    const warned = validateCommand(run.world, install('NODE1', 1));
     expect(warned).toMatchObject({ warnings: [{ reason: 'servicePack.ownsGroups' }] });
-    expect(queryCommand(run.world, install('NODE2', 1))).toMatchObject({ ok: true, warnings: [] });
+    expect(validateCommand(run.world, install('NODE2', 1))).toMatchObject({ ok: true, warnings: [] });
   });
 
   it('trigger an analysis warning if they differ between nodes (F-30)', () => {

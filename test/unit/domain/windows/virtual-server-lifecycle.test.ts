@@ -5,7 +5,7 @@ import {
   findGroupByName,
   listCurrentRiskReasons,
   lostUserMs,
-  queryCommand,
+  validateCommand,
   type World,
 } from '#domain';
 import { hours, minutes } from '#kernel';
@@ -29,7 +29,7 @@ describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
     const run = stopped();
     const { users = 0 } = findEvsByName(run.world, 'EVS1') ?? {};
     expect(users).toBeGreaterThan(0);
-    expect(queryCommand(run.world, remove)).toEqual({
+    expect(validateCommand(run.world, remove)).toEqual({
       ok: false,
       reason: 'exchange.hasMailboxes',
       params: { evs: 'EVS1', users },
@@ -37,7 +37,7 @@ describe('Remove Exchange Virtual Server (E-67 to E-70)', () => {
   });
 
   it('applies only to the System Attendant resource', () => {
-    expect(queryCommand(stopped().world, { ...remove, resource: 'Disk S:' })).toMatchObject({
+    expect(validateCommand(stopped().world, { ...remove, resource: 'Disk S:' })).toMatchObject({
       reason: 'exchange.notAttendant',
     });
   });

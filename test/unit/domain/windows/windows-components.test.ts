@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { describeReason } from '#content';
-import { type exchangePrerequisiteComponents, findNodeByName, queryCommand, rejectedVerdict } from '#domain';
+import {
+  type exchangePrerequisiteComponents,
+  findNodeByName,
+  rejectedVerdict,
+  validateCommand,
+} from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { powerOnDevices, wiringCommands } from '../../../support/build-cluster.ts';
@@ -37,12 +42,12 @@ describe('Windows components (E-33)', () => {
 
   it('cannot be installed twice or on a computer that is off', () => {
     const run = runningRoom(['www']);
-    expect(queryCommand(run.world, add('www'))).toEqual(
+    expect(validateCommand(run.world, add('www'))).toEqual(
       rejectedVerdict('components.nothingNew', { node: 'NODE1' }),
     );
-    expect(queryCommand(run.world, add())).toMatchObject({ reason: 'components.nothingNew' });
+    expect(validateCommand(run.world, add())).toMatchObject({ reason: 'components.nothingNew' });
     run.do({ type: 'holdPowerButton', device: 'NODE1' });
-    expect(queryCommand(run.world, add('smtp'))).toMatchObject({ reason: 'node.notRunning' });
+    expect(validateCommand(run.world, add('smtp'))).toMatchObject({ reason: 'node.notRunning' });
   });
 
   it('are not installed if the computer stops during installation', () => {
@@ -56,7 +61,7 @@ describe('Windows components (E-33)', () => {
 
   it('are listed by their display names when Exchange Setup finds them missing', () => {
     const run = runningRoom(['www']);
-    const verdict = queryCommand(run.world, {
+    const verdict = validateCommand(run.world, {
       type: 'installExchange',
       node: 'NODE1',
       components: ['messaging', 'systemManagement'],

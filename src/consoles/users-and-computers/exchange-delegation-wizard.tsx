@@ -7,15 +7,15 @@ import { submitChanges } from '../shared/member-changes.ts';
 import { formatPrincipal } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { DelegateControlDialog } from './delegate-control.tsx';
+import { DelegateExchangeRoleDialog } from './delegate-control.tsx';
 import {
   buildDelegationCommands,
-  type DelegationPageId,
+  type ExchangeDelegationPageId,
   withDelegation,
   withoutDelegation,
 } from './delegation.ts';
 
-export interface DelegationWizardProps {
+export interface ExchangeDelegationWizardProps {
   readonly world: World;
   readonly commands: CommandRunner;
   readonly onClose: () => void;
@@ -24,9 +24,13 @@ export interface DelegationWizardProps {
 /**
  * The Exchange Administration Delegation Wizard. It submits `delegateExchange` for each changed role (E-35).
  */
-export function DelegationWizard({ world, commands, onClose }: DelegationWizardProps): ReactNode {
+export function ExchangeDelegationWizard({
+  world,
+  commands,
+  onClose,
+}: ExchangeDelegationWizardProps): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'events']);
-  const [page, setPage] = useState<DelegationPageId>('welcome');
+  const [page, setPage] = useState<ExchangeDelegationPageId>('welcome');
   const before = exchangeDelegations(world);
   const [list, setList] = useState(before);
   const changes = buildDelegationCommands(before, list);
@@ -81,7 +85,7 @@ export function DelegationWizard({ world, commands, onClose }: DelegationWizardP
       title={t('delegation.title')}
       pages={pages}
       pageId={page}
-      onPageChange={(id) => setPage(id as DelegationPageId)}
+      onPageChange={(id) => setPage(id as ExchangeDelegationPageId)}
       onFinish={() => {
         if (submitChanges(commands, changes)) onClose();
       }}
@@ -132,7 +136,7 @@ function UsersPage({ world, commands, list, setList, formatEntry }: UsersPagePro
         </Button>
       </div>
       {dialog === null ? null : (
-        <DelegateControlDialog
+        <DelegateExchangeRoleDialog
           world={world}
           commands={commands}
           entry={dialog === 'edit' ? chosen : null}

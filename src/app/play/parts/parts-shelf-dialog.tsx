@@ -9,7 +9,7 @@ import { ShelfDeviceItem } from './shelf-device-item.tsx';
 import './parts.css';
 
 /** The parts shelf, which lists the devices and cards that can be installed. */
-export function PartsDialog(props: {
+export function PartsShelfDialog(props: {
   readonly session: Session;
   readonly world: World;
   readonly onClose: () => void;

@@ -3,7 +3,7 @@ import type { World } from '../core/world.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
 
 /** Validates a command without executing it. Returns its warnings, or the reason it would be rejected. */
-export function queryCommand(world: World, command: Command): Verdict {
+export function validateCommand(world: World, command: Command): Verdict {
   if (world.goal.outcome !== 'running') return rejectedVerdict('run.ended');
   const { writesDatabase = false, query } = getCommandSpec(command.type);
   if (writesDatabase && world.cluster?.quorumLog.diskFull === true)

@@ -6,7 +6,7 @@ import { ClusterPanes, countListedObjects, initialSelection } from './views/clus
 import './cluster-administrator.css';
 
 /** A read-only Cluster Administrator view of a world, used by the debrief's time slider. */
-export function ClusterStateView({ world }: { readonly world: World }): ReactNode {
+export function ReadOnlyClusterAdministrator({ world }: { readonly world: World }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selection, setSelection] = useState(initialSelection);
   if (world.cluster === null) {

@@ -3,13 +3,13 @@ import { useTranslation } from 'react-i18next';
 import { CheckBox, Select, TextField } from '#ui';
 import type { PartitionFields } from './partition-wizard-model.ts';
 
-export interface FormatPageProps {
+export interface VolumeFormatFieldsProps {
   readonly fields: PartitionFields;
   readonly change: (patch: Partial<PartitionFields>) => void;
 }
 
 /** The file system and volume label inputs, shared by the partition wizard and the Format dialog. */
-export function FormatPage({ fields, change }: FormatPageProps): ReactNode {
+export function VolumeFormatFields({ fields, change }: VolumeFormatFieldsProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <div className="k-stack">

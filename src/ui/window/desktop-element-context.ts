@@ -1,4 +1,4 @@
 import { createContext } from 'react';
 
 /** The enclosing desktop element, including its taskbar, which bounds popovers. Null outside a desktop. */
-export const DesktopContext = createContext<HTMLElement | null>(null);
+export const DesktopElementContext = createContext<HTMLElement | null>(null);

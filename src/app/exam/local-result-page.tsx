@@ -14,7 +14,7 @@ interface ResultProps {
 }
 
 /** Shows a self-administered exam's result, its certificate or the debrief of one of its labs. */
-export function ResultPage({ evidence, number, part, missing }: ResultProps) {
+export function LocalResultPage({ evidence, number, part, missing }: ResultProps) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamEnvironment();
   const partOf = (...parts: readonly string[]) => pageOf(number, ...parts);

@@ -8,11 +8,11 @@ import {
 } from '#domain';
 import { type ClusterObjectType, parseClusterCommandLine } from './cluster/cluster-command-line.ts';
 import { clusterSubcommands } from './cluster/cluster-program.ts';
-import { programNames } from './programs/registry.ts';
+import { completableProgramNames } from './programs/registry.ts';
 import { stripQuotes, tokenize } from './tokens.ts';
 
 /** Tab completion candidates for the last token on a command line. */
-export interface Completion {
+export interface TabCompletions {
   /** The text before the token being completed. */
   readonly before: string;
   /** The replacement tokens, in the order that Tab cycles through them. */
@@ -22,7 +22,7 @@ export interface Completion {
 const subcommandNames = ['node', 'group', 'resource', 'resourcetype', 'network', 'netinterface'];
 
 /** Completes program names, cluster object names and the options of the current subcommand. */
-export function getTabCompletions(world: World, line: string): Completion {
+export function getTabCompletions(world: World, line: string): TabCompletions {
   const tokens = tokenize(line);
   const last = endsInsideToken(line) ? (tokens.at(-1) ?? '') : '';
   const before = line.slice(0, line.length - last.length);
@@ -49,7 +49,7 @@ function partToComplete(word: string): readonly [lead: string, part: string] {
 
 function candidates(world: World, earlier: readonly string[], last: string): readonly string[] {
   const [program] = earlier;
-  if (program === undefined) return programNames;
+  if (program === undefined) return completableProgramNames;
   const nodes = listClusterNodes(world).map(({ name }) => name);
   if (/^reg(\.exe)?$/i.test(stripQuotes(program)))
     return earlier.length === 1 ? ['query', 'add'] : registryKeys(world).map((key) => `HKLM\\${key}`);

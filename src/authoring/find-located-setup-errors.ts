@@ -40,7 +40,7 @@ interface SetupProblem {
 }
 
 /** Runs the setup steps on seed 1 and returns any failures as level errors with source locations. */
-export function checkSetupSteps(
+export function findLocatedSetupErrors(
   level: CompiledLevel,
   sources: LevelSources,
   locate: SourceLocator,
