@@ -138,7 +138,10 @@ function preloadRackRoom(
   window.clusterRoomCanvas = opened;
   run(files.phaser).then(({ startPhaserEarly }) => startPhaserEarly(), ignoreError);
   const drawings = run(files.drawings[0]);
-  drawings.then(({ openSheets }) => opened !== null && openSheets(opened.canvas), ignoreError);
+  drawings.then(
+    ({ preallocateLayerCanvases }) => opened !== null && preallocateLayerCanvases(opened.canvas),
+    ignoreError,
+  );
   Promise.all([drawings, run(level)]).then(
     // Skip devices with slots: their images depend on the installed cards, which are not known until the
     // world exists.

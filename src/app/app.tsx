@@ -16,7 +16,7 @@ import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { useLevelTitle } from './shell/level-title.ts';
 import { LoadingScreen } from './shell/loading-screen.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
-import { isCustomLevelId, parseAuthoringMode, stripAuthoringSuffix } from './store/custom-level-index.ts';
+import { isCustomLevelId, parseEditorPlayMode, stripEditorPlaySuffix } from './store/custom-level-index.ts';
 import { useStore } from './store/external-store.ts';
 
 const SettingsScreen = lazyView(
@@ -93,11 +93,11 @@ function useValidRoute(): Route {
   const route = useRoute();
   const customLevels = useStore(useServices().ownLevels);
   const isAvailable = (levelId: string): boolean => {
-    const level = customLevels[stripAuthoringSuffix(levelId)];
+    const level = customLevels[stripEditorPlaySuffix(levelId)];
     // A level with errors can still be edited, and played from within the editor.
     return (
       level?.isReady === true ||
-      (level !== undefined && (route.screen === 'editor' || parseAuthoringMode(levelId) !== null))
+      (level !== undefined && (route.screen === 'editor' || parseEditorPlayMode(levelId) !== null))
     );
   };
   const isLevelMissing = 'levelId' in route && isCustomLevelId(route.levelId) && !isAvailable(route.levelId);

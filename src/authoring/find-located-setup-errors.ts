@@ -3,9 +3,9 @@ import type {
   CompiledLevel,
   LevelError,
   LevelFileInput,
-  LevelSources,
   LevelValuePath,
   SourceLocator,
+  UncheckedLevelData,
 } from '#levels';
 import { instantiateLevel, runSetupSteps } from '#session';
 
@@ -13,7 +13,7 @@ import { instantiateLevel, runSetupSteps } from '#session';
  * Runs a level's setup steps and returns any problems. `step` is a zero-based index, or null if no single
  * step is the cause.
  */
-export function findSetupProblems(
+export function findSetupStepProblems(
   template: CompiledLevel,
   seed: number,
 ): readonly Omit<SetupProblem, 'seed'>[] {
@@ -42,11 +42,11 @@ interface SetupProblem {
 /** Runs the setup steps on seed 1 and returns any failures as level errors with source locations. */
 export function findLocatedSetupErrors(
   level: CompiledLevel,
-  sources: LevelSources,
+  sources: UncheckedLevelData,
   locate: SourceLocator,
 ): readonly LevelError[] {
   const { drawn = [] } = instantiateLevel(level, 1);
-  return findSetupProblems(level, 1).map(({ step, ...problem }) => {
+  return findSetupStepProblems(level, 1).map(({ step, ...problem }) => {
     const place: LevelValuePath =
       step === null ? ['level', 'past', 'lasts'] : findStepPath(step, sources, drawn);
     const [file, ...rest] = place;
@@ -64,7 +64,7 @@ export function findLocatedSetupErrors(
  */
 function findStepPath(
   step: number,
-  { level, presets = {} }: LevelSources,
+  { level, presets = {} }: UncheckedLevelData,
   drawn: readonly string[],
 ): LevelValuePath {
   let remaining = step;

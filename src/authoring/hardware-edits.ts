@@ -1,7 +1,7 @@
 import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { LevelFileInput } from '#levels';
-import { defaultStorageArrayDiskSizes } from './authoring-mode.ts';
+import { defaultStorageArrayDiskSizes } from './editor-play-mode.ts';
 
 /** An edit to a level file. An undefined value deletes the entry. */
 export interface LevelEdit {

@@ -1,6 +1,6 @@
-export { type AuthoringMode, authoringModes, compileForAuthoringMode } from './authoring-mode.ts';
 export { compileLevelFiles, compileParsedLevel } from './compile-level-files.ts';
 export { editYaml } from './edit-yaml.ts';
+export { compileForEditorPlayMode, type EditorPlayMode, editorPlayModes } from './editor-play-mode.ts';
 export { findSilverAndBronzeRuns, recordFaultyRun } from './faulty-runs.ts';
 export { computeHardwareEdits, type LevelEdit } from './hardware-edits.ts';
 export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
@@ -20,7 +20,7 @@ export type { YamlContentKind } from './yaml-error.ts';
 export {
   createTooManyFilesError,
   isYamlFilePath,
-  MAX_LEVEL_FILES,
+  MAX_FILES_PER_IMPORT,
   readLevelZip,
   writeLevelZip,
 } from './zip.ts';

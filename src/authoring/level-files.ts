@@ -1,6 +1,6 @@
 import { decodeText, findFileName, findSizeError, type TextFileError, yamlLimits } from '#files';
 import { err, type Result } from '#kernel';
-import type { LevelSources, SourceLocator } from '#levels';
+import type { SourceLocator, UncheckedLevelData } from '#levels';
 import { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
 
 /** Provides access to a level's files, which can be in a folder, a ZIP archive or browser storage. */
@@ -17,7 +17,7 @@ export interface LevelFileReader {
 export interface ParsedLevel {
   /** The text of each file that was read, keyed by name, such as "level.yaml" or "presets/<name>.yaml". */
   readonly texts: ReadonlyMap<string, string>;
-  readonly sources: LevelSources;
+  readonly sources: UncheckedLevelData;
   readonly locate: SourceLocator;
   readonly problems: YamlFile['problems'];
 }
@@ -86,7 +86,7 @@ export function parseLevelFiles({ names, read, displayName: shown }: LevelFileRe
   const level = parse('level', 'level.yaml');
   const presets: Record<string, unknown> = {};
   for (const name of presetNames(level)) presets[name] = parse(`preset ${name}`, `presets/${name}.yaml`);
-  const sources: LevelSources = {
+  const sources: UncheckedLevelData = {
     level,
     presets,
     solution: parse('solution', 'solution.yaml'),

@@ -2,7 +2,7 @@ import { type Document, isMap, isNode, isPair, isSeq, LineCounter, type Pair, pa
 import { findNestingError, findSizeError, yamlLimits } from '#files';
 import type { LevelError, LevelErrorCode, LevelValuePath, SourceLocation } from '#levels';
 import type { YamlContentKind, YamlError } from './yaml-error.ts';
-import { readYamlValues, yamlKeyToString } from './yaml-values.ts';
+import { extractCheckedYamlValues, yamlKeyToString } from './yaml-values.ts';
 
 /** A parsed YAML file that can map values back to source locations. */
 export interface YamlFile {
@@ -58,7 +58,9 @@ export function parseYaml(source: string, file: string, kind: YamlContentKind = 
   };
   const fatalErrors = findInvalidCharacter(text) ?? findSyntaxErrors(document, text);
   const { value, faults } =
-    fatalErrors.length > 0 ? { value: undefined, faults: fatalErrors } : readYamlValues(document, text, kind);
+    fatalErrors.length > 0
+      ? { value: undefined, faults: fatalErrors }
+      : extractCheckedYamlValues(document, text, kind);
   const isWarning = ({ code }: YamlError) => kind === 'mixed' && ambiguities.includes(code);
   const located = (list: readonly YamlError[]) =>
     list

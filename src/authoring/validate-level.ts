@@ -1,5 +1,5 @@
 import { listInvariantViolations, type Medal, type World } from '#domain';
-import type { CompiledLevel, FaultyRun, LevelWithFaultyRuns, ScriptedCommand } from '#levels';
+import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
 import {
   createSession,
   filterByVariants,
@@ -8,7 +8,7 @@ import {
   type ScriptResult,
   type Session,
 } from '#session';
-import { findSetupProblems } from './find-located-setup-errors.ts';
+import { findSetupStepProblems } from './find-located-setup-errors.ts';
 import type {
   LevelValidationOptions,
   LevelValidationResult,
@@ -130,7 +130,7 @@ function validateSetupSteps(level: CompiledLevel, seeds: number): readonly Valid
     'past.busy': 'pastBusy',
   } as const;
   for (let seed = 1; seed <= seeds && faults.length === 0; seed++)
-    for (const { step, code, params, because } of findSetupProblems(level, seed))
+    for (const { step, code, params, because } of findSetupStepProblems(level, seed))
       createReporter(faults, seed)(codes[code], { ...params, step: (step ?? 0) + 1 }, because);
   return faults;
 }
@@ -201,7 +201,7 @@ const MAX_VIOLATIONS = 20;
 function playOnce(
   level: CompiledLevel,
   seed: number,
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   onViolation: FindingReporter | null,
   onStep: FindingReporter | null = null,
 ): ScriptedSession {

@@ -69,7 +69,7 @@ function createCommaError(before: unknown, { range }: Scalar, text: string): Yam
 }
 
 /** Returns the offset of the `&name` anchor that precedes the value at `offset`. */
-export function findAnchorOffset(text: string, offset: number, name: string): number {
+export function findPrecedingAnchorOffset(text: string, offset: number, name: string): number {
   const start = text.lastIndexOf(`&${name}`, offset);
   return start === -1 ? offset : start;
 }

@@ -12,9 +12,9 @@ import {
 import { yamlLimits } from '#files';
 import type { YamlContentKind, YamlError } from './yaml-error.ts';
 import {
-  findAnchorOffset,
   findCommaSplitNumberInList,
   findCommaSplitNumberInMap,
+  findPrecedingAnchorOffset,
   findUnquotedScalarError,
 } from './yaml-pitfalls.ts';
 
@@ -22,7 +22,7 @@ import {
 const MAX_ALIASED_VALUES = 10_000;
 
 /** Converts a YAML document to plain values and collects errors and likely mistakes. */
-export function readYamlValues(
+export function extractCheckedYamlValues(
   document: Document,
   text: string,
   kind: YamlContentKind,
@@ -79,7 +79,7 @@ class ValueReader {
     return this.#all
       .filter(({ isScalar, isUsed }) => isScalar && !isUsed)
       .map(({ offset, name }) => ({
-        offset: findAnchorOffset(this.#text, offset, name),
+        offset: findPrecedingAnchorOffset(this.#text, offset, name),
         code: 'yaml.anchor',
         params: { name },
       }));

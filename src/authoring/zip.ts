@@ -4,7 +4,7 @@ import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 
 /** The maximum number of files in one import, enough for several dozen levels with five files each. */
-export const MAX_LEVEL_FILES = 500;
+export const MAX_FILES_PER_IMPORT = 500;
 
 /** Whether the path is a YAML file, excluding hidden files and macOS metadata. */
 export function isYamlFilePath(path: string): boolean {
@@ -30,7 +30,7 @@ export function readLevelZip(
         count += 1;
         const large = findSizeError(originalSize, yamlLimits);
         if (large !== null) errors.push({ file: normalizePath(path), path: '', ...large });
-        else if (count > MAX_LEVEL_FILES) errors.push(createTooManyFilesError(name));
+        else if (count > MAX_FILES_PER_IMPORT) errors.push(createTooManyFilesError(name));
         return errors.length === 0;
       },
     });
@@ -44,7 +44,14 @@ export function readLevelZip(
 
 /** Creates the error for exceeding the file limit, which usually means that the wrong folder was selected. */
 export function createTooManyFilesError(name: string): LevelError {
-  return { file: name, line: 1, column: 1, path: '', code: 'file.many', params: { limit: MAX_LEVEL_FILES } };
+  return {
+    file: name,
+    line: 1,
+    column: 1,
+    path: '',
+    code: 'file.many',
+    params: { limit: MAX_FILES_PER_IMPORT },
+  };
 }
 
 /** Creates a ZIP archive from text files keyed by path. */

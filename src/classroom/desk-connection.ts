@@ -1,5 +1,5 @@
 import type { Desk } from './desk.ts';
-import type { ConnectionState, DisconnectReason, LogAck, ServerMessage } from './messages.ts';
+import type { DeskSyncState, DisconnectReason, LogAck, ServerMessage } from './messages.ts';
 
 /** An open socket. Message delivery is not guaranteed. */
 export interface Socket {
@@ -20,7 +20,7 @@ export interface SocketHost {
 }
 
 export interface ConnectionCallbacks {
-  onState(state: ConnectionState): void;
+  onState(state: DeskSyncState): void;
   onEnded(why: DisconnectReason): void;
 }
 
@@ -53,7 +53,7 @@ export class DeskConnection {
   /** When the message that awaits acknowledgment was sent, or null if there is none. */
   private pendingSince: number | null = null;
   private lastSent = { text: '', at: 0 };
-  private state: ConnectionState = { isUp: false, waitsSince: null };
+  private state: DeskSyncState = { isUp: false, waitsSince: null };
   private isClosed = false;
   private cancelReconnect = () => {};
   private stopTicking = () => {};
@@ -141,7 +141,7 @@ export class DeskConnection {
     }
   }
 
-  private setState(change: Partial<ConnectionState>): void {
+  private setState(change: Partial<DeskSyncState>): void {
     const next = { ...this.state, ...change };
     if (next.isUp === this.state.isUp && next.waitsSince === this.state.waitsSince) return;
     this.state = next;

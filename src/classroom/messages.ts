@@ -153,7 +153,7 @@ export type ServerMessage =
 export type DisconnectReason = 'elsewhere' | 'removed' | 'unknown' | 'reload';
 
 /** A desk's connection and sync status. */
-export interface ConnectionState {
+export interface DeskSyncState {
   readonly isUp: boolean;
   /** The wall-clock time in ms since which log entries have been pending, or null if all are synced. */
   readonly waitsSince: number | null;

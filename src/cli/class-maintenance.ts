@@ -1,5 +1,5 @@
 import { ClassStore, createBackup, type Database, InstructorAccount, restoreBackup } from '#server';
-import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
+import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
 import { exitCodes, type Output } from './output.ts';
 
 /** Runs a task, closes the database and prints the task's message. */
@@ -9,7 +9,7 @@ function runTask(
   output: Output,
   task: (database: Database) => Promise<string>,
 ): Promise<number> {
-  return withStorage(options, access, output, async (database) => {
+  return openDatabaseAndRun(options, access, output, async (database) => {
     const message = await task(database);
     await database.close();
     output.line(message);

@@ -15,7 +15,7 @@ export const dataFolderOf = ({ data }: StorageOptions): string =>
  * Opens the database for `work`, which must close it unless it throws. Storage errors are reported in one
  * line.
  */
-export async function withStorage(
+export async function openDatabaseAndRun(
   options: StorageOptions,
   access: 'exclusive' | 'shared',
   output: Output,

@@ -11,7 +11,7 @@ import {
   ltiStartupText,
   VerifierProcess,
 } from '#server';
-import { dataFolderOf, type StorageOptions, withStorage } from './class-storage.ts';
+import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
 import { createCustomLevelSource } from './custom-levels.ts';
 import { createClassroomStaticHandler } from './game-server.ts';
 import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
@@ -106,7 +106,7 @@ function signInText({ password }: ClassServer): string {
 export async function serveClass(options: ClassCommandOptions, output: Output): Promise<number> {
   const { port, host = ALL_INTERFACES, trustProxy, logLevel } = options;
   const folder = dataFolderOf(options);
-  return withStorage(options, 'exclusive', output, async (database) => {
+  return openDatabaseAndRun(options, 'exclusive', output, async (database) => {
     const lti = readLtiFile(folder, output);
     if (!lti.ok) return database.close().then(() => lti.error);
     const custom = createCustomLevelSource(folder, output);

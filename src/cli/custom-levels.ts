@@ -6,7 +6,7 @@ import { loadLevel } from './load-level.ts';
 import { type Output, reportLevelErrors } from './output.ts';
 
 /** The level folders in a data folder, by folder name. */
-export function customLevelFolders(dataFolder: string): ReadonlyMap<string, string> {
+export function customLevelFoldersByName(dataFolder: string): ReadonlyMap<string, string> {
   const root = joinIgnoringCase(dataFolder, 'levels');
   const folders = listFolderEntries(root).map((name) => [name, join(root, name)] as const);
   return new Map(
@@ -19,9 +19,9 @@ export function customLevelFolders(dataFolder: string): ReadonlyMap<string, stri
  */
 export function createCustomLevelSource(dataFolder: string, output: Output) {
   return {
-    ids: () => [...customLevelFolders(dataFolder).keys()],
+    ids: () => [...customLevelFoldersByName(dataFolder).keys()],
     load(id: string): CompiledLevel | null {
-      const folder = customLevelFolders(dataFolder).get(id);
+      const folder = customLevelFoldersByName(dataFolder).get(id);
       if (folder === undefined) return null;
       const level = loadLevel(folder);
       if (level.ok) return level.value;

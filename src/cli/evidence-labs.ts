@@ -1,13 +1,13 @@
-import type { ExamEvidence, ExamTask, LabReport } from '#exam';
+import type { ExamEvidence, ExamTask, GradableRunReport } from '#exam';
 import { findPlayedLevel, openAnySave, replayRun } from '#released';
 import { listRunSegments, type SaveFile, type SaveFileV1, saveToRecordedRun } from '#session';
-import { customLevelFolders } from './custom-levels.ts';
+import { customLevelFoldersByName } from './custom-levels.ts';
 import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 
 export interface ReplayedEvidenceLab {
   readonly id: string;
   /** Null if the save is not a valid run of this task. */
-  readonly report: LabReport | null;
+  readonly report: GradableRunReport | null;
   readonly notes: readonly string[];
 }
 
@@ -59,7 +59,7 @@ export async function replayEvidenceLab(
 function playedLevel(save: SaveFile, folder: string | undefined) {
   const isBuiltIn = folder === undefined || listBuiltInLevelIds().includes(save.levelId);
   const current = loadLevel(
-    isBuiltIn ? save.levelId : (customLevelFolders(folder).get(save.levelId) ?? save.levelId),
+    isBuiltIn ? save.levelId : (customLevelFoldersByName(folder).get(save.levelId) ?? save.levelId),
   );
   return findPlayedLevel(current.ok ? current.value : null, save, saveToRecordedRun(save));
 }

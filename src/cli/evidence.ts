@@ -15,7 +15,7 @@ import { findArchivedQuestionBank } from '#released';
 import { checkEvidenceSignature, resolvePublicKey } from './check-signature.ts';
 import { replayEvidenceLab } from './evidence-labs.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
-import { readCustomQuestionBank, selectQuestionBank } from './questions/custom-content.ts';
+import { readCustomQuestionBank, selectBankForExam } from './questions/custom-content.ts';
 import { readQuestionBank } from './questions/read-question-bank.ts';
 import { readJsonFileAsText } from './text-file.ts';
 
@@ -41,7 +41,7 @@ export async function runEvidenceCommand(
   const builtIn = readQuestionBank();
   const custom = folder === undefined ? null : readCustomQuestionBank(builtIn, folder);
   if (custom?.ok === false) return reportLevelErrors(output, custom.error);
-  const current = selectQuestionBank(evidenceFile.exam.id, builtIn, custom?.value ?? null);
+  const current = selectBankForExam(evidenceFile.exam.id, builtIn, custom?.value ?? null);
   const matches = (bank: QuestionBank) => canRegradeWithBank(evidenceFile, bank);
   const original = matches(current) ? current : await findArchivedQuestionBank(matches);
   const questionBank = original ?? current;

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { findFileName, isYamlName, normalizeFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
-import { fileError } from './text-file.ts';
+import { createWholeFileError } from './text-file.ts';
 
 /** Returns a folder's sorted entries, or an error if it is unreadable. A missing folder counts as empty. */
 function listFolder(folder: string): Result<readonly string[], LevelError> {
@@ -11,7 +11,9 @@ function listFolder(folder: string): Result<readonly string[], LevelError> {
     return ok(readdirSync(folder).sort());
   } catch (error) {
     const { code = '' } = error as NodeJS.ErrnoException;
-    return code === 'ENOENT' ? ok([]) : err(fileError(folder, 'file.unreadable', { detail: code }));
+    return code === 'ENOENT'
+      ? ok([])
+      : err(createWholeFileError(folder, 'file.unreadable', { detail: code }));
   }
 }
 
@@ -49,6 +51,6 @@ export function findMisnamedFileErrors(
   return names.value.flatMap((name) => {
     const meant = name.replace(/\.txt$/i, '');
     const isSkipped = isWanted(normalizeFileName(meant)) && findFileName(names.value, meant) === undefined;
-    return isSkipped ? [fileError(join(folder, name), 'file.extension', { meant })] : [];
+    return isSkipped ? [createWholeFileError(join(folder, name), 'file.extension', { meant })] : [];
   });
 }

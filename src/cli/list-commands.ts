@@ -1,7 +1,7 @@
 import { commandNameKey } from '#content';
 import { type CommandType, commandSpecs } from '#domain';
 import { translateEnglish } from '#i18n/english';
-import { describeSchemaFields } from '#levels';
+import { listSchemaFields } from '#levels';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 
 /** Runs `sim commands`, which lists every command, its fields and where to find it in the interface. */
@@ -13,7 +13,7 @@ export function printCommandReference({ json }: JsonOption, output: Output): num
       title: translateEnglish(commandNameKey(type), {}),
       place: spec.place,
       prompt: spec.prompt ?? null,
-      fields: describeSchemaFields(spec.schema()),
+      fields: listSchemaFields(spec.schema()),
     };
   });
   if (json) {

@@ -5,11 +5,11 @@ import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
+  type CompiledScriptStep,
   compileSteps,
   LevelErrorCollector,
   type LevelValuePath,
   parseWithSchema,
-  type ScriptedCommand,
   scriptSchema,
 } from '#levels';
 import {
@@ -87,13 +87,13 @@ export function reportLoadError(output: Output, error: LoadError): number {
 function chooseScript(
   level: CompiledLevel,
   options: PlayOptions,
-): Result<readonly ScriptedCommand[], LoadError> {
+): Result<readonly CompiledScriptStep[], LoadError> {
   if (options.solution) return ok(level.reference);
   return options.commands === undefined ? ok([]) : readScript(options.commands);
 }
 
 /** Reads a command file, either in `solution.yaml` format or as a plain list of steps or commands. */
-function readScript(path: string): Result<readonly ScriptedCommand[], LoadError> {
+function readScript(path: string): Result<readonly CompiledScriptStep[], LoadError> {
   if (!existsSync(path) || !statSync(path).isFile()) {
     const remedy = 'Specify a YAML file in the same format as solution.yaml.';
     return err({
@@ -132,7 +132,7 @@ function toJson(session: Session, report: ScoreReport & { readonly spared: Count
 /** Returns the rejections for steps that were still pending when the run ended. */
 function rejectRemainingSteps(
   session: Session,
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   run: ScriptResult,
 ): ScriptResult['refused'] {
   if (session.frame().world.goal.outcome === 'running') return [];

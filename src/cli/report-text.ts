@@ -1,4 +1,4 @@
-import { describeEvent, downtimeKindMessageKey, getFaultEndMessageParams } from '#content';
+import { describeDomainEvent, downtimeKindMessageKey, getFaultEndMessageParams } from '#content';
 import { type DomainEvent, eventsSinceRunStart, type ScoreReport } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import type { LevelText } from '#levels';
@@ -67,7 +67,7 @@ export function formatTimelineLines(
   return eventsSinceRunStart(events)
     .filter((event) => event.severity !== 'debug')
     .map((event) => {
-      const text = describeEvent(
+      const text = describeDomainEvent(
         event,
         translateEnglish,
         event.type === 'objective.met'

@@ -26,7 +26,7 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
       if (content === undefined && version === true) return invocation.output.line(programVersion);
       if (content === undefined) command.error("error: missing required argument 'content'");
       if (version === true) command.error("error: option '--version' requires 1.2 or 2004");
-      const { writeScormPackage } = await import('./scorm.ts');
-      invocation.exitCode = writeScormPackage(content, { ...options, version }, invocation.output);
+      const { runScormCommand } = await import('./scorm.ts');
+      invocation.exitCode = runScormCommand(content, { ...options, version }, invocation.output);
     });
 }

@@ -29,7 +29,7 @@ interface Content {
 }
 
 /** Runs `scorm`, which packages a level, an exam or the whole course. */
-export function writeScormPackage(name: string, options: ScormOptions, output: Output): number {
+export function runScormCommand(name: string, options: ScormOptions, output: Output): number {
   const content = findContentByName(name);
   if (!content.ok) return reportUsageError(output, content.error);
   const { version, language } = options;

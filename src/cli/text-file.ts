@@ -19,7 +19,11 @@ export function readTextFile(
 }
 
 /** An error that concerns a whole file or folder. */
-export function fileError(path: string, code: LevelError['code'], params: LevelError['params']): LevelError {
+export function createWholeFileError(
+  path: string,
+  code: LevelError['code'],
+  params: LevelError['params'],
+): LevelError {
   return { file: displayPath(path), line: 1, column: 1, path: '', code, params };
 }
 

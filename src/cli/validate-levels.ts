@@ -1,5 +1,5 @@
 import { defaultValidationOptions, validateLevel } from '#authoring';
-import { describeValidationFinding } from '#content';
+import { describeLevelValidationFinding } from '#content';
 import { translateEnglish } from '#i18n/english';
 import type { CompiledLevel } from '#levels';
 import { instantiateLevel } from '#session';
@@ -45,7 +45,8 @@ function validateAndReport(name: string, seeds: number, output: Output): number 
       `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
     );
   } else output.error(`${name}: Validation failed.`);
-  for (const error of faults) output.error(`  ${describeValidationFinding(error, translateEnglish)}`);
-  for (const remark of remarks) output.line(`  Note: ${describeValidationFinding(remark, translateEnglish)}`);
+  for (const error of faults) output.error(`  ${describeLevelValidationFinding(error, translateEnglish)}`);
+  for (const remark of remarks)
+    output.line(`  Note: ${describeLevelValidationFinding(remark, translateEnglish)}`);
   return isValid ? exitCodes.ok : exitCodes.notWon;
 }

@@ -2,4 +2,4 @@ export { ReadOnlyClusterAdministrator } from './cluster-administrator/read-only-
 export { preloadConsoles } from './consoles.ts';
 export { setInitialConsole } from './desktop/desktop-store.ts';
 export { KvmSwitch, type KvmSwitchProps } from './desktop/server-desktop.tsx';
-export type { HelpTopic } from './shared/help.ts';
+export type { HelpTopicRef } from './shared/help.ts';

@@ -59,7 +59,7 @@ export function toCanonicalAccountName(typed: string, translate: Translate): str
 }
 
 /** Localizes the administrator group names in the data of an event or rejection reason. */
-export function localizeAdminGroupParams<T extends Readonly<Record<string, string | number | boolean>>>(
+export function localizeBuiltInGroupParams<T extends Readonly<Record<string, string | number | boolean>>>(
   data: T,
   translate: Translate,
 ): T {

@@ -34,7 +34,7 @@ export function describeLevelError(
 }
 
 /** Localizes a level validation finding and identifies the run in which it occurred. */
-export function describeValidationFinding(
+export function describeLevelValidationFinding(
   finding: {
     readonly code: string;
     readonly params: Readonly<Record<string, string | number>>;

@@ -8,7 +8,7 @@ import { localizeEnumValue, localizeParams } from './values.ts';
 const complete: AssertTranslated<DomainEventType, TranslationKeyOf<'events', 'line'>> = true;
 
 /** Returns the translation key for an event's timeline entry. */
-export function eventMessageKey(type: DomainEventType): `events:line.${DomainEventType}` {
+export function timelineMessageKey(type: DomainEventType): `events:line.${DomainEventType}` {
   return complete && `events:line.${type}`;
 }
 
@@ -16,12 +16,12 @@ export function eventMessageKey(type: DomainEventType): `events:line.${DomainEve
  * Formats an event for the timeline. `overrides` replaces individual parameters, such as an ID with its
  * title.
  */
-export function describeEvent(
+export function describeDomainEvent(
   event: DomainEvent,
   translate: Translate,
   overrides: Readonly<Record<string, string>> = {},
 ): string {
-  const line = translate(eventMessageKey(event.type), {
+  const line = translate(timelineMessageKey(event.type), {
     ...localizeEventParams(event, translate),
     ...overrides,
   });

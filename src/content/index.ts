@@ -1,5 +1,5 @@
 export {
-  localizeAdminGroupParams,
+  localizeBuiltInGroupParams,
   localizeBuiltInName,
   localizeWindowsPath,
   toCanonicalAccountName,
@@ -14,15 +14,15 @@ export {
 export { commandNameKey, describeCommand } from './command-text.ts';
 export {
   describeLevelError,
+  describeLevelValidationFinding,
   describeSaveFileError,
-  describeValidationFinding,
   type LevelErrorText,
 } from './error-text.ts';
 export {
-  describeEvent,
-  eventMessageKey,
+  describeDomainEvent,
   getFaultEndMessageParams,
   localizeEventParams,
+  timelineMessageKey,
 } from './event-text.ts';
 export { formatJobName } from './job-text.ts';
 export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts';
@@ -31,10 +31,10 @@ export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './re
 export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
 export {
-  type EventReferenceId,
   explainWindowsEvent,
-  findEventReferenceId,
+  findWindowsEventFactId,
   listEventsInReferenceEntry,
   type ReferencedEvent,
+  type WindowsEventFactId,
 } from './windows-event-reference.ts';
 export { describeWindowsEvent, type WindowsEventText } from './windows-event-text.ts';

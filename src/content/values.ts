@@ -14,7 +14,7 @@ import type {
   WindowsEdition,
 } from '#domain';
 import type { Translate } from '#i18n';
-import { localizeAdminGroupParams } from './built-in-names.ts';
+import { localizeBuiltInGroupParams } from './built-in-names.ts';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 import { localizePortIds } from './port-label.ts';
 
@@ -144,7 +144,7 @@ export function localizeParams(
 ): Record<string, string | number> {
   const shown: Record<string, string | number> = {};
   for (const [field, value] of Object.entries(
-    localizeAdminGroupParams(localizePortIds(data, translate), translate),
+    localizeBuiltInGroupParams(localizePortIds(data, translate), translate),
   )) {
     const section = sectionByField[field];
     if (typeof value === 'boolean') shown[field] = String(value);

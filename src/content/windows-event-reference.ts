@@ -1,11 +1,14 @@
-import type { WindowsEventKey } from '#domain';
+import type { WindowsEventSourceAndId } from '#domain';
 import type { Translate } from '#i18n';
 import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
 
 /** The fact ID of an entry in the Windows event reference. */
-export type EventReferenceId = `V-${number}`;
+export type WindowsEventFactId = `V-${number}`;
 
-const complete: AssertTranslated<WindowsEventKey, TranslationKeyOf<'event-reference', 'meaning'>> = true;
+const complete: AssertTranslated<
+  WindowsEventSourceAndId,
+  TranslationKeyOf<'event-reference', 'meaning'>
+> = true;
 
 /** Maps each event to its reference entry, or to null if it needs none. Several events can share an entry. */
 const referenceIds = {
@@ -97,24 +100,24 @@ const referenceIds = {
   'SceCli 1704': null,
   'EventLog 6013': null,
   'Userenv 1517': null,
-} satisfies Record<WindowsEventKey, EventReferenceId | null>;
+} satisfies Record<WindowsEventSourceAndId, WindowsEventFactId | null>;
 
 /** A Windows event that is listed in the reference. */
 export interface ReferencedEvent {
-  readonly key: WindowsEventKey;
+  readonly key: WindowsEventSourceAndId;
   readonly source: string;
   readonly eventId: number;
 }
 
 /** Returns the ID of an event's reference entry, or null if there is none. */
-export function findEventReferenceId(source: string, eventId: number): EventReferenceId | null {
+export function findWindowsEventFactId(source: string, eventId: number): WindowsEventFactId | null {
   const key = `${source} ${eventId}`;
   return isKnown(key) ? referenceIds[key] : null;
 }
 
 /** Returns the events in a reference entry, sorted by event ID. */
-export function listEventsInReferenceEntry(id: EventReferenceId): readonly ReferencedEvent[] {
-  return (Object.keys(referenceIds) as WindowsEventKey[])
+export function listEventsInReferenceEntry(id: WindowsEventFactId): readonly ReferencedEvent[] {
+  return (Object.keys(referenceIds) as WindowsEventSourceAndId[])
     .filter((key) => referenceIds[key] === id)
     .map((key) => {
       const at = key.lastIndexOf(' ');
@@ -129,6 +132,6 @@ export function explainWindowsEvent(source: string, eventId: number, translate: 
   return complete && isKnown(key) ? translate(`event-reference:meaning.${key}`, {}) : '';
 }
 
-function isKnown(key: string): key is WindowsEventKey {
+function isKnown(key: string): key is WindowsEventSourceAndId {
   return Object.hasOwn(referenceIds, key);
 }

@@ -15,7 +15,7 @@ export {
   /** @deprecated */
   getClientUserCounts as clientService,
   /** @deprecated */
-  getIntervalWeightedUsers as countedIn,
+  getLossWeightedUserCount as countedIn,
   /** @deprecated */
   hasMailServiceStarted as hasServed,
   /** @deprecated */
@@ -48,7 +48,7 @@ export {
   /** @deprecated */
   findSystemAttendant as attendantOf,
   /** @deprecated */
-  listEvssWithResources as builtServers,
+  listNonOrphanedEvss as builtServers,
 } from './exchange/exchange-resources.ts';
 export {
   /** @deprecated */
@@ -72,9 +72,9 @@ export {
 } from './exchange/exchange-servers.ts';
 export { /** @deprecated */ mailServiceState as mailState } from './exchange/mail-state.ts';
 export {
+  findProtocolService as serviceBehind,
   isResourceServiceDisabled as isServiceDisabled,
   /** @deprecated */ pop3AndImap4Services as protocolServices,
-  serviceForResourceType as serviceBehind,
 } from './exchange/protocol-services.ts';
 export {
   /** @deprecated */
@@ -85,8 +85,6 @@ export {
   findEvsHoldingRole as roleHolder,
   hasLastPublicStoreInAdminGroup as isLastPublicStore,
   /** @deprecated */
-  hasRoutingGroupConnector as hasConnector,
-  /** @deprecated */
   hasServerRole as hasRole,
   /** @deprecated */
   isRoutingGroupRole as isOfRoutingGroup,
@@ -94,6 +92,8 @@ export {
   listRoleTransferCandidates as successorsOf,
   /** @deprecated */
   listStoresUsingPublicStore as usersOfPublicStore,
+  /** @deprecated */
+  routingGroupHasConnector as hasConnector,
 } from './exchange/server-roles.ts';
 export {
   /** @deprecated */
@@ -139,6 +139,8 @@ export {
   /** @deprecated */
   findNodeLicense as licenceOf,
   /** @deprecated */
+  findStoresByName as storesCalled,
+  /** @deprecated */
   hostsDesignatedEvs as hasDesignatedServer,
   /** @deprecated */
   listEvssOnNode as activeServers,
@@ -146,13 +148,11 @@ export {
   listIgnoredEvsNames as ignoredServers,
   /** @deprecated */
   listJobStoreNames as storesOfJob,
-  /** @deprecated */
-  resolveStoreNames as storesCalled,
 } from './goexchange/agents.ts';
 export {
   /** @deprecated */ buildMaintenanceSchedule as maintenancePlanOf,
 } from './goexchange/commands/plan-maintenance-job.ts';
-export { /** @deprecated */ predictMaintenanceResult as prospect } from './goexchange/readiness.ts';
+export { /** @deprecated */ predictMaintenanceRunStatus as prospect } from './goexchange/readiness.ts';
 export {
   /** @deprecated */
   computePhaseEndTimes as maintenancePhases,

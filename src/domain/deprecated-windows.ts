@@ -55,7 +55,10 @@ export {
   /** @deprecated */
   listJobsByKind as jobsOf,
 } from './windows/computers.ts';
-export { /** @deprecated */ cableStatusAtPort as lineState } from './windows/device-status.ts';
+export {
+  /** @deprecated */ cableStatusAtPort as lineState,
+  deviceOperatingStatus as deviceStatus,
+} from './windows/device-status.ts';
 export { /** @deprecated */ supportsClustering as canCluster } from './windows/editions.ts';
 export {
   /** @deprecated */
@@ -120,15 +123,16 @@ export {
   domainPrincipalExists as isPrincipal,
   /** @deprecated */
   hasUserRight as hasRight,
+  isLocalAccountName as isLocalUser,
   /** @deprecated */
   isServiceAccountLocalAdmin as serviceIsAdministrator,
   /** @deprecated */
   listUserRightHolders as holdersOfRight,
-  /** @deprecated */
-  localAdministratorName as localAdministrator,
   missingClusterServiceRights as missingServiceRights,
   /** @deprecated */
   normalizePrincipalName as principalName,
+  /** @deprecated */
+  qualifiedLocalAdminName as localAdministrator,
   /** @deprecated */
   qualifiedUserName as qualifiedName,
   /** @deprecated */
@@ -155,5 +159,5 @@ export {
   /** @deprecated */
   findDiskContainingPath as diskOfPath,
   /** @deprecated */
-  volumeDisplayName as volumeName,
+  volumeAccessPath as volumeName,
 } from './windows/volumes.ts';

@@ -61,8 +61,11 @@ export {
   /** @deprecated */
   listClusterNodes as members,
 } from './cluster/members.ts';
-export { /** @deprecated */ listMissingHardware as missingParts } from './cluster/missing-hardware.ts';
-export { /** @deprecated */ getActiveNetworkName as networkNameOf } from './cluster/network-names.ts';
+export { /** @deprecated */ listMissingClusterHardware as missingParts } from './cluster/missing-hardware.ts';
+export {
+  /** @deprecated */ activeClusterName as clusterNetworkName,
+  getActiveNetworkName as networkNameOf,
+} from './cluster/network-names.ts';
 export {
   /** @deprecated */ findMissingRequirement as missingPart,
 } from './cluster/resources/completeness.ts';
@@ -159,14 +162,15 @@ export { /** @deprecated */ CopyOnWriteTables as OwnTables } from './core/tx.ts'
 export { /** @deprecated */ isCommandAllowedForActor as mayGive } from './engine/command-specs.ts';
 export { /** @deprecated */ createBaseWorld as bareWorld } from './engine/create-world.ts';
 export { /** @deprecated */ advanceWorldTo as drainUntil } from './engine/engine.ts';
-export { /** @deprecated */ currentMigrationTarget as currentRules } from './engine/migrations.ts';
+export { /** @deprecated */ currentRulesMigrationPlan as currentRules } from './engine/migrations.ts';
 export { /** @deprecated */ addSourceComputerToCommand as atDesk } from './engine/source-computer.ts';
 export { /** @deprecated */ validateCommand as queryCommand } from './engine/validate-command.ts';
+export { /** @deprecated */ maintenanceScriptIds as maintenanceScripts } from './goexchange/scripts.ts';
 export {
   /** @deprecated */
   getPortSegmentId as lanSegment,
   /** @deprecated */
-  listLivePowerFeeds as powerFeeds,
+  listLiveFeedsForDevice as powerFeeds,
   /** @deprecated */
   portLinkState as portLink,
 } from './hardware/devices.ts';

@@ -32,10 +32,10 @@ export {
 export { beginRun, createBaseWorld, createWorld } from './engine/create-world.ts';
 export { advanceWorldTo, executeCommand, nextEventAt, simVersion } from './engine/engine.ts';
 export {
-  currentMigrationTarget,
-  type MigrationTarget,
+  currentRulesMigrationPlan,
   migrateWorld,
   type OldWorld,
+  type RulesMigrationPlan,
 } from './engine/migrations.ts';
 export { validateCommand } from './engine/validate-command.ts';
 export type * from './engine/world-setup.ts';

@@ -26,7 +26,7 @@ export * from './exchange/server-roles.ts';
 export * from './exchange/stores.ts';
 export * from './goexchange/agents.ts';
 export { buildMaintenanceSchedule } from './goexchange/commands/plan-maintenance-job.ts';
-export { predictMaintenanceResult } from './goexchange/readiness.ts';
+export { predictMaintenanceRunStatus } from './goexchange/readiness.ts';
 export * from './goexchange/scripts.ts';
 export * from './hardware/devices.ts';
 export * from './hardware/fibre-channel-loops.ts';

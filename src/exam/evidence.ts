@@ -3,7 +3,7 @@ import { hashOf, serializeCanonical } from '#kernel';
 import { createExamAttempt } from './draw-tasks.ts';
 import { type ExamAttempt, type ExamTask, examAttemptSchema } from './exam-attempt.ts';
 import { type Exam, getTimeLimitMs } from './exam-schema.ts';
-import { type ExamResult, gradeExam, type LabReport } from './grading.ts';
+import { type ExamResult, type GradableRunReport, gradeExam } from './grading.ts';
 import type { QuestionBank } from './question-bank.ts';
 import type { ExamQuestion } from './question-schema.ts';
 
@@ -139,7 +139,7 @@ export interface ExamEvidenceMismatch {
 }
 
 /** The report for each replayed lab, or null if the save is not a valid run of that task. */
-export type ReplayedLabReports = ReadonlyMap<string, LabReport | null>;
+export type ReplayedLabReports = ReadonlyMap<string, GradableRunReport | null>;
 
 /**
  * Regrades the exam and lists every discrepancy. `labs` holds the results of replaying the saves in the

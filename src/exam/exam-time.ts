@@ -36,17 +36,17 @@ export function advanceTimerAndApplyAction(
 }
 
 /** The number of attempts remaining. If it is 0, `againAt` is when the next attempt becomes available. */
-export interface AttemptAllowance {
+export interface RemainingAttempts {
   readonly left: number;
   readonly againAt: number | null;
 }
 
 /** Returns how many attempts remain, given the wall-clock start times of earlier attempts. */
-export function getAttemptAllowance(
+export function getRemainingAttempts(
   { attempts: { count, waitHours } }: Pick<Exam, 'attempts'>,
   startTimes: readonly number[],
   now: number,
-): AttemptAllowance {
+): RemainingAttempts {
   const waitMs = waitHours * 3_600_000;
   const recent = clampStartTimes(startTimes, now)
     .filter((at) => now - at < waitMs)

@@ -25,7 +25,7 @@ export interface ObjectiveResult {
 }
 
 /** The parts of a run's report that grading uses. */
-export interface LabReport {
+export interface GradableRunReport {
   readonly medal: 'none' | 'bronze' | 'silver' | 'gold';
   readonly objectives: readonly { readonly metAtMs: number | null }[];
 }
@@ -35,7 +35,7 @@ const grades = { bronze: 70, silver: 85, gold: 100 } as const;
 const MAX_GRADE_WITHOUT_MEDAL = 69;
 
 /** Returns a run's grade from 0 to 100. A null report means that it was not attempted. */
-export function gradeRun(report: LabReport | null): number {
+export function gradeRun(report: GradableRunReport | null): number {
   if (report === null) return 0;
   if (report.medal !== 'none') return grades[report.medal];
   const met = report.objectives.filter(({ metAtMs }) => metAtMs !== null).length;
@@ -52,7 +52,7 @@ export function gradeExam(
   exam: Pick<Exam, 'pass' | 'roomWorth' | 'tasks'>,
   { tasks }: Pick<ExamAttempt, 'tasks'>,
   { items }: Pick<QuestionBank, 'items'>,
-  reports: ReadonlyMap<string, LabReport>,
+  reports: ReadonlyMap<string, GradableRunReport>,
   withdrawn: readonly string[] = [],
 ): ExamResult {
   const known = new Map(items.map((item) => [item.id, item]));

@@ -5,7 +5,7 @@ export * from './exam-attempt.ts';
 export * from './exam-schema.ts';
 export * from './exam-time.ts';
 export * from './grading.ts';
-export { getCandidateState, sortCandidatesByUrgency } from './hosted/candidate-state.ts';
+export { getCandidateStatus, sortCandidatesByUrgency } from './hosted/candidate-state.ts';
 export * from './hosted/hosted-time.ts';
 export type * from './hosted/hosted-types.ts';
 export * from './hosted/mask-question.ts';

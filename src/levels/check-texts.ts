@@ -1,4 +1,4 @@
-import type { LevelSources, ScriptedMistake } from './compiled-level.ts';
+import type { ScriptedMistake, UncheckedLevelData } from './compiled-level.ts';
 import type { LevelErrorCollector } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
@@ -16,7 +16,7 @@ const HINT_STAGES = 3;
  * match the level's objectives, variants or faults.
  */
 export function parseLevelTextsOrReport(
-  sources: LevelSources,
+  sources: UncheckedLevelData,
   level: LevelFile,
   errors: LevelErrorCollector,
 ): Readonly<Record<string, LevelText>> {

@@ -13,8 +13,8 @@ import { err, ok, type Result } from '#kernel';
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileFaultyRuns, compileSteps } from './compile-script.ts';
-import { compileColleagueActions, compileVariants, toScheduledFault } from './compile-variants.ts';
-import type { LevelSetupSteps, LevelSources, LevelWithFaultyRuns } from './compiled-level.ts';
+import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
+import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
 import { consoleIds } from './console-ids.ts';
 import { cardModels, deviceModels, findDeviceModel } from './device-models.ts';
 import { type LevelError, LevelErrorCollector, type SourceLocator } from './level-error.ts';
@@ -30,7 +30,7 @@ import { checkScriptReferences } from './variants.ts';
  * Checks and compiles a level's files. Returns either a complete level or all errors, never a partial level.
  */
 export function compileLevel(
-  sources: LevelSources,
+  sources: UncheckedLevelData,
   locate: SourceLocator,
 ): Result<LevelWithFaultyRuns, readonly LevelError[]> {
   const errors = new LevelErrorCollector(locate);
@@ -48,7 +48,7 @@ export function compileLevel(
   const texts = parseLevelTextsOrReport(sources, level, errors);
   const reference = compileSteps(solution.steps, ['solution', 'steps'], errors);
   const past = compileSetupSteps(level, sources, errors);
-  const twists = compileVariants(level, errors);
+  const twists = compileVariantPools(level, errors);
   const faultyRuns = compileFaultyRuns(blunders, reference, objectives, errors);
   const colleagues = compileColleagueActions(level.colleagues, ['level'], errors);
   const tempting = faultyRuns
@@ -86,7 +86,7 @@ export function compileLevel(
 /** Compiles the preset steps, followed by the level's own. Errors in a preset point to the preset's file. */
 function compileSetupSteps(
   { past }: LevelFile,
-  sources: LevelSources,
+  sources: UncheckedLevelData,
   errors: LevelErrorCollector,
 ): LevelSetupSteps | null {
   if (past === undefined) return null;

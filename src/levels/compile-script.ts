@@ -1,6 +1,6 @@
 import { type Command, parseCommand } from '#domain';
 import { findClosestMatch } from '#kernel';
-import type { FaultyRun, ScriptedCommand } from './compiled-level.ts';
+import type { CompiledScriptStep, FaultyRun } from './compiled-level.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import type { FaultyRunsFile, ScriptFile } from './script-schema.ts';
 import { durationToMs } from './units.ts';
@@ -12,8 +12,8 @@ export function compileSteps(
   steps: Steps,
   base: LevelValuePath,
   errors: LevelErrorCollector,
-): readonly ScriptedCommand[] {
-  const compiled: ScriptedCommand[] = [];
+): readonly CompiledScriptStep[] {
+  const compiled: CompiledScriptStep[] = [];
   for (const [index, step] of steps.entries()) {
     const command = parseCommandOrReport(step.do, [...base, index, 'do'], errors);
     if (command === null) continue;
@@ -47,7 +47,7 @@ export function parseCommandOrReport(
 /** Builds the script for each faulty run by modifying the reference solution. */
 export function compileFaultyRuns(
   file: FaultyRunsFile,
-  solution: readonly ScriptedCommand[],
+  solution: readonly CompiledScriptStep[],
   objectives: readonly string[],
   errors: LevelErrorCollector,
 ): readonly FaultyRun[] {
@@ -93,10 +93,10 @@ export function reportIfUnknownName(
 
 /** Removes and inserts solution steps. If several steps share a name, insertions follow the last one. */
 function applyScriptEdits(
-  solution: readonly ScriptedCommand[],
+  solution: readonly CompiledScriptStep[],
   leaveOut: readonly string[],
-  inserts: readonly { readonly after: string; readonly steps: readonly ScriptedCommand[] }[],
-): readonly ScriptedCommand[] {
+  inserts: readonly { readonly after: string; readonly steps: readonly CompiledScriptStep[] }[],
+): readonly CompiledScriptStep[] {
   const script = inserts.filter((insert) => insert.after === 'start').flatMap((insert) => insert.steps);
   for (const [index, step] of solution.entries()) {
     if (!leaveOut.includes(step.name)) script.push(step);

@@ -15,7 +15,7 @@ export interface CompiledLevel {
   readonly horizonMs: number;
   /** The available consoles, in menu order. */
   readonly tools: readonly ConsoleId[];
-  readonly objectives: readonly LevelObjective[];
+  readonly objectives: readonly ObjectiveDisplayData[];
   readonly certification: readonly string[];
   /** Marks a skills test, which disables undo and the coach. */
   readonly isTest?: true;
@@ -26,7 +26,7 @@ export interface CompiledLevel {
   readonly coach?: 'on' | 'offered';
   /** How much the "At risk" indicator reports. Defaults to full monitoring. */
   readonly monitoring?: RiskReportingMode;
-  readonly reference: readonly ScriptedCommand[];
+  readonly reference: readonly CompiledScriptStep[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
   readonly tempting?: readonly ScriptedMistake[];
   /** The setup steps that run before time 0, or null if there are none. */
@@ -42,7 +42,7 @@ export interface CompiledLevel {
 }
 
 /** Display data for an objective. Its completion condition is in the level's `setup`. */
-export interface LevelObjective {
+export interface ObjectiveDisplayData {
   readonly id: string;
   /** The number of hints. */
   readonly hints: number;
@@ -58,7 +58,7 @@ export interface ObjectiveStep {
 
 /** Commands that run before the level starts, beginning at time `-lengthMs`. */
 export interface LevelSetupSteps {
-  readonly steps: readonly ScriptedCommand[];
+  readonly steps: readonly CompiledScriptStep[];
   readonly lengthMs: number;
 }
 
@@ -71,7 +71,7 @@ export interface VariantPool {
 /** A version of a level that the seed can select. It adds setup steps, faults or colleague actions. */
 export interface LevelVariant extends Pick<WorldSetup, 'faults' | 'colleagues'> {
   readonly id: string;
-  readonly past: readonly ScriptedCommand[];
+  readonly past: readonly CompiledScriptStep[];
 }
 
 /** A compiled level including its faulty runs, which are used for validation and not sent to the browser. */
@@ -80,7 +80,7 @@ export interface LevelWithFaultyRuns extends CompiledLevel {
 }
 
 /** A script step. Its command is submitted as soon as its wait conditions are met. */
-export interface ScriptedCommand {
+export interface CompiledScriptStep {
   /** The name that faulty runs use to refer to this step. Empty if the step is unnamed. */
   readonly name: string;
   /** Limits the step to runs with this variant. */
@@ -105,7 +105,7 @@ export interface ScriptedMistake {
   readonly id: string;
   /** The variant to which this mistake applies. */
   readonly for?: string;
-  readonly script: readonly ScriptedCommand[];
+  readonly script: readonly CompiledScriptStep[];
 }
 
 /** A scripted mistake and its expected result. */
@@ -120,7 +120,7 @@ export interface FaultyRun extends ScriptedMistake {
 }
 
 /** The parsed but unchecked files of a level folder. Missing files are undefined. */
-export interface LevelSources {
+export interface UncheckedLevelData {
   readonly level: unknown;
   readonly solution: unknown;
   readonly blunders: unknown;

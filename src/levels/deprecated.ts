@@ -12,7 +12,7 @@ export {
   /** @deprecated */
   getObjectiveFormFields as objectiveForms,
 } from './forms.ts';
-export { /** @deprecated */ describeSchemaFields as fieldsOf } from './json-schema.ts';
+export { /** @deprecated */ listSchemaFields as fieldsOf } from './json-schema.ts';
 export { /** @deprecated */ LevelErrorCollector as LevelErrors } from './level-error.ts';
 export { /** @deprecated */ parseWithSchema as checkShape } from './parse-with-schema.ts';
 export {

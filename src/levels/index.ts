@@ -23,7 +23,7 @@ export {
   getFaultTargetKinds,
   getObjectiveFormFields,
 } from './forms.ts';
-export { describeSchemaFields, type FieldDescription, levelJsonSchema } from './json-schema.ts';
+export { levelJsonSchema, listSchemaFields, type SchemaFieldSummary } from './json-schema.ts';
 export {
   type LevelError,
   type LevelErrorCode,

@@ -12,7 +12,7 @@ export function levelJsonSchema(): Readonly<Record<string, unknown>> {
 }
 
 /** A human-readable description of a field in an object schema. */
-export interface FieldDescription {
+export interface SchemaFieldSummary {
   readonly name: string;
   /** The field's type as text, for example `string`, `"NTFS" | "FAT32"` or `string[]`. */
   readonly type: string;
@@ -20,7 +20,7 @@ export interface FieldDescription {
 }
 
 /** Describes an object schema's fields for the `sim commands` listing. */
-export function describeSchemaFields(schema: z.core.$ZodType): readonly FieldDescription[] {
+export function listSchemaFields(schema: z.core.$ZodType): readonly SchemaFieldSummary[] {
   const json = z.toJSONSchema(schema, { io: 'input', unrepresentable: 'any' }) as JsonSchema;
   const required = json.required ?? [];
   return Object.entries(json.properties ?? {}).map(([name, field]) => ({

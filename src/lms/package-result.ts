@@ -1,8 +1,8 @@
-import { gradeRun, type LabReport } from '#exam';
+import { type GradableRunReport, gradeRun } from '#exam';
 import type { ScormResult } from './scorm-api.ts';
 
 /** A learner's progress in one level: the best medal, and the objectives of the latest run. */
-export interface LmsLevelResult extends LabReport {
+export interface LmsLevelResult extends GradableRunReport {
   /** Whether the latest run failed. */
   readonly isLost: boolean;
 }

@@ -12,6 +12,6 @@ export type {
   ShellState,
 } from './prompt-types.ts';
 export { renderOutput } from './render.ts';
-export { formatPromptString, initialShellState, interpretCommandLine } from './shell.ts';
+export { formatPromptString, initialShellState, planCommandLine } from './shell.ts';
 export { getTabCompletions, type TabCompletions } from './tab-completions.ts';
 export { type PromptMessageKey, promptMessageKeys } from './text-keys.ts';

@@ -36,7 +36,7 @@ const untranslatedFormatter: PipedTextFormatter = {
  * Converts a typed command line to a plan, without side effects. The caller submits the plan's commands,
  * waits if required, and then calls `outcome`.
  */
-export function interpretCommandLine(
+export function planCommandLine(
   world: World,
   at: ShellState,
   line: string,

@@ -1,4 +1,4 @@
-import { currentMigrationTarget, type MigrationTarget } from '#domain';
+import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
@@ -21,7 +21,7 @@ const NEEDS_ARCHIVE: readonly SaveError['code'][] = ['simVersion', 'level', 'lev
 export async function openAnySave(
   json: unknown,
   findLevel: FindLevel,
-  rules: MigrationTarget = currentMigrationTarget,
+  rules: RulesMigrationPlan = currentRulesMigrationPlan,
 ): Promise<Opened> {
   const opened = openSave(json, findLevel, rules);
   if (opened.ok) return ok(await withOriginalMedalCriteria(opened.value));

@@ -4,9 +4,14 @@ import { type ScriptTarget, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
-import { createLabSetup, ISCSI_NETWORK_NAME, LAB_BUILD_START_MS, type LabInventory } from './lab-setup.ts';
+import {
+  createLabWorldSetup,
+  ISCSI_NETWORK_NAME,
+  LAB_BUILD_START_MS,
+  type LabInventory,
+} from './lab-setup.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
-import { groupPropertiesCommand, omitUndefined, resourceBehaviorCommand } from './properties.ts';
+import { groupPropertiesCommand, omitUndefined, scriptResourceCommand } from './properties.ts';
 import type {
   GivenEvs,
   GivenGroup,
@@ -16,7 +21,7 @@ import type {
   TestScenario,
   VirtualServerStepArgs,
 } from './scenario-schema.ts';
-import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
+import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
 import { stepToCommands } from './step-commands.ts';
 import { computeStoreAndDiskSizes } from './store-sizes.ts';
 
@@ -36,7 +41,7 @@ export function buildInitialLab(
 ): Result<ScenarioLab, string> {
   const { given } = scenario;
   const plan = createLabPlan(scenario);
-  const groups = (given.groups ?? []).flatMap(expandGroupTemplate);
+  const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
   try {
     const builder = new LabBuilder(worldToScriptTarget(buildBaseCluster(plan, given.seed ?? 1)), plan);
     if (plan.members > 0) setNetworks(builder, given);
@@ -51,7 +56,7 @@ export function buildInitialLab(
       for (const command of stepToCommands(step, builder.world, plan)) builder.submitWhenAllowed(command);
     if (builder.world.now > 0) throw new LabBuildError('building the initial cluster took too long');
     builder.stage.advanceTo(ms(0));
-    const setup = createLabSetup(plan);
+    const setup = createLabWorldSetup(plan);
     return ok({ stage: worldToScriptTarget(beginRun(builder.world, setup)), plan, setup });
   } catch (problem) {
     if (problem instanceof LabBuildError) return err(problem.message);
@@ -69,7 +74,7 @@ function buildBaseCluster(plan: LabInventory, seed: number): World {
   const known = clusterCache.get(key);
   if (known !== undefined) return known;
   const builder = new LabBuilder(
-    worldToScriptTarget(createBaseWorld(createLabSetup(plan), seed, ms(LAB_BUILD_START_MS))),
+    worldToScriptTarget(createBaseWorld(createLabWorldSetup(plan), seed, ms(LAB_BUILD_START_MS))),
     plan,
   );
   builder.prepareWindows();
@@ -93,7 +98,7 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
   const resources = [
     ...[...(given.groups ?? []), ...created.map((part) => expandNameShorthand<GivenGroup>(part?.group))]
       .filter((group) => group !== undefined)
-      .flatMap(expandGroupTemplate)
+      .flatMap(expandNumberedGroups)
       .flatMap((group) => group.resources ?? []),
     ...created.map((part) => expandNameShorthand(part?.resource)).filter((part) => part !== undefined),
     ...created
@@ -149,7 +154,7 @@ function storesPlan(
   const isMaintained = all.some((step) => (step.colleague?.step ?? step).install !== undefined);
   const sizes = evs.map((one) => computeStoreAndDiskSizes(one, isMaintained));
   const ofGroups = (given.groups ?? [])
-    .flatMap(expandGroupTemplate)
+    .flatMap(expandNumberedGroups)
     .flatMap(({ resources = [] }) => resources);
   const first = clusterDisks + ofGroups.filter(needsNewDisk).length + 1;
   return {
@@ -269,5 +274,5 @@ function setStates(builder: LabBuilder, given: InitialState, groups: readonly Gi
   // Apply scripted behavior last, so that even a resource that is scripted to fail starts the scenario
   // online.
   for (const resource of groups.flatMap(({ resources = [] }) => resources))
-    builder.submitIfPresent(resourceBehaviorCommand(resource.name, resource));
+    builder.submitIfPresent(scriptResourceCommand(resource.name, resource));
 }

@@ -1,6 +1,6 @@
 import { type Command, defaultPortRule, findNlbHostByName, nlbHostStatus, type World } from '#domain';
 import type { LabBuilder } from './lab-builder.ts';
-import { getNetworkAdapterPortName, getPublicNetworkName, type LabInventory } from './lab-setup.ts';
+import { getAdapterPortForNetwork, getPublicNetworkName, type LabInventory } from './lab-setup.ts';
 import {
   expandNlbHosts,
   type GivenNlb,
@@ -18,7 +18,7 @@ const clusterAddress = '10.1.0.210';
 
 function hostFields(plan: LabInventory, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
   const { name, priority, initialState = 'started', retainSuspended } = host;
-  const adapter = getNetworkAdapterPortName(plan, getPublicNetworkName(plan));
+  const adapter = getAdapterPortForNetwork(plan, getPublicNetworkName(plan));
   return { node: name, adapter, priority, initialState, ...omitUndefined({ retainSuspended }) };
 }
 
@@ -105,7 +105,7 @@ export function nlbStepToCommands(step: NlbStep, plan: LabInventory, world: Worl
   if (step.do === 'addHost') {
     const { host, network, priority = (world.nlb?.hosts.length ?? 0) + 1, ...rest } = step;
     const fields = hostFields(plan, { name: host, priority, ...rest });
-    const adapter = network === undefined ? fields.adapter : getNetworkAdapterPortName(plan, network);
+    const adapter = network === undefined ? fields.adapter : getAdapterPortForNetwork(plan, network);
     return [{ type: 'addNlbHost', ...fields, adapter }];
   }
   const node = step.host;

@@ -7,7 +7,7 @@ import {
   listCurrentRiskReasons,
   listNodesWithDiskMounted,
   rows,
-  volumeDisplayName,
+  volumeAccessPath,
   type World,
 } from '#domain';
 import { sizeToMb } from '#levels';
@@ -66,7 +66,7 @@ export function checkVolume(
   const system = disk.volume?.fileSystem ?? 'none';
   if (fileSystem !== undefined && fileSystem !== system)
     return `the file system on disk ${disk.number} is ${system}`;
-  const where = volumeDisplayName(world, disk);
+  const where = volumeAccessPath(world, disk);
   if (at !== undefined && at !== where)
     return `disk ${disk.number} ${where ? `is mounted at ${where}` : 'has no drive letter or mount path'}`;
   const holders = listNodesWithDiskMounted(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
@@ -89,7 +89,10 @@ export function checkCpuUsage(
 }
 
 /** Checks whether a single point of failure or an overload risk exists. */
-export function checkRisk(world: World, { risk, is = true }: Expectation): ExpectationCheckResult {
+export function checkAvailabilityRisk(
+  world: World,
+  { risk, is = true }: Expectation,
+): ExpectationCheckResult {
   const reasons = listCurrentRiskReasons(world);
   const isPresent = reasons.some((reason) => reason === risk);
   return isPresent === is ? null : `current risks: ${reasons.join(', ') || 'none'}`;

@@ -25,7 +25,7 @@ import {
   type WindowsEvent,
   type World,
 } from '#domain';
-import { checkCpuUsage, checkRisk, checkVolume } from './disk-steps.ts';
+import { checkAvailabilityRisk, checkCpuUsage, checkVolume } from './disk-steps.ts';
 import { checkMaintenanceRun } from './goexchange-steps.ts';
 import { checkConfigurationAnalysis, checkDiskVisibility, type ExpectationCheckResult } from './hardware.ts';
 import { checkMailboxAccess } from './mail-expectation.ts';
@@ -140,7 +140,7 @@ const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   nlbHost: checkNlbHost,
   volume: checkVolume,
   processors: checkCpuUsage,
-  risk: checkRisk,
+  risk: checkAvailabilityRisk,
   goexchange: checkMaintenanceRun,
   usersWithMail: checkMailboxAccess,
 };

@@ -9,8 +9,8 @@ import {
 import type { ScenarioFault } from './fault-schema.ts';
 import {
   DOMAIN_CONTROLLER_NAME,
+  getAdapterPortForNetwork,
   getDevicePowerStripName,
-  getNetworkAdapterPortName,
   getNetworkSwitchName,
   getNodeFibreCableEnds,
   getNodeHubCableEnds,
@@ -26,7 +26,7 @@ import { timeSpanToMs } from './time-spans.ts';
 type Port = `${string}/${string}`;
 
 const portOf = (plan: LabInventory, { node = '', network = '' }: ScenarioFault): Port =>
-  `${node}/${getNetworkAdapterPortName(plan, network)}`;
+  `${node}/${getAdapterPortForNetwork(plan, network)}`;
 
 function letterOf(world: World, { resource = '' }: ScenarioFault): string {
   const disk = findResourceByName(world, resource)?.parameters.disk;

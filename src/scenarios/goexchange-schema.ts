@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { maintenanceScripts, repeatIntervals } from '#domain';
+import { maintenanceScriptIds, repeatIntervals } from '#domain';
 import { timeOfDayPattern } from '#levels';
 
 const name = z.string().min(1);
@@ -18,7 +18,7 @@ export const goExchangeStepFields = {
       z.strictObject({
         do: z.literal('createJob'),
         ...job,
-        script: z.enum(maintenanceScripts).optional(),
+        script: z.enum(maintenanceScriptIds).optional(),
         storageGroup: name.optional(),
         store: name.optional(),
       }),

@@ -14,7 +14,7 @@ import {
 import { FIRST_RACK_NAME } from './lab-racks.ts';
 import {
   FC_SWITCH_NAMES,
-  getNetworkAdapterPortName,
+  getAdapterPortForNetwork,
   getNodeFibreCableEnds,
   ISCSI_PORTAL_ADDRESS,
   type LabInventory,
@@ -98,7 +98,7 @@ export function nicTeamCommands(
   plan: LabInventory,
 ): readonly Command[] {
   const [name = ''] = networks;
-  const adapters = networks.map((network) => getNetworkAdapterPortName(plan, network));
+  const adapters = networks.map((network) => getAdapterPortForNetwork(plan, network));
   if (dissolve === true) return [{ type: 'dissolveTeam', node, adapter: adapters[0] ?? '' }];
   return [{ type: 'teamAdapters', node, adapters, name }];
 }
@@ -108,7 +108,7 @@ export function changeIpSettingsCommands(
   { node, network, ...changed }: NonNullable<ScenarioStep['connection']>,
   { world, plan }: StepContext,
 ): readonly Command[] {
-  const adapter = getNetworkAdapterPortName(plan, network);
+  const adapter = getAdapterPortForNetwork(plan, network);
   const nic = world.entities.nic[nicId(portId(node, adapter))];
   if (nic === undefined) return [];
   const { name, address, mask, gateway, dns, wins, registerInDns, netbios } = nic;

@@ -17,8 +17,8 @@ import {
 import { type ScriptTarget, simulateUntil } from '#session';
 import { formatRejection } from './format-rejection.ts';
 import {
+  getAdapterPortForNetwork,
   getHostAddressAndMask,
-  getNetworkAdapterPortName,
   getPublicNetworkName,
   ISCSI_NETWORK_NAME,
   ISCSI_PORTAL_ADDRESS,
@@ -246,7 +246,7 @@ export class LabBuilder {
     return {
       type: 'configureConnection',
       node,
-      adapter: getNetworkAdapterPortName(this.plan, network),
+      adapter: getAdapterPortForNetwork(this.plan, network),
       name: network,
       ...getHostAddressAndMask(this.plan, network, host),
       gateway: isPublic ? '10.1.0.1' : '',

@@ -86,7 +86,7 @@ export const getNetworkSwitchName = (network: string): string => `SW-${network}`
 /** Returns the name of a device's dedicated power strip, which lets it lose power independently. */
 export const getDevicePowerStripName = (device: string): string => `FEED-${device}`;
 /** Returns the port name of the adapter that connects each computer to `network`. */
-export const getNetworkAdapterPortName = ({ networks }: LabInventory, network: string): string =>
+export const getAdapterPortForNetwork = ({ networks }: LabInventory, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;
 /** The name of the domain controller, which is also the DNS server and hosts the file share witness. */
 export const DOMAIN_CONTROLLER_NAME = 'DC';
@@ -118,7 +118,7 @@ export function getHostAddressAndMask(
 }
 
 /** Creates the hardware setup for a plan, cabled and powered on but not yet configured. */
-export function createLabSetup(plan: LabInventory): WorldSetup {
+export function createLabWorldSetup(plan: LabInventory): WorldSetup {
   const { nodes, networks, disks, mailboxes } = plan;
   const servers = nodes.map((node, index) => server(plan, node, index));
   const switches = networks.map((name) => lanSwitch(plan, name));
@@ -350,7 +350,7 @@ function lanCables(plan: LabInventory): readonly CableSetup[] {
       nodes.map((node) =>
         cable(
           'lan',
-          `${node}/${getNetworkAdapterPortName(plan, network)}`,
+          `${node}/${getAdapterPortForNetwork(plan, network)}`,
           switchPortFor(nodes, node, network),
         ),
       ),

@@ -20,7 +20,7 @@ import {
   type VirtualServerStepArgs,
 } from './scenario-schema.ts';
 import { statesByKind } from './scenario-states.ts';
-import { expandGroupTemplate, expandNameShorthand } from './shorthand.ts';
+import { expandNameShorthand, expandNumberedGroups } from './shorthand.ts';
 import { virtualServerResourceNames } from './virtual-server.ts';
 
 /** Checks a parsed scenario file. Returns either all of its scenarios or all errors with their locations. */
@@ -66,12 +66,12 @@ function collectNames({
 }: TestScenario): Readonly<Record<'group' | 'resource' | 'evs', readonly string[]>> {
   const created = steps.flatMap(({ create }) => (create === undefined ? [] : [create]));
   const groups = [
-    ...(given.groups ?? []).flatMap(expandGroupTemplate),
+    ...(given.groups ?? []).flatMap(expandNumberedGroups),
     ...created
       .filter(({ resource }) => resource === undefined)
       .map(({ group }) => expandNameShorthand<GivenGroup>(group))
       .filter((group) => group !== undefined)
-      .flatMap(expandGroupTemplate),
+      .flatMap(expandNumberedGroups),
   ];
   const evs = [...(given.evs ?? []), ...created.map((part) => expandNameShorthand(part.evs))]
     .filter((part) => part !== undefined)

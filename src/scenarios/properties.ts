@@ -11,7 +11,7 @@ export function omitUndefined<T extends object>(fields: T): { [K in keyof T]?: E
 }
 
 /** Returns the command that scripts a resource's behavior, or null if no behavior is specified. */
-export function resourceBehaviorCommand(
+export function scriptResourceCommand(
   resource: string,
   { behaviour }: Pick<ResourceSettings, 'behaviour'>,
 ): CommandOf<'scriptResource'> | null {
@@ -33,7 +33,7 @@ export function resourceBehaviorCommand(
 
 /** Returns the commands that set a resource's specified properties and behavior. */
 export function configureResourceCommands(resource: string, settings: ResourceSettings): readonly Command[] {
-  return [resourcePropertiesCommand(resource, settings), resourceBehaviorCommand(resource, settings)].filter(
+  return [resourcePropertiesCommand(resource, settings), scriptResourceCommand(resource, settings)].filter(
     (command) => command !== null,
   );
 }

@@ -1,7 +1,7 @@
 import {
   type DomainEvent,
   deviceId,
-  deviceStatus,
+  deviceOperatingStatus,
   nodeId,
   nodeState,
   type ReasonCode,
@@ -10,7 +10,7 @@ import {
 } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
-import { initialShellState, interpretCommandLine, isFailureExitCode, toWindowsErrorCode } from '#prompt';
+import { initialShellState, isFailureExitCode, planCommandLine, toWindowsErrorCode } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
 import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
@@ -263,7 +263,7 @@ class StepRunner {
   }
 
   #isShuttingDown(node: string): boolean {
-    return deviceStatus(this.#world, deviceId(node)) === 'shuttingDown';
+    return deviceOperatingStatus(this.#world, deviceId(node)) === 'shuttingDown';
   }
 
   /** Starts computers whose `powerOn` step was deferred because they were still shutting down. */
@@ -318,7 +318,7 @@ function runCommandLine(
 ): { exitCode: number; verdicts: readonly Verdict[] } {
   const { line, on = firstUp(stage.world(), plan.nodes) } =
     typeof given === 'string' ? { line: given } : given;
-  const run = interpretCommandLine(stage.world(), initialShellState(on), line);
+  const run = planCommandLine(stage.world(), initialShellState(on), line);
   const verdicts = run.commands.map((command) => stage.submit(command));
   return { exitCode: run.outcome(verdicts, stage.world()).exitCode, verdicts };
 }

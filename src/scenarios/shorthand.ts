@@ -2,7 +2,7 @@ import { omitUndefined } from './properties.ts';
 import type { GivenGroup, GivenResource } from './scenario-schema.ts';
 
 /** Expands a group template. For example, `{name: "G{n}", count: 3}` produces G1, G2 and G3. */
-export function expandGroupTemplate(group: GivenGroup): readonly GivenGroup[] {
+export function expandNumberedGroups(group: GivenGroup): readonly GivenGroup[] {
   if (group.count === undefined) return [group];
   return Array.from({ length: group.count }, (_, index) => {
     const numbered = (text: string): string => text.replaceAll('{n}', String(index + 1));

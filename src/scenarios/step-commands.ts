@@ -1,7 +1,7 @@
 import {
   type Command,
   deviceId,
-  deviceStatus,
+  deviceOperatingStatus,
   findEvsByName,
   findResourceByName,
   findSystemAttendant,
@@ -32,7 +32,7 @@ import type {
   SetStepArgs,
   VirtualServerStepArgs,
 } from './scenario-schema.ts';
-import { expandGroupTemplate, expandNameShorthand, sortByDependencies } from './shorthand.ts';
+import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
 import type { StepContext } from './step-context.ts';
 import { systemManagerCommand } from './system-manager.ts';
 import { applicationWizardCommands } from './virtual-server.ts';
@@ -134,7 +134,7 @@ export function stepToCommands(step: ScenarioStep, world: World, plan: LabInvent
 }
 
 function isHung(node: string, { world }: StepContext): boolean {
-  return deviceStatus(world, deviceId(node)) === 'hung';
+  return deviceOperatingStatus(world, deviceId(node)) === 'hung';
 }
 
 /**
@@ -142,7 +142,7 @@ function isHung(node: string, { world }: StepContext): boolean {
  * if it is already running or starting.
  */
 function switchOn(node: string, { world }: StepContext): readonly Command[] {
-  const status = deviceStatus(world, deviceId(node));
+  const status = deviceOperatingStatus(world, deviceId(node));
   if (status === 'on' || status === 'starting') return [];
   const press = { type: 'pressPowerButton', device: node } as const;
   if (status === 'hung') return [{ type: 'holdPowerButton', device: node }, press];
@@ -160,7 +160,7 @@ function attendantName(world: World, name: string): string {
 
 /** Powers off the server, replaces its system disk and boots it from the CD. */
 function newSystemDisk(node: string, { world }: StepContext): readonly Command[] {
-  const isOff = deviceStatus(world, deviceId(node)) === 'off';
+  const isOff = deviceOperatingStatus(world, deviceId(node)) === 'off';
   return [
     ...(isOff ? [] : [{ type: 'holdPowerButton', device: node } as const]),
     { type: 'replaceSystemDisk', node },
@@ -190,7 +190,7 @@ function createCommands(
   if (resourceSpec !== undefined)
     return newResourceCommands(world, plan, groupSpec?.name ?? '', resourceSpec);
   if (groupSpec === undefined) return [];
-  const groups = expandGroupTemplate(groupSpec);
+  const groups = expandNumberedGroups(groupSpec);
   const parts = groups.flatMap(({ name, resources = [] }) =>
     sortByDependencies(resources).map((each) => ({ name, each })),
   );

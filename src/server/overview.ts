@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { AttemptResult, DeskOverview, InjectableFault, Seat } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
-import type { Grade } from './verifier/run-verifier.ts';
+import type { PercentageGrade } from './verifier/run-verifier.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
 /** Provides a class's desk overviews, injectable faults and grades, all computed by replaying the logs. */
@@ -51,7 +51,7 @@ export class ClassOverviewService {
   }
 
   /** The attempt's grade so far, or null if it cannot be verified. */
-  async grade(seat: Seat, state: ReportedDeskState): Promise<Grade | null> {
+  async grade(seat: Seat, state: ReportedDeskState): Promise<PercentageGrade | null> {
     const result = (await this.attempts.verifyThrough(seat, state)).at(-1);
     return result?.score ? { points: result.score.points, isOver: result.row?.outcome !== 'running' } : null;
   }

@@ -1,5 +1,5 @@
 import { lostUserMs } from '#domain/selectors';
-import type { ScriptedCommand } from '#levels';
+import type { CompiledScriptStep } from '#levels';
 import { canStartLevel, getInitialWorld } from './initial-world.ts';
 import { runScriptOnWorld } from './play-script.ts';
 import type { Session } from './session-types.ts';
@@ -25,7 +25,7 @@ export function compareSolutionToAlternatives({
   seed,
 }: Pick<Session, 'level' | 'seed'>): ApproachComparison | null {
   if (level.tempting === undefined || !canStartLevel(level, seed)) return null;
-  const getOutcome = (script: readonly ScriptedCommand[]): ApproachOutcome => {
+  const getOutcome = (script: readonly CompiledScriptStep[]): ApproachOutcome => {
     const { world } = runScriptOnWorld(getInitialWorld(level, seed), script, level.setup.deadlineMs);
     return { lostUserMs: lostUserMs(world), isWon: world.goal.outcome === 'won' };
   };

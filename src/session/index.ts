@@ -21,7 +21,7 @@ export { runScript, sessionToScriptTarget, worldToScriptTarget } from './play-sc
 export {
   FIRST_RECORDED_RULES_VERSION,
   fullLog,
-  isReplayable,
+  isReplayableFromStart,
   listRunSegments,
   saveToRecordedRun,
   sessionToRecordedRun,

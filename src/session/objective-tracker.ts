@@ -1,6 +1,6 @@
 import { type ConditionProgress, getConditionProgress, type StepCondition, type World } from '#domain';
 import { ms, type SimTime } from '#kernel';
-import type { LevelObjective } from '#levels';
+import type { ObjectiveDisplayData } from '#levels';
 import { getWorldAtLogStart } from './initial-world.ts';
 import type { Session } from './session-types.ts';
 
@@ -88,7 +88,7 @@ export function createObjectiveTracker(
 function objectiveViews(
   world: World,
   revealed: ReadonlyMap<string, number>,
-  objectivesById: ReadonlyMap<string, LevelObjective>,
+  objectivesById: ReadonlyMap<string, ObjectiveDisplayData>,
   worldBefore: (at: SimTime) => World,
 ): readonly ObjectiveView[] {
   const { objectives } = world.goal;

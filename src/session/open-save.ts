@@ -1,18 +1,18 @@
 import {
-  currentMigrationTarget,
+  currentRulesMigrationPlan,
   isCommandAllowedForActor,
   listInvariantViolations,
-  type MigrationTarget,
   migrateWorld,
   type OldWorld,
   parseCommand,
+  type RulesMigrationPlan,
   type World,
 } from '#domain';
 import { err, hashOf, ms, ok, type Result, serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { continueSession, restoreSessionFromLog } from './create-session.ts';
 import { instantiateLevel } from './instantiate-level.ts';
-import { isReplayable, saveToRecordedRun } from './recorded-run.ts';
+import { isReplayableFromStart, saveToRecordedRun } from './recorded-run.ts';
 import { computeSaveChecksum } from './save-file.ts';
 import { findSaveShapeError } from './save-shape.ts';
 import type { SaveError, SaveFile, SaveFileV1, Session } from './session-types.ts';
@@ -30,7 +30,7 @@ type SavedState = Partial<Pick<SaveFile, 'base' | 'takenBack' | 'report'>>;
 export function openSave(
   json: unknown,
   findLevel: (id: string) => CompiledLevel | null,
-  rules: MigrationTarget = currentMigrationTarget,
+  rules: RulesMigrationPlan = currentRulesMigrationPlan,
 ): OpenResult {
   const parsed = parseJson(json);
   if (!parsed.ok) return parsed;
@@ -64,7 +64,11 @@ function withSavedSolution(current: CompiledLevel, { reference }: CompiledLevel)
   return isDifferent ? { ...current, reference } : current;
 }
 
-function openVersion1Save(save: SaveFileV1, level: CompiledLevel | null, rules: MigrationTarget): OpenResult {
+function openVersion1Save(
+  save: SaveFileV1,
+  level: CompiledLevel | null,
+  rules: RulesMigrationPlan,
+): OpenResult {
   if (save.simVersion !== rules.version) return fail('simVersion', 'simVersion', String(save.simVersion));
   if (level === null) return fail('level', 'levelId', save.levelId);
   if (level.hash !== save.levelHash) return fail('levelChanged', 'levelHash', save.levelHash);
@@ -94,7 +98,7 @@ function replayAndVerify(save: SaveFileV1 | SaveFile, level: CompiledLevel, stat
  * Migrates the saved world to the current rules and resumes from it. Replaying the log under different rules
  * could give a different result.
  */
-function migrateSave(save: SaveFile, level: CompiledLevel, rules: MigrationTarget): OpenResult {
+function migrateSave(save: SaveFile, level: CompiledLevel, rules: RulesMigrationPlan): OpenResult {
   const actualHash = hashOf(save.world);
   if (actualHash !== save.hash) return fail('hash', 'world', actualHash);
   const world = migrateWorld(save.world as unknown as OldWorld, save.simVersion, rules);
@@ -105,7 +109,7 @@ function migrateSave(save: SaveFile, level: CompiledLevel, rules: MigrationTarge
   const base = {
     world,
     rules: save.simVersion,
-    ...(isReplayable(save) ? { history: saveToRecordedRun(save) } : {}),
+    ...(isReplayableFromStart(save) ? { history: saveToRecordedRun(save) } : {}),
     ...(criteria === undefined ? {} : { criteria }),
   };
   return ok(continueSession(level, save.seed, base, { ...save, takenBack: save.takenBack ?? 0 }));

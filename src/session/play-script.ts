@@ -1,6 +1,6 @@
 import { type Command, executeCommand, nextEventAt, validateCommand, type World } from '#domain';
 import { type Actor, type CommandLogEntry, ms } from '#kernel';
-import type { ScriptedCommand } from '#levels';
+import type { CompiledScriptStep } from '#levels';
 import { runScriptOnTarget, type ScriptResult, type ScriptTarget } from './script-runner.ts';
 import type { Session } from './session-types.ts';
 import { advanceWorld } from './timeline.ts';
@@ -10,7 +10,7 @@ import { advanceWorld } from './timeline.ts';
  */
 export function runScript(
   session: Session,
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   untilMs: number,
 ): ScriptResult {
   return runScriptOnTarget(sessionToScriptTarget(session), script, untilMs);
@@ -33,7 +33,7 @@ export function sessionToScriptTarget(
 /** Runs a script directly on a world, without the overhead of a log or checkpoints. */
 export function runScriptOnWorld(
   start: World,
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   untilMs: number,
 ): ScriptResult & { readonly world: World } {
   const target = worldToScriptTarget(start);

@@ -49,7 +49,7 @@ export function sessionToRecordedRun(session: Session): RecordedRun {
 }
 
 /** Whether the save contains enough history to be replayed from the start of the level. */
-export function isReplayable(save: Pick<RunSource, 'base' | 'simVersion'>): boolean {
+export function isReplayableFromStart(save: Pick<RunSource, 'base' | 'simVersion'>): boolean {
   return save.base === null
     ? save.simVersion >= FIRST_RECORDED_RULES_VERSION
     : save.base.history !== undefined;

@@ -1,7 +1,7 @@
 import type { Command, Verdict, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
-import type { ScriptedCommand } from '#levels';
+import type { CompiledScriptStep } from '#levels';
 import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 
 /** The simulation that a script runs against, backed by either a session or a plain world. */
@@ -30,7 +30,7 @@ export interface ScriptResult {
 /** Runs a script, then advances until the run ends or `untilMs` is reached. */
 export function runScriptOnTarget(
   target: ScriptTarget,
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   untilMs: number,
 ): ScriptResult {
   return runToCompletion(runStepwise(target, script, untilMs));
@@ -46,7 +46,7 @@ function runToCompletion<T>(work: Generator<void, T>): T {
 /** Like `runScriptOnTarget`, but yields after each event so that the caller can interleave other work. */
 export function* runStepwise(
   target: ScriptTarget,
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   untilMs: number,
 ): Generator<void, ScriptResult> {
   const refused: RejectedStep[] = [];
@@ -63,7 +63,7 @@ export function* runStepwise(
 }
 
 /** Waits for a step's preconditions. Returns false if the run ends or the time limit is reached first. */
-function* waitFor(target: ScriptTarget, step: ScriptedCommand, untilMs: number): Generator<void, boolean> {
+function* waitFor(target: ScriptTarget, step: CompiledScriptStep, untilMs: number): Generator<void, boolean> {
   if (step.untilFault !== undefined)
     yield* advanceUntil(target, untilMs, () => hasStruck(target.world(), `fault:${step.untilFault}`));
   if (step.waitMs > 0)

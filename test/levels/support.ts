@@ -2,14 +2,14 @@ import { readFileSync } from 'node:fs';
 import {
   compileLevel,
   type LevelError,
-  type LevelSources,
   type LevelValuePath,
   type LevelWithFaultyRuns,
+  type UncheckedLevelData,
 } from '#levels';
 import { parseYaml, type YamlFile } from '../../src/authoring/parse-yaml.ts';
 import { loadLevel } from '../../src/cli/load-level.ts';
 
-/** The names of a level's files, keyed by their location in `LevelSources`. */
+/** The names of a level's files, keyed by their location in `UncheckedLevelData`. */
 export const levelFileNames = {
   level: 'level.yaml',
   solution: 'solution.yaml',
@@ -59,7 +59,7 @@ export function compileWithFile(
   const changed = parseYaml(text, levelFileNames[key], kindOf(key));
   if (changed.problems.length > 0) return { level: null, errors: changed.problems };
   const file = (fileKey: LevelFileKey) => (fileKey === key ? changed : original(fileKey));
-  const sources: LevelSources = {
+  const sources: UncheckedLevelData = {
     level: file('level').value,
     solution: file('solution').value,
     blunders: file('blunders').value,

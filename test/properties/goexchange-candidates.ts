@@ -2,7 +2,7 @@ import {
   type Command,
   findDesignatedEvs,
   listJobStoreNames,
-  maintenanceScripts,
+  maintenanceScriptIds,
   repeatIntervals,
   rows,
   type World,
@@ -48,7 +48,7 @@ export const goExchangeCommandGenerators = {
   runMaintenanceJob: (world) => jobs(world).map((at) => ({ type: 'runMaintenanceJob', ...at })),
   createMaintenanceJob: (world, pick) =>
     rows(world, 'node').map((node) => {
-      const script = pickFrom(maintenanceScripts, pick);
+      const script = pickFrom(maintenanceScriptIds, pick);
       const stores = listJobStoreNames(findDesignatedEvs(world, node), { script }).map((only) => ({ only }));
       return {
         type: 'createMaintenanceJob',

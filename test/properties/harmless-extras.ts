@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { type Command, type CommandType, rows, validateCommand, type World } from '#domain';
-import type { ScriptedCommand } from '#levels';
+import type { CompiledScriptStep } from '#levels';
 
 const spareGroup = 'Spare Parts';
 const spareResource = 'Spare Clock';
@@ -105,7 +105,7 @@ const renameRules: Partial<
 };
 
 /** Returns a copy of the script that uses different names for the objects it creates. */
-export function renameCreatedObjects(script: readonly ScriptedCommand[]): readonly ScriptedCommand[] {
+export function renameCreatedObjects(script: readonly CompiledScriptStep[]): readonly CompiledScriptStep[] {
   const others = new Map<string, string>();
   for (const { command } of script) {
     const rule = renameRules[command.type];
@@ -144,9 +144,9 @@ const swappableCommands: ReadonlySet<CommandType> = new Set([
  * the new order.
  */
 export function swapAdjacentSteps(
-  script: readonly ScriptedCommand[],
+  script: readonly CompiledScriptStep[],
   swaps: readonly number[],
-): readonly ScriptedCommand[] {
+): readonly CompiledScriptStep[] {
   const changed = [...script];
   for (const swap of swaps) {
     const index = swap % Math.max(1, changed.length - 1);

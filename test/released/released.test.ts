@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { currentMigrationTarget } from '#domain';
+import { currentRulesMigrationPlan } from '#domain';
 import { FIRST_RECORDED_RULES_VERSION, openSave, type SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/archives.ts';
 import {
@@ -28,7 +28,7 @@ describe.each(releasedVersions)('a save from rules version %s', (release) => {
 });
 
 it('every earlier rules version that a server may have stored has an archived engine', async () => {
-  const versions = [...releasedVersions.map(Number), currentMigrationTarget.version - 1].filter(
+  const versions = [...releasedVersions.map(Number), currentRulesMigrationPlan.version - 1].filter(
     (version) => version >= FIRST_RECORDED_RULES_VERSION,
   );
   for (const version of versions)

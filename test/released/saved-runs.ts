@@ -1,5 +1,5 @@
 import { existsSync, readdirSync } from 'node:fs';
-import { currentMigrationTarget, type MigrationTarget } from '#domain';
+import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
 import { runScript, type Session } from '#session';
@@ -9,15 +9,18 @@ import { readFixture, readJsonFixture } from './fixtures.ts';
 export const releasedVersions = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
 
 /** The next rules version, which forces every save to migrate. */
-export const nextRules: MigrationTarget = {
-  version: currentMigrationTarget.version + 1,
-  migrations: { ...currentMigrationTarget.migrations, [currentMigrationTarget.version]: (world) => world },
+export const nextRules: RulesMigrationPlan = {
+  version: currentRulesMigrationPlan.version + 1,
+  migrations: {
+    ...currentRulesMigrationPlan.migrations,
+    [currentRulesMigrationPlan.version]: (world) => world,
+  },
 };
 
 export const readSaveFixture = (release: string, name: string): string =>
   readFixture(`${release}/${name}.json`).toString();
 
-export async function openSaveOrThrow(json: unknown, rules?: MigrationTarget): Promise<Session> {
+export async function openSaveOrThrow(json: unknown, rules?: RulesMigrationPlan): Promise<Session> {
   const session = await openAnySave(json, getBuiltInLevel, rules);
   if (!session.ok) throw new Error(JSON.stringify(session.error));
   return session.value;

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { currentMigrationTarget, simVersion } from '#domain';
+import { currentRulesMigrationPlan, simVersion } from '#domain';
 import { describeWorldShape } from '../../scripts/checks/world-shape.ts';
 
 describe('the saved world format', () => {
@@ -19,6 +19,6 @@ describe('the saved world format', () => {
     expect(released.length).toBeGreaterThan(0);
     const first = Math.min(...released);
     const steps = Array.from({ length: simVersion - first }, (_, index) => String(first + index));
-    expect(Object.keys(currentMigrationTarget.migrations)).toEqual(steps);
+    expect(Object.keys(currentRulesMigrationPlan.migrations)).toEqual(steps);
   });
 });

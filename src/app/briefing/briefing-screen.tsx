@@ -7,14 +7,14 @@ import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useLatestRuns } from '../shell/use-latest-runs.ts';
-import { usePromise } from '../shell/use-promise.ts';
-import { BriefingText, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId }: { readonly levelId: string }) {
   const { t, i18n } = useTranslation('app');
   const { storage } = useServices();
-  const level = usePromise(() => loadAnyLevel(storage, levelId), levelId);
+  const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
   if (level === null) return <LoadingScreen />;
   const text = getLocalizedLevelText(level, i18n.language);
   return (
@@ -26,7 +26,7 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
             {t('course.title')}
           </a>
         </header>
-        <BriefingText level={level} />
+        <BriefingContent level={level} />
         <div className="briefing-column">
           <StartForm levelId={levelId} />
           <BriefingTopologyAndObjectives level={level} />

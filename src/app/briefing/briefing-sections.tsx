@@ -7,7 +7,7 @@ import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
 
 /** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
-export function BriefingText(props: {
+export function BriefingContent(props: {
   readonly level: CompiledLevel;
   /** Shows the names and addresses first. During a run, they are the usual reason to open the briefing. */
   readonly isPlanFirst?: boolean;

@@ -6,7 +6,7 @@ import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { storeLaunchToken } from './open-seat.ts';
+import { storeLtiSeatToken } from './open-seat.ts';
 
 const problems = [
   'old',
@@ -34,7 +34,7 @@ export function renderLtiLaunchPage(pin: string | null): ReactNode {
 function LearnerLaunch({ pin, token }: { readonly pin: string; readonly token: string }) {
   const services = useServices();
   useEffect(() => {
-    void storeLaunchToken(services, pin, token).then(() => navigate({ screen: 'class', pin }, 'replace'));
+    void storeLtiSeatToken(services, pin, token).then(() => navigate({ screen: 'class', pin }, 'replace'));
   }, [services, pin, token]);
   return <LoadingScreen />;
 }

@@ -1,8 +1,8 @@
 import { levelIndex } from 'virtual:levels';
 import {
-  type ConnectionState,
   Desk,
   DeskConnection,
+  type DeskSyncState,
   type DisconnectReason,
   getAttemptNumber,
   type SavedDeskState,
@@ -43,7 +43,7 @@ interface SeatResponse extends RecordedRun {
 export interface ActiveSeat {
   readonly seat: Seat;
   readonly game: Game;
-  readonly line: ReadableStore<ConnectionState>;
+  readonly line: ReadableStore<DeskSyncState>;
   readonly instructorChannel: InstructorChannel;
   /** Replaces a placeholder name with the trainee's chosen name. */
   rename(name: string): Promise<Result<unknown, ApiError>>;
@@ -142,7 +142,7 @@ async function activateSeat(
   { session, memory, run }: RestoredRun,
   onOver: (why: DisconnectReason) => void,
 ): Promise<ActiveSeat> {
-  const state = createStore<ConnectionState>({ isUp: false, waitsSince: null });
+  const state = createStore<DeskSyncState>({ isUp: false, waitsSince: null });
   const desk = new Desk(
     session,
     memory,
@@ -229,7 +229,7 @@ function syncOnChange({ session, director }: Game, desk: Desk, connection: DeskC
 }
 
 /** Stores the seat token from an LTI launch. Earlier local progress in that seat is preserved. */
-export async function storeLaunchToken({ storage }: AppServices, pin: string, token: string): Promise<void> {
+export async function storeLtiSeatToken({ storage }: AppServices, pin: string, token: string): Promise<void> {
   await storeSeatToken(storage, pin, token);
 }
 

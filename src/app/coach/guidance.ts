@@ -36,7 +36,7 @@ export function accessibleName(element: Element): string {
 }
 
 /** Returns a control's visible text, or its accessible name if it shows only an icon. */
-export function visibleLabel(element: HTMLElement): string {
+export function readControlLabel(element: HTMLElement): string {
   // biome-ignore lint/performance/useDomNodeTextContent: words that a narrow screen hides are not on it
   const text = element.innerText.replace(/^\P{L}*(?=\p{L})/u, '').trim();
   return /[\p{L}\d]/u.test(text) ? text : accessibleName(element);
@@ -55,7 +55,11 @@ export function elementText(element: Element | null | undefined): string {
 const CHOSEN_BY_SPACE = '[type=radio], [type=checkbox], [role=row], .c-dual [role=option]';
 
 /** Returns guidance that highlights a control and asks the trainee to activate it. */
-export function pointAtControl(element: HTMLElement, why: string, name = visibleLabel(element)): Guidance {
+export function pointAtControl(
+  element: HTMLElement,
+  why: string,
+  name = readControlLabel(element),
+): Guidance {
   const focused = document.activeElement;
   const isByKey = element.contains(focused) && focused?.matches(`:focus-visible:is(${CHOSEN_BY_SPACE})`);
   return {
@@ -80,7 +84,7 @@ export const statusGuidance = (what: 'ended' | 'busy' | 'watch'): Guidance => ({
 });
 
 /** Selects a row with simulated mouse events. A plain `click()` would open the row instead. */
-export function selectRow(line: HTMLElement): void {
+export function simulateRowSelection(line: HTMLElement): void {
   const { left, top, width, height } = line.getBoundingClientRect();
   const place = { clientX: left + Math.min(width, 40) / 2, clientY: top + height / 2 };
   const common = { bubbles: true, cancelable: true, composed: true, button: 0, detail: 1, ...place };

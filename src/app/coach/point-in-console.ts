@@ -8,7 +8,7 @@ import {
   type Guidance,
   isElementInteractive,
   pointAtControl,
-  selectRow,
+  simulateRowSelection,
   statusGuidance,
 } from './guidance.ts';
 import { pointAtField } from './point-at-field.ts';
@@ -156,7 +156,7 @@ function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsoleP
   if (line !== undefined && line.getAttribute('aria-selected') !== 'true')
     return {
       ...pointAtControl(line, t('coach:navigation.select', { name: firstText(line) }), select[deepest]),
-      perform: () => selectRow(line),
+      perform: () => simulateRowSelection(line),
     };
   // The list may not have rendered yet.
   return deepest === select.length - 1 ? inMenus(window, menu, why) : null;

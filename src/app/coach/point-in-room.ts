@@ -2,7 +2,7 @@ import type { CommandOf } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import { plugInCable, pressPower } from '../rack-room/hardware-commands.ts';
+import { plugInCable, submitPowerButtonPress } from '../rack-room/hardware-commands.ts';
 import type { PortOrPowerButton } from '../rack-room/port-or-power-button.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -62,7 +62,7 @@ export function pointAtPowerButton(
       what: t('coach:power', { device }),
       why,
       element: null,
-      perform: () => pressPower(context.session, row.id),
+      perform: () => submitPowerButtonPress(context.session, row.id),
     })
   );
 }

@@ -1,6 +1,6 @@
 import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
 import {
-  deviceStatus,
+  deviceOperatingStatus,
   findComputerByDevice,
   findGroupByName,
   findNodeByName,
@@ -45,7 +45,7 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   pressPowerButton: (world, { device }) => {
     const row = rows(world, 'device').find(({ name }) => name === device);
     const node = row === undefined ? undefined : findComputerByDevice(world, row.id);
-    const status = row === undefined ? 'off' : deviceStatus(world, row.id);
+    const status = row === undefined ? 'off' : deviceOperatingStatus(world, row.id);
     return node === undefined ? status === 'on' : status !== 'off' && status !== 'noPower';
   },
   configureConnection: (world, { node, address }) => {

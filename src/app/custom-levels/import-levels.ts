@@ -2,7 +2,7 @@ import {
   createTooManyFilesError,
   findLevelFolders,
   isYamlFilePath,
-  MAX_LEVEL_FILES,
+  MAX_FILES_PER_IMPORT,
   readLevelZip,
 } from '#authoring';
 import { describeLevelError } from '#content';
@@ -77,7 +77,7 @@ export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<Le
 }
 
 /** Saves the custom levels from a progress file, skipping those that this browser already has. */
-export async function importMissingLevels(
+export async function importLevelsFromProgressFile(
   services: AppServices,
   levels: readonly LevelFileContents[],
 ): Promise<void> {
@@ -119,7 +119,7 @@ async function filesIn(
     } else if (isYamlFilePath(path)) {
       const tooLarge = findSizeError(file.size, yamlLimits);
       if (tooLarge !== null) return err({ file: path, path: '', ...tooLarge });
-      if (files.size >= MAX_LEVEL_FILES) return err(createTooManyFilesError(path));
+      if (files.size >= MAX_FILES_PER_IMPORT) return err(createTooManyFilesError(path));
       files.set(path, new Uint8Array(await file.arrayBuffer()));
     }
   }

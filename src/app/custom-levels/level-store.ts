@@ -1,5 +1,5 @@
 import type { AppServices } from '../services/services.ts';
-import { type CustomLevelSummary, toAuthoringLevelId } from '../store/custom-level-index.ts';
+import { type CustomLevelSummary, toEditorPlayLevelId } from '../store/custom-level-index.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
 import { deleteRunsForLevel } from '../store/runs.ts';
@@ -73,7 +73,7 @@ export async function deleteCustomLevel(services: AppServices, levelId: string):
   const { storage, ownLevels, progress } = services;
   await ownLevels.change(({ [levelId]: _, ...rest }) => rest);
   await progress.change(({ levels: { [levelId]: _, ...levels }, ...rest }) => ({ ...rest, levels }));
-  for (const id of [levelId, ...modes.map((mode) => toAuthoringLevelId(levelId, mode))])
+  for (const id of [levelId, ...modes.map((mode) => toEditorPlayLevelId(levelId, mode))])
     await deleteRunsForLevel(storage, id);
   await storage.remove(KEY_PREFIX + levelId);
 }

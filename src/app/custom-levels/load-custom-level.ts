@@ -1,7 +1,7 @@
-import { type AuthoringMode, compileForAuthoringMode } from '#authoring';
+import { compileForEditorPlayMode, type EditorPlayMode } from '#authoring';
 import { loadTranslations, t } from '#i18n';
 import type { CompiledLevel, LevelText, LevelWithFaultyRuns } from '#levels';
-import { stripAuthoringSuffix } from '../store/custom-level-index.ts';
+import { stripEditorPlaySuffix } from '../store/custom-level-index.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { compileCustomLevel, encodeFilesAsUtf8 } from './compile-custom-level.ts';
 import { readCustomLevelFiles } from './level-store.ts';
@@ -10,23 +10,23 @@ import { readCustomLevelFiles } from './level-store.ts';
  * Compiles a custom level for an authoring mode, in which the author records its hardware, setup steps or
  * solution.
  */
-export async function loadAuthoringLevel(
+export async function loadEditorPlayLevel(
   store: KeyValueStore,
   authoringId: string,
-  mode: AuthoringMode,
+  mode: EditorPlayMode,
 ): Promise<CompiledLevel> {
   await loadTranslations('editor');
-  const files = await readCustomLevelFiles(store, stripAuthoringSuffix(authoringId));
+  const files = await readCustomLevelFiles(store, stripEditorPlaySuffix(authoringId));
   if (files === null) throw new Error(`There is no level ${JSON.stringify(authoringId)}`);
   const { parsed } = await compileCustomLevel(encodeFilesAsUtf8(files), '');
-  const level = compileForAuthoringMode(mode, parsed, getAuthoringModeText(mode));
+  const level = compileForEditorPlayMode(mode, parsed, getEditorPlayModeText(mode));
   if (level.ok) return { ...level.value, id: authoringId };
   const [{ file, line, code } = { file: '', line: 0, code: '' }] = level.error;
   throw new Error(`The rack room cannot be opened: ${file}:${line}: ${code}`);
 }
 
 /** Returns the title, briefing and hints that are shown in an authoring mode. */
-export function getAuthoringModeText(mode: AuthoringMode): LevelText {
+export function getEditorPlayModeText(mode: EditorPlayMode): LevelText {
   const hints = [t('editor:workshop.hint1'), t('editor:workshop.hint2'), t('editor:workshop.hint3')];
   const title = t(`editor:workshop.${mode}.title`);
   return {

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { defaultValidationOptions, type LevelValidationResult, type ValidationFinding } from '#authoring';
-import { describeValidationFinding } from '#content';
+import { describeLevelValidationFinding } from '#content';
 import { translate } from '#i18n';
 import { useServices } from '../services/services.ts';
 import { loadCustomLevel } from './load-custom-level.ts';
@@ -64,7 +64,7 @@ function Findings({ list }: { readonly list: readonly ValidationFinding[] }) {
   return (
     <ul>
       {[...first].map(([key, finding]) => (
-        <li key={key}>{describeValidationFinding(finding, translate)}</li>
+        <li key={key}>{describeLevelValidationFinding(finding, translate)}</li>
       ))}
     </ul>
   );

@@ -6,14 +6,14 @@ import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { DebriefView } from './debrief-view.tsx';
 
 /** Loads the level's latest run and shows its debrief. */
 export function DebriefScreen({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
-  const opened = usePromise(() => loadLatestRun(services, levelId), levelId);
+  const opened = useResolvedValue(() => loadLatestRun(services, levelId), levelId);
   if (opened === null) return <LoadingScreen />;
   if (opened.kind === 'saveProblem') {
     return (

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { commandNameKey, describeEvent, downtimeKindMessageKey } from '#content';
+import { commandNameKey, describeDomainEvent, downtimeKindMessageKey } from '#content';
 import type { Cause, ScoreReport, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
@@ -73,7 +73,7 @@ function describeCause(cause: Cause, session: Session, world: World): string {
   if (cause.kind === 'start') return translate('debrief:ledger.fromStart', {});
   if (cause.kind === 'fault') {
     const faultEvent = world.events.find((event) => faultIdStartedBy(event) === cause.fault);
-    return faultEvent === undefined ? cause.fault : describeEvent(faultEvent, translate);
+    return faultEvent === undefined ? cause.fault : describeDomainEvent(faultEvent, translate);
   }
   const entry = session.log().find((envelope) => envelope.seq === cause.seq);
   return entry === undefined ? String(cause.seq) : translate(commandNameKey(entry.command.type), {});

@@ -1,4 +1,4 @@
-import { describeCommand, describeEvent, getFaultEndMessageParams } from '#content';
+import { describeCommand, describeDomainEvent, getFaultEndMessageParams } from '#content';
 import type { Command, DomainEvent } from '#domain';
 import { translate } from '#i18n';
 import type { CommandLogEntry } from '#kernel';
@@ -15,11 +15,11 @@ export function createEventFormatter(
   const commandsBySeq = new Map(log.map(({ seq, command }) => [seq, command]));
   return (event) => {
     if (event.type === 'objective.met')
-      return describeEvent(event, translate, { objective: objectiveTitle(event.data.objective) });
+      return describeDomainEvent(event, translate, { objective: objectiveTitle(event.data.objective) });
     if (event.type !== 'command.accepted' && event.type !== 'command.refused')
-      return describeEvent(event, translate, getFaultEndMessageParams(event, events, translate));
+      return describeDomainEvent(event, translate, getFaultEndMessageParams(event, events, translate));
     const loggedCommand = commandsBySeq.get(event.data.seq);
-    return describeEvent(
+    return describeDomainEvent(
       event,
       translate,
       loggedCommand === undefined ? {} : { command: describeCommand(loggedCommand, translate) },

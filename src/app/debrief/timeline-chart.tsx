@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { World } from '#domain';
 import { formatNumber } from '#i18n';
 import { formatSimulatedClock } from '../play/clock-text.ts';
-import { type Outage, type TimelineMark, timelineLanes } from './timeline-model.ts';
+import { type Outage, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
 import { axisTicks, laneY, placeLabels, TIMELINE_HEIGHTS, TIMELINE_PLOT_HEIGHT } from './timeline-scale.ts';
 
 const TICK_GAP_PX = 110;
@@ -38,7 +38,7 @@ export function TimelineChart(props: {
             className="timeline-tick"
           />
         ))}
-        {timelineLanes.map((lane) => (
+        {timelineLaneIds.map((lane) => (
           <path key={lane} d={`M0 ${laneY(lane)} H${width}`} className="timeline-rule" />
         ))}
         <OutageBand outages={props.outages} reference={props.reference} timeToX={timeToX} width={width} />

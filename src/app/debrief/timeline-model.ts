@@ -2,11 +2,11 @@ import type { DomainEvent, DomainEventType, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 
 /** The timeline's rows, from top to bottom. The last row shows the reference solution. */
-export const timelineLanes = ['fault', 'cluster', 'action', 'users', 'reference'] as const;
-export type TimelineLane = (typeof timelineLanes)[number];
+export const timelineLaneIds = ['fault', 'cluster', 'action', 'users', 'reference'] as const;
+export type TimelineLaneId = (typeof timelineLaneIds)[number];
 
 /** A symbol for each lane, so that lanes are not distinguished by color alone. */
-export const laneSymbols: Readonly<Record<TimelineLane, string>> = {
+export const laneSymbols: Readonly<Record<TimelineLaneId, string>> = {
   fault: '▲',
   cluster: '■',
   action: '●',
@@ -17,7 +17,7 @@ export const laneSymbols: Readonly<Record<TimelineLane, string>> = {
 /** An event on the timeline. */
 export interface TimelineMark {
   readonly event: DomainEvent;
-  readonly lane: TimelineLane;
+  readonly lane: TimelineLaneId;
   readonly tone: MarkTone;
 }
 
@@ -32,7 +32,7 @@ export interface Outage {
 }
 
 /** Maps event type prefixes to lanes. Other events are omitted from the timeline. */
-const laneByPrefix: Readonly<Record<string, TimelineLane>> = {
+const laneByPrefix: Readonly<Record<string, TimelineLaneId>> = {
   fault: 'fault',
   colleague: 'fault',
   computer: 'fault',
@@ -56,12 +56,12 @@ const laneByPrefix: Readonly<Record<string, TimelineLane>> = {
 };
 
 /** Overrides the lane for normal startups and shutdowns. Other `computer` events go in the fault lane. */
-const laneByType: Partial<Record<DomainEventType, TimelineLane>> = {
+const laneByType: Partial<Record<DomainEventType, TimelineLaneId>> = {
   'computer.started': 'cluster',
   'computer.shutDown': 'cluster',
 };
 
-const toneByLane: Readonly<Record<TimelineLane, MarkTone>> = {
+const toneByLane: Readonly<Record<TimelineLaneId, MarkTone>> = {
   fault: 'harm',
   cluster: 'work',
   action: 'own',
@@ -69,7 +69,7 @@ const toneByLane: Readonly<Record<TimelineLane, MarkTone>> = {
   reference: 'work',
 };
 
-function toneOf(event: DomainEvent, lane: TimelineLane): MarkTone {
+function toneOf(event: DomainEvent, lane: TimelineLaneId): MarkTone {
   if (event.type === 'fault.healed' || event.type === 'fault.passed') return 'good';
   if (event.type === 'level.ended' && event.data.outcome === 'lost') return 'harm';
   if (lane === 'users' && event.severity === 'error') return 'harm';
@@ -111,7 +111,7 @@ function getDuplicateKey(event: DomainEvent): string | null {
 export function findLatestMark(marks: readonly TimelineMark[], at: number): TimelineMark | undefined {
   const last = marks.findLast((mark) => mark.event.at <= at);
   const simultaneous = marks.filter((mark) => mark.event.at === last?.event.at);
-  const order: readonly TimelineLane[] = ['fault', 'users', 'action', 'cluster'];
+  const order: readonly TimelineLaneId[] = ['fault', 'users', 'action', 'cluster'];
   const [lane] = order.filter((each) => simultaneous.some((mark) => mark.lane === each));
   return lane === 'fault'
     ? simultaneous.find((mark) => mark.lane === lane)

@@ -1,18 +1,18 @@
 import type { DomainEventType } from '#domain';
-import { type TimelineLane, type TimelineMark, timelineLanes } from './timeline-model.ts';
+import { type TimelineLaneId, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
 
 /** Heights of the timeline's parts in CSS pixels. */
 export const TIMELINE_HEIGHTS = { flag: 30, lane: 62, band: 96, axis: 26, mark: 22 } as const;
 
 /** The timeline's height, excluding the time axis. */
 export const TIMELINE_PLOT_HEIGHT =
-  TIMELINE_HEIGHTS.flag + timelineLanes.length * TIMELINE_HEIGHTS.lane + TIMELINE_HEIGHTS.band;
+  TIMELINE_HEIGHTS.flag + timelineLaneIds.length * TIMELINE_HEIGHTS.lane + TIMELINE_HEIGHTS.band;
 
 /** Returns the y coordinate of a lane's line. Labels are placed above the line. */
-export function laneY(lane: TimelineLane): number {
+export function laneY(lane: TimelineLaneId): number {
   return (
     TIMELINE_HEIGHTS.flag +
-    timelineLanes.indexOf(lane) * TIMELINE_HEIGHTS.lane +
+    timelineLaneIds.indexOf(lane) * TIMELINE_HEIGHTS.lane +
     TIMELINE_HEIGHTS.lane -
     TIMELINE_HEIGHTS.mark / 2 -
     6
@@ -57,7 +57,7 @@ const labelPriorities: readonly (readonly DomainEventType[])[] = [
 /** A positioned label for a timeline mark. */
 export interface TimelineLabel {
   readonly key: string;
-  readonly lane: TimelineLane;
+  readonly lane: TimelineLaneId;
   readonly xPx: number;
   readonly widthPx: number;
   /** Whether the label extends to the right (`after`) or left (`before`) of its mark. */

@@ -26,7 +26,7 @@ import {
   listOutages,
   listSliderStops,
   type TimelineMark,
-  timelineLanes,
+  timelineLaneIds,
 } from './timeline-model.ts';
 import { useElementWidth } from './use-width.ts';
 import './timeline.css';
@@ -142,7 +142,7 @@ function LaneLegend() {
   const { t } = useTranslation('debrief');
   return (
     <ul className="timeline-lanes" aria-hidden="true">
-      {timelineLanes.map((lane) => (
+      {timelineLaneIds.map((lane) => (
         <li key={lane} data-lane={lane}>
           <span>{laneSymbols[lane]}</span> {t(`timeline.lane.${lane}`)}
         </li>

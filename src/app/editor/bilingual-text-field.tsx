@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { type DraftLanguage, type DraftText, draftLanguages } from './draft.ts';
+import { type DraftLanguage, type DraftLevelText, draftLanguages } from './draft.ts';
 import { DebouncedTextField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -7,7 +7,7 @@ import { useDraft } from './use-draft.ts';
 export function BilingualTextField(props: {
   readonly label: string;
   readonly path: readonly (string | number)[];
-  readonly read: (text: DraftText) => string;
+  readonly read: (text: DraftLevelText) => string;
   /** Converts the input to the value stored in the file. By default, the text is stored unchanged. */
   readonly write?: (typed: string) => unknown;
   readonly lines?: number;

@@ -9,7 +9,7 @@ type EnumValues<T> = T extends unknown
   : never;
 
 /** A value in a drop-down list for a condition or fault target. */
-export type FieldChoice = EnumValues<StepCondition | Target>;
+export type FieldChoiceValue = EnumValues<StepCondition | Target>;
 
 /** The translation key for each drop-down choice. A choice without a key causes a compile error. */
 export const choiceLabelKeys = {
@@ -24,4 +24,4 @@ export const choiceLabelKeys = {
   storage: 'editor:choice.storage',
   looksAlive: 'editor:choice.looksAlive',
   isAlive: 'editor:choice.isAlive',
-} as const satisfies Record<FieldChoice, string>;
+} as const satisfies Record<FieldChoiceValue, string>;

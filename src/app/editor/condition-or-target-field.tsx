@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { FormField, FormFieldsByKind } from '#levels';
-import { choiceLabelKeys, type FieldChoice } from './choice-labels.ts';
+import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -93,7 +93,7 @@ function ValueField(props: {
           id,
           text: t('faults.item', { number: index + 1 }),
         }))
-      : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoice]) }));
+      : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoiceValue]) }));
   if (options.length > 0)
     return (
       <SelectField

@@ -1,7 +1,7 @@
 import {
-  type AuthoringMode,
-  compileForAuthoringMode,
+  compileForEditorPlayMode,
   createLevelFileReader,
+  type EditorPlayMode,
   editYaml,
   type LevelEdit,
   type ParsedLevel,
@@ -21,7 +21,7 @@ import {
   readLevelWithUndoHistory,
   saveLevelFiles,
 } from '../custom-levels/level-store.ts';
-import { getAuthoringModeText } from '../custom-levels/load-custom-level.ts';
+import { getEditorPlayModeText } from '../custom-levels/load-custom-level.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore, type Store } from '../store/external-store.ts';
 
@@ -47,7 +47,7 @@ export function createAppendEdits(
 }
 
 /** The contents of `text.<language>.yaml`, which may be incomplete. */
-export interface DraftText {
+export interface DraftLevelText {
   readonly title?: string;
   readonly summary?: string;
   readonly briefing?: readonly string[];
@@ -76,7 +76,7 @@ export interface DraftFaultyRun {
 export interface DraftState {
   readonly files: LevelFileContents;
   readonly level: LevelFileInput;
-  readonly texts: Readonly<Record<DraftLanguage, DraftText>>;
+  readonly texts: Readonly<Record<DraftLanguage, DraftLevelText>>;
   readonly solution: readonly ScriptStepInput[];
   readonly mistakes: readonly DraftFaultyRun[];
   /** The level's errors, or null while a check is pending. */
@@ -138,11 +138,11 @@ export class LevelDraft {
   }
 
   /** Returns the errors that prevent an authoring mode from opening. */
-  problemsOf(mode: AuthoringMode): readonly LocalizedLevelError[] {
-    const opened = compileForAuthoringMode(
+  problemsOf(mode: EditorPlayMode): readonly LocalizedLevelError[] {
+    const opened = compileForEditorPlayMode(
       mode,
       this.#parse(this.state.get().files),
-      getAuthoringModeText(mode),
+      getEditorPlayModeText(mode),
     );
     return opened.ok ? [] : opened.error.map(localizeLevelError);
   }
@@ -180,7 +180,10 @@ function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: bo
   return {
     files,
     level: (sources.level ?? {}) as LevelFileInput,
-    texts: { en: (sources.text['en'] ?? {}) as DraftText, de: (sources.text['de'] ?? {}) as DraftText },
+    texts: {
+      en: (sources.text['en'] ?? {}) as DraftLevelText,
+      de: (sources.text['de'] ?? {}) as DraftLevelText,
+    },
     solution: listOf(sources.solution, 'steps'),
     mistakes: listOf(sources.blunders, 'blunders'),
     problems: null,

@@ -7,7 +7,7 @@ import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
 import { HardwareSection } from './hardware-section.tsx';
@@ -26,7 +26,7 @@ import './editor.css';
  */
 export function EditorScreen({ levelId }: { readonly levelId: string }) {
   const services = useServices();
-  const draft = usePromise(async () => {
+  const draft = useResolvedValue(async () => {
     const [opened] = await Promise.all([openDraft(services, levelId), loadTranslations('consoles')]);
     return opened;
   }, levelId);

@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type AuthoringMode, computeHardwareEdits } from '#authoring';
+import { computeHardwareEdits, type EditorPlayMode } from '#authoring';
 import type { LocalizedLevelError } from '../custom-levels/import-levels.ts';
 import { LevelErrorList } from '../custom-levels/level-problems.tsx';
 import { navigate } from '../routes/use-route.ts';
-import { toAuthoringLevelId } from '../store/custom-level-index.ts';
+import { toEditorPlayLevelId } from '../store/custom-level-index.ts';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
@@ -36,20 +36,20 @@ export function HardwareSection() {
           },
         ]}
       />
-      <AuthoringModeButton mode="build" text={t('hardware.open')} />
+      <EditorPlayModeButton mode="build" text={t('hardware.open')} />
     </EditorSection>
   );
 }
 
 /** A button that opens the rack room in an authoring mode, or lists the errors that prevent it. */
-export function AuthoringModeButton(props: { readonly mode: AuthoringMode; readonly text: string }) {
+export function EditorPlayModeButton(props: { readonly mode: EditorPlayMode; readonly text: string }) {
   const { t } = useTranslation('editor');
   const { draft } = useDraft();
   const [problems, setProblems] = useState<readonly LocalizedLevelError[]>([]);
   const open = () => {
     const found = draft.problemsOf(props.mode);
     setProblems(found);
-    const levelId = toAuthoringLevelId(draft.levelId, props.mode);
+    const levelId = toEditorPlayLevelId(draft.levelId, props.mode);
     if (found.length === 0) navigate({ screen: 'play', levelId, seed: null });
   };
   return (

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { BilingualTextField, joinParagraphs, splitParagraphs } from './bilingual-text-field.tsx';
-import type { DraftText } from './draft.ts';
+import type { DraftLevelText } from './draft.ts';
 import { EditorSection } from './section.tsx';
 
 /** Edits the texts that the trainee reads before and after a run. */
@@ -42,10 +42,10 @@ export function LevelTextsSection() {
   );
 }
 
-const planText = ({ plan }: DraftText): string =>
+const planText = ({ plan }: DraftLevelText): string =>
   (plan ?? []).map(({ label, value }) => `${label}: ${value}`).join('\n');
 
-function parsePlan(typed: string): NonNullable<DraftText['plan']> {
+function parsePlan(typed: string): NonNullable<DraftLevelText['plan']> {
   const lines = typed.split('\n').filter((line) => line.trim() !== '');
   return lines.map((line) => {
     const [label = '', ...value] = line.split(':');

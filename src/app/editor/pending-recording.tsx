@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AuthoringMode } from '#authoring';
+import type { EditorPlayMode } from '#authoring';
 import type { Session } from '#session';
 import { closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
 import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
-import { usePromise } from '../shell/use-promise.ts';
-import { toAuthoringLevelId } from '../store/custom-level-index.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { toEditorPlayLevelId } from '../store/custom-level-index.ts';
 import { deleteRunsForLevel } from '../store/runs.ts';
 import { focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
@@ -24,16 +24,19 @@ const sectionOf = { build: 'hardware', start: 'start', solve: 'solution' } as co
  * Offers to apply or discard the actions recorded in an authoring mode. Renders nothing if there are none.
  */
 export function PendingRecordingPrompt(props: {
-  readonly mode: AuthoringMode;
+  readonly mode: EditorPlayMode;
   readonly text: (session: Session) => ReactNode;
   readonly actions: readonly ApplyRecordingAction[];
 }) {
   const { t } = useTranslation('editor');
   const services = useServices();
   const { draft } = useDraft();
-  const runId = toAuthoringLevelId(draft.levelId, props.mode);
+  const runId = toEditorPlayLevelId(draft.levelId, props.mode);
   const [count, setCount] = useState(0);
-  const record = usePromise(() => loadLatestRun(services, runId).catch(() => null), `${runId}#${count}`);
+  const record = useResolvedValue(
+    () => loadLatestRun(services, runId).catch(() => null),
+    `${runId}#${count}`,
+  );
   if (record?.kind !== 'session' || record.session.deeds().length === 0) return null;
   const { session } = record;
   const finish = async () => {

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { recordFaultyRun, recordSolutionSteps } from '#authoring';
 import type { Session } from '#session';
 import { createAppendEdits } from './draft.ts';
-import { AuthoringModeButton } from './hardware-section.tsx';
+import { EditorPlayModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { generateFaultyRunsInWorker } from './search-faulty-runs.ts';
@@ -49,7 +49,7 @@ export function SolutionSection() {
           ...(solution.length === 0 ? [] : [{ text: t('editor:pending.asMistake'), apply: saveAsFaultyRun }]),
         ]}
       />
-      <AuthoringModeButton mode="solve" text={t('editor:solution.open')} />
+      <EditorPlayModeButton mode="solve" text={t('editor:solution.open')} />
       <FaultyRuns />
     </EditorSection>
   );

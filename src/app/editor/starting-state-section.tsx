@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { recordSetupSteps } from '#authoring';
 import { createAppendEdits } from './draft.ts';
 import { SelectField } from './fields.tsx';
-import { AuthoringModeButton } from './hardware-section.tsx';
+import { EditorPlayModeButton } from './hardware-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection, focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
@@ -90,7 +90,7 @@ export function StartingStateSection() {
           },
         ]}
       />
-      <AuthoringModeButton mode="start" text={t('start.open')} />
+      <EditorPlayModeButton mode="start" text={t('start.open')} />
     </EditorSection>
   );
 }

@@ -8,6 +8,6 @@ export function setActiveLab(entry: Promise<Game | null>): void {
 }
 
 /** Saves the most recently opened lab. This loads no additional code, so it works offline. */
-export async function saveActiveLab(): Promise<void> {
+export async function flushActiveLabSave(): Promise<void> {
   await (await entering)?.flush();
 }

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type ExamEvidence, formatCertificateNumber } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../routes/route.ts';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 
 /** A printable practice certificate for a passed exam. */
 export function PrintableCertificate(props: {
@@ -16,7 +16,7 @@ export function PrintableCertificate(props: {
   readonly footer: ReactNode;
 }) {
   const { t, i18n } = useTranslation(['exam', 'app']);
-  const { exam } = useExamEnvironment();
+  const { exam } = useExamPageContext();
   const { evidence, back, tools, footer } = props;
   const name = props.name.trim();
   const date = new Date(evidence.finishedAt).toLocaleDateString(i18n.language, { dateStyle: 'long' });

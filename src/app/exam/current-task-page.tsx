@@ -6,7 +6,7 @@ import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 
 /** Shows the current task, the task navigation and the exit controls. */
 export function CurrentTaskPage(props: {
@@ -16,7 +16,7 @@ export function CurrentTaskPage(props: {
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamEnvironment();
+  const { items } = useExamPageContext();
   const { attempt: sitting, task, time, act } = props;
   const { now, tasks } = sitting;
   const heading = useRef<HTMLHeadingElement>(null);
@@ -73,7 +73,7 @@ function ExitControls(props: {
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items, wayOut } = useExamEnvironment();
+  const { items, wayOut } = useExamPageContext();
   const [isEnding, setEnding] = useState(false);
   const incomplete = props.tasks.flatMap((task, index) => (isTaskComplete(task, items) ? [] : [index + 1]));
   return (
@@ -110,7 +110,7 @@ function TaskView(props: {
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamEnvironment();
+  const { items } = useExamPageContext();
   const { task, seed, heading, act } = props;
   if (task.kind === 'room') return <LabIntro {...props} task={task} />;
   const item = items.find(({ id }) => id === task.id);
@@ -140,7 +140,7 @@ function LabIntro(props: {
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { pageOf, textOf } = useExamEnvironment();
+  const { pageOf, textOf } = useExamPageContext();
   const { task, heading, act } = props;
   const { title, summary, minutes } = textOf(task.id);
   return (
@@ -177,7 +177,7 @@ function TaskList(props: {
   readonly onTask: (task: number) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamEnvironment();
+  const { items } = useExamPageContext();
   return (
     <nav aria-label={t('run.tasks')}>
       <ol className="exam-tasks">

@@ -9,9 +9,9 @@ import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { usePromise } from '../shell/use-promise.ts';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { enterLab, type LabTask, waitForLabLock } from './exam-labs.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 
 interface ExamLabScreenProps {
   readonly task: LabTask;
@@ -22,7 +22,7 @@ interface ExamLabScreenProps {
 
 /** Shows an exam lab in the standard rack room, with an exam side panel. */
 export function ExamLabScreen(props: ExamLabScreenProps) {
-  const { pageOf } = useExamEnvironment();
+  const { pageOf } = useExamPageContext();
   // Read only on mount, so that the candidate can keep viewing a lab that ends while it is open.
   const [isClosed] = useState(props.task.endedAt !== null);
   useEffect(() => {
@@ -33,9 +33,9 @@ export function ExamLabScreen(props: ExamLabScreenProps) {
 
 function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
   const services = useServices();
-  const environment = useExamEnvironment();
+  const environment = useExamPageContext();
   const [attempt, setAttempt] = useState(0);
-  const entry = usePromise(
+  const entry = useResolvedValue(
     async () => ({ game: await enterLab(services, environment, task) }),
     `${task.id} ${attempt}`,
   );
@@ -51,7 +51,7 @@ function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
 /** The side panel with the exam timer, a link to the task list and a button that ends the lab. */
 function ExamPanel(props: { readonly game: Game; readonly time: ReactNode; readonly onEnd: () => void }) {
   const { t } = useTranslation('exam');
-  const { pageOf } = useExamEnvironment();
+  const { pageOf } = useExamPageContext();
   const { game, onEnd } = props;
   const [isEnding, setEnding] = useState(false);
   const isOver = useWorld(game.session).goal.outcome !== 'running';
@@ -100,7 +100,7 @@ function OtherTabNotice({
   readonly onLockAcquired: () => void;
 }) {
   const { t } = useTranslation('app');
-  const environment = useExamEnvironment();
+  const environment = useExamPageContext();
   // biome-ignore lint/correctness/useExhaustiveDependencies: every action creates a new task object
   useEffect(() => {
     let isActive = true;
@@ -118,7 +118,7 @@ function OtherTabNotice({
 
 function BackToTasks({ isNext = false }: { readonly isNext?: boolean }) {
   const { t } = useTranslation('exam');
-  const { pageOf } = useExamEnvironment();
+  const { pageOf } = useExamPageContext();
   return (
     <a
       className="app-button"

@@ -1,4 +1,4 @@
-import type { ExamAttempt, ExamTask, LabReport } from '#exam';
+import type { ExamAttempt, ExamTask, GradableRunReport } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { createPacer, createSession, type Session } from '#session';
@@ -10,7 +10,7 @@ import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
 import type { RunRecord } from '../store/runs.ts';
 import { setActiveLab } from './active-lab.ts';
-import type { ExamEnvironment, LabStorage } from './exam-environment.ts';
+import type { ExamPageContext, LabStorage } from './exam-page-context.ts';
 
 export type LabTask = Extract<ExamTask, { kind: 'room' }>;
 
@@ -27,7 +27,7 @@ async function openLabSave(save: unknown, level: CompiledLevel): Promise<Session
 }
 
 /** Resolves when the lab is no longer open in another tab. */
-export const waitForLabLock = ({ rooms }: ExamEnvironment, task: LabTask): Promise<void> =>
+export const waitForLabLock = ({ rooms }: ExamPageContext, task: LabTask): Promise<void> =>
   waitForRunLock(rooms.keyOf(task.id));
 
 /** Returns the locally stored run of a lab, or null if there is none. */
@@ -45,7 +45,7 @@ let entering: Promise<unknown> = Promise.resolve();
 /** Starts or resumes a lab. Returns null if it is open in another tab. */
 export function enterLab(
   services: AppServices,
-  source: ExamEnvironment,
+  source: ExamPageContext,
   task: LabTask,
 ): Promise<Game | null> {
   // Serialize the calls. Otherwise, an overlapping call could leave a game open that keeps autosaving.
@@ -55,7 +55,7 @@ export function enterLab(
   return entry;
 }
 
-async function enter(services: AppServices, source: ExamEnvironment, task: LabTask): Promise<Game | null> {
+async function enter(services: AppServices, source: ExamPageContext, task: LabTask): Promise<Game | null> {
   const { rooms, pageOf } = source;
   const key = rooms.keyOf(task.id);
   // Save any open game first, because it may be this lab.
@@ -82,11 +82,14 @@ export async function collectLabResults(
   store: KeyValueStore,
   source: LabStorage,
   attempt: ExamAttempt,
-): Promise<{ readonly saves: Record<string, unknown>; readonly reports: ReadonlyMap<string, LabReport> }> {
+): Promise<{
+  readonly saves: Record<string, unknown>;
+  readonly reports: ReadonlyMap<string, GradableRunReport>;
+}> {
   await entering;
   await closeActiveGame();
   const saves: Record<string, unknown> = {};
-  const reports = new Map<string, LabReport>();
+  const reports = new Map<string, GradableRunReport>();
   for (const task of attempt.tasks) {
     if (task.kind !== 'room') continue;
     const run = await readLabRun(store, source, task.id);

@@ -4,7 +4,7 @@ import type { Exam } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { useExamLengthAndAttemptsText } from './exam-summary.ts';
@@ -16,7 +16,7 @@ const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
 export function ExamList() {
   const { t } = useTranslation('exam');
   const { storage } = useServices();
-  const records = usePromise(
+  const records = useResolvedValue(
     () => Promise.all(exams.map(async ({ id }) => parseExamRecord(await storage.read(`exam:${id}`)))),
     'exams',
   );

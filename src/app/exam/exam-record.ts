@@ -6,7 +6,7 @@ import {
   type ExamAttempt,
   type ExamResult,
   examAttemptSchema,
-  getAttemptAllowance,
+  getRemainingAttempts,
 } from '#exam';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
@@ -83,6 +83,6 @@ export function startAttempt(
   attempt: Pick<RunningExam, 'sitting' | 'bank'>,
   now: number,
 ): ExamRecord {
-  if (record.running !== null || getAttemptAllowance(exam, record.begun, now).left === 0) return record;
+  if (record.running !== null || getRemainingAttempts(exam, record.begun, now).left === 0) return record;
   return { ...record, begun: [...record.begun, now], running: { ...attempt, usedMs: 0, seenAt: now } };
 }

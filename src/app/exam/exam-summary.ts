@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { type Exam, getAttemptAllowance } from '#exam';
+import { type Exam, getRemainingAttempts } from '#exam';
 
 /** Returns a function that formats a wall-clock timestamp in the current language. */
 export function useDateTimeFormatter(): (at: number) => string {
@@ -27,7 +27,7 @@ export function useExamLengthAndAttemptsText(
   const { t } = useTranslation('exam');
   const formatTime = useDateTimeFormatter();
   const facts = useExamLengthText(exam);
-  const { left, againAt } = getAttemptAllowance(exam, startTimes, Date.now());
+  const { left, againAt } = getRemainingAttempts(exam, startTimes, Date.now());
   return {
     facts,
     attempts:

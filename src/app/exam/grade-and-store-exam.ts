@@ -11,7 +11,7 @@ import {
 import { parseReviewSchedule, recordReview } from '../progress/review-schedule.ts';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import type { ExamEnvironment } from './exam-environment.ts';
+import type { ExamPageContext } from './exam-page-context.ts';
 import type { ExamRecord, RunningExam } from './exam-record.ts';
 import { loadBankForRunningExam } from './question-bank.ts';
 
@@ -20,7 +20,7 @@ const keyOf = (number: string): string => `evidence:${number}`;
 /** Grading operations by exam start time, so that a repeated call does not grade the exam twice. */
 const inProgress = new Map<number, Promise<string>>();
 
-type Environment = Pick<ExamEnvironment, 'exam' | 'rooms'>;
+type Environment = Pick<ExamPageContext, 'exam' | 'rooms'>;
 
 /** Grades a finished exam and stores its evidence. Returns the certificate number. */
 export function gradeAndStoreExam(

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { DebriefView } from '../debrief/debrief-view.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { usePromise } from '../shell/use-promise.ts';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { openGradedLab } from './exam-labs.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 
 export function LabDebrief(props: {
   readonly levelId: string;
@@ -11,9 +11,9 @@ export function LabDebrief(props: {
   /** A link back to the previous page. */
   readonly back: ReactNode;
 }) {
-  const { rooms } = useExamEnvironment();
+  const { rooms } = useExamPageContext();
   const { save, levelId } = props;
-  const session = usePromise(() => openGradedLab(rooms, save, levelId), levelId);
+  const session = useResolvedValue(() => openGradedLab(rooms, save, levelId), levelId);
   if (session === null) return <LoadingScreen />;
   return <DebriefView session={session} back={props.back} />;
 }

@@ -8,10 +8,10 @@ import { useServices } from '../services/services.ts';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
-import { type ExamEnvironment, ExamEnvironmentProvider } from './exam-environment.ts';
+import { type ExamPageContext, ExamPageContextProvider } from './exam-page-context.ts';
 import { type ExamRecord, openExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { readGradedExamEvidence } from './grade-and-store-exam.ts';
@@ -26,7 +26,7 @@ export function LocalExamScreen(props: { readonly examId: string; readonly page:
   const { examId } = props;
   const [number, part = null] = props.page;
   const { storage } = useServices();
-  const record = usePromise(() => openExamRecord(storage, examId), examId);
+  const record = useResolvedValue(() => openExamRecord(storage, examId), examId);
   if (number !== undefined && number !== 'room')
     return <Finished examId={examId} number={number} part={part} />;
   if (record === null) return <LoadingScreen />;
@@ -36,7 +36,7 @@ export function LocalExamScreen(props: { readonly examId: string; readonly page:
 function Finished(props: { readonly examId: string; readonly number: string; readonly part: string | null }) {
   const { examId, number, part } = props;
   const { storage } = useServices();
-  const found = usePromise(async () => {
+  const found = useResolvedValue(async () => {
     const evidence = await readGradedExamEvidence(storage, number);
     return { evidence, bank: evidence === null ? stock : await loadBankForGradedExam(evidence) };
   }, number);
@@ -58,7 +58,7 @@ function CurrentAttempt(props: {
 }) {
   const { examId, record, isInLab: isInRoom } = props;
   const { running, begun } = useStore(record);
-  const bank = usePromise(
+  const bank = useResolvedValue(
     async () => (running === null ? stock : loadBankForRunningExam(running)),
     `${running?.sitting.seed}`,
   );
@@ -86,7 +86,7 @@ function LocalExamProvider(props: {
   const { exam, bank, seed, children } = props;
   const textsOf = useLevelTitleLookup();
   const environment = useMemo(
-    (): Omit<ExamEnvironment, 'textOf'> => ({
+    (): Omit<ExamPageContext, 'textOf'> => ({
       exam,
       objectives: bank.objectives,
       items: bank.items,
@@ -100,7 +100,7 @@ function LocalExamProvider(props: {
     const minutes = bank.rooms.find(({ level }) => level === levelId)?.minutes;
     return { ...textsOf(levelId), ...(minutes === undefined ? {} : { minutes }) };
   };
-  return <ExamEnvironmentProvider value={{ ...environment, textOf }}>{children}</ExamEnvironmentProvider>;
+  return <ExamPageContextProvider value={{ ...environment, textOf }}>{children}</ExamPageContextProvider>;
 }
 
 function Missing() {

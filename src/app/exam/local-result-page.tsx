@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamEvidence } from '#exam';
 import { SelfIssuedCertificate } from './certificate.tsx';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 import { ResultView } from './result-view.tsx';
 
 interface ResultProps {
@@ -16,7 +16,7 @@ interface ResultProps {
 /** Shows a self-administered exam's result, its certificate or the debrief of one of its labs. */
 export function LocalResultPage({ evidence, number, part, missing }: ResultProps) {
   const { t } = useTranslation('exam');
-  const { pageOf } = useExamEnvironment();
+  const { pageOf } = useExamPageContext();
   const partOf = (...parts: readonly string[]) => pageOf(number, ...parts);
   if (part === 'certificate' && evidence.result.isPassed)
     return <SelfIssuedCertificate evidence={evidence} back={partOf()} />;

@@ -13,7 +13,7 @@ import { QuestionView } from '../questions/question.tsx';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 import { useDateTimeFormatter } from './exam-summary.ts';
 
 const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
@@ -49,7 +49,7 @@ export function ResultView(props: ResultViewProps & { readonly missing: ReactNod
 
 function Result(props: ResultViewProps) {
   const { t, i18n } = useTranslation('exam');
-  const { exam } = useExamEnvironment();
+  const { exam } = useExamPageContext();
   const { evidence, partOf, back, note, lead } = props;
   const { result } = evidence;
   const formatTime = useDateTimeFormatter();
@@ -110,7 +110,7 @@ function Result(props: ResultViewProps) {
  */
 function Review({ evidence, partOf, below }: ResultViewProps) {
   const { t } = useTranslation('exam');
-  const { items } = useExamEnvironment();
+  const { items } = useExamPageContext();
   const [isFiltered, setFiltered] = useState(false);
   const { tasks } = evidence.sitting;
   const withdrawn = evidence.version === 2 ? evidence.held.withdrawn : [];
@@ -148,7 +148,7 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
 
 function Bar({ objective, share }: ObjectiveResult) {
   const { t, i18n } = useTranslation('exam');
-  const { objectives } = useExamEnvironment();
+  const { objectives } = useExamPageContext();
   const text = objectives.find(({ id }) => id === objective)?.text ?? {};
   const name = selectTranslation(text, i18n.language) ?? objective;
   return (
@@ -169,7 +169,7 @@ function Bar({ objective, share }: ObjectiveResult) {
 /** Shows a question with the candidate's answer and the answer key, or a lab with its grade. */
 function ReviewedTask(props: Pick<ResultViewProps, 'evidence' | 'partOf'> & { readonly task: ExamTask }) {
   const { t } = useTranslation('exam');
-  const { items, textOf } = useExamEnvironment();
+  const { items, textOf } = useExamPageContext();
   const { task, evidence, partOf } = props;
   const item = items.find(({ id }) => id === task.id);
   if (task.kind === 'room') {

@@ -5,7 +5,7 @@ import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
-import { useExamEnvironment } from './exam-environment.ts';
+import { useExamPageContext } from './exam-page-context.ts';
 import { advanceExamRecord, type ExamRecord, type RunningExam } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { ExamAttemptView } from './exam-tasks.tsx';
@@ -64,7 +64,7 @@ function useExam(
 function Grading({ exam, record, running }: RunningProps) {
   const { t } = useTranslation('exam');
   const { storage } = useServices();
-  const { rooms } = useExamEnvironment();
+  const { rooms } = useExamPageContext();
   const [problem, setProblem] = useState<{ readonly error: unknown } | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a finished exam is graded only once
   useEffect(() => {

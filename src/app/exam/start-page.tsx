@@ -1,7 +1,7 @@
 import { stock } from 'virtual:items';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { clampStartTimes, createExamAttempt, type Exam, getAttemptAllowance } from '#exam';
+import { clampStartTimes, createExamAttempt, type Exam, getRemainingAttempts } from '#exam';
 import { selectTranslation } from '#i18n';
 import { createRandomSeed } from '../game/random-seed.ts';
 import { hrefOf } from '../routes/route.ts';
@@ -62,7 +62,7 @@ export function StartPage({
               type="button"
               className="app-button"
               data-kind="primary"
-              disabled={getAttemptAllowance(exam, begun, Date.now()).left === 0}
+              disabled={getRemainingAttempts(exam, begun, Date.now()).left === 0}
               onClick={begin}
             >
               {t('start.begin')}

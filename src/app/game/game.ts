@@ -2,7 +2,7 @@ import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type S
 import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
 import type { AppServices } from '../services/services.ts';
-import { parseAuthoringMode } from '../store/custom-level-index.ts';
+import { parseEditorPlayMode } from '../store/custom-level-index.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
@@ -114,7 +114,7 @@ export function startGame(
 function recordResultOnEnd(services: AppServices, session: Session, autosaver: Autosaver): () => void {
   const isRunning = () => session.frame().world.goal.outcome === 'running';
   // Runs started from the level editor do not earn medals.
-  if (!isRunning() || parseAuthoringMode(session.level.id) !== null) return () => {};
+  if (!isRunning() || parseEditorPlayMode(session.level.id) !== null) return () => {};
   const stop = session.subscribe(() => {
     if (isRunning()) return;
     stop();

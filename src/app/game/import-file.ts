@@ -71,7 +71,7 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
   await services.settings.change(() => file.settings);
   await services.progress.change((current) => mergeProgress(current, file.progress));
   if (file.levels.length > 0) {
-    const { importMissingLevels: addLevels } = await import('../custom-levels/import-levels.ts');
+    const { importLevelsFromProgressFile: addLevels } = await import('../custom-levels/import-levels.ts');
     await addLevels(services, file.levels);
   }
   const levels = await loadAllLevels();

@@ -2,13 +2,13 @@ import { use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { HandbookDiagram } from './drawings/drawing.tsx';
+import { HandbookMarkdown } from './handbook-markdown.tsx';
 import { listWindowsEventsForPage } from './links.ts';
 import { PageLinks, PageNavigationContext } from './page-link.tsx';
-import { getDemoRouteName, type HandbookPage } from './pages.ts';
-import { RichText } from './rich-text.tsx';
+import { getDemoRouteName, type HandbookPageMetadata } from './pages.ts';
 
 /** Renders a page's text, diagrams, demo link, and comparison with current products. */
-export function HandbookArticle({ page }: { readonly page: HandbookPage }) {
+export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata }) {
   const { t } = useTranslation('handbook');
   const { id, see, room, drawn } = page;
   // A tab runs one simulation at a time, so the embedded handbook opens demos in a new tab.
@@ -19,7 +19,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPage }) {
       <h2 id="handbook-page" tabIndex={-1}>
         {t(`page.${id}.title`)}
       </h2>
-      <RichText text={t(`page.${id}.body`)} />
+      <HandbookMarkdown text={t(`page.${id}.body`)} />
       {drawn !== undefined && (
         <div className="handbook-tiles">
           {drawn.map((one) => (
@@ -30,7 +30,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPage }) {
       <div className="handbook-tiles">
         <section className="handbook-box">
           <h3>{t('tryTitle')}</h3>
-          <RichText text={t(`room.${room}.state`)} />
+          <HandbookMarkdown text={t(`room.${room}.state`)} />
           <a
             className="app-button"
             data-kind="primary"
@@ -46,7 +46,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPage }) {
         </section>
         <section className="handbook-box">
           <h3>{t('today')}</h3>
-          <RichText text={t(`page.${id}.today`)} />
+          <HandbookMarkdown text={t(`page.${id}.today`)} />
         </section>
       </div>
       {events.length > 0 && (

@@ -1,5 +1,5 @@
-import type { HelpTopic } from '#consoles';
-import type { WindowsEventKey } from '#domain';
+import type { HelpTopicRef } from '#consoles';
+import type { WindowsEventSourceAndId } from '#domain';
 import type { ConsoleId } from '#levels';
 import { handbookPages, type PageId } from './pages.ts';
 
@@ -29,26 +29,27 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'goexchange-setup': 'goexchange',
 };
 
-const pageByClusterObject: Readonly<Record<Extract<HelpTopic, { kind: 'clusterObject' }>['id'], PageId>> = {
-  cluster: 'cluster-administrator',
-  configuration: 'cluster-administrator',
-  groups: 'group',
-  activeGroups: 'group',
-  group: 'group-states',
-  resources: 'resource',
-  activeResources: 'resource',
-  resourceTypes: 'resource',
-  resourceType: 'resource',
-  resource: 'resource-states',
-  networks: 'networks',
-  network: 'networks',
-  interfaces: 'networks',
-  interface: 'networks',
-  nodeInterfaces: 'networks',
-  node: 'node-states',
-};
+const pageByClusterObject: Readonly<Record<Extract<HelpTopicRef, { kind: 'clusterObject' }>['id'], PageId>> =
+  {
+    cluster: 'cluster-administrator',
+    configuration: 'cluster-administrator',
+    groups: 'group',
+    activeGroups: 'group',
+    group: 'group-states',
+    resources: 'resource',
+    activeResources: 'resource',
+    resourceTypes: 'resource',
+    resourceType: 'resource',
+    resource: 'resource-states',
+    networks: 'networks',
+    network: 'networks',
+    interfaces: 'networks',
+    interface: 'networks',
+    nodeInterfaces: 'networks',
+    node: 'node-states',
+  };
 
-const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventKey[] } = {
+const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAndId[] } = {
   failover: ['ClusSvc 1153', 'EventLog 6008'],
   directory: [
     'W32Time 36',
@@ -123,7 +124,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventKey[] } =
 export const listWindowsEventsForPage = (page: PageId): readonly string[] => eventsByPage[page] ?? [];
 
 /** Returns the page for a console help topic. Unlisted events link to the general page on event logs. */
-export function getPageForHelpTopic(topic: HelpTopic): PageId {
+export function getPageForHelpTopic(topic: HelpTopicRef): PageId {
   if (topic.kind === 'console') return pageByConsole[topic.id];
   if (topic.kind === 'clusterObject') return pageByClusterObject[topic.id];
   return handbookPages.find(({ id }) => listWindowsEventsForPage(id).includes(topic.id))?.id ?? 'events';

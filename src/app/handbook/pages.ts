@@ -14,7 +14,7 @@ export type DemoId = keyof Texts['room'];
 export type DrawingId = keyof Texts['drawing'];
 
 /** A page's metadata: `see` lists related pages, `room` is its demo, and `drawn` lists its diagrams. */
-export interface HandbookPage {
+export interface HandbookPageMetadata {
   readonly id: PageId;
   readonly section: SectionId;
   readonly see: readonly PageId[];
@@ -25,14 +25,14 @@ export interface HandbookPage {
 /** Returns the URL name of a page's demo. The prefix distinguishes it from an exam question's simulation. */
 export const getDemoRouteName = (page: PageId): string => `handbook-${page}`;
 
-const inSection = (section: SectionId, list: readonly Omit<HandbookPage, 'section'>[]) =>
+const inSection = (section: SectionId, list: readonly Omit<HandbookPageMetadata, 'section'>[]) =>
   list.map((page) => ({ ...page, section }));
 
 /**
  * All pages in reading order, each with the facts that it covers. Statements about current products are
  * general knowledge [GK].
  */
-export const handbookPages: readonly HandbookPage[] = [
+export const handbookPages: readonly HandbookPageMetadata[] = [
   ...inSection('terms', [
     // Facts about clusters: A-55, L-60 to L-65
     {

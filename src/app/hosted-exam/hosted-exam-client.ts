@@ -1,11 +1,11 @@
 import {
   applyExamActions,
+  type CandidateExamStatus,
   type ExamAction,
   type ExamAttempt,
   type ExamResultAmendments,
   type ExamScore,
   type HostedExamResult,
-  type HostedExamStatus,
   type LabRun,
   type OpenExamResponse,
 } from '#exam';
@@ -13,7 +13,7 @@ import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { type SaveFile, saveToRecordedRun } from '#session';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
-import { saveActiveLab } from '../exam/active-lab.ts';
+import { flushActiveLabSave } from '../exam/active-lab.ts';
 import type { AppServices } from '../services/services.ts';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { createStore, type Store } from '../store/external-store.ts';
@@ -115,7 +115,7 @@ export class HostedExamClient {
     const before = this.pendingAction ?? Promise.resolve();
     const own = before.then(async () => {
       // If the save fails, continue with the last autosave.
-      if (ends) await saveActiveLab().catch(() => {});
+      if (ends) await flushActiveLabSave().catch(() => {});
       this.add(act);
       if (this.pendingAction === own) this.pendingAction = null;
     });
@@ -175,7 +175,7 @@ export class HostedExamClient {
     await this.record.change((current) => ({ ...current, seen }));
   }
 
-  private async applyStatus(now: HostedExamStatus): Promise<void> {
+  private async applyStatus(now: CandidateExamStatus): Promise<void> {
     this.base = { clock: now.clock, at: performance.now() };
     await this.record.change((current) => ({ ...current, now, aheadMs: now.clock - Date.now() }));
   }
@@ -217,7 +217,7 @@ export class HostedExamClient {
     if (now.begunAt === null) return this.refreshSeat();
     const rooms = Object.fromEntries(this.unsentRuns);
     const update = { from: now.kept, acts: acts.slice(now.kept), rooms };
-    const response = await this.request<HostedExamStatus>('POST', 'exam/news', update);
+    const response = await this.request<CandidateExamStatus>('POST', 'exam/news', update);
     if (!response.ok) return false;
     for (const [id, run] of Object.entries(rooms))
       if (this.unsentRuns.get(id) === run) this.unsentRuns.delete(id);

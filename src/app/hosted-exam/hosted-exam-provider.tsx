@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamObjective, ExamQuestion } from '#exam';
 import { selectTranslation } from '#i18n';
 import type { CompiledLevel } from '#levels';
-import { type ExamEnvironment, ExamEnvironmentProvider } from '../exam/exam-environment.ts';
+import { type ExamPageContext, ExamPageContextProvider } from '../exam/exam-page-context.ts';
 import type { Route } from '../routes/route.ts';
 import { useStore } from '../store/external-store.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
@@ -13,7 +13,7 @@ import { labRunStorageKey } from './hosted-exam-record.ts';
 export function HostedExamProvider(props: {
   readonly client: HostedExamClient;
   readonly pin: string;
-  readonly exam: ExamEnvironment['exam'];
+  readonly exam: ExamPageContext['exam'];
   readonly questions: readonly ExamQuestion[];
   readonly objectives: readonly ExamObjective[];
   /** Looks up a level in another source, such as the evidence. It takes precedence over the exam paper. */
@@ -24,7 +24,7 @@ export function HostedExamProvider(props: {
   const { i18n } = useTranslation();
   const paper = useStore(held.paper);
   const { language } = i18n;
-  const environment = useMemo((): ExamEnvironment => {
+  const environment = useMemo((): ExamPageContext => {
     const find = (id: string) => levelOf?.(id) ?? paper?.levels.find((level) => level.id === id);
     return {
       exam,
@@ -48,5 +48,5 @@ export function HostedExamProvider(props: {
       },
     };
   }, [held, pin, exam, items, objectives, levelOf, paper, language]);
-  return <ExamEnvironmentProvider value={environment}>{children}</ExamEnvironmentProvider>;
+  return <ExamPageContextProvider value={environment}>{children}</ExamPageContextProvider>;
 }

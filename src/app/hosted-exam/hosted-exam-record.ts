@@ -1,4 +1,4 @@
-import type { ExamDetailsBeforeStart, ExamPaper, HostedExamStatus, TimedExamAction } from '#exam';
+import type { CandidateExamStatus, ExamDetailsBeforeStart, ExamPaper, TimedExamAction } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
@@ -12,7 +12,7 @@ export interface HostedExamRecord {
   readonly token: string;
   readonly facts: ExamDetailsBeforeStart;
   /** The last status that the server reported. */
-  readonly now: HostedExamStatus;
+  readonly now: CandidateExamStatus;
   /** How far the server's clock is ahead of the local clock. */
   readonly aheadMs: number;
   readonly acts: readonly TimedExamAction[];

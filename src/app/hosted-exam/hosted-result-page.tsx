@@ -9,7 +9,7 @@ import { useHeadingFocus } from './heading-focus.ts';
 import { HostedExamCertificate } from './hosted-exam-certificate.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 import { HostedExamProvider } from './hosted-exam-provider.tsx';
-import { fetchPendingState, PendingResultPage, type PendingResultState } from './pending-result.tsx';
+import { fetchPendingResultState, PendingResultPage, type PendingResultState } from './pending-result.tsx';
 import { TaskAppealPanel } from './task-appeal.tsx';
 
 /** How often to check whether the result has changed. */
@@ -99,7 +99,7 @@ function useResult(held: HostedExamClient): {
         const response = await held.result();
         result = response.ok ? response.value : result;
       }
-      const waiting = news.ok ? null : await fetchPendingState(held, news.error);
+      const waiting = news.ok ? null : await fetchPendingResultState(held, news.error);
       if (!isActive) return;
       if (waiting !== null) setPending(waiting);
       if (news.ok && result !== null) setKnown({ result, news: news.value });

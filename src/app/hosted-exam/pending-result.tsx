@@ -15,13 +15,13 @@ export type PendingResultState =
  * Returns why a request for the result was rejected, with the score if only the review is withheld. Returns
  * null if the cause is temporary.
  */
-export async function fetchPendingState(
+export async function fetchPendingResultState(
   held: HostedExamClient,
   { code }: ApiError,
 ): Promise<PendingResultState | null> {
   if (code !== 'reviewHeld') return code === 'labUnverified' ? { kind: code } : null;
   const score = await held.score();
-  return score.ok ? { kind: code, score: score.value } : fetchPendingState(held, score.error);
+  return score.ok ? { kind: code, score: score.value } : fetchPendingResultState(held, score.error);
 }
 
 export function PendingResultPage({

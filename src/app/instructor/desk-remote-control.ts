@@ -2,7 +2,9 @@ import type { DeskOverview, InstructorCommandBody } from '#classroom';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 
 /** The remote control fields that a desk reports. Older clients omit `isAsked`. */
-export type ReportedControlState = Pick<DeskOverview, 'isLent' | 'have'> & { readonly isAsked?: boolean };
+export type ReportedRemoteControlState = Pick<DeskOverview, 'isLent' | 'have'> & {
+  readonly isAsked?: boolean;
+};
 
 /**
  * The instructor's control of a desk: not requested (`own`), requested (`asked`), granted (`have`), or denied
@@ -19,13 +21,13 @@ export class DeskRemoteControl {
   private readonly sendCommand: (body: Partial<InstructorCommandBody>) => Promise<number | null>;
 
   /** `sendCommand` sends a command to the desk and resolves to its number, or to null if it fails. */
-  constructor(sendCommand: DeskRemoteControl['sendCommand'], state: ReportedControlState | null) {
+  constructor(sendCommand: DeskRemoteControl['sendCommand'], state: ReportedRemoteControlState | null) {
     this.status = this.statusStore;
     this.sendCommand = sendCommand;
     this.update(state);
   }
 
-  update(state: ReportedControlState | null): void {
+  update(state: ReportedRemoteControlState | null): void {
     this.statusStore.set(this.read(state));
   }
 
@@ -37,7 +39,7 @@ export class DeskRemoteControl {
     if (isAsked) this.statusStore.set('asked');
   }
 
-  private read(state: ReportedControlState | null): RemoteControlStatus {
+  private read(state: ReportedRemoteControlState | null): RemoteControlStatus {
     if (state?.isLent === true) return 'have';
     if (state?.isAsked === true || (this.requestNumber ?? 0) > (state?.have ?? 0)) return 'asked';
     return this.requestNumber === null ? 'own' : 'kept';

@@ -5,7 +5,7 @@ import { formatApiError } from '../api/error-text.ts';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { ClassViewRouter } from './class-pages.tsx';
 import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
 import { InstructorHomePage } from './instructor-home-page.tsx';
@@ -23,7 +23,7 @@ export function InstructorScreen({
   readonly view: InstructorSubroute;
 }) {
   const { storage } = useServices();
-  const storedToken = usePromise(async () => String((await storage.read(KEY)) ?? ''), KEY);
+  const storedToken = useResolvedValue(async () => String((await storage.read(KEY)) ?? ''), KEY);
   const [newToken, setNewToken] = useState<string | null>(null);
   const token = newToken ?? storedToken;
   const setToken = useCallback(

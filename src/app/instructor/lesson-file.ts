@@ -12,7 +12,7 @@ export type LessonStep =
  * Converts instructor commands to lesson steps, omitting canceled ones. An immediate command is scheduled at
  * the time that had elapsed between the creation of the class and the command.
  */
-export function toLessonSteps(
+export function commandsToLessonSteps(
   commands: readonly InstructorCommand[],
   created: number,
 ): readonly LessonStep[] {
@@ -28,7 +28,7 @@ export function toLessonSteps(
 
 /** Formats instructor commands as a YAML lesson file, with one step per line for easy editing. */
 export function formatLessonFile(commands: readonly InstructorCommand[], created: number): string {
-  const lines = toLessonSteps(commands, created).map(
+  const lines = commandsToLessonSteps(commands, created).map(
     (step) => `- ${JSON.stringify(step).replaceAll(/([,{])"(\w+)":/g, '$1 $2: ')}`,
   );
   return `# Cluster Room lesson plan: faults and messages, scheduled in minutes of simulated time.\n${lines.join('\n')}\n`;

@@ -16,7 +16,7 @@ import { ConfirmDialog, ModalDialog } from '../shell/confirm-dialog.tsx';
 import { downloadText } from '../shell/download.ts';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
-import { formatLessonFile, toLessonSteps } from './lesson-file.ts';
+import { commandsToLessonSteps, formatLessonFile } from './lesson-file.ts';
 import { LessonDiagnosticsNotice } from './lesson-problems.tsx';
 import type { LessonParseResult } from './read-lesson.ts';
 import { fetchClassLevel } from './seat-runs.ts';
@@ -131,7 +131,7 @@ function SaveButtons({
   const { t } = useTranslation('class');
   const services = useServices();
   const { settings, created } = now.class;
-  const steps = toLessonSteps(orders, created);
+  const steps = commandsToLessonSteps(orders, created);
   const hasLocalLevel =
     levelIndex.some(({ id }) => id === settings.levelId) || settings.levelId in services.ownLevels.get();
   const makeLevel = async () => {

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
 import { fillRunPlaceholders } from '../game/run-placeholders.ts';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { fetchClassLevel } from './seat-runs.ts';
 
@@ -9,7 +9,7 @@ import { fetchClassLevel } from './seat-runs.ts';
 export function useObjectiveTitles(hash: string): Readonly<Record<string, string>> {
   const { i18n } = useTranslation();
   const api = useInstructorApi();
-  const level = usePromise(() => fetchClassLevel(api, hash), hash);
+  const level = useResolvedValue(() => fetchClassLevel(api, hash), hash);
   const text = level === null ? undefined : selectTranslation(level.texts, i18n.language);
   return Object.fromEntries(
     Object.entries(text?.objectives ?? {}).map(([id, { title }]) => [id, fillRunPlaceholders(title, null)]),

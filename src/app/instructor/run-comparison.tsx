@@ -10,7 +10,7 @@ import { ClusterSnapshotView } from '../debrief/snapshot-views.tsx';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt, type SeatRunSummary } from './seat-runs.ts';
@@ -27,7 +27,7 @@ export function RunComparison(props: {
   const api = useInstructorApi();
   const id = useId();
   const { runs } = props;
-  const sessions = usePromise(async () => {
+  const sessions = useResolvedValue(async () => {
     const found = await Promise.all(runs.map((run) => replaySeatAttempt(api, run.id)));
     return found.map((one) => (one.ok ? one.value.session : null));
   }, runs.map((run) => run.id).join());

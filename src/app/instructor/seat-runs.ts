@@ -6,14 +6,14 @@ import { replayRun } from '#released';
 import { createSession, type RecordedRun, type Session } from '#session';
 import type { ApiError } from '../api/api-request.ts';
 import { listOutages, type Outage } from '../debrief/timeline-model.ts';
-import type { ReportedControlState } from './desk-remote-control.ts';
+import type { ReportedRemoteControlState } from './desk-remote-control.ts';
 import type { InstructorApi } from './instructor-api.ts';
 
 /** The server's copy of a desk's log. */
 export interface SeatLog {
   readonly seat: Seat;
   readonly state:
-    | (ReportedControlState &
+    | (ReportedRemoteControlState &
         Pick<DeskOverview, 'attempt'> &
         Omit<RecordedRun, 'entries'> & { readonly seq: number })
     | null;

@@ -9,7 +9,7 @@ import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
@@ -129,7 +129,7 @@ export function SeatDebrief({
 }: SeatProps & { readonly attempt: number | undefined }) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
-  const replayed = usePromise(() => replaySeatAttempt(api, seatId, attempt), `${seatId} ${attempt}`);
+  const replayed = useResolvedValue(() => replaySeatAttempt(api, seatId, attempt), `${seatId} ${attempt}`);
   if (replayed === null) return <LoadingScreen />;
   if (!replayed.ok) return <NoSeat problem={replayed.error} classId={classId} />;
   const { session, log } = replayed.value;

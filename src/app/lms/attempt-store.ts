@@ -6,7 +6,12 @@ import { getRunSeed, type RunRecord } from '../store/runs.ts';
 import { getPackageHomeHref } from './lms-package.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
-import { randomId, readSyncState, SYNC_STATE_STORAGE_KEY, unpackSuspendEntries } from './suspend-data.ts';
+import {
+  randomId,
+  readLocalSyncState,
+  SYNC_STATE_STORAGE_KEY,
+  unpackSuspendEntries,
+} from './suspend-data.ts';
 
 /**
  * The ID prefix of attempts from release 8a3d0fce, which shared one store among all attempts and activities.
@@ -98,12 +103,12 @@ async function adoptLegacyStore(
     isOwn || (await LmsSyncedRecords.read(legacy)).result(lmsPackage).grade <= connection.recorded.grade;
   await copy(legacy, store, (key) => key !== SYNC_STATE_STORAGE_KEY && (isSafe || !GRADED_KEY.test(key)));
   // Written last, so that an interrupted copy is repeated.
-  if (isOwn) await store.write(SYNC_STATE_STORAGE_KEY, await readSyncState(legacy));
+  if (isOwn) await store.write(SYNC_STATE_STORAGE_KEY, await readLocalSyncState(legacy));
 }
 
 /** Whether the store has served only this attempt, or has a run or an exam attempt in common with it. */
 async function belongsTo(legacy: KeyValueStore, suspendData: string): Promise<boolean> {
-  const { writer, taken } = await readSyncState(legacy);
+  const { writer, taken } = await readLocalSyncState(legacy);
   if (taken === '' && writer === parseSuspendData(suspendData).writer) return true;
   for (const { key, value } of unpackSuspendEntries(suspendData)) {
     const local = await legacy.read(key);

@@ -8,7 +8,7 @@ import { archiveRun } from '../store/runs.ts';
 export const SYNC_STATE_STORAGE_KEY = 'lms';
 
 /** What a browser remembers about an attempt's suspend data. */
-interface SyncState {
+interface LocalSyncState {
   /** Identifies this browser in the suspend data. */
   readonly writer: string;
   /** The suspend data that was imported last. Anything played here since then is newer. */
@@ -30,7 +30,7 @@ export function randomId(): string {
   return number.toString(36);
 }
 
-export async function readSyncState(store: KeyValueStore): Promise<SyncState> {
+export async function readLocalSyncState(store: KeyValueStore): Promise<LocalSyncState> {
   const stored = await store.read(SYNC_STATE_STORAGE_KEY);
   return { writer: randomId(), taken: '', unreadable: {}, ...(isRecord(stored) && stored) };
 }
@@ -44,8 +44,8 @@ export function unpackSuspendEntries(suspendData: string): readonly Entry[] {
 }
 
 /** Merges another browser's suspend data into the store, and retries runs that failed to replay before. */
-export async function importSuspendData(store: KeyValueStore, suspendData: string): Promise<SyncState> {
-  const before = await readSyncState(store);
+export async function importSuspendData(store: KeyValueStore, suspendData: string): Promise<LocalSyncState> {
+  const before = await readLocalSyncState(store);
   const isNew = parseSuspendData(suspendData).writer !== before.writer && suspendData !== before.taken;
   const unreadable: Record<string, string> = {};
   const now = Date.now();

@@ -1,18 +1,18 @@
 import { useTranslation } from 'react-i18next';
 import type { Session } from '#session';
 import { hrefOf } from '../routes/route.ts';
-import { parseAuthoringMode, stripAuthoringSuffix } from '../store/custom-level-index.ts';
+import { parseEditorPlayMode, stripEditorPlaySuffix } from '../store/custom-level-index.ts';
 
 /** Links back to the level editor if the run was started from it. */
 export function BackToEditorLink({ session }: { readonly session: Session }) {
   const { t } = useTranslation('app');
   const { id } = session.level;
-  if (parseAuthoringMode(id) === null) return null;
+  if (parseEditorPlayMode(id) === null) return null;
   return (
     <a
       className="app-button workshop-back"
       data-kind="primary"
-      href={hrefOf({ screen: 'editor', levelId: stripAuthoringSuffix(id) })}
+      href={hrefOf({ screen: 'editor', levelId: stripEditorPlaySuffix(id) })}
     >
       {t('own.workshopBack')}
     </a>

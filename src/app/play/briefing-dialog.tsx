@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { BriefingText, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
+import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
@@ -16,7 +16,7 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
       <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : t('brief.clockStands')}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
-        <BriefingText level={level} isPlanFirst />
+        <BriefingContent level={level} isPlanFirst />
         <div className="briefing-column">
           <BriefingTopologyAndObjectives level={level} />
         </div>

@@ -6,7 +6,7 @@ import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { parseAuthoringMode } from '../store/custom-level-index.ts';
+import { parseEditorPlayMode } from '../store/custom-level-index.ts';
 
 const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
 
@@ -18,7 +18,7 @@ export function useCoachToggle({
   const [{ coach }, change] = useSettings();
   const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
-  if (session.level.isTest === true || isTrial || parseAuthoringMode(session.level.id) !== null) return null;
+  if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
   return { isOn, toggle: () => change({ coach: isOn ? 'off' : 'on' }) };
 }
 

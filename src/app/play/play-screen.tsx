@@ -4,7 +4,7 @@ import { navigate } from '../routes/use-route.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
 import { OpenInOtherTabNotice } from './other-tab.tsx';
 import { GameLayout } from './room-screen.tsx';
@@ -15,7 +15,7 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
   const handovers = useStore(tabHandoverCount);
-  const entry = usePromise(
+  const entry = useResolvedValue(
     () => openGame(services, levelId, seed),
     `${levelId}?${seed ?? 'any'}#${attempt}/${handovers}`,
   );

@@ -17,7 +17,7 @@ import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import { useStore } from '../store/external-store.ts';
 import { PracticeQuestionView } from './practice-question.tsx';
@@ -42,7 +42,10 @@ export function PracticeScreen({ path }: { readonly path: readonly string[] }) {
 /** Presents questions by spaced repetition. Missed questions return sooner than correctly answered ones. */
 function Questions({ route }: { readonly route: QuestionRouteState | null }) {
   const { storage } = useServices();
-  const schedule = usePromise(() => openCrossTabStore(storage, 'practice', parseReviewSchedule), 'practice');
+  const schedule = useResolvedValue(
+    () => openCrossTabStore(storage, 'practice', parseReviewSchedule),
+    'practice',
+  );
   return schedule === null ? <LoadingScreen /> : <Practice store={schedule} route={route} />;
 }
 

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
-import { usePromise } from '../shell/use-promise.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 
 /** The ID of the question whose sandbox was opened last, so that focus can return to its link. */
 let lastOpenedId: string | null = null;
@@ -10,7 +10,7 @@ let lastOpenedId: string | null = null;
 export function TryItLink({ id }: { readonly id: string }) {
   const { t } = useTranslation('practice');
   const link = useRef<HTMLAnchorElement>(null);
-  const hasSandbox = usePromise(async () => {
+  const hasSandbox = useResolvedValue(async () => {
     const { stock } = await import('virtual:items');
     return stock.items.some((item) => item.id === id);
   }, id);

@@ -1,7 +1,7 @@
 import { describeReason } from '#content';
 import type { Command, DeviceId, PortId, Verdict, World } from '#domain';
 import {
-  deviceStatus,
+  deviceOperatingStatus,
   findCableAtPort,
   getScsiPortStatus,
   portLinkState,
@@ -59,7 +59,7 @@ function describeLinkState(world: World, from: PortId, to: PortId): string {
   const inactiveDevices = [from, to].flatMap((id) => {
     const port = world.entities.port[id];
     const device = port === undefined ? undefined : world.entities.device[port.device];
-    const status = device === undefined ? 'on' : deviceStatus(world, device.id);
+    const status = device === undefined ? 'on' : deviceOperatingStatus(world, device.id);
     const isInactive = status === 'off' || status === 'noPower' || status === 'broken';
     return device !== undefined && isInactive ? [`${device.name}: ${t(`room:wiring.status.${status}`)}`] : [];
   });
@@ -77,13 +77,13 @@ export function unplugCable(session: Session, port: PortId): Verdict {
   );
 }
 
-export function pressPower(session: Session, device: DeviceId): void {
+export function submitPowerButtonPress(session: Session, device: DeviceId): void {
   const name = session.frame().world.entities.device[device]?.name;
   if (name !== undefined) submitWithFeedback(session, { type: 'pressPowerButton', device: name });
 }
 
 /** Holds a device's power button to force it off. */
-export function holdPower(session: Session, device: DeviceId): void {
+export function submitPowerButtonHold(session: Session, device: DeviceId): void {
   const name = session.frame().world.entities.device[device]?.name;
   if (name !== undefined) submitWithFeedback(session, { type: 'holdPowerButton', device: name });
 }

@@ -7,9 +7,9 @@ import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
 import {
-  holdPower,
   plugInCable,
-  pressPower,
+  submitPowerButtonHold,
+  submitPowerButtonPress,
   submitSystemDiskReplacement,
   unplugCable,
 } from './hardware-commands.ts';
@@ -145,10 +145,10 @@ function handleIntent(session: Session, intent: RackIntent, openScreen: (node: s
       unplugCable(session, intent.port);
       return;
     case 'pressPower':
-      pressPower(session, intent.device);
+      submitPowerButtonPress(session, intent.device);
       return;
     case 'holdPower':
-      holdPower(session, intent.device);
+      submitPowerButtonHold(session, intent.device);
       return;
     case 'replaceDisk': {
       const { world } = session.frame();

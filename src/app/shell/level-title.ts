@@ -4,8 +4,8 @@ import { selectTranslation } from '#i18n';
 import { useServices } from '../services/services.ts';
 import {
   type CustomLevelIndex,
-  stripAuthoringSuffix,
   stripCustomPrefix,
+  stripEditorPlaySuffix,
 } from '../store/custom-level-index.ts';
 import { useStore } from '../store/external-store.ts';
 
@@ -22,10 +22,10 @@ export function getLevelTitleAndSummary(
   customLevels: CustomLevelIndex,
 ): LevelTitleAndSummary {
   const entry =
-    customLevels[stripAuthoringSuffix(levelId)] ?? levelIndex.find((level) => level.id === levelId);
+    customLevels[stripEditorPlaySuffix(levelId)] ?? levelIndex.find((level) => level.id === levelId);
   const text = entry && selectTranslation<Partial<LevelTitleAndSummary>>(entry.text, language);
   return {
-    title: text?.title || stripCustomPrefix(stripAuthoringSuffix(levelId)),
+    title: text?.title || stripCustomPrefix(stripEditorPlaySuffix(levelId)),
     summary: text?.summary ?? '',
   };
 }

@@ -1,4 +1,4 @@
-import type { AuthoringMode } from '#authoring';
+import type { EditorPlayMode } from '#authoring';
 import type { CourseMetadata } from '#levels';
 import { isRecord } from './parse.ts';
 
@@ -26,14 +26,14 @@ export const stripCustomPrefix = (levelId: string): string =>
   isCustomLevelId(levelId) ? levelId.slice(PREFIX.length) : levelId;
 
 /** Returns the level ID for an authoring mode in the editor. Each mode's runs are saved under its own ID. */
-export const toAuthoringLevelId = (levelId: string, mode: AuthoringMode): string => `${levelId}.${mode}`;
+export const toEditorPlayLevelId = (levelId: string, mode: EditorPlayMode): string => `${levelId}.${mode}`;
 
 /** Returns the authoring mode encoded in a level ID, or null for a regular level. */
-export const parseAuthoringMode = (levelId: string): AuthoringMode | null =>
-  (/\.(build|start|solve)$/.exec(levelId)?.[1] as AuthoringMode | undefined) ?? null;
+export const parseEditorPlayMode = (levelId: string): EditorPlayMode | null =>
+  (/\.(build|start|solve)$/.exec(levelId)?.[1] as EditorPlayMode | undefined) ?? null;
 
 /** Removes the authoring mode suffix from a level ID, if it has one. */
-export const stripAuthoringSuffix = (levelId: string): string =>
+export const stripEditorPlaySuffix = (levelId: string): string =>
   levelId.replace(/\.(?:build|start|solve)$/, '');
 
 /** Parses an untrusted custom level index from any release, skipping invalid entries. */

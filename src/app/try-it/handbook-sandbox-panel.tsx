@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { ScenarioStep } from '#scenarios';
 import { handbookDemos, runDemoSteps } from '../handbook/demos/handbook-demos.ts';
-import type { HandbookPage } from '../handbook/pages.ts';
-import { RichText } from '../handbook/rich-text.tsx';
+import { HandbookMarkdown } from '../handbook/handbook-markdown.tsx';
+import type { HandbookPageMetadata } from '../handbook/pages.ts';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
-import type { Sandbox } from './enter-sandbox.ts';
+import type { Sandbox } from './open-sandbox.ts';
 import { sandboxToScenarioLab } from './sandbox-step-context.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 
@@ -14,7 +14,7 @@ export function HandbookSandboxPanel({
   page,
 }: {
   readonly sandbox: Sandbox;
-  readonly page: HandbookPage;
+  readonly page: HandbookPageMetadata;
 }) {
   const { t } = useTranslation('handbook');
   const lines = t(`room.${page.room}.acts`).split('\n');
@@ -30,7 +30,7 @@ export function HandbookSandboxPanel({
       </h2>
       <div className="app-card try-panel">
         <h3>{t('trial.start')}</h3>
-        <RichText text={t(`room.${page.room}.state`)} />
+        <HandbookMarkdown text={t(`room.${page.room}.state`)} />
         <h3>{t('trial.acts')}</h3>
         <ol>
           {lines.map((line, index) => (

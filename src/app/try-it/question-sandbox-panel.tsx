@@ -12,7 +12,7 @@ import {
   timeSpanToMs,
 } from '#scenarios';
 import { CaseStudyPanel } from '../questions/case-study-panel.tsx';
-import type { Sandbox } from './enter-sandbox.ts';
+import type { Sandbox } from './open-sandbox.ts';
 import { sandboxToScenarioLab } from './sandbox-step-context.ts';
 import { SuggestedAction } from './suggested-action.tsx';
 import './try.css';

@@ -5,9 +5,9 @@ import { GameLayout } from '../play/room-screen.tsx';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { usePromise } from '../shell/use-promise.ts';
-import { discardSandboxProgress, enterSandbox } from './enter-sandbox.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { HandbookSandboxPanel } from './handbook-sandbox-panel.tsx';
+import { discardSandboxProgress, openSandbox } from './open-sandbox.ts';
 import { QuestionSandboxPanel } from './question-sandbox-panel.tsx';
 
 interface SandboxScreenProps {
@@ -21,8 +21,8 @@ export function SandboxScreen({ room, back }: SandboxScreenProps) {
   const { t } = useTranslation('practice');
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
-  const entry = usePromise(
-    async () => ({ trial: await enterSandbox(services, { screen: 'try', room, back }) }),
+  const entry = useResolvedValue(
+    async () => ({ trial: await openSandbox(services, { screen: 'try', room, back }) }),
     `${room} ${attempt}`,
   );
   useEffect(() => discardSandboxProgress, []);

@@ -4,7 +4,7 @@ import { translate } from '#i18n';
 import type { ScenarioLab } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
 import { showNotice } from '../rack-room/notices.ts';
-import type { Sandbox } from './enter-sandbox.ts';
+import type { Sandbox } from './open-sandbox.ts';
 
 /**
  * Lets scenario steps run in the sandbox's game. Commands are issued as the trainee where permitted, and

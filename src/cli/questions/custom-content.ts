@@ -4,13 +4,13 @@ import type { QuestionBank } from '#exam';
 import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocation } from '#levels';
-import { customLevelFolders } from '../custom-levels.ts';
+import { customLevelFoldersByName } from '../custom-levels.ts';
 import { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries, listYamlFiles } from '../folders.ts';
 import { listBuiltInLevelIds } from '../load-level.ts';
 import { readYamlFile } from '../yaml-source.ts';
 import { listExamFiles, readExam, readExamLabIfEligible } from './read-exams.ts';
 import { toExamQuestion } from './read-question-bank.ts';
-import { OBJECTIVES_FILE, readExamObjectives, readQuestions } from './read-questions.ts';
+import { OBJECTIVES_FILE, readExamObjectives, readQuestionFile } from './read-questions.ts';
 
 type ReadResult<T> = Result<T, readonly LevelError[]>;
 
@@ -44,7 +44,7 @@ export function readCustomExamContent(builtIn: QuestionBank, folder: string): Cu
   const added = readCustomObjectives(folder);
   if (!added.ok) return { stock: null, errors: added.error, skipped };
   const objectives = [...builtIn.objectives, ...added.value];
-  const files = listCustomQuestionFiles(folder).map((path) => readQuestions(path, objectives));
+  const files = listCustomQuestionFiles(folder).map((path) => readQuestionFile(path, objectives));
   const errors = files.flatMap((file) => (file.ok ? [] : file.error));
   if (errors.length > 0) return { stock: null, errors, skipped };
   const claimItemId = idRegistry(builtIn.items, skipped);
@@ -101,11 +101,11 @@ function skippedFiles(folder: string): readonly LevelError[] {
 /** Lists the custom level folders, except those that have the ID of a built-in level. */
 export function listNonConflictingCustomLevelFolders(folder: string): readonly string[] {
   const builtIn = listBuiltInLevelIds();
-  return [...customLevelFolders(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
+  return [...customLevelFoldersByName(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
 }
 
 /** Returns the question bank for an exam. Built-in exams never draw from custom content. */
-export function selectQuestionBank(
+export function selectBankForExam(
   examId: string,
   builtIn: QuestionBank,
   custom: QuestionBank | null,

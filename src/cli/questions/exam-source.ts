@@ -2,7 +2,7 @@ import type { QuestionBank } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { ExamSource } from '#server';
 import { type Output, reportLevelErrors } from '../output.ts';
-import { readCustomExamContent, selectQuestionBank } from './custom-content.ts';
+import { readCustomExamContent, selectBankForExam } from './custom-content.ts';
 import { readQuestionBank } from './read-question-bank.ts';
 import { validateAnswerKeyInChildProcess } from './validate-in-child-process.ts';
 
@@ -25,7 +25,7 @@ export function createExamSource(
   };
   return {
     exams: () => [...(custom()?.exams ?? []), ...builtIn().exams],
-    getQuestionBank: (examId) => selectQuestionBank(examId, builtIn(), custom()),
+    getQuestionBank: (examId) => selectBankForExam(examId, builtIn(), custom()),
     level(id) {
       const level = levelOf(id);
       if (level === null || !('blunders' in level)) return level;

@@ -17,7 +17,7 @@ import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
   readExamObjectives,
-  readQuestions,
+  readQuestionFile,
 } from './read-questions.ts';
 import { type AnswerKeyError, findAnswerKeyErrors } from './validate-question.ts';
 
@@ -47,7 +47,7 @@ export function runValidateQuestionsCommand(
   for (const file of files.length > 0
     ? files
     : [...listBuiltInQuestionFiles(), ...(data === undefined ? [] : listCustomQuestionFiles(data))]) {
-    const read = readQuestions(file, objectives.value);
+    const read = readQuestionFile(file, objectives.value);
     if (read.ok) questions.push(...read.value.filter(({ item }) => only === undefined || item.id === only));
     else fileErrors.push(...read.error);
   }

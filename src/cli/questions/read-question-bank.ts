@@ -7,7 +7,7 @@ import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
   readObjectivesAndExclusions,
-  readQuestions,
+  readQuestionFile,
 } from './read-questions.ts';
 
 /** Converts a question to the form that the browser uses, without the steps that validate its answer key. */
@@ -47,7 +47,7 @@ const withCaseStudy = (
 export function readQuestionBank(): QuestionBank {
   const { objectives, outside } = unwrapOrThrow(readObjectivesAndExclusions());
   const items = listBuiltInQuestionFiles().flatMap((path) =>
-    unwrapOrThrow(readQuestions(path, objectives)).map(toExamQuestion),
+    unwrapOrThrow(readQuestionFile(path, objectives)).map(toExamQuestion),
   );
   const questionBank = { objectives, outside, items, rooms: listBuiltInLabs() };
   return { ...questionBank, exams: unwrapOrThrow(readBuiltInExams(questionBank)) };

@@ -64,7 +64,7 @@ function checkHotArea(
 }
 
 /** Reads the questions in a file, or returns all of the file's errors. */
-export function readQuestions(
+export function readQuestionFile(
   path: string,
   objectives: readonly ExamObjective[],
 ): ReadResult<readonly LocatedQuestion[]> {

@@ -10,7 +10,7 @@ import {
   useState,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { localizeAdminGroupParams } from '#content';
+import { localizeBuiltInGroupParams } from '#content';
 import { translate } from '#i18n';
 import { formatPromptString, type PromptOutputItem, type PromptTranslator, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
@@ -105,7 +105,7 @@ function EntryView({ entry }: { entry: ScrollbackEntry }): ReactNode {
   if (entry.kind === 'typed')
     return <div className="prompt-entry is-typed">{`${entry.prompt}${entry.line}`}</div>;
   const texts: PromptTranslator = {
-    text: (key, params) => t(`line.${key}`, localizeAdminGroupParams(params, translate)),
+    text: (key, params) => t(`line.${key}`, localizeBuiltInGroupParams(params, translate)),
     reason: (reason, params) => translateReason({ reason, params }),
   };
   return (

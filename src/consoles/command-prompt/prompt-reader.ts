@@ -1,4 +1,4 @@
-import { localizeAdminGroupParams } from '#content';
+import { localizeBuiltInGroupParams } from '#content';
 import { translate } from '#i18n';
 import type { PipedTextFormatter } from '#prompt';
 import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
@@ -11,7 +11,7 @@ import { translateReason } from '../shared/reason-text.ts';
 export function createPipedTextFormatter(startsAtMs: number): PipedTextFormatter {
   return {
     text: (key, params) =>
-      translate(`consoles-prompt:line.${key}`, localizeAdminGroupParams(params, translate)),
+      translate(`consoles-prompt:line.${key}`, localizeBuiltInGroupParams(params, translate)),
     reason: (reason, params) => translateReason({ reason, params }),
     logLine: (line) => formatClusterLogLine(line, startsAtMs),
   };

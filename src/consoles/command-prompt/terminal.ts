@@ -3,8 +3,8 @@ import {
   type CommandLinePlan,
   formatPromptString,
   initialShellState,
-  interpretCommandLine,
   type PromptOutputItem,
+  planCommandLine,
   type ShellState,
 } from '#prompt';
 import type { Session } from '#session';
@@ -44,7 +44,7 @@ export interface TerminalResult {
   readonly isOver: boolean;
 }
 
-export type PromptSession = Pick<Session, 'frame' | 'submit'>;
+export type SubmittableSession = Pick<Session, 'frame' | 'submit'>;
 
 const MAX_SCROLLBACK_ENTRIES = 400;
 const MAX_HISTORY_LINES = 50;
@@ -85,14 +85,14 @@ export function cancelInputLine(terminal: TerminalState, line: string): Terminal
 
 /** Runs lines in order, stopping at the first command that has to wait. */
 export function runTerminalLines(
-  session: PromptSession,
+  session: SubmittableSession,
   terminal: TerminalState,
   lines: readonly string[],
 ): TerminalResult {
   let next = terminal;
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
-    const run = interpretCommandLine(before, next.place, line, createPipedTextFormatter(before.startsAtMs));
+    const run = planCommandLine(before, next.place, line, createPipedTextFormatter(before.startsAtMs));
     next = addToHistory(add(next, { kind: 'typed', prompt: formatPromptString(next.place), line }), line);
     if (run.effect === 'exit') return { terminal: next, waiting: null, isOver: true };
     if (run.effect === 'openBackup') next = { ...next, backupsOpened: next.backupsOpened + 1 };
@@ -137,7 +137,7 @@ export function isWaitOver({ run, untilMs }: PendingCommand, world: World): bool
 
 /** Prints the result of a finished wait and runs any queued lines. */
 export function completePendingCommand(
-  session: PromptSession,
+  session: SubmittableSession,
   terminal: TerminalState,
   waiting: PendingCommand,
 ): TerminalResult {

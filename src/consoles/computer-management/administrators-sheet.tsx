@@ -5,7 +5,7 @@ import type { ComputerNode, World } from '#domain';
 import { localAdministrators, localAdministratorsGroup } from '#domain/selectors';
 import { translate } from '#i18n';
 import { Icon, PropertySheet } from '#ui';
-import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
+import { buildMembershipCommands, submitUntilRejected } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -30,7 +30,7 @@ export function AdministratorsSheet({
   const [members, setMembers] = useState(before);
   const commandOf = createAdminMembershipCommandBuilder(computer.name);
   const changes = buildMembershipCommands(before, members, commandOf);
-  const apply = () => submitChanges(commands, changes);
+  const apply = () => submitUntilRejected(commands, changes);
   return (
     <PropertySheet
       title={t('properties.of', { name: localizeBuiltInName(localAdministratorsGroup, translate) })}

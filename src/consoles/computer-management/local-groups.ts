@@ -11,10 +11,10 @@ export const builtInLocalGroupIds = [
   'users',
 ] as const;
 
-export type LocalGroup = (typeof builtInLocalGroupIds)[number];
+export type BuiltInLocalGroupId = (typeof builtInLocalGroupIds)[number];
 
 /** The untranslated group names used in commands and files. */
-export const canonicalLocalGroupNames: Readonly<Record<LocalGroup, string>> = {
+export const canonicalLocalGroupNames: Readonly<Record<BuiltInLocalGroupId, string>> = {
   administrators: localAdministratorsGroup,
   backupOperators: 'Backup Operators',
   guests: 'Guests',

@@ -3,7 +3,7 @@ import {
   DEFAULT_ADMIN_PASSWORD,
   findAccountByName,
   findNodeByName,
-  localAdministratorName,
+  qualifiedLocalAdminName,
 } from '#domain/selectors';
 
 /** Whether to log on with a domain account or a local account. */
@@ -41,6 +41,6 @@ export function logonCommand(node: string, form: LogonForm, newPassword?: string
 export function getAdministratorPassword(world: World, node: string): string {
   const row = findNodeByName(world, node);
   const isStandalone = row !== undefined && row.domain === null;
-  const name = isStandalone ? localAdministratorName(row) : 'Administrator';
+  const name = isStandalone ? qualifiedLocalAdminName(row) : 'Administrator';
   return findAccountByName(world, name)?.password ?? DEFAULT_ADMIN_PASSWORD;
 }

@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { computerState, deviceStatus, findNodeByName, loggedOnUser } from '#domain/selectors';
+import { computerState, deviceOperatingStatus, findNodeByName, loggedOnUser } from '#domain/selectors';
 
 /** The states in which a server shows only a status message. Each is also a translation key. */
 export type StatusScreenState = 'noSuchComputer' | 'off' | 'noPower' | 'starting' | 'shuttingDown' | 'hung';
@@ -14,7 +14,7 @@ export function getScreenState(world: World, name: string): StatusScreenState | 
   // ASR or text-mode Setup is writing to a replacement system disk.
   if (state === 'setup' && node.systemDisk !== undefined) return 'recovery';
   if (state !== 'off') return state;
-  return deviceStatus(world, node.device) === 'noPower' ? 'noPower' : 'off';
+  return deviceOperatingStatus(world, node.device) === 'noPower' ? 'noPower' : 'off';
 }
 
 /** Whether a user is logged on to the computer. */

@@ -1,7 +1,7 @@
 import { Activity, type ReactNode, useRef, useState } from 'react';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
-import { type HelpTopic, OpenHelpContext } from '../shared/help.ts';
+import { type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
 import { KvmScreen } from './kvm-screen.tsx';
 import { useFunctionKeyCapture } from './use-function-key-capture.ts';
 import './desktop.css';
@@ -13,7 +13,7 @@ export interface KvmSwitchProps {
   /** The consoles that the level allows. */
   readonly tools: readonly ConsoleId[];
   /** Opens a help topic. If omitted, the consoles do not offer help. */
-  readonly onHelp?: ((topic: HelpTopic) => void) | undefined;
+  readonly onHelp?: ((topic: HelpTopicRef) => void) | undefined;
 }
 
 interface Visited {

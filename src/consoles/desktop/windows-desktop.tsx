@@ -17,7 +17,7 @@ import {
   type WindowDefinition,
 } from '#ui';
 import { consoleRegistry, type StartMenuFolder } from '../consoles.ts';
-import { type HelpTopic, HelpTopicsContext, OpenHelpContext } from '../shared/help.ts';
+import { ActiveHelpTopicsContext, type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
 import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
 import { groupByStartMenuFolder, installedConsoles } from './desktop-menu.ts';
@@ -73,7 +73,7 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
     ),
   }));
   return (
-    <HelpTopicsContext value={topics}>
+    <ActiveHelpTopicsContext value={topics}>
       <Desktop
         manager={manager}
         label={node}
@@ -92,7 +92,7 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
           <LogOffDialog session={session} node={node} user={user} onClose={() => setExitAction(null)} />
         ) : null}
       </CommandErrorHost>
-    </HelpTopicsContext>
+    </ActiveHelpTopicsContext>
   );
 }
 
@@ -103,7 +103,7 @@ function useHelp() {
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
   const open = use(OpenHelpContext);
-  const [topics] = useState(() => new Map<ConsoleId, HelpTopic>());
+  const [topics] = useState(() => new Map<ConsoleId, HelpTopicRef>());
   const helpOf = (id: ConsoleId): WindowDefinition['help'] =>
     open && {
       label: t('desktop.help', { title: titleOf(id) }),

@@ -6,7 +6,7 @@ import {
   listNodesWithDiskMounted,
   mountPath,
   visibleDisks,
-  volumeDisplayName,
+  volumeAccessPath,
 } from '#domain/selectors';
 
 /** The status shown below a disk's name. A disk that another node has reserved is unreadable (L-41). */
@@ -111,7 +111,7 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
           label: disk.volume.label,
           fileSystem: disk.volume.fileSystem,
           isMounted,
-          place: volumeDisplayName(world, disk),
+          place: volumeAccessPath(world, disk),
           path: mountPath(world, disk),
         };
   return { ...row, status: 'online', bar };

@@ -25,14 +25,14 @@ export function buildEventColumns(
       id: 'date',
       label: t('viewer.column.date'),
       text: (event) => formatDate(startsAtMs, event.at, tag),
-      sortBy: getEventSortKey,
+      sortBy: getEventTimeSortKey,
       width: 76,
     },
     {
       id: 'time',
       label: t('viewer.column.time'),
       text: (event) => formatClock(startsAtMs + event.at),
-      sortBy: getEventSortKey,
+      sortBy: getEventTimeSortKey,
       width: 70,
     },
     { id: 'source', label: t('viewer.column.source'), text: (event) => event.source, width: 110 },
@@ -77,6 +77,6 @@ export function formatEventCategory(t: WindowsTranslator, { log }: WindowsEvent)
 const MAX_EVENTS = 1_000_000;
 
 /** Returns a key that sorts events by time, using the sequence number to break ties. */
-export function getEventSortKey({ at, id }: Pick<WindowsEvent, 'at' | 'id'>): number {
+export function getEventTimeSortKey({ at, id }: Pick<WindowsEvent, 'at' | 'id'>): number {
   return at + Number.parseInt(id, 10) / MAX_EVENTS;
 }

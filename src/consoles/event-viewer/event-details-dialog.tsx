@@ -1,17 +1,17 @@
 import { type ReactNode, use, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findEventReferenceId } from '#content';
+import { findWindowsEventFactId } from '#content';
 import type { WindowsEvent } from '#domain/selectors';
 import { currentLanguage, formatClock } from '#i18n';
 import { Button, Dialog, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import type { Direction } from '../shared/find-next-match.ts';
-import { type HelpTopic, OpenHelpContext, useRegisterHelpTopic } from '../shared/help.ts';
+import { type HelpTopicRef, OpenHelpContext, useRegisterHelpTopic } from '../shared/help.ts';
 import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
 import { formatEventCategory, formatEventUser } from './event-columns.ts';
 import { EventReferenceDialog } from './event-reference.tsx';
 import { findAdjacentEvent } from './event-rows.ts';
-import { adviceText, descriptionText, meaningText } from './event-text.ts';
+import { getEventAdvice, getEventDescription, getEventMeaning } from './event-text.ts';
 
 export interface EventDetailsDialogProps {
   readonly event: WindowsEvent;
@@ -32,9 +32,9 @@ export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
   const { event, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [isReference, setReference] = useState(false);
-  const reference = findEventReferenceId(event.source, event.eventId);
-  const advice = adviceText(event);
-  const meaning = meaningText(event);
+  const reference = findWindowsEventFactId(event.source, event.eventId);
+  const advice = getEventAdvice(event);
+  const meaning = getEventMeaning(event);
   return (
     <Dialog
       title={t('viewer.details.title')}
@@ -60,7 +60,7 @@ export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
         </div>
         <TextField
           label={t('viewer.details.description')}
-          value={descriptionText(event)}
+          value={getEventDescription(event)}
           rows={3}
           isReadOnly
         />
@@ -93,7 +93,7 @@ export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
 function EventHelp({ event }: { readonly event: WindowsEvent }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const open = use(OpenHelpContext);
-  const topic: HelpTopic = { kind: 'event', id: `${event.source} ${event.eventId}` };
+  const topic: HelpTopicRef = { kind: 'event', id: `${event.source} ${event.eventId}` };
   useRegisterHelpTopic('event-viewer', topic);
   return open && <Button onPress={() => open(topic)}>{t('viewer.details.help')}</Button>;
 }

@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type EventReferenceId, listEventsInReferenceEntry } from '#content';
+import { listEventsInReferenceEntry, type WindowsEventFactId } from '#content';
 import { Button, Dialog } from '#ui';
-import { adviceText, meaningText, titleText } from './event-text.ts';
+import { getEventAdvice, getEventMeaning, getEventTitle } from './event-text.ts';
 
 export interface EventReferenceDialogProps {
-  readonly id: EventReferenceId;
+  readonly id: WindowsEventFactId;
   readonly onClose: () => void;
 }
 
@@ -35,9 +35,9 @@ export function EventReferenceDialog({ id, onClose }: EventReferenceDialogProps)
             <p className="k-reference-title">
               {t('viewer.reference.event', { id: event.eventId, source: event.source })}
             </p>
-            <p>{titleText({ ...event, params: {} })}</p>
-            <p>{meaningText(event)}</p>
-            <p>{t('viewer.reference.advice', { advice: adviceText({ ...event, params: {} }) })}</p>
+            <p>{getEventTitle({ ...event, params: {} })}</p>
+            <p>{getEventMeaning(event)}</p>
+            <p>{t('viewer.reference.advice', { advice: getEventAdvice({ ...event, params: {} }) })}</p>
           </section>
         ))}
       </section>

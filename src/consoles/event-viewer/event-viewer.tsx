@@ -18,10 +18,10 @@ import { buildEventColumns } from './event-columns.ts';
 import { EventDetailsDialog } from './event-details-dialog.tsx';
 import { isFilterActive } from './event-filter.ts';
 import { logNames } from './event-rows.ts';
-import { getSearchableText, titleText } from './event-text.ts';
+import { getEventTitle, getSearchableText } from './event-text.ts';
 import { FilterDialog } from './filter-dialog.tsx';
 import { LogPane } from './log-pane.tsx';
-import { type EventLogState, type LogTreeSelection, useEventLog } from './use-event-log.ts';
+import { type EventViewerState, type LogTreeSelection, useEventViewerState } from './use-event-log.ts';
 import {
   buildViewerMenus,
   buildViewerShortcuts,
@@ -41,7 +41,7 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
     () => buildEventColumns(t, startsAtMs, node, domain),
     [t, startsAtMs, node, domain],
   );
-  const log = useEventLog(world, node, columns);
+  const log = useEventViewerState(world, node, columns);
   const [dialog, setDialog] = useState<ViewerDialogId | null>(null);
   const [search, setSearch] = useState<SearchQuery>({ wanted: '', direction: 'next' });
   const openEvent = useCallback(
@@ -103,7 +103,7 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
 }
 
 function FindEvent(props: {
-  readonly log: EventLogState;
+  readonly log: EventViewerState;
   readonly search: SearchQuery;
   readonly onSearch: (search: SearchQuery) => void;
   readonly onClose: () => void;
@@ -122,14 +122,14 @@ function FindEvent(props: {
 }
 
 /** Selects the next match and returns its label, or null if there is none. */
-function findNext(log: EventLogState, search: SearchQuery): string | null {
+function findNext(log: EventViewerState, search: SearchQuery): string | null {
   const found = findNextMatch(log.shown, log.selected, search, getSearchableText);
   if (found === null) return null;
   log.select(found.id);
-  return `${found.eventId} ${titleText(found)}`;
+  return `${found.eventId} ${getEventTitle(found)}`;
 }
 
-function LogTree({ node, log }: { node: string; log: EventLogState }): ReactNode {
+function LogTree({ node, log }: { node: string; log: EventViewerState }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <TreeView
@@ -149,7 +149,7 @@ function LogTree({ node, log }: { node: string; log: EventLogState }): ReactNode
   );
 }
 
-function Count({ log }: { log: EventLogState }): ReactNode {
+function Count({ log }: { log: EventViewerState }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   if (log.place === 'root')
     return t('viewer.events', { count: logNames.reduce((sum, id) => sum + log.countOf(id), 0) });

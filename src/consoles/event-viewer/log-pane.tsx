@@ -6,12 +6,12 @@ import type { WindowsTranslator } from './event-columns.ts';
 import { emptyEventFilter, isFilterActive } from './event-filter.ts';
 import { ActiveFilterBanner, EventList, LoadMoreBanner } from './event-list.tsx';
 import { type LogName, logNames } from './event-rows.ts';
-import type { EventLogState } from './use-event-log.ts';
+import type { EventViewerState } from './use-event-log.ts';
 import { buildPropertiesMenuItem, type ViewerMenuContext } from './viewer-menus.ts';
 
 export interface LogPaneProps {
   readonly node: string;
-  readonly log: EventLogState;
+  readonly log: EventViewerState;
   readonly columns: readonly ListColumn<WindowsEvent>[];
   readonly actions: ViewerMenuContext;
   readonly onOpen: (id: string) => void;
@@ -60,13 +60,13 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
   );
 }
 
-function emptyText(t: WindowsTranslator, log: EventLogState): string {
+function emptyText(t: WindowsTranslator, log: EventViewerState): string {
   return log.all.length > 0 ? t('viewer.emptyFilter') : t('viewer.empty');
 }
 
 type LogRow = { readonly id: LogName };
 
-function LogOverview({ log }: { log: EventLogState }): ReactNode {
+function LogOverview({ log }: { log: EventViewerState }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <ListView<LogRow>

@@ -9,7 +9,7 @@ import { EVENTS_PER_PAGE, filterEventsByLog, type LogName } from './event-rows.t
 export type LogTreeSelection = 'root' | LogName;
 
 /** Event Viewer's view settings and the event lists derived from them. */
-export interface EventLogState {
+export interface EventViewerState {
   readonly place: LogTreeSelection;
   readonly selectLog: (place: LogTreeSelection) => void;
   readonly filter: EventFilter;
@@ -45,11 +45,11 @@ const nothingSelected: Readonly<Record<LogName, string | null>> = {
 };
 
 /** Manages Event Viewer's state. Each log has its own filter and selection, but all share one sort order. */
-export function useEventLog(
+export function useEventViewerState(
   world: World,
   node: string,
   columns: readonly ListColumn<WindowsEvent>[],
-): EventLogState {
+): EventViewerState {
   const [place, go] = useState<LogTreeSelection>('System');
   const [filters, setFilters] = useState(noFilters);
   const [chosen, setChosen] = useState(nothingSelected);

@@ -4,13 +4,13 @@ import type { Direction } from '../shared/find-next-match.ts';
 import type { WindowsTranslator } from './event-columns.ts';
 import { emptyEventFilter, isFilterActive } from './event-filter.ts';
 import { findAdjacentEvent } from './event-rows.ts';
-import { type EventLogState, NEWEST_FIRST, OLDEST_FIRST } from './use-event-log.ts';
+import { type EventViewerState, NEWEST_FIRST, OLDEST_FIRST } from './use-event-log.ts';
 
 export type ViewerDialogId = 'filter' | 'find' | 'details';
 
 /** The state and actions available to menu items, toolbar buttons and keyboard shortcuts. */
 export interface ViewerMenuContext {
-  readonly log: EventLogState;
+  readonly log: EventViewerState;
   readonly close: () => void;
   readonly refresh: () => void;
   readonly open: (dialog: ViewerDialogId) => void;
@@ -170,15 +170,15 @@ function viewItems(t: WindowsTranslator, actions: ViewerMenuContext): readonly M
 }
 
 /** Returns the reason to disable a command if no log is selected. */
-function getNoLogReason(t: WindowsTranslator, log: EventLogState): string | undefined {
+function getNoLogReason(t: WindowsTranslator, log: EventViewerState): string | undefined {
   return log.place === 'root' ? t('viewer.menu.selectLog') : undefined;
 }
 
-function canOpen(log: EventLogState): boolean {
+function canOpen(log: EventViewerState): boolean {
   return log.shown.some((event) => event.id === log.selected);
 }
 
-function selectAdjacent(log: EventLogState, direction: Direction): void {
+function selectAdjacent(log: EventViewerState, direction: Direction): void {
   const adjacent = log.selected === null ? null : findAdjacentEvent(log.shown, log.selected, direction);
   if (adjacent !== null) log.select(adjacent.id);
 }

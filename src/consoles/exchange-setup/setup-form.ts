@@ -1,6 +1,6 @@
 import { toCanonicalAccountName, toCanonicalWindowsPath } from '#content';
 import type { CommandOf, ComputerNode, ExchangeComponent, Job, World } from '#domain';
-import { listEvssWithResources } from '#domain/selectors';
+import { listNonOrphanedEvss } from '#domain/selectors';
 import { translate } from '#i18n';
 
 /** The two components that the simulated Setup offers, in display order. */
@@ -40,7 +40,7 @@ export function getComponentActionLabelKey(computer: ComputerNode | undefined): 
 export function getCompletionMessageKey(
   world: World,
 ): 'completionNext' | 'completionUpgrade' | 'completionCarries' {
-  const servers = listEvssWithResources(world);
+  const servers = listNonOrphanedEvss(world);
   if (servers.length === 0) return 'completionNext';
   return servers.some(({ version }) => version === '2000') ? 'completionUpgrade' : 'completionCarries';
 }

@@ -2,10 +2,10 @@ import type { ExchangeVirtualServer, World } from '#domain';
 import {
   getDismountReason,
   getEvsMonitoringStatus,
-  hasRoutingGroupConnector,
   listExchangeVirtualServers,
   mailProtocols,
   protocolResource,
+  routingGroupHasConnector,
   routingGroupMembers,
 } from '#domain/selectors';
 import type { IconOverlayName, TreeNode } from '#ui';
@@ -106,7 +106,7 @@ function routingGroupNodes(world: World, node: MakeNode): readonly TreeNode[] {
     const members = routingGroupMembers(world, routingGroup).map(({ name }) =>
       node('member', { routingGroup, server: name }),
     );
-    const connector = hasRoutingGroupConnector(world, routingGroup)
+    const connector = routingGroupHasConnector(world, routingGroup)
       ? [node('connector', { routingGroup })]
       : [];
     return node('routingGroup', { routingGroup }, [

@@ -13,7 +13,7 @@ import { Select, TextField } from '#ui';
 import type { StoreSheetProps } from './store-sheet-props.ts';
 
 /** The selected server for a mailbox store's default public folder store. */
-export interface PublicStoreSelection {
+export interface DefaultPublicStoreState {
   readonly server: string;
   readonly choose: (server: string) => void;
   /** Saves the selection. Returns false if the engine rejects it. */
@@ -28,7 +28,7 @@ export function useDefaultPublicStore({
   world,
   node,
   commands,
-}: StoreSheetProps): PublicStoreSelection {
+}: StoreSheetProps): DefaultPublicStoreState {
   const savedServer =
     store === null ? evs.name : (findDefaultPublicStoreServer(world, evs, store)?.name ?? '');
   const [server, choose] = useState(savedServer);
@@ -53,7 +53,7 @@ export function PublicStoreOrReplicasField({
   store,
   world,
   chosen,
-}: StoreSheetProps & { chosen: PublicStoreSelection }): ReactNode {
+}: StoreSheetProps & { chosen: DefaultPublicStoreState }): ReactNode {
   const { t } = useTranslation('consoles-esm');
   if (store === null) return null;
   if (store.storeKind === 'public') {

@@ -8,8 +8,8 @@ import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { useManagerFormatters } from './manager-labels.ts';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import {
+  type DefaultPublicStoreState,
   PublicStoreOrReplicasField,
-  type PublicStoreSelection,
   useDefaultPublicStore,
 } from './public-store-or-replicas-field.tsx';
 import { formatDataDriveLetters } from './storage-group-sheet.tsx';
@@ -95,7 +95,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
 interface GeneralPageProps extends StoreSheetProps {
   readonly name: string;
   readonly rename: (name: string) => void;
-  readonly publicStore: PublicStoreSelection;
+  readonly publicStore: DefaultPublicStoreState;
 }
 
 function GeneralPage({ name, rename, publicStore, ...props }: GeneralPageProps): ReactNode {

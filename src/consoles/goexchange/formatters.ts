@@ -9,7 +9,7 @@ import type { ManagedServer } from './servers.ts';
 export type GoExchangeTranslator = ReturnType<typeof useTranslation<'consoles-goexchange'>>['t'];
 
 /** Formats the actual or predicted result of a maintenance run. */
-export const formatMaintenanceResult = (result: MaintenanceResult): string =>
+export const formatMaintenanceRunStatus = (result: MaintenanceResult): string =>
   localizeEnumValue('maintenanceResult', result, translate);
 
 /** Formats a simulated time as hours and minutes, such as `22:00`. */
@@ -27,5 +27,5 @@ export function formatServerState(
   t: GoExchangeTranslator,
 ): string {
   const problem = findLicenseProblem(world, computer);
-  return t(`state.${state}`, { reason: problem === null ? '' : formatMaintenanceResult(problem) });
+  return t(`state.${state}`, { reason: problem === null ? '' : formatMaintenanceRunStatus(problem) });
 }

@@ -7,7 +7,7 @@ import {
   findDesignatedEvs,
   findMaintenanceJobByName,
   listJobStoreNames,
-  maintenanceScripts,
+  maintenanceScriptIds,
   repeatIntervals,
 } from '#domain/selectors';
 import { formatDuration } from '#i18n';
@@ -15,7 +15,7 @@ import { Button, Dialog, NumberField, RadioGroup, Select, TextField } from '#ui'
 import { ValidationMessages } from '../shared/license-page.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { formatDateAndTime, formatTimeOfDay } from './formatters.ts';
-import type { ServerDialogProps } from './menus.ts';
+import type { GoExchangeDialogProps } from './menus.ts';
 
 const DAY_MS = 86_400_000;
 
@@ -27,7 +27,7 @@ function CommandDialog({
   onClose,
   onDone = onClose,
   children,
-}: ServerDialogProps & {
+}: GoExchangeDialogProps & {
   readonly title: string;
   readonly command: Command;
   readonly onDone?: () => void;
@@ -58,7 +58,7 @@ function CommandDialog({
 
 /** Creates a job that runs a script on one or all stores of the designated virtual server (GX-5). */
 export function NewJobDialog(
-  props: ServerDialogProps & { readonly onCreated: (job: string) => void },
+  props: GoExchangeDialogProps & { readonly onCreated: (job: string) => void },
 ): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const { world, computer } = props;
@@ -88,7 +88,7 @@ export function NewJobDialog(
         label={t('job.script')}
         value={script}
         onChange={(id) => setScript(id as MaintenanceScript)}
-        options={maintenanceScripts.map((id) => ({
+        options={maintenanceScriptIds.map((id) => ({
           id,
           label: t(`script.${id}`),
           description: t(`does.${id}`),
@@ -109,7 +109,7 @@ export function NewJobDialog(
 }
 
 /** Sets a job's start time, recurrence and deadline (GX-6). */
-export function ScheduleJobDialog(props: ServerDialogProps): ReactNode {
+export function ScheduleJobDialog(props: GoExchangeDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const { world, computer, row, commands } = props;
   const job = findMaintenanceJobByName(computer, row);

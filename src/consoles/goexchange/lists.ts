@@ -2,14 +2,14 @@ import type { ComputerNode, MaintenanceJob, World } from '#domain';
 import {
   estimateMaintenanceImpact,
   findActiveMaintenanceRun,
-  predictMaintenanceResult,
+  predictMaintenanceRunStatus,
 } from '#domain/selectors';
 import { formatDuration } from '#i18n';
 import type { IconName, IconOverlayName, ListColumn } from '#ui';
 import type { GoExchangeTreeLocation } from './console-tree.ts';
 import {
   formatDateAndTime,
-  formatMaintenanceResult,
+  formatMaintenanceRunStatus,
   formatServerState,
   formatTimeOfDay,
   type GoExchangeTranslator,
@@ -70,12 +70,12 @@ function scheduleRow(
   t: GoExchangeTranslator,
 ): DetailsRow {
   const { name, plan, missedAt } = job;
-  const result = predictMaintenanceResult(world, computer, job, plan?.limitMs);
+  const result = predictMaintenanceRunStatus(world, computer, job, plan?.limitMs);
   const missed = missedAt === undefined ? '' : t('plan.missed', { time: formatDateAndTime(world, missedAt) });
   const note =
     result === 'completed' || plan === undefined
       ? missed
-      : t('plan.wouldFail', { reason: formatMaintenanceResult(result) });
+      : t('plan.wouldFail', { reason: formatMaintenanceRunStatus(result) });
   return {
     id: name,
     icon: { name: 'clock', state: note === '' ? undefined : 'warning' },
@@ -119,7 +119,7 @@ export function listDetailsRows(
         cells: [
           job,
           timeCell(world, startedAt),
-          formatMaintenanceResult(result),
+          formatMaintenanceRunStatus(result),
           endedAt === undefined ? '' : durationCell(endedAt - startedAt),
         ],
       };

@@ -14,7 +14,7 @@ export interface ServerDialogRequest {
 }
 
 /** Props shared by all GOexchange dialogs. */
-export interface ServerDialogProps {
+export interface GoExchangeDialogProps {
   readonly world: World;
   readonly computer: ComputerNode;
   readonly row: string;

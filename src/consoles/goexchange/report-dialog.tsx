@@ -4,13 +4,13 @@ import type { StoreReport } from '#domain';
 import { formatDuration, formatNumber } from '#i18n';
 import { Button, Dialog, GroupBox } from '#ui';
 import { PropertyList } from '../shared/property-list.tsx';
-import { formatDateAndTime, formatMaintenanceResult } from './formatters.ts';
-import type { ServerDialogProps } from './menus.ts';
+import { formatDateAndTime, formatMaintenanceRunStatus } from './formatters.ts';
+import type { GoExchangeDialogProps } from './menus.ts';
 
 const counts = ['errors', 'warnings', 'corrections'] as const;
 
 /** Shows a maintenance run's result and duration, and the sizes and passes for each store (GX-39). */
-export function ReportDialog({ world, computer, row, onClose }: ServerDialogProps): ReactNode {
+export function ReportDialog({ world, computer, row, onClose }: GoExchangeDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-goexchange', 'ui']);
   const run = computer.goexchange?.runs[Number(row)];
   if (run === undefined) return null;
@@ -32,7 +32,7 @@ export function ReportDialog({ world, computer, row, onClose }: ServerDialogProp
         <PropertyList
           className="gx-facts"
           entries={[
-            [t('column.result'), formatMaintenanceResult(result)],
+            [t('column.result'), formatMaintenanceRunStatus(result)],
             ...(isCompleted ? [] : [[t('report.phase'), t(`phase.${run.phase}`)] as const]),
             [t('column.script'), t(`script.${script}`)],
             [t('column.started'), formatDateAndTime(world, startedAt)],

@@ -4,14 +4,14 @@ import { MessageBox, Wizard } from '#ui';
 import { useLicenseSelectionPage } from '../shared/license-page.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
 import { NewJobDialog, ScheduleJobDialog } from './job-dialogs.tsx';
-import { confirmableCommandBuilders, type ServerDialogProps, type ServerDialogRequest } from './menus.ts';
+import { confirmableCommandBuilders, type GoExchangeDialogProps, type ServerDialogRequest } from './menus.ts';
 import { ReportDialog } from './report-dialog.tsx';
 
 /** Renders the dialog for the selected menu command. */
 export function ServerActionDialog({
   kind,
   ...props
-}: ServerDialogProps & {
+}: GoExchangeDialogProps & {
   readonly kind: ServerDialogRequest['kind'];
   readonly onCreated: (job: string) => void;
 }): ReactNode {
@@ -43,7 +43,7 @@ export function ServerActionDialog({
   );
 }
 
-function LicenseWizard({ world, computer, commands, onClose }: ServerDialogProps): ReactNode {
+function LicenseWizard({ world, computer, commands, onClose }: GoExchangeDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
   const { page, command } = useLicenseSelectionPage('licenseGoExchange', world, computer, commands);
   const content = <p>{t('licence.summary', { node: computer.name, evs: command.evs ?? '' })}</p>;

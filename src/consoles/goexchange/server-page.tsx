@@ -11,7 +11,7 @@ import {
 import { GroupBox, Icon, ProgressBar } from '#ui';
 import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
 import {
-  formatMaintenanceResult,
+  formatMaintenanceRunStatus,
   formatServerState,
   formatTimeOfDay,
   type GoExchangeTranslator,
@@ -30,7 +30,7 @@ function listServerProperties(world: World, server: ManagedServer, t: GoExchange
     [
       t('server.licence'),
       license === undefined
-        ? formatMaintenanceResult('noLicence')
+        ? formatMaintenanceRunStatus('noLicence')
         : t('licence.mailboxes', { count: license.mailboxes }),
     ],
     ...(license?.runs === undefined ? [] : [[t('server.runsLeft'), String(license.runs)] as const]),

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ComputerNode, UserRight, World } from '#domain';
 import { listUserRightHolders, localAdministratorsGroup } from '#domain/selectors';
 import { Icon, PropertySheet } from '#ui';
-import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
+import { buildMembershipCommands, submitUntilRejected } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -30,7 +30,7 @@ export function UserRightSheet({
   const [holders, setHolders] = useState(before);
   const commandOf = createUserRightCommandFactory(computer.name, right);
   const changes = buildMembershipCommands(before, holders, commandOf);
-  const apply = () => submitChanges(commands, changes);
+  const apply = () => submitUntilRejected(commands, changes);
   return (
     <PropertySheet
       title={t('properties.of', { name: t(`events:value.userRight.${right}`) })}

@@ -5,7 +5,7 @@ import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { ClusterAddressesPage } from './parameters-page.tsx';
-import { PortRuleEditor } from './port-rules.tsx';
+import { PortRuleListEditor } from './port-rules.tsx';
 
 export interface NlbClusterSheetProps {
   readonly nlb: NlbCluster;
@@ -62,7 +62,7 @@ export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps
           label: t('page.rules'),
           content: (
             <div className="k-stack">
-              <PortRuleEditor rules={rules} onChange={setRules} />
+              <PortRuleListEditor rules={rules} onChange={setRules} />
               <p className="k-verdict" role="status">
                 {errorText}
               </p>

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeEvent } from '#content';
+import { describeDomainEvent } from '#content';
 import type { DomainEvent, NlbHostStatus, World } from '#domain';
 import { currentLanguage, formatClock, translate } from '#i18n';
 import { type ListColumn, ListView } from '#ui';
@@ -55,7 +55,7 @@ export function NlbLogPane(props: {
       text: ({ about }) =>
         'status' in about
           ? t('log.answer', { node: about.node, state: t(`state.${about.status}`) })
-          : describeEvent(about, translate),
+          : describeDomainEvent(about, translate),
     },
   ];
   return (

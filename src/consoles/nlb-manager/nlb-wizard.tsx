@@ -14,7 +14,7 @@ import {
   nlbClusterWizardSpec,
 } from './nlb-form.ts';
 import { ClusterAddressesPage, NlbParametersPage } from './parameters-page.tsx';
-import { PortRuleEditor } from './port-rules.tsx';
+import { PortRuleListEditor } from './port-rules.tsx';
 
 export interface NlbWizardProps {
   /** Whether to create a cluster with its first host or add a host to the existing cluster. */
@@ -48,7 +48,7 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
         onChange={(moreAddresses) => change({ moreAddresses })}
       />
     ),
-    rules: <PortRuleEditor rules={fields.rules} onChange={(rules) => change({ rules })} />,
+    rules: <PortRuleListEditor rules={fields.rules} onChange={(rules) => change({ rules })} />,
     connect: <ConnectPage world={world} fields={fields} change={change} />,
     host: <HostParametersPage world={world} fields={fields} change={change} />,
   };

@@ -5,7 +5,7 @@ import { defaultPortRule } from '#domain/selectors';
 import { Button, Dialog, type ListColumn, ListView } from '#ui';
 import { RuleFields } from './rule-fields.tsx';
 
-export interface PortRuleEditorProps {
+export interface PortRuleListEditorProps {
   readonly rules: readonly NlbPortRule[];
   readonly onChange: (rules: readonly NlbPortRule[]) => void;
 }
@@ -13,7 +13,7 @@ export interface PortRuleEditorProps {
 type Editing = { readonly index: number | null; readonly rule: NlbPortRule };
 
 /** Edits the list of port rules, which is the same for all hosts (B-13, B-20). */
-export function PortRuleEditor({ rules, onChange }: PortRuleEditorProps): ReactNode {
+export function PortRuleListEditor({ rules, onChange }: PortRuleListEditorProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const [selected, setSelected] = useState<string | null>(null);
   const [editing, setEditing] = useState<Editing | null>(null);

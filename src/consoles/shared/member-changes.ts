@@ -19,6 +19,6 @@ export function buildMembershipCommands(
 }
 
 /** Submits commands in order, stopping at the first rejection. Returns whether all were accepted. */
-export function submitChanges(commands: CommandRunner, changes: readonly Command[]): boolean {
+export function submitUntilRejected(commands: CommandRunner, changes: readonly Command[]): boolean {
   return changes.every((command) => commands.submit(command).ok);
 }

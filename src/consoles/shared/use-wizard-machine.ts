@@ -4,7 +4,7 @@ import { translateReason } from './reason-text.ts';
 import {
   reduceWizard,
   validateWizardPage,
-  type WizardEvent,
+  type WizardReducerAction,
   type WizardSpec,
   type WizardState,
 } from './wizard-machine.ts';
@@ -36,7 +36,7 @@ export function useWizardMachine<Fields, Page extends string>(
   const [state, dispatch] = useReducer(
     reduceWizard as (
       state: WizardState<Fields, Page>,
-      event: WizardEvent<Fields, Page>,
+      event: WizardReducerAction<Fields, Page>,
     ) => WizardState<Fields, Page>,
     undefined,
     create,

@@ -10,7 +10,7 @@ export interface WizardState<Fields, Page extends string> {
 }
 
 /** A wizard reducer action. Navigating never changes a field. */
-export type WizardEvent<Fields, Page extends string> =
+export type WizardReducerAction<Fields, Page extends string> =
   | { readonly type: 'change'; readonly fields: Partial<Fields> }
   | { readonly type: 'page'; readonly page: Page };
 
@@ -28,7 +28,7 @@ export interface WizardSpec<Fields, Page extends string> {
 
 export function reduceWizard<Fields, Page extends string>(
   state: WizardState<Fields, Page>,
-  event: WizardEvent<Fields, Page>,
+  event: WizardReducerAction<Fields, Page>,
 ): WizardState<Fields, Page> {
   if (event.type === 'page') return { ...state, page: event.page };
   return { ...state, fields: { ...state.fields, ...event.fields } };

@@ -1,6 +1,6 @@
 import type { TFunction } from 'i18next';
 import { formatNumber, formatPercent } from '#i18n';
-import { type GraphViewport, maxVisibleValue } from './graph-shape.ts';
+import { type GraphAxisRanges, maxVisibleValue } from './graph-shape.ts';
 import { type GraphPoint, HISTORY_SPAN_MS } from './load-history.ts';
 
 export type TaskManagerTranslator = TFunction<'consoles-task-manager'>;
@@ -24,7 +24,7 @@ export function describeGraph(
   t: TaskManagerTranslator,
   name: string,
   points: readonly GraphPoint[],
-  frame: Omit<GraphViewport, 'top'>,
+  frame: Omit<GraphAxisRanges, 'top'>,
   valueText: (value: number) => string,
 ): string {
   return t('graph', {

@@ -8,7 +8,7 @@ export const GRAPH_HEIGHT = 100;
 export const GRAPH_PADDING = 2;
 
 /** The visible time span and value range of a graph. */
-export interface GraphViewport {
+export interface GraphAxisRanges {
   readonly now: number;
   readonly spanMs: number;
   /** Value at the upper edge. */
@@ -16,7 +16,7 @@ export interface GraphViewport {
 }
 
 /** Builds an SVG step line, because each value holds until the next point. Empty if no points are visible. */
-export function graphPath(points: readonly GraphPoint[], frame: GraphViewport): string {
+export function graphPath(points: readonly GraphPoint[], frame: GraphAxisRanges): string {
   const shown = visiblePoints(points, frame);
   const from = frame.now - frame.spanMs;
   const x = (at: number) => round(((Math.max(at, from) - from) / frame.spanMs) * GRAPH_WIDTH);
@@ -29,7 +29,7 @@ export function graphPath(points: readonly GraphPoint[], frame: GraphViewport): 
 }
 
 /** Returns the highest visible value, or 0 if no points are visible. */
-export function maxVisibleValue(points: readonly GraphPoint[], frame: Omit<GraphViewport, 'top'>): number {
+export function maxVisibleValue(points: readonly GraphPoint[], frame: Omit<GraphAxisRanges, 'top'>): number {
   return visiblePoints(points, frame).reduce((highest, { value }) => Math.max(highest, value), 0);
 }
 
@@ -45,7 +45,7 @@ export function getPercentAxisMax(highest: number): number {
 /** Returns the points in the visible span, plus the last one before it. */
 function visiblePoints(
   points: readonly GraphPoint[],
-  { now, spanMs }: Omit<GraphViewport, 'top'>,
+  { now, spanMs }: Omit<GraphAxisRanges, 'top'>,
 ): readonly GraphPoint[] {
   const first = points.findLastIndex(({ at }) => at <= now - spanMs);
   return points.slice(Math.max(0, first)).filter(({ at }) => at <= now);

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { GRAPH_HEIGHT, GRAPH_WIDTH, type GraphViewport, graphPath } from './graph-shape.ts';
+import { GRAPH_HEIGHT, GRAPH_WIDTH, type GraphAxisRanges, graphPath } from './graph-shape.ts';
 import type { GraphPoint } from './load-history.ts';
 
 const COLUMNS = 10;
@@ -10,7 +10,7 @@ export interface UsageGraphProps {
   /** A description of the graph for screen readers. */
   readonly text: string;
   readonly points: readonly GraphPoint[];
-  readonly frame: GraphViewport;
+  readonly frame: GraphAxisRanges;
 }
 
 /** A usage history graph. Each grid column covers one tenth of the time span. */

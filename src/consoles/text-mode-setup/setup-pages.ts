@@ -40,7 +40,7 @@ const transitions: Readonly<
 };
 
 /** Whether the current page asks for a floppy disk or backup media and none is selected yet. */
-export function isSelectionMissing({ page, floppy, media }: SetupState): boolean {
+export function needsMediaSelection({ page, floppy, media }: SetupState): boolean {
   return (page === 'floppy' && floppy === null) || (page === 'media' && media === null);
 }
 
@@ -50,7 +50,7 @@ export function isSelectionMissing({ page, floppy, media }: SetupState): boolean
 export function getKeyPressResult(state: SetupState, key: SetupKeyboardKey): KeyPressResult | null {
   const page = transitions[state.page][key];
   if (page === undefined) return null;
-  if (key === 'enter' && isSelectionMissing(state)) return null;
+  if (key === 'enter' && needsMediaSelection(state)) return null;
   return page === 'begin' ? 'begin' : { ...state, page };
 }
 

@@ -10,15 +10,15 @@ import { useWorld } from '../shared/use-world.ts';
 import {
   getKeyPressResult,
   initialSetupState,
-  isSelectionMissing,
   keysByPage,
   listAsrBackupSets,
   listAsrSetsWithFloppy,
+  needsMediaSelection,
   type SetupKeyboardKey,
   type SetupState,
   type TextModePageId,
 } from './setup-pages.ts';
-import { TextModeProgress } from './text-mode-progress.tsx';
+import { TextModeProgressScreen } from './text-mode-progress-screen.tsx';
 import { useSetupKeys } from './use-setup-keys.ts';
 import './text-mode-setup.css';
 
@@ -28,7 +28,7 @@ export function TextModeSetup({ session, node }: { session: Session; node: strin
   const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
   if (computerState(world, computer.id) === 'setup')
-    return <TextModeProgress world={world} computer={computer} />;
+    return <TextModeProgressScreen world={world} computer={computer} />;
   return <SetupPrompts session={session} world={world} computer={computer} />;
 }
 
@@ -51,7 +51,7 @@ function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNod
   const rejection = verdict === null ? '' : (getRejectionMessage(verdict) ?? '');
   const press = (key: SetupKeyboardKey) => {
     const answer = getKeyPressResult(state, key);
-    setEmptyAt(key === 'enter' && isSelectionMissing(state) ? page : null);
+    setEmptyAt(key === 'enter' && needsMediaSelection(state) ? page : null);
     if (answer === null || (key !== 'f3' && rejection !== '')) return;
     if (answer !== 'begin') setState(answer);
     else if (command !== null) session.submit(command);
@@ -69,7 +69,7 @@ function SetupPrompts({ session, world, computer }: SetupPromptsProps): ReactNod
           <BackupSetPicker world={world} computer={computer} state={state} page={page} onChange={setState} />
         ) : null}
         {page === 'boot' ? null : <p>{t(`setup.${page}.note`, { node: computer.name })}</p>}
-        {emptyAt === page && isSelectionMissing(state) && (page === 'floppy' || page === 'media') ? (
+        {emptyAt === page && needsMediaSelection(state) && (page === 'floppy' || page === 'media') ? (
           <p role="alert" className="tm-refusal">
             {t(`setup.${page}.choose`)}
           </p>

@@ -5,7 +5,7 @@ import type { Account, CommandOf } from '#domain';
 import { domainAdministratorGroups, domainAdministratorGroupsOf } from '#domain/selectors';
 import { translate } from '#i18n';
 import { GroupBox, MessageBox, PropertySheet, TextField } from '#ui';
-import { buildMembershipCommands, submitChanges } from '../shared/member-changes.ts';
+import { buildMembershipCommands, submitUntilRejected } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -45,7 +45,7 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
       setProblem(true);
       return false;
     }
-    return submitChanges(commands, [...(isAccountChanged ? [command] : []), ...groupChanges]);
+    return submitUntilRejected(commands, [...(isAccountChanged ? [command] : []), ...groupChanges]);
   };
   return (
     <>

@@ -7,7 +7,7 @@ export const exchangeDelegationPageIds = ['welcome', 'users', 'summary'] as cons
 export type ExchangeDelegationPageId = (typeof exchangeDelegationPageIds)[number];
 
 /** Returns the list with an account's role added or replaced. */
-export function withDelegation(
+export function withExchangeDelegation(
   list: readonly ExchangeDelegation[],
   account: string,
   role: ExchangeRole,

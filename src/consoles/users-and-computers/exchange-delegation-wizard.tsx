@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, World } from '#domain';
 import { exchangeDelegations } from '#domain/selectors';
 import { Button, Icon, ListBox, Wizard, type WizardPage } from '#ui';
-import { submitChanges } from '../shared/member-changes.ts';
+import { submitUntilRejected } from '../shared/member-changes.ts';
 import { formatPrincipal } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -11,7 +11,7 @@ import { DelegateExchangeRoleDialog } from './delegate-control.tsx';
 import {
   buildDelegationCommands,
   type ExchangeDelegationPageId,
-  withDelegation,
+  withExchangeDelegation,
   withoutDelegation,
 } from './delegation.ts';
 
@@ -87,7 +87,7 @@ export function ExchangeDelegationWizard({
       pageId={page}
       onPageChange={(id) => setPage(id as ExchangeDelegationPageId)}
       onFinish={() => {
-        if (submitChanges(commands, changes)) onClose();
+        if (submitUntilRejected(commands, changes)) onClose();
       }}
       onCancel={onClose}
     />
@@ -142,7 +142,7 @@ function UsersPage({ world, commands, list, setList, formatEntry }: UsersPagePro
           entry={dialog === 'edit' ? chosen : null}
           onClose={() => setDialog(null)}
           onChoose={({ account, role }) => {
-            setList(withDelegation(list, account, role));
+            setList(withExchangeDelegation(list, account, role));
             setSelected(account);
             setDialog(null);
           }}

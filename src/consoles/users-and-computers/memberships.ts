@@ -1,5 +1,5 @@
 import { toCanonicalAccountName } from '#content';
-import type { CommandOf, DomainGroup } from '#domain';
+import type { CommandOf, DomainAdministratorGroup } from '#domain';
 import { domainAdministratorGroups, sameName } from '#domain/selectors';
 import { translate } from '#i18n';
 
@@ -17,6 +17,6 @@ export const createMembershipCommandFactory =
   (account: string) =>
   (group: string, isMember: boolean): CommandOf<'addToGroup' | 'removeFromGroup'> => ({
     type: isMember ? 'addToGroup' : 'removeFromGroup',
-    group: group as DomainGroup,
+    group: group as DomainAdministratorGroup,
     account,
   });

@@ -95,7 +95,7 @@ export function updateHostPortSettings(tx: Tx, { node }: NlbHost, entries: reado
 }
 
 /** Handles an NLB timer: the end of a drain, a heartbeat timeout or the end of convergence. */
-export function handleNlbEvent(tx: Tx, event: QueuedEvent): void {
+export function handleNlbTimer(tx: Tx, event: QueuedEvent): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   const live = listActiveNlbHostIds(tx.world, nlb);

@@ -21,7 +21,7 @@ export function clusterNameResource(world: World): Resource | undefined {
 }
 
 /** Returns the cluster's active network name, or null if there is no cluster. */
-export function clusterNetworkName(world: World): string | null {
+export function activeClusterName(world: World): string | null {
   if (world.cluster === null) return null;
   const resource = clusterNameResource(world);
   return (resource === undefined ? undefined : getActiveNetworkName(resource)) ?? world.cluster.name;

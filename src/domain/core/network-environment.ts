@@ -21,7 +21,7 @@ export interface NetworkEnvironment {
 }
 
 /** The default environment, with no faults. */
-export const healthyNetworkEnvironment: NetworkEnvironment = {
+export const emptyNetworkFaultState: NetworkEnvironment = {
   cuts: [],
   silentSubnets: [],
   foreignAddresses: [],

@@ -1,6 +1,6 @@
 import { ms, type SimTime } from '#kernel';
 import { deviceId, type PortId } from '../core/ids.ts';
-import { healthyNetworkEnvironment } from '../core/network-environment.ts';
+import { emptyNetworkFaultState } from '../core/network-environment.ts';
 import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
@@ -41,7 +41,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     charts: {},
     queue: [],
     directory: setup.directory,
-    surroundings: healthyNetworkEnvironment,
+    surroundings: emptyNetworkFaultState,
     cluster: null,
     mailUsers: setup.mailUsers,
     mailboxes: setup.mailboxes ?? {},

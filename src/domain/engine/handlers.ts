@@ -1,5 +1,5 @@
 import { invariant, type QueuedEvent } from '#kernel';
-import { handleNlbEvent } from '../balancing/convergence.ts';
+import { handleNlbTimer } from '../balancing/convergence.ts';
 import { finishAddNode } from '../cluster/commands/add-node.ts';
 import { finishBackUpNode } from '../cluster/commands/back-up-node.ts';
 import { finishCreateCluster } from '../cluster/commands/create-cluster.ts';
@@ -23,7 +23,7 @@ import { finishMoveDatabase } from '../exchange/database-moves.ts';
 import { tickDirectoryOutage } from '../exchange/directory-outage.ts';
 import { advanceMailboxMove, finishMoveMailboxes } from '../exchange/mailbox-moves.ts';
 import { finishMoveReplicas } from '../exchange/role-changes.ts';
-import { handleGoExchangeEvent } from '../goexchange/settle-goexchange.ts';
+import { handleGoExchangeTimer } from '../goexchange/settle-goexchange.ts';
 import { finishLoopInitialization } from '../hardware/loop-initialization.ts';
 import { finishTechnicianVisit } from '../run/commands/call-technician.ts';
 import { applyInjectedFault } from '../run/commands/inject-fault.ts';
@@ -118,8 +118,8 @@ export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   colleagues: runColleagueAction,
   directory: tickDirectoryOutage,
   loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
-  nlb: handleNlbEvent,
-  goexchange: handleGoExchangeEvent,
+  nlb: handleNlbTimer,
+  goexchange: handleGoExchangeTimer,
   goal: (tx, event) => {
     invariant(event.type === 'DEADLINE', `unexpected goal event ${event.type}`);
     handleDeadline(tx);

@@ -8,7 +8,7 @@ export type OldWorld = Readonly<Record<string, unknown>>;
 export type Migration = (world: OldWorld) => OldWorld;
 
 /** A target rules version and the migrations that lead to it. */
-export interface MigrationTarget {
+export interface RulesMigrationPlan {
   readonly version: number;
   /** The migrations, keyed by source version. Never change a released one; add a new one instead. */
   readonly migrations: Readonly<Record<number, Migration>>;
@@ -50,7 +50,7 @@ function migrateToVersion10(old: OldWorld): OldWorld {
 }
 
 /** The rules version and migrations of this build. */
-export const currentMigrationTarget: MigrationTarget = {
+export const currentRulesMigrationPlan: RulesMigrationPlan = {
   version: simVersion,
   migrations: { 9: migrateToVersion10 },
 };
@@ -59,7 +59,7 @@ export const currentMigrationTarget: MigrationTarget = {
 export function migrateWorld(
   world: OldWorld,
   from: number,
-  rules: MigrationTarget = currentMigrationTarget,
+  rules: RulesMigrationPlan = currentRulesMigrationPlan,
 ): World | null {
   let migrated = world;
   for (let version = from; version !== rules.version; version += 1) {

@@ -73,7 +73,7 @@ export function countAllAffectedUsers(world: World): number {
 }
 
 /** Returns a ledger interval's user count, weighted by how much service those users lost. */
-export function getIntervalWeightedUsers(loss: {
+export function getLossWeightedUserCount(loss: {
   readonly users: number;
   readonly counted?: number;
 }): number {
@@ -86,8 +86,8 @@ export function lostUserMsForEvs(world: World, evs: EvsId): number {
   return world.ledger.entries
     .filter((entry) => entry.evs === evs)
     .reduce(
-      (sum, entry) => sum + getIntervalWeightedUsers(entry) * (entry.to - entry.from),
-      open === undefined ? 0 : getIntervalWeightedUsers(open) * (world.now - open.from),
+      (sum, entry) => sum + getLossWeightedUserCount(entry) * (entry.to - entry.from),
+      open === undefined ? 0 : getLossWeightedUserCount(open) * (world.now - open.from),
     );
 }
 
@@ -97,11 +97,11 @@ export function lostUserMsForEvs(world: World, evs: EvsId): number {
  */
 export function lostUserMs(world: World): number {
   const closed = world.ledger.entries.reduce(
-    (sum, entry) => sum + getIntervalWeightedUsers(entry) * (entry.to - entry.from),
+    (sum, entry) => sum + getLossWeightedUserCount(entry) * (entry.to - entry.from),
     0,
   );
   const open = Object.values(world.ledger.open).reduce(
-    (sum, loss) => sum + getIntervalWeightedUsers(loss) * (world.now - loss.from),
+    (sum, loss) => sum + getLossWeightedUserCount(loss) * (world.now - loss.from),
     0,
   );
   return closed + open;

@@ -3,7 +3,7 @@ import type { DeviceId, NodeId } from '../core/ids.ts';
 import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { reachableArraysByPort } from '../hardware/storage-reachability.ts';
-import { getWiringState } from '../hardware/wiring-graph.ts';
+import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import type { Device } from '../hardware/world.ts';
 import { iscsiPathCount } from '../windows/iscsi.ts';
 import type { ExchangeVirtualServer } from './world.ts';
@@ -23,7 +23,7 @@ function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
   const initializing = initializingHubs(world.entities.device);
   const server = world.entities.device[world.entities.node[node]?.device ?? array];
   if (initializing.size === 0 || server === undefined || iscsiPathCount(world, node, array) > 0) return false;
-  const { cableAt: cables, link, reach } = getWiringState(world);
+  const { cableAt: cables, link, reach } = getDerivedWiringState(world);
   const usable = reachableArraysByPort(world.entities, [server], cables, link, initializing);
   const reachesArray = (paths: typeof reach) =>
     server.ports.some((port) => paths.get(port)?.has(array) === true);

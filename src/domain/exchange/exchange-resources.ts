@@ -20,7 +20,7 @@ export function findEvsInGroup(world: World, { id }: Pick<Group, 'id'>): Exchang
 }
 
 /** Lists the EVSs that have cluster resources. Orphaned Active Directory objects are excluded (E-70). */
-export function listEvssWithResources(world: World): readonly ExchangeVirtualServer[] {
+export function listNonOrphanedEvss(world: World): readonly ExchangeVirtualServer[] {
   return rows(world, 'evs').filter((evs) => findSystemAttendant(world, evs) !== undefined);
 }
 

@@ -44,7 +44,7 @@ export function findProtocolLogNode(
  * Records the group's owner as the node that writes a protocol's log when the protocol comes online. Warns if
  * the earlier log is on another node's local drive (E-73).
  */
-export function moveProtocolLoggingToOwner(tx: Tx, resource: Resource, group: Group): void {
+export function recordProtocolLoggingNode(tx: Tx, resource: Resource, group: Group): void {
   const protocol = protocolForResourceType(resource.resourceType);
   const evs = findEvsInGroup(tx.world, group);
   if (protocol === undefined || evs === undefined) return;

@@ -23,7 +23,7 @@ export function startTypeOf(node: ComputerNode, service: ProtocolService): Servi
 }
 
 /** Returns the Windows service for a POP3 or IMAP4 resource type, or undefined for any other type. */
-export function serviceForResourceType(resourceType: ResourceTypeName): ProtocolService | undefined {
+export function findProtocolService(resourceType: ResourceTypeName): ProtocolService | undefined {
   return serviceByResourceType[resourceType];
 }
 

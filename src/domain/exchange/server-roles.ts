@@ -1,7 +1,7 @@
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ServerRole } from '../windows/directory-roles.ts';
-import { listEvssWithResources } from './exchange-resources.ts';
+import { listNonOrphanedEvss } from './exchange-resources.ts';
 import { type StoreWithStorageGroup, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
@@ -28,7 +28,7 @@ export function routingGroupMembers(world: World, routingGroup: string): readonl
 /**
  * Whether the routing group has a connector. One is assumed if both this group and another contain servers.
  */
-export function hasRoutingGroupConnector(world: World, routingGroup: string): boolean {
+export function routingGroupHasConnector(world: World, routingGroup: string): boolean {
   const isOther = (evs: ExchangeVirtualServer): boolean => !sameName(evs.routingGroup, routingGroup);
   return routingGroupMembers(world, routingGroup).length > 0 && rows(world, 'evs').some(isOther);
 }
@@ -64,7 +64,7 @@ export function findEvsHoldingRole(
 
 /** Whether the server holds a role. Routing group roles are checked within the server's own routing group. */
 export function hasServerRole(world: World, evs: ExchangeVirtualServer, role: ServerRole): boolean {
-  if (role === 'bridgehead' && !hasRoutingGroupConnector(world, evs.routingGroup)) return false;
+  if (role === 'bridgehead' && !routingGroupHasConnector(world, evs.routingGroup)) return false;
   return findEvsHoldingRole(world, role, evs.routingGroup)?.id === evs.id;
 }
 
@@ -74,7 +74,7 @@ export function listRoleTransferCandidates(
   evs: ExchangeVirtualServer,
   role: ServerRole,
 ): readonly ExchangeVirtualServer[] {
-  const built = listEvssWithResources(world);
+  const built = listNonOrphanedEvss(world);
   return candidates(world, role, evs.routingGroup).filter(
     (other) => other.id !== evs.id && built.includes(other),
   );

@@ -5,7 +5,7 @@ import type { ResourceId } from '../core/ids.ts';
 import { findEvsByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { findEvsInGroup, listEvssWithResources } from './exchange-resources.ts';
+import { findEvsInGroup, listNonOrphanedEvss } from './exchange-resources.ts';
 import { createInitialStorageGroups, putStorageGroups } from './store-updates.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from './world.ts';
 
@@ -149,7 +149,7 @@ function mailboxesFor(world: World, name: string): InitialMailboxLayout {
 
 /** Whether the EVS never entered service and only its Active Directory object remains. */
 function isAbandoned(world: World, { id, inServiceSince }: ExchangeVirtualServer): boolean {
-  return inServiceSince === null && listEvssWithResources(world).every((other) => other.id !== id);
+  return inServiceSince === null && listNonOrphanedEvss(world).every((other) => other.id !== id);
 }
 
 /** Clears the default mailboxes of abandoned servers, because a new server receives them instead. */

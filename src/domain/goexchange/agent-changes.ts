@@ -2,7 +2,7 @@ import { assertDefined } from '../core/checks.ts';
 import type { NodeId } from '../core/ids.ts';
 import { sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
-import type { GoExchangeAgent, LicenseTerms, MaintenanceJob } from './world.ts';
+import type { GoExchangeAgent, LicenseLimits, MaintenanceJob } from './world.ts';
 
 /** Updates fields of a node's GOexchange agent. Throws if the node has no agent. */
 export function patchAgent(
@@ -27,7 +27,7 @@ export function patchMaintenanceJob(
 }
 
 /** Replaces a node's license, or removes it if `terms` is undefined. */
-export function setNodeLicense(tx: Tx, node: NodeId, terms: LicenseTerms | undefined): void {
+export function setNodeLicense(tx: Tx, node: NodeId, terms: LicenseLimits | undefined): void {
   const others = (tx.world.issuedLicences ?? []).filter((license) => license.node !== node);
   tx.setIssuedLicences(terms === undefined ? others : [...others, { ...terms, node }]);
 }

@@ -1,7 +1,7 @@
 import { isNodeOperational } from '../cluster/connectivity.ts';
 import { findEvsByName, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { listEvssWithResources } from '../exchange/exchange-resources.ts';
+import { listNonOrphanedEvss } from '../exchange/exchange-resources.ts';
 import { findStoreByName, storesOf } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
@@ -13,7 +13,7 @@ import type { IssuedLicense, LicenseProblem, MaintenanceJob, MaintenanceRun, Sto
  */
 export function listEvssOnNode(world: World, node: ComputerNode): readonly ExchangeVirtualServer[] {
   if (!isNodeOperational(world, node.id)) return [];
-  return listEvssWithResources(world).filter(({ group }) => world.entities.group[group]?.owner === node.id);
+  return listNonOrphanedEvss(world).filter(({ group }) => world.entities.group[group]?.owner === node.id);
 }
 
 /**
@@ -59,7 +59,7 @@ export function listJobStoreNames(
 }
 
 /** Resolves store names on an EVS, skipping any that do not exist. */
-export function resolveStoreNames(
+export function findStoresByName(
   evs: ExchangeVirtualServer | undefined,
   names: readonly StoreName[],
 ): readonly MessageStore[] {

@@ -10,9 +10,9 @@ import type { ComputerNode } from '../windows/world.ts';
 import {
   findDesignatedEvs,
   findLicenseProblem,
+  findStoresByName,
   hostsDesignatedEvs,
   listJobStoreNames,
-  resolveStoreNames,
 } from './agents.ts';
 import { estimateMaintenanceImpact } from './scripts.ts';
 import type { MaintenanceJob, MaintenanceResult, MaintenanceScript, StoreName } from './world.ts';
@@ -46,7 +46,7 @@ export function findMaintenanceBlocker(
   const unlicensed = findLicenseProblem(world, node);
   if (unlicensed !== null) return unlicensed;
   if (script === 'mta') return ownsMta(world, evs) ? null : 'noMta';
-  const stores = resolveStoreNames(evs, names).filter(({ filesMissing }) => filesMissing !== true);
+  const stores = findStoresByName(evs, names).filter(({ filesMissing }) => filesMissing !== true);
   if (stores.length < names.length) return 'storeGone';
   if (
     storesOf(evs).some(
@@ -60,7 +60,7 @@ export function findMaintenanceBlocker(
 }
 
 /** Predicts the result of starting a job now, with an optional time limit. */
-export function predictMaintenanceResult(
+export function predictMaintenanceRunStatus(
   world: World,
   node: ComputerNode,
   job: MaintenanceJob,
@@ -92,8 +92,8 @@ export function hasWorkingRecurringMaintenance(world: World, evs: ExchangeVirtua
     .flatMap((node) =>
       (node.goexchange?.jobs ?? [])
         .filter(({ script, plan }) => script === 'preventive' && plan?.every !== undefined)
-        .filter((job) => predictMaintenanceResult(world, node, job, job.plan?.limitMs) === 'completed'),
+        .filter((job) => predictMaintenanceRunStatus(world, node, job, job.plan?.limitMs) === 'completed'),
     )
-    .flatMap((job) => resolveStoreNames(evs, listJobStoreNames(evs, job)));
+    .flatMap((job) => findStoresByName(evs, listJobStoreNames(evs, job)));
   return covered.length > 0 && storesInUse(evs).every((store) => covered.includes(store));
 }

@@ -13,10 +13,10 @@ import {
   findActiveMaintenanceRun,
   findDesignatedEvs,
   findNodeLicense,
+  findStoresByName,
   hostsDesignatedEvs,
   listIgnoredEvsNames,
   listJobStoreNames,
-  resolveStoreNames,
 } from './agents.ts';
 import {
   phaseEffects,
@@ -43,7 +43,7 @@ function updateRunStores(tx: Tx, node: NodeId, work: (before: StoreWithReport) =
   const run = getCurrentRun(tx, node);
   const stores = run.stores.map((report) => {
     const evs = findEvsByName(tx.world, run.evs);
-    const [store] = resolveStoreNames(evs, [report]);
+    const [store] = findStoresByName(evs, [report]);
     if (evs === undefined || store === undefined) return report;
     const updated = work({ store, report });
     patchStores(tx, evs, [store], () => updated.store);
@@ -71,10 +71,10 @@ export function beginMaintenance(tx: Tx, node: ComputerNode, job: MaintenanceJob
     evs: assertDefined(node.goexchange).evs,
     ignored: listIgnoredEvsNames(world, node),
     startedAt: world.now,
-    phases: computePhaseEndTimes(job.script, resolveStoreNames(evs, names), world.now),
+    phases: computePhaseEndTimes(job.script, findStoresByName(evs, names), world.now),
     phase: 'check',
     stores: names.map((name) => {
-      const [store] = resolveStoreNames(evs, [name]);
+      const [store] = findStoresByName(evs, [name]);
       const [size, unused] = store === undefined ? [0, 0] : [databaseMb(store), unusedDatabaseMb(store)];
       return { ...name, beforeMb: size, afterMb: size, unusedMb: unused, passes: [] };
     }),
@@ -144,7 +144,7 @@ export function finishMaintenancePhase(tx: Tx, node: ComputerNode): void {
 function findInterruption({ world }: Tx, node: ComputerNode, run: MaintenanceRun): MaintenanceResult | null {
   if (!isWindowsRunning(world, node.id)) return 'nodeLost';
   if (run.phase === 'check') return null;
-  const hasFiles = resolveStoreNames(findEvsByName(world, run.evs), run.stores).every(
+  const hasFiles = findStoresByName(findEvsByName(world, run.evs), run.stores).every(
     ({ database, filesMissing }) => {
       const disk = findDiskContainingPath(world, database);
       return (

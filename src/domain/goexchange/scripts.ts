@@ -3,11 +3,11 @@ import type { World } from '../core/world.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import type { MessageStore } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
-import { findDesignatedEvs, listJobStoreNames, resolveStoreNames } from './agents.ts';
+import { findDesignatedEvs, findStoresByName, listJobStoreNames } from './agents.ts';
 import type { MaintenanceJob, MaintenancePhase, MaintenanceRun, MaintenanceScript } from './world.ts';
 
 /** The maintenance scripts for Exchange 2003, with the most common first (GX-17 to GX-20). */
-export const maintenanceScripts = ['preventive', 'errorCorrection', 'mta', 'report'] as const;
+export const maintenanceScriptIds = ['preventive', 'errorCorrection', 'mta', 'report'] as const;
 
 /** The intervals at which a schedule can repeat (GX-6). */
 export const repeatIntervals = ['day', 'week', 'month'] as const;
@@ -69,7 +69,7 @@ export function estimateMaintenanceImpact(
   job: Pick<MaintenanceJob, 'script' | 'only'>,
 ): { readonly takesMs: number; readonly users: number } {
   const evs = findDesignatedEvs(world, node);
-  const stores = resolveStoreNames(evs, listJobStoreNames(evs, job));
+  const stores = findStoresByName(evs, listJobStoreNames(evs, job));
   const phases = computePhaseEndTimes(job.script, stores, world.now);
   return {
     takesMs: maintenanceEndTime({ phases, startedAt: world.now }) - world.now,

@@ -22,7 +22,7 @@ export function settleGoExchange(tx: Tx): void {
  * Handles a timer event for a run or schedule. Ignores a schedule that no longer exists, for example after a
  * system disk failure.
  */
-export function handleGoExchangeEvent(tx: Tx, event: QueuedEvent): void {
+export function handleGoExchangeTimer(tx: Tx, event: QueuedEvent): void {
   const node = tx.find('node', event.node as NodeId);
   if (node === undefined) return;
   if (event.type === 'PHASE') finishMaintenancePhase(tx, node);

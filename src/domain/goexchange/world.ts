@@ -119,7 +119,7 @@ declare module '../windows/world.ts' {
 }
 
 /** The limits of a license (GX-50). */
-export interface LicenseTerms {
+export interface LicenseLimits {
   readonly mailboxes: number;
   /** The number of runs remaining. Set only for a single-shot license. */
   readonly runs?: number;
@@ -129,11 +129,11 @@ export interface LicenseTerms {
  * A license that the vendor has issued to a node. It survives uninstallation and the loss of the system disk
  * (GX-51).
  */
-export interface IssuedLicense extends LicenseTerms {
+export interface IssuedLicense extends LicenseLimits {
   readonly node: NodeId;
 }
 
 /** The licenses that the company has purchased. All have the same terms. */
-export interface PurchasedLicenses extends LicenseTerms {
+export interface PurchasedLicenses extends LicenseLimits {
   readonly licences: number;
 }

@@ -1,6 +1,6 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
-import { getWiringState } from './wiring-graph.ts';
+import { getDerivedWiringState } from './wiring-graph.ts';
 import type { PortLinkState } from './wiring-types.ts';
 
 export {
@@ -15,33 +15,33 @@ export type { PortLinkState };
 
 /** Whether at least one live feed supplies the device (L-65). A device without inlets always has power. */
 export function hasPower(world: World, device: DeviceId): boolean {
-  return getWiringState(world).powered.has(device);
+  return getDerivedWiringState(world).powered.has(device);
 }
 
 /**
  * Returns the distinct live power strips and UPSs that supply a device. Power is redundant if two of them
  * have independent paths to the building supply.
  */
-export function listLivePowerFeeds(world: World, device: DeviceId): readonly DeviceId[] {
-  return getWiringState(world).feeds.get(device) ?? [];
+export function listLiveFeedsForDevice(world: World, device: DeviceId): readonly DeviceId[] {
+  return getDerivedWiringState(world).feeds.get(device) ?? [];
 }
 
 /** Whether the device has power, is switched on and is not broken. Windows need not be running. */
 export function isDeviceOn(world: World, device: DeviceId): boolean {
-  return getWiringState(world).on.has(device);
+  return getDerivedWiringState(world).on.has(device);
 }
 
 /** Returns a port's link state. For a power port, `up` means that the cable supplies power. */
 export function portLinkState(world: World, port: PortId): PortLinkState {
-  return getWiringState(world).link.get(port) ?? 'none';
+  return getDerivedWiringState(world).link.get(port) ?? 'none';
 }
 
 /** Returns the ID of the LAN or storage network segment that a port is on, or null if it has no link. */
 export function getPortSegmentId(world: World, port: PortId): string | null {
-  return getWiringState(world).segment.get(port) ?? null;
+  return getDerivedWiringState(world).segment.get(port) ?? null;
 }
 
 /** Whether the segment is connected to the users outside the rack room. */
 export function segmentHasUplink(world: World, segment: string): boolean {
-  return getWiringState(world).uplinks.has(segment);
+  return getDerivedWiringState(world).uplinks.has(segment);
 }

@@ -8,7 +8,7 @@ import {
   scsiIdOf,
 } from './scsi-bus.ts';
 import type { ShelfDevice } from './shelf.ts';
-import { getWiringState } from './wiring-graph.ts';
+import { getDerivedWiringState } from './wiring-graph.ts';
 
 export type { ScsiBusProblem };
 
@@ -29,7 +29,7 @@ export function getScsiPortStatus(world: World, port: PortId): ScsiPortStatus | 
     port,
     id: scsiIdOf(world.entities, row),
     terminated: isScsiTerminationOn(world.entities, row),
-    problem: getWiringState(world).busProblem.get(port) ?? null,
+    problem: getDerivedWiringState(world).busProblem.get(port) ?? null,
   };
 }
 

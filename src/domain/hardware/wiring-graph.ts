@@ -7,7 +7,7 @@ import type { HardwareTables, PortLinkState } from './wiring-types.ts';
 import type { Cable, Device, Port, PortKind } from './world.ts';
 
 /** Power and connectivity state derived from devices, ports and cables. */
-export interface WiringState {
+export interface DerivedWiringState {
   readonly cableAt: ReadonlyMap<PortId, Cable>;
   /** The live power strips and UPSs that supply each device. */
   readonly feeds: ReadonlyMap<DeviceId, readonly DeviceId[]>;
@@ -25,10 +25,10 @@ export interface WiringState {
 }
 
 /** Caches the wiring graph until the device, port or cable table is replaced. */
-const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: WiringState }>();
+const graphCache = new WeakMap<Entities['cable'], HardwareTables & { readonly graph: DerivedWiringState }>();
 
 /** Returns the current power, link and segment state (L-60 to L-65). */
-export function getWiringState(world: World): WiringState {
+export function getDerivedWiringState(world: World): DerivedWiringState {
   const { device, port, cable } = world.entities;
   const cached = graphCache.get(cable);
   if (cached?.device === device && cached.port === port) return cached.graph;
@@ -56,7 +56,7 @@ export function hasPowerButton(device: Device): boolean {
   );
 }
 
-function buildGraph(tables: HardwareTables): WiringState {
+function buildGraph(tables: HardwareTables): DerivedWiringState {
   const devices = Object.values(tables.device) as Device[];
   const cables = Object.values(tables.cable) as Cable[];
   const cableAt = new Map<PortId, Cable>();

@@ -1,7 +1,7 @@
 import type { PortId } from '../core/ids.ts';
 import { allowedVerdict, rejectedVerdict, type Verdict } from '../core/reasons.ts';
 import type { World } from '../core/world.ts';
-import { getWiringState, isSwitchOrHub } from './wiring-graph.ts';
+import { getDerivedWiringState, isSwitchOrHub } from './wiring-graph.ts';
 import type { CableKind, Port, PortKind } from './world.ts';
 
 /** The port types that each cable fits. Straight-through and crossover cables both fit any RJ45 port. */
@@ -27,7 +27,7 @@ export function checkCableFits(world: World, from: PortId, to: PortId, cableKind
   if (!plugPairs[cableKind].some(([one, other]) => a.portKind === one && b.portKind === other)) {
     return rejectedVerdict('plug.doesNotFit', { from, to, cableKind });
   }
-  const { cableAt } = getWiringState(world);
+  const { cableAt } = getDerivedWiringState(world);
   if (cableAt.has(from)) return rejectedVerdict('port.occupied', { port: from });
   if (cableAt.has(to)) return rejectedVerdict('port.occupied', { port: to });
   return allowedVerdict;

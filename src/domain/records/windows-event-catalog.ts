@@ -204,6 +204,6 @@ type KeyOfEntry<E> = E extends { source: infer S extends string; eventId: infer 
   : never;
 
 /** An event source and ID, such as `ClusSvc 1135`. The ID alone is not unique across sources. */
-export type WindowsEventKey = KeyOfEntry<
+export type WindowsEventSourceAndId = KeyOfEntry<
   (typeof catalog)[keyof typeof catalog][number] | (typeof routineEventDefinitions)[number]
 >;

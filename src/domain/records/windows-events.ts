@@ -10,13 +10,13 @@ import { generateRoutineEvents, type UptimeSpan } from './routine-events.ts';
 import {
   type EventLogNodeSelector,
   type WindowsEventDefinition,
-  type WindowsEventKey,
   type WindowsEventLevel,
+  type WindowsEventSourceAndId,
   type WindowsLogName,
   windowsEventCatalog,
 } from './windows-event-catalog.ts';
 
-export type { WindowsEventKey, WindowsEventLevel, WindowsLogName };
+export type { WindowsEventLevel, WindowsEventSourceAndId, WindowsLogName };
 
 /** An entry in Event Viewer. */
 export interface WindowsEvent {

@@ -2,7 +2,7 @@ import type { Cause } from '../core/domain-event.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { getIntervalWeightedUsers } from '../exchange/availability.ts';
+import { getLossWeightedUserCount } from '../exchange/availability.ts';
 
 type CommandCause = Extract<Cause, { kind: 'command' }>;
 
@@ -37,7 +37,7 @@ function downtimeCausedBy({ ledger, events }: World, evs: EvsId, at: number, { s
     .filter(({ from, to }) => from >= at && to <= end.at);
   // Setup steps are numbered separately, so a matching sequence number is not enough.
   if (lost[0]?.from !== at) return 0;
-  return lost.reduce((sum, entry) => sum + getIntervalWeightedUsers(entry) * (entry.to - entry.from), 0);
+  return lost.reduce((sum, entry) => sum + getLossWeightedUserCount(entry) * (entry.to - entry.from), 0);
 }
 
 /**

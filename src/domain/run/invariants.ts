@@ -5,7 +5,7 @@ import { isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { getIntervalWeightedUsers, lostUserMs } from '../exchange/availability.ts';
+import { getLossWeightedUserCount, lostUserMs } from '../exchange/availability.ts';
 import {
   countMailboxes,
   MAX_STORAGE_GROUPS,
@@ -171,7 +171,7 @@ const ledger: Check = (world) => {
     for (const entry of [...closed, ...(open === undefined ? [] : [{ ...open, to: world.now }])]) {
       if (entry.from < last || entry.to < entry.from)
         found.push(`ledger intervals for ${evs.name} overlap at ${entry.from}`);
-      if (!Number.isInteger(getIntervalWeightedUsers(entry) * (entry.to - entry.from)))
+      if (!Number.isInteger(getLossWeightedUserCount(entry) * (entry.to - entry.from)))
         found.push(`downtime for ${evs.name} is not an integer`);
       last = entry.to;
     }

@@ -11,14 +11,14 @@ import type { Predicate } from './goal.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { getRedundancyProgress } from './redundancy-progress.ts';
 import {
+  type ConditionItemStatus,
   hasAddressesOnTwoSubnets,
   hasServiceAccountCandidate,
   isStepOnlyCondition,
   listCablingProgress,
   listDiskPreparationProgress,
+  listOnlineProgressForType,
   listProgressPerServer,
-  listResourceOnlineProgress,
-  type ProgressItem,
   type StepOnlyCondition,
 } from './step-prerequisites.ts';
 
@@ -30,7 +30,7 @@ export interface ConditionProgress {
   readonly done: number;
   readonly wanted: number;
   /** The counted items. Empty if they have no names. */
-  readonly parts: readonly ProgressItem[];
+  readonly parts: readonly ConditionItemStatus[];
   /** Whether the condition is waiting for a future event, such as a planned fault. */
   readonly isAwaited: boolean;
 }
@@ -40,7 +40,7 @@ export interface ConditionProgress {
  * satisfied.
  */
 interface Measurement {
-  readonly parts: readonly ProgressItem[];
+  readonly parts: readonly ConditionItemStatus[];
   readonly wanted?: number;
   readonly done?: number;
   readonly isAwaited?: boolean;
@@ -55,13 +55,16 @@ type Measure<K extends StepCondition['kind']> = (
 /** Measures a condition that has no partial progress. */
 const allOrNothing = (): Measurement => ({ parts: [] });
 
-const evsItems = (world: World, isThere: (evs: ExchangeVirtualServer) => boolean): readonly ProgressItem[] =>
-  listScoredEvss(world).map((evs) => ({ name: evs.name, isThere: isThere(evs) }));
+const evsItems = (
+  world: World,
+  isSatisfied: (evs: ExchangeVirtualServer) => boolean,
+): readonly ConditionItemStatus[] =>
+  listScoredEvss(world).map((evs) => ({ name: evs.name, isSatisfied: isSatisfied(evs) }));
 
-const onlineEvsItems = (world: World): readonly ProgressItem[] =>
+const onlineEvsItems = (world: World): readonly ConditionItemStatus[] =>
   evsItems(world, ({ id }) => mailServiceState(world, id) === 'up');
 
-const fullyAvailableEvsItems = (world: World): readonly ProgressItem[] =>
+const fullyAvailableEvsItems = (world: World): readonly ConditionItemStatus[] =>
   evsItems(world, ({ id }) => countWeightedAffectedEvsUsers(world, id) === 0);
 
 const isFaultPending = (world: World, fault: string): boolean =>
@@ -73,7 +76,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     return { parts: listProgressPerServer(world, (node) => up.has(node)), wanted: nodes };
   },
   resourceTypeOnline: (world, { resourceType }) => ({
-    parts: listResourceOnlineProgress(world, resourceType),
+    parts: listOnlineProgressForType(world, resourceType),
     wanted: 1,
   }),
   exchangeInstalled: (world, { nodes }) => ({
@@ -93,20 +96,20 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     const row = findGroupByName(world, group);
     const resources = row === undefined ? [] : listGroupResources(world, row);
     return {
-      parts: resources.map(({ id, name }) => ({ name, isThere: resourceState(world, id) === 'Online' })),
+      parts: resources.map(({ id, name }) => ({ name, isSatisfied: resourceState(world, id) === 'Online' })),
     };
   },
   groupsOnline: (world, { groups }) => ({
     parts: groups.map((name) => {
       const row = findGroupByName(world, name);
-      return { name, isThere: row !== undefined && groupState(world, row) === 'Online' };
+      return { name, isSatisfied: row !== undefined && groupState(world, row) === 'Online' };
     }),
   }),
   evsRemoved: allOrNothing,
   exchangeRemoved: allOrNothing,
   nodeEvicted: allOrNothing,
   nodesBackedUp: (world, { nodes }) => ({
-    parts: listClusterNodes(world).map((node) => ({ name: node.name, isThere: hasCompleteAsrSet(node) })),
+    parts: listClusterNodes(world).map((node) => ({ name: node.name, isSatisfied: hasCompleteAsrSet(node) })),
     wanted: nodes,
   }),
   faultSurvived: (world, { fault }) => ({
@@ -147,7 +150,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   volumesReady: (world, { disks }) => ({ parts: listDiskPreparationProgress(world), wanted: disks }),
   serviceAccountMade: (world) => ({ parts: [], done: hasServiceAccountCandidate(world) ? 1 : 0 }),
   resourcesOnline: (world, { resourceType, count }) => ({
-    parts: listResourceOnlineProgress(world, resourceType),
+    parts: listOnlineProgressForType(world, resourceType),
     wanted: count,
   }),
 };
@@ -167,7 +170,7 @@ export function getConditionProgress(
     ...measured
   } = (measures[condition.kind] as Measure<StepCondition['kind']>)(world, condition as never, before);
   const wanted = Math.max(1, measured.wanted ?? parts.length);
-  const done = Math.min(wanted, measured.done ?? parts.filter(({ isThere }) => isThere).length);
+  const done = Math.min(wanted, measured.done ?? parts.filter(({ isSatisfied }) => isSatisfied).length);
   if (isStepOnlyCondition(condition)) return { done, wanted, parts, isAwaited };
   // A predicate can be false even if all its items are satisfied. For example, a group can be online on the
   // wrong node.

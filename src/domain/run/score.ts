@@ -4,7 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import {
   availabilityOverHorizon,
-  getIntervalWeightedUsers,
+  getLossWeightedUserCount,
   hasMailServiceStarted,
   lostUserMs,
   lostUserMsForEvs,
@@ -69,7 +69,7 @@ function buildCauseRows(world: World): readonly DowntimeCauseRow[] {
       evs,
       kind,
       cause,
-      userMs: getIntervalWeightedUsers(loss) * (to - from),
+      userMs: getLossWeightedUserCount(loss) * (to - from),
       fromMs: from,
       toMs: to,
     };

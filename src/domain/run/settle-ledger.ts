@@ -5,7 +5,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import {
   getClientUserCounts,
-  getIntervalWeightedUsers,
+  getLossWeightedUserCount,
   isAffectedOnlyByMailboxMoves,
   listScoredEvss,
 } from '../exchange/availability.ts';
@@ -90,7 +90,7 @@ function beginOutage(tx: Tx, evs: EvsId, impact: Impact): void {
   };
   tx.setLedger({ ...world.ledger, open: { ...world.ledger.open, [evs]: loss } });
   if (moving) return;
-  if (getIntervalWeightedUsers(impact) > 0 && impact.users === 0)
+  if (getLossWeightedUserCount(impact) > 0 && impact.users === 0)
     tx.emit('mail.waits', evs, { evs: tx.get('evs', evs).name }, 'warning');
   else emitUsersLost(tx, evs, impact.users);
 }
@@ -104,7 +104,7 @@ function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): 
   if (
     kind === open.kind &&
     impact.users === open.users &&
-    getIntervalWeightedUsers(impact) === getIntervalWeightedUsers(open)
+    getLossWeightedUserCount(impact) === getLossWeightedUserCount(open)
   )
     return;
   const { world } = tx;
@@ -152,7 +152,7 @@ export function closeEvsOutage(tx: Tx, evs: EvsId): void {
 
 function settleOutage(tx: Tx, evs: EvsId): void {
   const impact = currentImpact(tx.world, evs);
-  const isOut = getIntervalWeightedUsers(impact) > 0;
+  const isOut = getLossWeightedUserCount(impact) > 0;
   const open = tx.world.ledger.open[evs];
   if (open === undefined) {
     if (isOut) beginOutage(tx, evs, impact);

@@ -2,7 +2,7 @@ import { listClusterNodes } from '../cluster/members.ts';
 import { resourceState } from '../cluster/states.ts';
 import { findCableAtPort, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { listLivePowerFeeds } from '../hardware/devices.ts';
+import { listLiveFeedsForDevice } from '../hardware/devices.ts';
 import type { Device } from '../hardware/world.ts';
 import { isBuiltInAdministrator } from '../windows/accounts.ts';
 import { isValidUnicastAddress, networkAddress } from '../windows/network.ts';
@@ -47,31 +47,34 @@ const kinds = {
 export const isStepOnlyCondition = (condition: { readonly kind: string }): condition is StepOnlyCondition =>
   Object.hasOwn(kinds, condition.kind);
 
-/** A named item that a condition counts. `isThere` is true if the item satisfies the condition. */
-export interface ProgressItem {
+/** A named item that a condition counts. `isSatisfied` is true if the item satisfies the condition. */
+export interface ConditionItemStatus {
   readonly name: string;
-  readonly isThere: boolean;
+  readonly isSatisfied: boolean;
 }
 
 /** Returns a progress item for each server, evaluated with the given test. */
 export function listProgressPerServer(
   world: World,
-  isThere: (node: ComputerNode) => boolean,
-): readonly ProgressItem[] {
-  return rows(world, 'node').map((node) => ({ name: node.name, isThere: isThere(node) }));
+  isSatisfied: (node: ComputerNode) => boolean,
+): readonly ConditionItemStatus[] {
+  return rows(world, 'node').map((node) => ({ name: node.name, isSatisfied: isSatisfied(node) }));
 }
 
 /** Returns a progress item for each resource of this type. An item is satisfied if the resource is online. */
-export function listResourceOnlineProgress(world: World, resourceType: string): readonly ProgressItem[] {
+export function listOnlineProgressForType(
+  world: World,
+  resourceType: string,
+): readonly ConditionItemStatus[] {
   return rows(world, 'resource')
     .filter((row) => row.resourceType === resourceType)
-    .map((row) => ({ name: row.name, isThere: resourceState(world, row.id) === 'Online' }));
+    .map((row) => ({ name: row.name, isSatisfied: resourceState(world, row.id) === 'Online' }));
 }
 
 type Cabled = Extract<StepOnlyCondition, { kind: 'cabled' }>;
 
 function countCables(world: World, device: Device, cables: Cabled['cables']): number {
-  if (cables === 'power') return listLivePowerFeeds(world, device.id).length;
+  if (cables === 'power') return listLiveFeedsForDevice(world, device.id).length;
   const ports =
     cables === 'storage'
       ? fcAndScsiPorts(world, device.id)
@@ -80,13 +83,13 @@ function countCables(world: World, device: Device, cables: Cabled['cables']): nu
 }
 
 /** Returns a progress item for each device that needs cables: servers and, for power, storage arrays. */
-export function listCablingProgress(world: World, { cables, each }: Cabled): readonly ProgressItem[] {
+export function listCablingProgress(world: World, { cables, each }: Cabled): readonly ConditionItemStatus[] {
   const computers = new Set(rows(world, 'node').map(({ device }) => device));
   const needsCables = ({ id, deviceKind }: Device): boolean =>
     computers.has(id) || (cables === 'power' && deviceKind === 'storageArray');
   return rows(world, 'device')
     .filter(needsCables)
-    .map((device) => ({ name: device.name, isThere: countCables(world, device, cables) >= each }));
+    .map((device) => ({ name: device.name, isSatisfied: countCables(world, device, cables) >= each }));
 }
 
 /**
@@ -102,10 +105,10 @@ export function hasAddressesOnTwoSubnets(world: World, node: ComputerNode): bool
  * Returns a progress item for each shared disk. An item is satisfied if the disk has a volume that a cluster
  * can use (L-31, L-33).
  */
-export function listDiskPreparationProgress(world: World): readonly ProgressItem[] {
+export function listDiskPreparationProgress(world: World): readonly ConditionItemStatus[] {
   return rows(world, 'disk').map(({ number, volume, dynamic, gpt }) => ({
     name: String(number),
-    isThere: volume?.fileSystem === 'NTFS' && dynamic !== true && gpt !== true,
+    isSatisfied: volume?.fileSystem === 'NTFS' && dynamic !== true && gpt !== true,
   }));
 }
 

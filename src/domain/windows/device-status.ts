@@ -6,7 +6,7 @@ import type { PortLinkState } from '../hardware/wiring-types.ts';
 import { computerState, findComputerByDevice } from './computers.ts';
 
 /** The status indicated by a device's front-panel LEDs. */
-export type DeviceStatus =
+export type DeviceOperatingStatus =
   | 'on'
   | 'off'
   | 'noPower'
@@ -26,13 +26,13 @@ export function cableStatusAtPort(world: World, port: PortId): CableStatus {
   const cable = findCableAtPort(world, port);
   if (link !== 'down' || cable === undefined || cable.cableKind === 'power') return link;
   const ends = [cable.from, cable.to].flatMap((end) => world.entities.port[end]?.device ?? []);
-  const states = ends.map((device) => deviceStatus(world, device));
+  const states = ends.map((device) => deviceOperatingStatus(world, device));
   if (states.includes('broken')) return link;
   return (['noPower', 'off'] as const).find((state) => states.includes(state)) ?? link;
 }
 
 /** Returns the status to display for a device. Hardware and power states take precedence over Windows. */
-export function deviceStatus(world: World, device: DeviceId): DeviceStatus {
+export function deviceOperatingStatus(world: World, device: DeviceId): DeviceOperatingStatus {
   const row = world.entities.device[device];
   if (row === undefined) return 'off';
   if (row.broken) return 'broken';

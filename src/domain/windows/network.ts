@@ -3,7 +3,7 @@ import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { portLinkState, segmentHasUplink } from '../hardware/devices.ts';
-import { getWiringState } from '../hardware/wiring-graph.ts';
+import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import { computerState } from './computers.ts';
 import { activeNicPort, getNicSegmentId } from './nic-teams.ts';
 import type { Nic } from './world.ts';
@@ -76,7 +76,7 @@ export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
 
 /** Returns the segments connected to the domain controller, or an empty list if it is off. */
 export function domainControllerSegments(world: World): readonly string[] {
-  const { on, segment } = getWiringState(world);
+  const { on, segment } = getDerivedWiringState(world);
   const controller = world.entities.device[world.directory.controller];
   if (controller === undefined || !on.has(controller.id)) return [];
   return controller.ports.map((port) => segment.get(port)).filter((name) => name !== undefined);

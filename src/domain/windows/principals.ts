@@ -1,7 +1,7 @@
 /** The domain's administrator groups. */
 export const domainAdministratorGroups = ['Domain Admins', 'Enterprise Admins', 'Schema Admins'] as const;
 
-export type DomainGroup = (typeof domainAdministratorGroups)[number];
+export type DomainAdministratorGroup = (typeof domainAdministratorGroups)[number];
 
 /** The name of the local administrator group on every computer. */
 export const localAdministratorsGroup = 'Administrators';

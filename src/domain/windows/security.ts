@@ -2,7 +2,7 @@ import { sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { findAccountByName, isBuiltInAdministrator } from './accounts.ts';
 import {
-  type DomainGroup,
+  type DomainAdministratorGroup,
   domainAdministratorGroups,
   type ExchangeDelegation,
   type ExchangeRole,
@@ -13,10 +13,10 @@ import {
 import type { Account, ComputerNode } from './world.ts';
 
 /** Returns the qualified name of a computer's local Administrator account. */
-export const localAdministratorName = ({ name }: ComputerNode): string => `${name}\\Administrator`;
+export const qualifiedLocalAdminName = ({ name }: ComputerNode): string => `${name}\\Administrator`;
 
 /** Whether the name refers to a local account. Domain accounts are stored without a prefix. */
-export const isLocalUser = (user: string): boolean => user.includes('\\');
+export const isLocalAccountName = (user: string): boolean => user.includes('\\');
 
 /**
  * Returns the logged-on user, or null if there is none. The default is the domain Administrator, or the local
@@ -24,29 +24,29 @@ export const isLocalUser = (user: string): boolean => user.includes('\\');
  */
 export function loggedOnUser(node: ComputerNode): string | null {
   if (node.loggedOn !== undefined) return node.loggedOn;
-  return node.domain === null ? localAdministratorName(node) : 'Administrator';
+  return node.domain === null ? qualifiedLocalAdminName(node) : 'Administrator';
 }
 
 /** Returns a user name with its domain or computer prefix: `CORP\clussvc` or `NODE1\Administrator`. */
 export function qualifiedUserName({ directory }: World, user: string): string {
-  return isLocalUser(user) ? user : `${directory.netbiosName}\\${user}`;
+  return isLocalAccountName(user) ? user : `${directory.netbiosName}\\${user}`;
 }
 
 /** Returns the domain administrator groups to which an account belongs. */
-export function domainAdministratorGroupsOf(account: Account): readonly DomainGroup[] {
+export function domainAdministratorGroupsOf(account: Account): readonly DomainAdministratorGroup[] {
   return account.groups ?? (isBuiltInAdministrator(account) ? domainAdministratorGroups : []);
 }
 
 /** Returns the user name and the names of the user's domain groups. */
 function identitiesOf(world: World, user: string): readonly string[] {
-  const account = isLocalUser(user) ? undefined : findAccountByName(world, user);
+  const account = isLocalAccountName(user) ? undefined : findAccountByName(world, user);
   return account === undefined ? [user] : [user, ...domainAdministratorGroupsOf(account)];
 }
 
 const includesAnyName = (names: readonly string[], list: readonly string[]): boolean =>
   list.some((entry) => names.some((name) => sameName(name, entry)));
 
-export function isInDomainGroup(world: World, user: string, group: DomainGroup): boolean {
+export function isInDomainGroup(world: World, user: string, group: DomainAdministratorGroup): boolean {
   return identitiesOf(world, user).includes(group);
 }
 
@@ -56,7 +56,7 @@ export function isInDomainGroup(world: World, user: string, group: DomainGroup):
  */
 export function localAdministrators(world: World, node: ComputerNode): readonly string[] {
   if (node.localAdministrators !== undefined) return node.localAdministrators;
-  const own = localAdministratorName(node);
+  const own = qualifiedLocalAdminName(node);
   return node.domain === null ? [own] : [own, 'Domain Admins', ...serviceAccountOn(world, node)];
 }
 

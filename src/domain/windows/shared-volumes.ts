@@ -3,7 +3,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { destroyDatabasesOnDisk } from '../exchange/mail-files.ts';
 import { findDiskResource, listNodesWithDiskMounted } from './storage.ts';
-import { volumeDisplayName } from './volumes.ts';
+import { volumeAccessPath } from './volumes.ts';
 
 /** Returns the other computers that have the volume mounted. Cluster disks never have any (L-41). */
 function otherMountingNodes(tx: Tx, node: NodeId, disk: DiskId): readonly NodeId[] {
@@ -24,7 +24,7 @@ function corruptVolume(tx: Tx, disk: DiskId, nodes: readonly NodeId[]): void {
       {
         node: tx.get('node', node).name,
         disk: number,
-        volume: volumeDisplayName(tx.world, tx.get('disk', disk)),
+        volume: volumeAccessPath(tx.world, tx.get('disk', disk)),
       },
       'error',
     );

@@ -4,7 +4,7 @@ import type { DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
-import { getWiringState } from '../hardware/wiring-graph.ts';
+import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import type { Disk } from '../hardware/world.ts';
 import { isWindowsRunning } from './computers.ts';
 import { findIscsiTarget, iscsiPathCount, listReachableArrayPortals } from './iscsi.ts';
@@ -25,7 +25,7 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 0;
   if (row.presentedTo !== undefined && !row.presentedTo.includes(node)) return 0;
-  const { reach } = getWiringState(world);
+  const { reach } = getDerivedWiringState(world);
   const serverPorts = fcAndScsiPorts(world, computer.device);
   return (
     serverPorts.filter((port) => reach.get(port)?.has(row.array) === true).length +
@@ -48,7 +48,7 @@ export function diskUnreachableReason(
   const row = world.entities.disk[disk];
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 'noPath';
-  const { reach, segment, busProblem } = getWiringState(world);
+  const { reach, segment, busProblem } = getDerivedWiringState(world);
   const serverPorts = fcAndScsiPorts(world, computer.device);
   const isReachable =
     serverPorts.some((port) => reach.get(port)?.has(row.array) === true) ||

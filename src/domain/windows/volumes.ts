@@ -11,7 +11,7 @@ export function mountPath(world: World, { volume }: Disk): string {
 }
 
 /** Returns the volume's display name: its drive (`S:`), otherwise its mount path, or an empty string. */
-export function volumeDisplayName(world: World, disk: Disk): string {
+export function volumeAccessPath(world: World, disk: Disk): string {
   const letter = disk.volume?.letter ?? '';
   return letter === '' ? mountPath(world, disk) : `${letter}:`;
 }
@@ -19,7 +19,7 @@ export function volumeDisplayName(world: World, disk: Disk): string {
 /** Returns the string that identifies a disk in commands: its drive letter (no colon) or mount path. */
 export function diskLetterOrMountPath(world: World, id: DiskId): string {
   const disk = world.entities.disk[id];
-  return disk === undefined ? '' : volumeDisplayName(world, disk).replace(/:$/, '');
+  return disk === undefined ? '' : volumeAccessPath(world, disk).replace(/:$/, '');
 }
 
 /** Finds a disk by its drive letter, with or without a colon, or by its mount path. */

@@ -2,7 +2,7 @@ import type { SimTime } from '#kernel';
 import type { AccountId, DeviceId, JobId, NicId, NodeId, PortId, ResourceId } from '../core/ids.ts';
 import type { RoleHolder } from './directory-roles.ts';
 import type { IscsiInitiator } from './iscsi-world.ts';
-import type { DomainGroup, ExchangeDelegation, UserRight } from './principals.ts';
+import type { DomainAdministratorGroup, ExchangeDelegation, UserRight } from './principals.ts';
 import type { RegistryValue } from './registry-values.ts';
 
 /** A Windows computer's software and settings. The statechart `computer:<node id>` holds its run state. */
@@ -155,7 +155,7 @@ export interface Account {
   readonly passwordNeverExpires: boolean;
   readonly mustChangePassword: boolean;
   /** The account's domain administrator groups. Absent until the default is changed. */
-  readonly groups?: readonly DomainGroup[];
+  readonly groups?: readonly DomainAdministratorGroup[];
 }
 
 /** The Active Directory domain's state. */

@@ -1,7 +1,7 @@
 import type { CandidateRow } from './hosted-types.ts';
 
 /** Candidate states, sorted by how urgently they need the instructor's attention. */
-export const candidateStates = [
+export const candidateStatuses = [
   'unverified',
   'asked',
   'late',
@@ -11,16 +11,16 @@ export const candidateStates = [
   'ended',
   'absent',
 ] as const;
-export type CandidateState = (typeof candidateStates)[number];
+export type CandidateStatus = (typeof candidateStatuses)[number];
 
 /** A browser that has not synced for this long is considered offline. */
 const OFFLINE_AFTER_MS = 15_000;
 
 /** Returns the state that the instructor dashboard shows. `clock` is the server's wall-clock time in ms. */
-export function getCandidateState(
+export function getCandidateStatus(
   { unverified, isAskedFor, now, heard }: CandidateRow,
   clock: number,
-): CandidateState {
+): CandidateStatus {
   if (unverified.length > 0) return 'unverified';
   if (isAskedFor) return 'asked';
   if (now.late > 0) return 'late';
@@ -33,6 +33,6 @@ export function sortCandidatesByUrgency(
   candidates: readonly CandidateRow[],
   clock: number,
 ): readonly CandidateRow[] {
-  const rank = (one: CandidateRow) => candidateStates.indexOf(getCandidateState(one, clock));
+  const rank = (one: CandidateRow) => candidateStatuses.indexOf(getCandidateStatus(one, clock));
   return candidates.toSorted((one, other) => rank(one) - rank(other));
 }

@@ -27,7 +27,7 @@ export interface LabRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlie
 }
 
 /** The status of a candidate's hosted exam. All times are in ms, by the server's wall clock. */
-export interface HostedExamStatus {
+export interface CandidateExamStatus {
   readonly clock: number;
   readonly extraMinutes: number;
   readonly begunAt: number | null;
@@ -60,7 +60,7 @@ export interface ExamPaper<Level = unknown> {
 /** The data that a candidate's browser loads when it opens the exam. */
 export interface OpenExamResponse<Level = unknown> {
   readonly facts: ExamDetailsBeforeStart;
-  readonly now: HostedExamStatus;
+  readonly now: CandidateExamStatus;
   /** The candidate's tasks, or null until they start. */
   readonly paper: ExamPaper<Level> | null;
   /** The actions that the server has already received, possibly from another computer. */
@@ -128,7 +128,7 @@ export interface CandidateRow {
   readonly name: string;
   /** Whether another browser has requested this seat. */
   readonly isAskedFor: boolean;
-  readonly now: HostedExamStatus;
+  readonly now: CandidateExamStatus;
   /** When the candidate's browser last synced, or null if it never has. */
   readonly heard: number | null;
   readonly done: number;

@@ -1,6 +1,6 @@
 import {
+  activeClusterName,
   clusterNameResource,
-  clusterNetworkName,
   findNodeByName,
   isNodeOperational,
   listOperationalMemberIds,
@@ -63,7 +63,7 @@ function isClusterReachable(world: World, local: string, typed: string | null): 
   const node = findNodeByName(world, name);
   if (node !== undefined)
     return world.cluster !== null && node.clusterMember && isNodeOperational(world, node.id);
-  if (clusterNetworkName(world)?.toLowerCase() !== name || listOperationalMemberIds(world).length === 0)
+  if (activeClusterName(world)?.toLowerCase() !== name || listOperationalMemberIds(world).length === 0)
     return false;
   const nameResource = clusterNameResource(world);
   return nameResource === undefined || resourceState(world, nameResource.id) === 'Online';

@@ -26,7 +26,7 @@ import {
   type SubcommandCall,
 } from './options.ts';
 import { parsePropertyArgs } from './properties.ts';
-import { commonProperties, getPrivateProperties, type ResourcePatch } from './resource-properties.ts';
+import { commonProperties, getPrivatePropertySpecs, type ResourcePatch } from './resource-properties.ts';
 
 /**
  * All resource changes on one command line. They are sent as one command, as they are from the property
@@ -44,7 +44,7 @@ export function parseResourceEdit(
   if (!common.ok) return common;
   const privateArgs = parsePropertyArgs(
     getOptionValueAndArgs(call, 'priv'),
-    getPrivateProperties(resourceType),
+    getPrivatePropertySpecs(resourceType),
   );
   if (!privateArgs.ok) return privateArgs;
   const shown = [...common.value.shown, ...privateArgs.value.shown][0];

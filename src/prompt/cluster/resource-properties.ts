@@ -6,7 +6,7 @@ import {
   type ResourceTypeName,
   type RestartAction,
   shouldBeOnline,
-  volumeDisplayName,
+  volumeAccessPath,
   type World,
 } from '#domain';
 import { definePersistentStateProperty, dwordToBoolean, maxDword, type PropertySpec } from './properties.ts';
@@ -21,7 +21,7 @@ const restartActions: readonly RestartAction[] = ['doNotRestart', 'restart', 're
 /** Returns a volume's drive letter, such as `S:`, or its mount point path (L-14). */
 function driveOf(world: World, id: DiskId | undefined): string {
   const disk = id === undefined ? undefined : world.entities.disk[id];
-  return disk === undefined ? '' : volumeDisplayName(world, disk);
+  return disk === undefined ? '' : volumeAccessPath(world, disk);
 }
 
 /**
@@ -211,7 +211,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
 };
 
 /** Returns the private properties for a resource type. */
-export function getPrivateProperties(resourceType: ResourceTypeName): readonly ResourceProperty[] {
+export function getPrivatePropertySpecs(resourceType: ResourceTypeName): readonly ResourceProperty[] {
   const own = privateByType[resourceType];
   if (own !== undefined) return own;
   return resourceType.startsWith('Microsoft Exchange') ? [isAliveTimeout] : [];

@@ -28,7 +28,7 @@ import {
 } from './options.ts';
 import { parsePropertyArgs, propertyListing } from './properties.ts';
 import { handleCreateResource, handleEditResource, resourceStatusOutput } from './resource-edit.ts';
-import { commonProperties, getPrivateProperties } from './resource-properties.ts';
+import { commonProperties, getPrivatePropertySpecs } from './resource-properties.ts';
 import { parseWaitOption } from './waits.ts';
 
 /** Implements `cluster resource` (C-4). */
@@ -233,7 +233,7 @@ function getOrSetProperties(call: SubcommandCall): ProgramResponse {
     const changes = ['addOwner', 'removeOwner', 'addDep', 'removeDep'].some((id) => hasOption(call, id));
     if (changes || args.some((word) => word.includes('='))) return handleEditResource(call, row.name);
     const option = hasOption(call, 'prop') ? 'prop' : 'priv';
-    const known = option === 'prop' ? commonProperties : getPrivateProperties(row.resourceType);
+    const known = option === 'prop' ? commonProperties : getPrivatePropertySpecs(row.resourceType);
     const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
     if (!read.ok) return read.error;
     return propertyListing(call.world, known, [{ label: row.name, row }], read.value.shown);

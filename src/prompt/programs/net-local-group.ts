@@ -1,7 +1,7 @@
 import {
   type Command,
   findNodeByName,
-  isLocalUser,
+  isLocalAccountName,
   localAdministrators,
   localAdministratorsGroup,
   sameName,
@@ -41,7 +41,7 @@ export function netLocalGroup({ world, at }: ProgramCall, words: readonly string
       messageLine('net.membersOf', { group: localAdministratorsGroup }),
       blankLine,
       ...localAdministrators(world, node).map((name) =>
-        isLocalUser(name)
+        isLocalAccountName(name)
           ? rawLine(name)
           : messageLine('net.member', { domain: world.directory.netbiosName, name }),
       ),

@@ -1,7 +1,7 @@
 import type { Cable, ComputerNode, Device, Disk, Port, World } from '#domain';
 import {
   cableStatusAtPort,
-  deviceStatus as engineStatus,
+  deviceOperatingStatus as engineStatus,
   findCableAtPort,
   findComputerByDevice,
   getScsiPortStatus,

@@ -8,14 +8,14 @@ import {
   type RoomFixtureName,
   type SvgDrawing,
 } from '#rack/model';
-import { compileDrawing, type Painter } from './drawing-painter.ts';
+import { compileDrawing, type PaintFunction } from './drawing-painter.ts';
 
-export { openSheets } from './room-sheets.ts';
+export { preallocateLayerCanvases } from './layer-canvas-pool.ts';
 
 type Context = CanvasRenderingContext2D;
 
 /** Compiled drawings by name, shared by all scenes. */
-const painters = new Map<string, Painter>();
+const painters = new Map<string, PaintFunction>();
 
 /** Draws a room fixture with its top-left corner at (x, y), in mm. */
 export function paintRoomFixture(context: Context, name: RoomFixtureName, x: number, y: number): void {
@@ -40,21 +40,21 @@ export function prepareDrawings(devices: readonly DrawableDevice[]): void {
 }
 
 /** Runs a painter at (x, y). It draws vectors, because a cached bitmap would blur between whole pixels. */
-function drawAt(context: Context, paint: Painter, x: number, y: number): void {
+function drawAt(context: Context, paint: PaintFunction, x: number, y: number): void {
   context.translate(x, y);
   paint(context);
   context.translate(-x, -y);
 }
 
-const fixturePainter = (name: RoomFixtureName): Painter =>
+const fixturePainter = (name: RoomFixtureName): PaintFunction =>
   getOrCompile(name, () => getRoomFixtureDrawing(name));
 
-function devicePainter(device: DrawableDevice, side: RackSide): Painter {
+function devicePainter(device: DrawableDevice, side: RackSide): PaintFunction {
   const key = getDeviceDrawingKey(device);
   return getOrCompile(`${key}-${side}`, () => getDeviceDrawing(key, side));
 }
 
-function getOrCompile(name: string, drawing: () => SvgDrawing | undefined): Painter {
+function getOrCompile(name: string, drawing: () => SvgDrawing | undefined): PaintFunction {
   const cached = painters.get(name);
   if (cached !== undefined) return cached;
   const drawn = drawing();

@@ -4,7 +4,7 @@ import { createCpuCanvas } from './painted-texture.ts';
 type Context = CanvasRenderingContext2D;
 
 /** Paints a drawing with its top-left corner at the origin. One context unit is one millimeter. */
-export type Painter = (context: Context) => void;
+export type PaintFunction = (context: Context) => void;
 
 /** Creates the fill style for a shape with the given bounding box. */
 type FillFactory = (boxOfShape: () => Box) => (context: Context) => string | CanvasGradient | CanvasPattern;
@@ -19,7 +19,7 @@ interface Box {
 /** The fills and reusable shapes that a drawing refers to, by ID. */
 interface Definitions {
   readonly inks: Map<string, FillFactory>;
-  readonly stamps: Map<string, readonly Painter[]>;
+  readonly stamps: Map<string, readonly PaintFunction[]>;
 }
 
 /**
@@ -27,7 +27,7 @@ interface Definitions {
  * an SVG image instead would be asynchronous and several times slower, because the browser treats it as a
  * separate document with its own styles and layout.
  */
-export function compileDrawing({ definitions, shapes }: SvgDrawing): Painter {
+export function compileDrawing({ definitions, shapes }: SvgDrawing): PaintFunction {
   const defs: Definitions = { inks: new Map(), stamps: new Map() };
   for (const each of definitions) define(each, defs);
   const painters = compileShapes(shapes, defs);
@@ -39,7 +39,7 @@ export function compileDrawing({ definitions, shapes }: SvgDrawing): Painter {
   };
 }
 
-function compileShapes(shapes: readonly Shape[], defs: Definitions): readonly Painter[] {
+function compileShapes(shapes: readonly Shape[], defs: Definitions): readonly PaintFunction[] {
   return shapes.flatMap((shape) => {
     if (shape.name !== 'use') return compileShape(shape, defs);
     const { attributes } = shape;
@@ -56,7 +56,7 @@ function define({ name, attributes, children }: Shape, defs: Definitions): void 
   else defs.inks.set(id, createGradientFill(name, attributes, children));
 }
 
-function translated(painters: readonly Painter[], x: number, y: number): Painter {
+function translated(painters: readonly PaintFunction[], x: number, y: number): PaintFunction {
   return (context) => {
     context.translate(x, y);
     for (const paint of painters) paint(context);
@@ -64,12 +64,12 @@ function translated(painters: readonly Painter[], x: number, y: number): Painter
   };
 }
 
-function compileShape({ name, attributes }: Shape, defs: Definitions): readonly Painter[] {
+function compileShape({ name, attributes }: Shape, defs: Definitions): readonly PaintFunction[] {
   const [fill, stroke] = [readString(attributes, 'fill', 'none'), readString(attributes, 'stroke', 'none')];
   // Anchors only mark positions and are invisible.
   if (fill === 'none' && stroke === 'none') return [];
   const box = boxOf(name, attributes);
-  const painters: Painter[] = [];
+  const painters: PaintFunction[] = [];
   const isPlain = name === 'rect' && attributes['rx'] === undefined;
   const path = isPlain && stroke === 'none' ? null : pathOf(name, attributes, box);
   if (fill !== 'none') {
@@ -136,7 +136,7 @@ function createGradientFill(name: string, attributes: SvgAttributes, stops: read
 /**
  * Creates a pattern whose tile is rendered at the current scale and rendered again when the scale changes.
  */
-function createPatternFill(attributes: SvgAttributes, painters: readonly Painter[]): FillFactory {
+function createPatternFill(attributes: SvgAttributes, painters: readonly PaintFunction[]): FillFactory {
   const [width, height] = [readNumber(attributes, 'width'), readNumber(attributes, 'height')];
   let cached: CanvasPattern | null = null;
   let cachedScale = 0;

@@ -14,7 +14,7 @@ const MAX_NAME_SIZE = 20;
  * Dims an unpowered device, matches the drawn sockets to its actual ports (rear), and outlines a failed
  * system disk (front). The context must use room coordinates (mm).
  */
-export function paintDeviceState(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
+export function paintDeviceOverlay(context: Context, device: DeviceView, box: RectMm, side: RackSide): void {
   if (!device.powered) {
     context.fillStyle = 'rgba(4,7,10,0.42)';
     context.fillRect(box.x + 15, box.y, box.width - 30, box.height);

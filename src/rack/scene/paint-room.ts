@@ -8,7 +8,7 @@ import {
 } from '#rack/model';
 import type { BackdropInput } from './paint-backdrop.ts';
 import { paintCable, paintPlug } from './paint-cable.ts';
-import { paintDeviceLabels, paintDeviceState } from './paint-device.ts';
+import { paintDeviceLabels, paintDeviceOverlay } from './paint-device.ts';
 
 type Context = CanvasRenderingContext2D;
 
@@ -34,7 +34,7 @@ export function paintRoomForeground(
     const box = input.layout.devices.get(device.id);
     return box === undefined || box.y > bottom || box.y + box.height < top ? [] : [[device, box]];
   });
-  for (const [device, box] of visible) paintDeviceState(context, device, box, side);
+  for (const [device, box] of visible) paintDeviceOverlay(context, device, box, side);
   if (side === 'rear') paintCables(context, input);
   for (const [device, box] of visible) paintDeviceLabels(context, device, box, side, view.zoom, input.text);
   paintFocus(context, input);

@@ -1,8 +1,8 @@
 import { fitRoom, type RoomLayout, type Size, type Viewport } from '#rack/model';
+import { acquireLayerCanvas } from './layer-canvas-pool.ts';
 import { paintBackdrop } from './paint-backdrop.ts';
 import { paintRoomForeground, type RoomPaintInput } from './paint-room.ts';
 import type { CpuCanvas } from './painted-texture.ts';
-import { acquireLayerCanvas } from './room-sheets.ts';
 
 /** A backdrop canvas with a transparent overlay for cables and labels, which makes cable changes cheap. */
 interface Layer {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { BASELINE_MIGRATION, readSchemaVersion } from '../store/migrate.ts';
+import { BASELINE_MIGRATION_NAME, readSchemaVersion } from '../store/migrate.ts';
 import type { Database } from '../store/sql.ts';
 import { DATA_TABLES } from '../store/tables.ts';
 import { BACKED_UP_PATH_PATTERN, type BackupRecord, writeBackupFile } from './backup-file.ts';
@@ -13,7 +13,7 @@ export const existingDataTables = async (database: Database): Promise<readonly s
  * running.
  */
 export async function createBackup(database: Database, folder: string, file: string): Promise<void> {
-  const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION;
+  const schema = (await readSchemaVersion(database)) ?? BASELINE_MIGRATION_NAME;
   const tables = await existingDataTables(database);
   async function* records(): AsyncGenerator<BackupRecord> {
     yield { format: 'cluster-room-backup', version: 1, schema };

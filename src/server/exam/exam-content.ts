@@ -15,7 +15,7 @@ export interface ExamSource {
  * Everything needed to draw and grade an exam session's tasks. It is stored with the session, so that a later
  * release cannot change it.
  */
-export interface ExamContent {
+export interface ExamSessionContent {
   /** The rules version when the exam session was created. */
   readonly simVersion: number;
   readonly exam: Exam;
@@ -26,10 +26,10 @@ export interface ExamContent {
 /**
  * Collects an exam's questions and labs. Returns null if the exam does not exist or a level cannot be loaded.
  */
-export function collectExamContent(
+export function collectExamSessionContent(
   { getQuestionBank, level }: ExamSource,
   examId: string,
-): ExamContent | null {
+): ExamSessionContent | null {
   const stock = getQuestionBank(examId);
   const exam = stock.exams.find(({ id }) => id === examId);
   if (exam === undefined) return null;

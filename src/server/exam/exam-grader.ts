@@ -17,7 +17,7 @@ import { hashOf } from '#kernel';
 import { HttpError } from '../requests.ts';
 import { newVerificationCode } from '../secrets.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
-import type { ExamContent } from './exam-content.ts';
+import type { ExamSessionContent } from './exam-content.ts';
 import type { CandidateRecord, ResultRecord } from './exam-store.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
@@ -168,7 +168,10 @@ function omittedLabs(evidence: ExamEvidence): readonly string[] {
 }
 
 /** The candidate's finished exam, with the shuffled option letters mapped back to option ids. */
-function finalAttempt({ exam, stock }: ExamContent, { candidate, acts, time }: Submission): ExamAttempt {
+function finalAttempt(
+  { exam, stock }: ExamSessionContent,
+  { candidate, acts, time }: Submission,
+): ExamAttempt {
   const ended = finalizeExamAttempt(createExamAttempt(exam, stock, candidate.seed), acts, time);
   const tasks = ended.tasks.map((task) => {
     const item = stock.items.find(({ id }) => id === task.id);

@@ -10,7 +10,7 @@ import { getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newId, newPin } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { collectExamContent, type ExamSource } from './exam-content.ts';
+import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 
@@ -24,7 +24,7 @@ export async function createExamSession(
   request: ExamSessionSettings,
 ): Promise<ClassRecord> {
   if (request.until <= request.from || request.until <= exams.now()) throw new HttpError(400, 'wrongWindow');
-  const paper = collectExamContent(source, request.examId);
+  const paper = collectExamSessionContent(source, request.examId);
   if (paper === null) throw new HttpError(404, 'noExam', request.examId);
   const settings = {
     title: request.title,

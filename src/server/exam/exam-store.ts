@@ -75,7 +75,7 @@ const resultOf = (row: SqlRow): ResultRecord => ({
 });
 
 /** Builds the SQL that enrolls a seat as a candidate. It does nothing for a missing or enrolled seat. */
-export const insertCandidateStatement = (seat: string, seed: number, salt: number): Statement => ({
+export const buildCandidateInsert = (seat: string, seed: number, salt: number): Statement => ({
   text: `insert into exam_seats (seat, class, seed, salt, extra, late)
     select id, class, cast($2 as bigint), cast($3 as bigint), 0, 0 from seats where id = $1 on conflict do nothing`,
   values: [seat, seed, salt],

@@ -2,6 +2,7 @@ import { randomInt } from 'node:crypto';
 import type { Seat } from '#classroom';
 import {
   applyExamActions,
+  type CandidateExamStatus,
   createExamAttempt,
   type ExamPaper,
   type ExamProgressUpdate,
@@ -9,7 +10,6 @@ import {
   filterAcceptedSubmissions,
   GRACE_MS,
   getCandidateDeadline,
-  type HostedExamStatus,
   type LabRun,
   maskQuestion,
   type OpenExamResponse,
@@ -19,11 +19,11 @@ import {
 import type { CompiledLevel } from '#levels';
 import { HttpError } from '../requests.ts';
 import type { Statement } from '../store/sql.ts';
-import { type ExamContent, stripSolutionAndHints } from './exam-content.ts';
+import { type ExamSessionContent, stripSolutionAndHints } from './exam-content.ts';
 import {
+  buildCandidateInsert,
   type CandidateRecord,
   type ExamStore,
-  insertCandidateStatement,
   type LabRunReceipt,
 } from './exam-store.ts';
 
@@ -44,7 +44,7 @@ type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
 export class HostedExamService {
   readonly store: ExamStore;
   readonly now: () => number;
-  private readonly contentCache = new Map<string, Promise<ExamContent>>();
+  private readonly contentCache = new Map<string, Promise<ExamSessionContent>>();
 
   /** @param now returns the authoritative wall-clock time in ms */
   constructor(store: ExamStore, now: () => number) {
@@ -52,10 +52,10 @@ export class HostedExamService {
     this.now = now;
   }
 
-  getContent(classId: string): Promise<ExamContent> {
+  getContent(classId: string): Promise<ExamSessionContent> {
     const known = this.contentCache.get(classId);
     if (known !== undefined) return known;
-    const read = this.store.paper(classId).then((body) => JSON.parse(body) as ExamContent);
+    const read = this.store.paper(classId).then((body) => JSON.parse(body) as ExamSessionContent);
     read.catch(() => this.contentCache.delete(classId));
     this.contentCache.set(classId, read);
     const [oldest = ''] = this.contentCache.keys();
@@ -77,11 +77,7 @@ export class HostedExamService {
 
   /** The statement that enrolls a candidate. It belongs in the transaction that creates the seat. */
   enrollment({ id, seed }: Pick<Seat, 'id' | 'seed'>, draw: ExamSessionSettings['draw']): Statement {
-    return insertCandidateStatement(
-      id,
-      draw === 'same' ? seed : randomInt(SEED_RANGE),
-      randomInt(SEED_RANGE),
-    );
+    return buildCandidateInsert(id, draw === 'same' ? seed : randomInt(SEED_RANGE), randomInt(SEED_RANGE));
   }
 
   /**
@@ -136,7 +132,7 @@ export class HostedExamService {
    * Stores a progress update. Late submissions are also stored, but count only if the instructor accepts
    * them.
    */
-  async receiveUpdate(seat: ExamSeat, update: ExamProgressUpdate): Promise<HostedExamStatus> {
+  async receiveUpdate(seat: ExamSeat, update: ExamProgressUpdate): Promise<CandidateExamStatus> {
     const [candidate, settings, { exam, simVersion }] = await Promise.all([
       this.candidate(seat.id),
       this.settings(seat.classId),
@@ -192,9 +188,9 @@ export class HostedExamService {
   getStatus(
     { begunAt, extraMinutes, countsLate }: CandidateRecord,
     settings: ExamSessionSettings,
-    exam: ExamContent['exam'],
+    exam: ExamSessionContent['exam'],
     { acts, arrivals }: Submissions,
-  ): HostedExamStatus {
+  ): CandidateExamStatus {
     const clock = this.now();
     const endsAt = begunAt === null ? null : getCandidateDeadline({ begunAt, extraMinutes }, exam, settings);
     const isOver =

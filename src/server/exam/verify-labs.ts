@@ -1,20 +1,20 @@
 import type { FastifyBaseLogger } from 'fastify';
-import type { ExamAttempt, ExamEvidence, LabReport } from '#exam';
+import type { ExamAttempt, ExamEvidence, GradableRunReport } from '#exam';
 import type { SaveFile } from '#session';
 import type { LabReplayResult } from '../verifier/replay-exam-lab.ts';
 import { ReplayError, type VerifierProcess } from '../verifier/verifier-process.ts';
-import type { ExamContent } from './exam-content.ts';
+import type { ExamSessionContent } from './exam-content.ts';
 import type { ReceivedLabRun } from './exam-store.ts';
 
 export interface VerifiedLabs {
   readonly saves: Record<string, unknown>;
-  readonly reports: Map<string, LabReport>;
+  readonly reports: Map<string, GradableRunReport>;
   /** The labs whose runs could not be verified. */
   readonly failed: string[];
 }
 
 interface Submission {
-  readonly paper: ExamContent;
+  readonly paper: ExamSessionContent;
   readonly sitting: ExamAttempt;
   readonly runs: readonly ReceivedLabRun[];
   /** The candidate's previous evidence. The labs that it contains are not replayed again. */

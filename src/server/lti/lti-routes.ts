@@ -12,7 +12,7 @@ import { LtiStore } from './lti-store.ts';
 import { getToolUrls, type LtiSettings } from './platforms.ts';
 import { loadToolKey } from './tool-key.ts';
 import {
-  createLoginState,
+  createSignedLoginState,
   LaunchError,
   type LaunchErrorCode,
   LOGIN_TIMEOUT_MS,
@@ -85,7 +85,7 @@ function logIn(settings: LtiSettings, secret: string, fields: Fields, reply: Fas
       login_hint: hint,
       ...(messageHint === undefined ? {} : { lti_message_hint: messageHint }),
       nonce,
-      state: createLoginState(secret, found, nonce),
+      state: createSignedLoginState(secret, found, nonce),
     };
     for (const [name, text] of Object.entries(parameters)) address.searchParams.set(name, text);
     return address.href;

@@ -1,4 +1,4 @@
-import type { Grade } from '../verifier/run-verifier.ts';
+import type { PercentageGrade } from '../verifier/run-verifier.ts';
 
 /** A score to send to a platform, from 0 to 100 points. */
 export interface LtiScore {
@@ -18,7 +18,7 @@ export function parseStoredScore(text: string): LtiScore {
  * Returns the serialized score that now applies, or an empty string if there is none. A finished run's score
  * remains until the next run finishes. An unverified run has no effect.
  */
-export function computeScoreToReport(before: string, grade: Grade | null): string {
+export function computeScoreToReport(before: string, grade: PercentageGrade | null): string {
   if (grade === null) return before;
   if (grade.isOver) return serializeScore({ points: grade.points, progress: 'Completed' });
   const keepsPrevious = grade.points === 0 || before.endsWith('Completed');

@@ -92,7 +92,7 @@ const signState = (secret: string, platform: Platform, nonce: string, until: str
 /**
  * Creates the signed, expiring `state` parameter for a login, so that the server need not store the login.
  */
-export function createLoginState(secret: string, platform: Platform, nonce: string): string {
+export function createSignedLoginState(secret: string, platform: Platform, nonce: string): string {
   const until = String(Date.now() + LOGIN_TIMEOUT_MS);
   return `${until}.${signState(secret, platform, nonce, until)}`;
 }

@@ -1,23 +1,23 @@
 import { type Migration, Migrator, sql } from 'kysely';
-import { baseline } from './migrations/001-baseline.ts';
-import { verifiedResults } from './migrations/002-verified-results.ts';
-import { accessControl } from './migrations/003-access-control.ts';
-import { ltiGrades } from './migrations/004-lti-grades.ts';
+import { baselineMigration } from './migrations/001-baseline.ts';
+import { verifiedResultsMigration } from './migrations/002-verified-results.ts';
+import { accessControlMigration } from './migrations/003-access-control.ts';
+import { ltiGradesMigration } from './migrations/004-lti-grades.ts';
 import type { Database } from './sql.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
 export type Migrations = Readonly<Record<string, readonly string[]>>;
 
-export const BASELINE_MIGRATION = '001-baseline';
+export const BASELINE_MIGRATION_NAME = '001-baseline';
 export const MIGRATION_TABLE = 'cluster_room_migrations';
 
 /** All schema migrations, in order. Never edit one after it has been released; add a new one. */
 export const MIGRATIONS: Migrations = {
-  [BASELINE_MIGRATION]: baseline,
-  '002-verified-results': verifiedResults,
-  '003-access-control': accessControl,
-  '004-lti-grades': ltiGrades,
+  [BASELINE_MIGRATION_NAME]: baselineMigration,
+  '002-verified-results': verifiedResultsMigration,
+  '003-access-control': accessControlMigration,
+  '004-lti-grades': ltiGradesMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

@@ -1,12 +1,12 @@
 import type { LogEntry, VerificationFailure } from '#classroom';
-import type { LabReport, LabRun } from '#exam';
+import type { GradableRunReport, LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
 import { verifyFromStart } from './verify-run.ts';
 
 /** The result of replaying an exam lab: its save and report, or the reason that verification failed. */
 export type LabReplayResult =
-  | { readonly ok: true; readonly save: unknown; readonly report: LabReport }
+  | { readonly ok: true; readonly save: unknown; readonly report: GradableRunReport }
   | { readonly ok: false; readonly doubt: VerificationFailure };
 
 /** How far a run may extend past the level's deadline. Longer runs are rejected without a replay. */

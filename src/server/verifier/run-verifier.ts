@@ -22,7 +22,7 @@ export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
 export type VerificationSummary = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults'>;
 
 /** A run's grade, from 0 to 100. */
-export interface Grade {
+export interface PercentageGrade {
   readonly points: number;
   readonly isOver: boolean;
 }

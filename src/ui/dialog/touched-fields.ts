@@ -33,7 +33,7 @@ export function isEditableTextInput(target: EventTarget | null): boolean {
 }
 
 /** Reads the current state of every field on a page. */
-export function readFieldStates(
+export function readFieldInteractionStates(
   page: Element,
   touched: ReadonlySet<Element>,
 ): readonly FieldInteractionState[] {

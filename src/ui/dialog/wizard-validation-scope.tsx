@@ -9,7 +9,7 @@ import {
 import {
   findEnclosingField,
   isEditableTextInput,
-  readFieldStates,
+  readFieldInteractionStates,
   shouldShowValidation,
 } from './touched-fields.ts';
 import { ShowValidationContext } from './wizard-error.tsx';
@@ -32,11 +32,14 @@ export function WizardValidationScope({
   const touched = useRef(new Set<Element>());
   const [showValidation, setShowValidation] = useState(false);
   const updateValidation = () => {
-    if (box.current !== null && shouldShowValidation(readFieldStates(box.current, touched.current)))
+    if (
+      box.current !== null &&
+      shouldShowValidation(readFieldInteractionStates(box.current, touched.current))
+    )
       setShowValidation(true);
   };
   useLayoutEffect(() => {
-    if (box.current !== null && readFieldStates(box.current, touched.current).length === 0)
+    if (box.current !== null && readFieldInteractionStates(box.current, touched.current).length === 0)
       setShowValidation(true);
   }, [box]);
   useLayoutEffect(() => enableKeyboardScroll(box.current));

@@ -4,7 +4,7 @@ import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { FieldLabel } from './field-label.tsx';
 import { FieldMessages } from './field-messages.tsx';
 import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
-import { type Option, OptionRow } from './options.tsx';
+import { ListBoxOption, type Option } from './options.tsx';
 import { DropDownArrow } from './select.tsx';
 
 export interface ComboBoxProps extends FieldProps {
@@ -36,7 +36,7 @@ export function ComboBox(props: ComboBoxProps): ReactNode {
       </Group>
       <FieldMessages description={props.description} error={props.error} />
       <DesktopPopover className="c-drop-list" offset={0}>
-        <ListBox<Option> className="c-listbox">{(option) => <OptionRow option={option} />}</ListBox>
+        <ListBox<Option> className="c-listbox">{(option) => <ListBoxOption option={option} />}</ListBox>
       </DesktopPopover>
     </AriaComboBox>
   );

@@ -1,7 +1,7 @@
 import { type ReactNode, useId } from 'react';
 import { ListBox as AriaListBox, type Selection } from 'react-aria-components';
 import { endsWithPunctuation } from './field-label.tsx';
-import { type Option, OptionRow } from './options.tsx';
+import { ListBoxOption, type Option } from './options.tsx';
 
 export interface ListBoxProps {
   readonly label: string;
@@ -50,7 +50,7 @@ export function ListBox(props: ListBoxProps): ReactNode {
           : { renderEmptyState: () => <span className="c-empty">{props.emptyText}</span> })}
         {...(props.onOpen ? { onAction: (key: React.Key) => props.onOpen?.(String(key)) } : {})}
       >
-        {(option) => <OptionRow option={option} />}
+        {(option) => <ListBoxOption option={option} />}
       </AriaListBox>
     </div>
   );

@@ -11,7 +11,7 @@ export interface Option {
 }
 
 /** Renders an option in a list box or drop-down list. */
-export function OptionRow({ option }: { option: Option }): ReactNode {
+export function ListBoxOption({ option }: { option: Option }): ReactNode {
   return (
     <ListBoxItem
       id={option.id}

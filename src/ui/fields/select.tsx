@@ -5,7 +5,7 @@ import { useTranslator } from '../use-text.ts';
 import { FieldLabel } from './field-label.tsx';
 import { FieldMessages } from './field-messages.tsx';
 import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
-import { type Option, OptionRow } from './options.tsx';
+import { ListBoxOption, type Option } from './options.tsx';
 
 export interface SelectProps extends FieldProps {
   readonly options: readonly Option[];
@@ -34,7 +34,7 @@ export function Select(props: SelectProps): ReactNode {
       <FieldMessages description={props.description} error={props.error} />
       <DesktopPopover className="c-drop-list" offset={0}>
         <ListBox className="c-listbox" items={props.options}>
-          {(option) => <OptionRow option={option} />}
+          {(option) => <ListBoxOption option={option} />}
         </ListBox>
       </DesktopPopover>
     </AriaSelect>

@@ -1,8 +1,8 @@
 import type {
+  CandidateExamStatus,
   ExamAction,
   ExamQuestion,
   HostedExamResult,
-  HostedExamStatus,
   LabRun,
   OpenExamResponse,
   TimedExamAction,
@@ -55,13 +55,13 @@ export class Candidate {
   }
 
   /** Records actions and sends them to the server. `at` is the elapsed exam time in ms. */
-  act(at: number, ...acts: readonly ExamAction[]): Promise<HostedExamStatus> {
+  act(at: number, ...acts: readonly ExamAction[]): Promise<CandidateExamStatus> {
     const from = this.sent.length;
     this.sent.push(...acts.map((act) => ({ at, act })));
     return this.send(from);
   }
 
-  send(from: number, rooms: Readonly<Record<string, LabRun>> = {}): Promise<HostedExamStatus> {
+  send(from: number, rooms: Readonly<Record<string, LabRun>> = {}): Promise<CandidateExamStatus> {
     return this.client.request('POST', 'exam/news', { from, acts: this.sent.slice(from), rooms });
   }
 
@@ -70,7 +70,7 @@ export class Candidate {
     at: number,
     originals: readonly ExamQuestion[],
     shouldAnswer = (_: string) => true,
-  ): Promise<HostedExamStatus> {
+  ): Promise<CandidateExamStatus> {
     const { sitting, items } = this.seat?.paper ?? { sitting: { tasks: [] }, items: [] };
     const acts = items.flatMap((delivered): readonly ExamAction[] => {
       const task = sitting.tasks.findIndex(({ id }) => id === delivered.id);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { describeCommand, describeEvent } from '#content';
+import { describeCommand, describeDomainEvent } from '#content';
 import type { DomainEvent } from '#domain';
 import type { Translate } from '#i18n';
 import { translateEnglish } from '#i18n/english';
@@ -65,6 +65,6 @@ describe('command and event descriptions', () => {
 
   it('do not repeat the colon after a drive letter', () => {
     const line = (() => 'Disk Q:: Offline → Online') as unknown as Translate;
-    expect(describeEvent(failure[1] as DomainEvent, line)).toBe('Disk Q: Offline → Online');
+    expect(describeDomainEvent(failure[1] as DomainEvent, line)).toBe('Disk Q: Offline → Online');
   });
 });

@@ -1,11 +1,11 @@
 import type { TFunction } from 'i18next';
 import { expect, it } from 'vitest';
-import type { CandidateRow, ExamSessionOverview, HostedExamStatus } from '#exam';
-import { getCandidateState, sortCandidatesByUrgency } from '#exam';
+import type { CandidateExamStatus, CandidateRow, ExamSessionOverview } from '#exam';
+import { getCandidateStatus, sortCandidatesByUrgency } from '#exam';
 import { formatExamResultsCsv } from '../../../src/app/instructor/exam/exam-results.ts';
 
 const CLOCK = 1_000_000;
-const now: HostedExamStatus = {
+const now: CandidateExamStatus = {
   clock: CLOCK,
   extraMinutes: 0,
   begunAt: 1,
@@ -18,7 +18,7 @@ const now: HostedExamStatus = {
 const row = (
   name: string,
   change: Partial<CandidateRow> = {},
-  status: Partial<HostedExamStatus> = {},
+  status: Partial<CandidateExamStatus> = {},
 ): CandidateRow => ({
   id: name,
   name,
@@ -45,7 +45,7 @@ it('lists candidates who need attention first, then active and finished candidat
     row('absent', {}, { begunAt: null, endsAt: null, isOver: true }),
   ];
   const sorted = sortCandidatesByUrgency(rows, CLOCK);
-  expect(sorted.map((one) => getCandidateState(one, CLOCK))).toEqual(sorted.map(({ name }) => name));
+  expect(sorted.map((one) => getCandidateStatus(one, CLOCK))).toEqual(sorted.map(({ name }) => name));
   expect(sorted.map(({ name }) => name)).toEqual([
     'unverified',
     'asked',

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { listEventsInReferenceEntry } from '#content';
 import { sessionToScriptTarget } from '#session';
 import {
+  buildHandbookDemo,
   handbookDemos,
-  openHandbookDemo,
   runDemoSteps,
 } from '../../../src/app/handbook/demos/handbook-demos.ts';
 import { failoverStages } from '../../../src/app/handbook/drawings/sequences.ts';
@@ -29,7 +29,7 @@ const findMisrankedTerms = (terms: typeof germanSearchTerms, texts = en) =>
 
 /** Opens a handbook sandbox and performs its actions, as the handbook panel does. */
 function runSandbox(id: DemoId) {
-  const built = openHandbookDemo(handbookDemos[id]);
+  const built = buildHandbookDemo(handbookDemos[id]);
   if (!built.ok) throw new Error(built.error);
   const session = createSandboxSession(id, built.value, {}, null);
   const wrong = handbookDemos[id].acts.flatMap(
@@ -91,7 +91,7 @@ describe('handbook sandboxes', () => {
   );
 
   it('fail to open if their preconditions are not met', () => {
-    expect(openHandbookDemo({ ...handbookDemos.logDrive, before: [] }).ok).toBe(false);
+    expect(buildHandbookDemo({ ...handbookDemos.logDrive, before: [] }).ok).toBe(false);
   });
 
   it('resume after a reload, even if they have setup steps', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
-import { toLessonSteps } from '../../../src/app/instructor/lesson-file.ts';
+import { commandsToLessonSteps } from '../../../src/app/instructor/lesson-file.ts';
 import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -25,7 +25,7 @@ describe('lesson steps', () => {
 
   it('are exported for both parts of an instructor command', () => {
     expect(
-      toLessonSteps([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], 0),
+      commandsToLessonSteps([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], 0),
     ).toEqual([
       { minute: 0, say: 'Watch' },
       { minute: 0, fault: 'power', target: power.target },

@@ -13,12 +13,12 @@ import { readQuestionSetups } from '../../../src/cli/questions/read-question-set
 import {
   listBuiltInQuestionFiles,
   readExamObjectives,
-  readQuestions,
+  readQuestionFile,
 } from '../../../src/cli/questions/read-questions.ts';
 
 const objectives = readExamObjectives();
 const questions = listBuiltInQuestionFiles().flatMap((path) => {
-  const read = readQuestions(path, objectives.ok ? objectives.value : []);
+  const read = readQuestionFile(path, objectives.ok ? objectives.value : []);
   return read.ok ? read.value.map(({ item }) => item) : [];
 });
 // Serialize the data as it would be for the browser.

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import {
-  type AuthoringMode,
-  compileForAuthoringMode,
+  compileForEditorPlayMode,
   compileParsedLevel,
   computeHardwareEdits,
   createBlankLevelFiles,
   createLevelFileReader,
   defaultValidationOptions,
+  type EditorPlayMode,
   editYaml,
   findSilverAndBronzeRuns,
   type ParsedLevel,
@@ -54,8 +54,8 @@ class Draft {
     return compiled.value;
   }
 
-  open(workshop: AuthoringMode, seed = 5): Session {
-    const level = compileForAuthoringMode(workshop, this.parsed(), siteText);
+  open(workshop: EditorPlayMode, seed = 5): Session {
+    const level = compileForEditorPlayMode(workshop, this.parsed(), siteText);
     if (!level.ok) throw new Error(JSON.stringify(level.error));
     return createSession({ level: level.value, seed });
   }

@@ -8,8 +8,8 @@ import {
   createExamEvidence,
   type ExamAttempt,
   type ExamEvidence,
+  type GradableRunReport,
   gradeExam,
-  type LabReport,
 } from '#exam';
 import { ms } from '#kernel';
 import { openAnySave } from '#released';
@@ -54,7 +54,7 @@ function playSolution(actor: 'script' | 'trainee:1'): Session {
   return session;
 }
 
-function evidenceOf(save: unknown, report: LabReport): ExamEvidence {
+function evidenceOf(save: unknown, report: GradableRunReport): ExamEvidence {
   const result = gradeExam(exam, sitting, questionBank, new Map([[lab.id, report]]));
   return createExamEvidence(exam, questionBank, {
     begunAt: 1,

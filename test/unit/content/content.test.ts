@@ -3,7 +3,7 @@ import {
   commandNameKey,
   configAnalysisMessageKey,
   createPagerCard,
-  describeEvent,
+  describeDomainEvent,
   describeReason,
   describeWindowsEvent,
   reasonMessageKey,
@@ -52,7 +52,7 @@ describe('texts', { timeout: 180_000 }, () => {
     runScript(session, level.reference, hours(8));
     let cards = 0;
     for (const event of session.frame().world.events) {
-      expect(describeEvent(event, strict), event.type).not.toContain('{{');
+      expect(describeDomainEvent(event, strict), event.type).not.toContain('{{');
       const card = createPagerCard(event, strict);
       if (card !== null) {
         cards += 1;

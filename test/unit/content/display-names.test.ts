@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { describeCommand, describeEvent, describeReason } from '#content';
+import { describeCommand, describeDomainEvent, describeReason } from '#content';
 import type { Command, DomainEvent } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { faultKinds } from '#levels';
@@ -45,7 +45,7 @@ describe.each([
         'technician.mended',
         'technician.foundNothing',
       ]) {
-        const line = describeEvent({ type, data } as DomainEvent, translate);
+        const line = describeDomainEvent({ type, data } as DomainEvent, translate);
         expect(line).toContain(label);
         expect(line).not.toContain(data.fault);
       }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { explainWindowsEvent, findEventReferenceId, listEventsInReferenceEntry } from '#content';
+import { explainWindowsEvent, findWindowsEventFactId, listEventsInReferenceEntry } from '#content';
 import { translateEnglish } from '#i18n/english';
 import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
@@ -19,9 +19,9 @@ describe('the event reference', () => {
   });
 
   it('finds the entry of an event and the events of an entry', () => {
-    expect(findEventReferenceId('ClusSvc', 1135)).toBe('V-38');
-    expect(findEventReferenceId('EventLog', 6005)).toBeNull();
-    expect(findEventReferenceId('ClusSvc', 9999)).toBeNull();
+    expect(findWindowsEventFactId('ClusSvc', 1135)).toBe('V-38');
+    expect(findWindowsEventFactId('EventLog', 6005)).toBeNull();
+    expect(findWindowsEventFactId('ClusSvc', 9999)).toBeNull();
     expect(listEventsInReferenceEntry('V-46').map(({ eventId }) => eventId)).toEqual([
       1200, 1201, 1203, 1204, 1205,
     ]);

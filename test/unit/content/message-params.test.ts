@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import {
   createPagerCard,
   describeCommand,
-  describeEvent,
+  describeDomainEvent,
   describeLevelError,
   getFaultEndMessageParams,
   localizeEventParams,
@@ -73,7 +73,7 @@ describe.each([
     (type) => {
       const single = event(type, { evs: 'MAIL', users: 1, mailboxes: 1, minutes: 1 });
       const card = createPagerCard(single, translate);
-      const text = [describeEvent(single, translate), card?.title, card?.body].join('\n');
+      const text = [describeDomainEvent(single, translate), card?.title, card?.body].join('\n');
       expect(text).toContain('1');
       expect(text).not.toMatch(/\{\{|1 (users|mailboxes|minutes|Benutzer|Postfächer|Minuten)/);
     },
@@ -97,7 +97,7 @@ describe.each([
   });
 
   it('names a regroup stage', () => {
-    expect(describeEvent(event('regroup.stage', { stage: 'cleanup1' }), translate)).toMatch(
+    expect(describeDomainEvent(event('regroup.stage', { stage: 'cleanup1' }), translate)).toMatch(
       /(Cleanup|Bereinigung) 1/,
     );
   });

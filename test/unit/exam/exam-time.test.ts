@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { clampStartTimes, getAttemptAllowance, getElapsedOnResume } from '#exam';
+import { clampStartTimes, getElapsedOnResume, getRemainingAttempts } from '#exam';
 
 const HOUR = 3_600_000;
 
@@ -20,15 +20,15 @@ describe('attempts', () => {
   const exam = { attempts: { count: 2, waitHours: 24 } };
 
   it('become available individually as each waiting period ends', () => {
-    expect(getAttemptAllowance(exam, [], 0)).toEqual({ left: 2, againAt: null });
-    expect(getAttemptAllowance(exam, [0], HOUR)).toEqual({ left: 1, againAt: null });
-    expect(getAttemptAllowance(exam, [0, HOUR], 2 * HOUR)).toEqual({ left: 0, againAt: 24 * HOUR });
-    expect(getAttemptAllowance(exam, [0, HOUR], 24 * HOUR)).toEqual({ left: 1, againAt: null });
+    expect(getRemainingAttempts(exam, [], 0)).toEqual({ left: 2, againAt: null });
+    expect(getRemainingAttempts(exam, [0], HOUR)).toEqual({ left: 1, againAt: null });
+    expect(getRemainingAttempts(exam, [0, HOUR], 2 * HOUR)).toEqual({ left: 0, againAt: 24 * HOUR });
+    expect(getRemainingAttempts(exam, [0, HOUR], 24 * HOUR)).toEqual({ left: 1, againAt: null });
   });
 
   it('with future timestamps expire one day after the clock is corrected', () => {
     const year = 365 * 24 * HOUR;
     const startTimes = clampStartTimes([year, year + HOUR], HOUR);
-    expect(getAttemptAllowance(exam, startTimes, HOUR).againAt).toBe(25 * HOUR);
+    expect(getRemainingAttempts(exam, startTimes, HOUR).againAt).toBe(25 * HOUR);
   });
 });

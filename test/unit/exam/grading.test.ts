@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type ExamAttempt, type ExamTask, gradeExam, gradeRun, type LabReport } from '#exam';
+import { type ExamAttempt, type ExamTask, type GradableRunReport, gradeExam, gradeRun } from '#exam';
 
 const questions = [...Array(20).keys()].map((number) => ({
   id: `q${number}`,
@@ -59,7 +59,7 @@ describe('grading', () => {
       endedAt: 2,
     };
     const tasks = [...withCorrectAnswers(15).tasks.slice(0, 15), lab];
-    const report: LabReport = { medal: 'silver', objectives: [] };
+    const report: GradableRunReport = { medal: 'silver', objectives: [] };
     const share = (15 + 5 * 0.85) / 20;
     const points = 700 + Math.floor((300 * (share - 0.65)) / 0.35);
     expect(gradeExam(rules, { tasks }, { items: questions }, new Map([['r', report]])).points).toBe(points);
@@ -69,7 +69,7 @@ describe('grading', () => {
 
 it('grades a lab by its medal, or by the objectives met if there is no medal', () => {
   const [met, open] = [{ metAtMs: 1 }, { metAtMs: null }];
-  const grade = (medal: LabReport['medal'], ...objectives: LabReport['objectives']) =>
+  const grade = (medal: GradableRunReport['medal'], ...objectives: GradableRunReport['objectives']) =>
     gradeRun({ medal, objectives });
   expect([grade('gold'), grade('silver'), grade('bronze', met, open)]).toEqual([100, 85, 70]);
   expect([grade('none', met, met), grade('none', met, open), grade('none', open)]).toEqual([69, 34, 0]);

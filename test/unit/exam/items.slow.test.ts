@@ -5,13 +5,13 @@ import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.
 import {
   listBuiltInQuestionFiles,
   readExamObjectives,
-  readQuestions,
+  readQuestionFile,
 } from '../../../src/cli/questions/read-questions.ts';
 import { findAnswerKeyErrors } from '../../../src/cli/questions/validate-question.ts';
 
 const objectives = readExamObjectives();
 const files = listBuiltInQuestionFiles().map((path) => {
-  const read = readQuestions(path, objectives.ok ? objectives.value : []);
+  const read = readQuestionFile(path, objectives.ok ? objectives.value : []);
   expect(read.ok ? [] : read.error).toEqual([]);
   return { name: basename(path), items: read.ok ? read.value : [] };
 });

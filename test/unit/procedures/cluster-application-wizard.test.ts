@@ -4,8 +4,8 @@ import { minutes } from '#kernel';
 import {
   type ApplicationWizardFields,
   type ApplicationWizardPageId,
-  buildGroupDraftPatch,
   initialApplicationWizardState,
+  patchSelectedGroupDraft,
   withMatchingNetwork,
 } from '../../../src/consoles/cluster-administrator/model/application.ts';
 import { applicationWizardSpec } from '../../../src/consoles/cluster-administrator/model/application-spec.ts';
@@ -67,14 +67,16 @@ describe('configuring Exchange 2003 with the Cluster Application Wizard', () => 
     wizard.next('welcome');
     wizard.next('server', () => ({ server: 'new' })); // Step 6
     wizard.next('resourceGroup', () => ({ groupChoice: 'new' })); // Step 7: create a group, not a resource
-    wizard.next('groupName', (fields) => buildGroupDraftPatch(fields, { name: 'EVS1', description: 'Mail' })); // Steps 8 and 9
+    wizard.next('groupName', (fields) =>
+      patchSelectedGroupDraft(fields, { name: 'EVS1', description: 'Mail' }),
+    ); // Steps 8 and 9
     // Step 10: the page requires both a network name and an IP address (U-25).
     wizard.next('access', () => ({
       networkName: 'EVS1',
       ...withMatchingNetwork(run.world, { address: '10.1.0.21' }),
     }));
     wizard.next('advanced', (fields) =>
-      buildGroupDraftPatch(fields, { preferredOwners: ['NODE1', 'NODE2'] }),
+      patchSelectedGroupDraft(fields, { preferredOwners: ['NODE1', 'NODE2'] }),
     ); // Step 11
     wizard.next('application', () => ({ wantsApplication: false })); // Step 12
     wizard.next('completing');

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { World } from '#domain';
 import { drawRandomBetween, hashOf } from '#kernel';
-import { initialShellState, interpretCommandLine, isFailureExitCode } from '#prompt';
+import { initialShellState, isFailureExitCode, planCommandLine } from '#prompt';
 import { clusterRun, renderEnglish } from './support.ts';
 
 const seeds = [
@@ -85,7 +85,7 @@ describe('500 mutated command lines', () => {
     for (const line of generateMutatedLines(500)) {
       const run = clusterRun();
       const before = stateOf(run.world);
-      const read = interpretCommandLine(run.world, initialShellState('NODE1'), line);
+      const read = planCommandLine(run.world, initialShellState('NODE1'), line);
       const verdicts = read.commands.map((command) => run.try(command));
       const { output, exitCode } = read.outcome(verdicts, run.world);
       const text = renderEnglish([...read.opening, ...output]);

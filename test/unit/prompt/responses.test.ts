@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import { hashOf, minutes } from '#kernel';
-import { initialShellState, interpretCommandLine, promptMessageKeys, windowsErrorCodes } from '#prompt';
+import { initialShellState, planCommandLine, promptMessageKeys, windowsErrorCodes } from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
 import { clusterSubcommands } from '../../../src/prompt/cluster/cluster-program.ts';
 import { clusterRun, renderEnglish, typeLine } from './support.ts';
@@ -314,14 +314,14 @@ describe('shell', () => {
   test('supports cls, exit and changing the drive or folder', () => {
     const { world } = clusterRun();
     const at = initialShellState('NODE1');
-    expect(interpretCommandLine(world, at, 'CLS').effect).toBe('clear');
-    expect(interpretCommandLine(world, at, 'exit').effect).toBe('exit');
-    expect(interpretCommandLine(world, at, 's:').place.cwd).toBe('S:\\');
-    expect(interpretCommandLine(world, initialShellState('NODE2'), 's:').place.cwd).toBe('C:\\');
-    const cd = interpretCommandLine(world, at, 'cd windows\\cluster').place;
+    expect(planCommandLine(world, at, 'CLS').effect).toBe('clear');
+    expect(planCommandLine(world, at, 'exit').effect).toBe('exit');
+    expect(planCommandLine(world, at, 's:').place.cwd).toBe('S:\\');
+    expect(planCommandLine(world, initialShellState('NODE2'), 's:').place.cwd).toBe('C:\\');
+    const cd = planCommandLine(world, at, 'cd windows\\cluster').place;
     expect(cd.cwd).toBe('C:\\WINDOWS\\CLUSTER');
-    expect(interpretCommandLine(world, cd, 'cd ..').place.cwd).toBe('C:\\WINDOWS');
-    expect(interpretCommandLine(world, cd, 'cd\\').place.cwd).toBe('C:\\');
+    expect(planCommandLine(world, cd, 'cd ..').place.cwd).toBe('C:\\WINDOWS');
+    expect(planCommandLine(world, cd, 'cd\\').place.cwd).toBe('C:\\');
     expect(typeLine(clusterRun(), 'z:').exitCode).toBe(1);
     expect(typeLine(clusterRun(), 'cluster node > x').exitCode).toBe(1);
     expect(typeLine(clusterRun(), '')).toMatchObject({ text: '', exitCode: 0 });
@@ -339,7 +339,7 @@ describe('waiting for commands', () => {
   test('/moveto waits up to 20 s by default (C-8), 1 s with /wait:1 and indefinitely with /wait', () => {
     const { world } = clusterRun();
     const waitOf = (line: string) =>
-      interpretCommandLine(world, initialShellState('NODE1'), line).waitFor?.timeoutMs;
+      planCommandLine(world, initialShellState('NODE1'), line).waitFor?.timeoutMs;
     expect(waitOf('cluster group EVS1 /moveto:NODE2')).toBe(20_000);
     expect(waitOf('cluster group EVS1 /moveto:NODE2 /wait:1')).toBe(1_000);
     expect(waitOf('cluster group EVS1 /moveto:NODE2 /wait')).toBeNull();

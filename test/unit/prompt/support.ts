@@ -2,9 +2,9 @@ import type { Command, Verdict, World } from '#domain';
 import { hours } from '#kernel';
 import {
   initialShellState,
-  interpretCommandLine,
   type PipedTextFormatter,
   type PromptOutputItem,
+  planCommandLine,
   renderOutput,
   type ShellState,
 } from '#prompt';
@@ -47,7 +47,7 @@ export function renderEnglish(output: readonly PromptOutputItem[]): string {
 
 /** Returns the engine commands for a command line without executing them. */
 export function commandsForLine(world: World, line: string, node = 'NODE1'): readonly Command[] {
-  return interpretCommandLine(world, initialShellState(node), line).commands;
+  return planCommandLine(world, initialShellState(node), line).commands;
 }
 
 /** Executes a line at a server's command prompt and advances time if the command waits. */
@@ -56,7 +56,7 @@ export function typeLine(
   line: string,
   place: ShellState = initialShellState('NODE1'),
 ): CommandLineResult {
-  const read = interpretCommandLine(run.world, place, line, reader);
+  const read = planCommandLine(run.world, place, line, reader);
   const verdicts: Verdict[] = [];
   for (const command of read.commands) {
     verdicts.push(run.try(command));

@@ -6,7 +6,7 @@ import {
   migrate,
   readSchemaVersion,
 } from '../../../src/server/store/migrate.ts';
-import { baseline } from '../../../src/server/store/migrations/001-baseline.ts';
+import { baselineMigration } from '../../../src/server/store/migrations/001-baseline.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
@@ -18,7 +18,7 @@ for (const kind of ['SQLite', 'PostgreSQL']) {
     beforeAll(async () => {
       if (kind === 'PostgreSQL') postgres = new TemporaryPostgres(await findFreePort());
       database = postgres === undefined ? openSqlite(':memory:') : await openPostgres(postgres.address);
-      for (const statement of baseline) await database.all(statement);
+      for (const statement of baselineMigration) await database.all(statement);
       await database.all(`insert into states values ('s', 'c', '{"attempt":1}')`);
       await database.all(`insert into exams values ('c', '{}', '{"exam":{}}')`);
       await database.all(`insert into seats values ('s', 'c', 'Anna', 'anna', 't', 7, 1800000000000, null)`);

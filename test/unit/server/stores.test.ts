@@ -3,7 +3,7 @@ import type { LogEntry } from '#classroom';
 import type { ExamSessionSettings } from '#exam';
 import { ms } from '#kernel';
 import { ClassStore, openPostgres, openSqlite } from '#server';
-import { ExamStore, insertCandidateStatement } from '../../../src/server/exam/exam-store.ts';
+import { buildCandidateInsert, ExamStore } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
@@ -53,9 +53,9 @@ async function openTemporary() {
 }
 
 describe.each([
-  { name: 'SQLite', isThere: true, open: async () => openSqlite(':memory:') },
-  { name: 'PostgreSQL', isThere: hasPostgres(), open: openTemporary },
-])('class store in $name', ({ isThere: isAvailable, open }) => {
+  { name: 'SQLite', isAvailable: true, open: async () => openSqlite(':memory:') },
+  { name: 'PostgreSQL', isAvailable: hasPostgres(), open: openTemporary },
+])('class store in $name', ({ isAvailable, open }) => {
   let store: ClassStore;
   beforeAll(async () => {
     if (isAvailable) store = await ClassStore.open(await open());
@@ -146,7 +146,7 @@ describe.each([
       const of = { classId: 'c1', seat: 's1' };
       await exams.addExam('c1', hostedExam, '{}');
       expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([hostedExam, '{}']);
-      await store.database.transaction([insertCandidateStatement('s1', 2 ** 32 - 1, 5)]);
+      await store.database.transaction([buildCandidateInsert('s1', 2 ** 32 - 1, 5)]);
       await exams.begin('s1', 1_800_000_000_000);
       await exams.begin('s1', 1_800_000_000_001);
       await exams.setExtraTime('s1', 15);

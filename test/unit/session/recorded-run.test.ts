@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { currentMigrationTarget, simVersion } from '#domain';
+import { currentRulesMigrationPlan, simVersion } from '#domain';
 import { ms } from '#kernel';
 import { findPlayedLevel, replayRun } from '#released';
 import { createSession, openSave, type SaveFile, saveToRecordedRun, truncateRun } from '#session';
@@ -14,7 +14,7 @@ function migratedRun() {
   before.advanceTo(ms(5000));
   const rules = {
     version: simVersion + 1,
-    migrations: { ...currentMigrationTarget.migrations, [simVersion]: structuredClone },
+    migrations: { ...currentRulesMigrationPlan.migrations, [simVersion]: structuredClone },
   };
   const opened = openSave(before.save(), () => level, rules);
   const after = opened.ok ? opened.value : expect.fail();

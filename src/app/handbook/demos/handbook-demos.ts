@@ -16,7 +16,7 @@ export const handbookDemos: Readonly<Record<DemoId, HandbookDemo>> = {
 };
 
 /** Builds a demo and runs its setup steps. Returns an error if the initial state is not as described. */
-export function openHandbookDemo({
+export function buildHandbookDemo({
   given,
   before = [],
   holds,

@@ -7,7 +7,7 @@ import type { ApiError } from '../../api/api-request.ts';
 import { formatApiError } from '../../api/error-text.ts';
 import { QuestionView } from '../../questions/question.tsx';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { usePromise } from '../../shell/use-promise.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useInstructorApi } from '../instructor-api.ts';
 import { LabResultSummary } from './lab-result-summary.tsx';
 
@@ -25,7 +25,7 @@ export function AppealDialog(props: {
   const id = useId();
   const [reply, setReply] = useState(props.appeal.answer ?? '');
   const { appeal, name, isWithdrawn, onClose, onAnswer, onWithdraw } = props;
-  const result = usePromise(
+  const result = useResolvedValue(
     () => api<HostedExamResult>('GET', `candidates/${appeal.seat}/result`),
     appeal.seat,
   );

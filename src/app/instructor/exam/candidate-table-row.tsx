@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { CandidateRow } from '#exam';
-import { getCandidateState } from '#exam';
+import { getCandidateStatus } from '#exam';
 import { formatClock } from '#i18n';
 
 /** Shows a candidate's status and the actions that the instructor can take. */
@@ -15,7 +15,7 @@ export function CandidateTableRow(props: {
   const { t } = useTranslation('class');
   const { candidate: one, clock } = props;
   const { now, name, done, tasks, points, isPassed } = one;
-  const state = getCandidateState(one, clock);
+  const state = getCandidateStatus(one, clock);
   const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
     <button
       type="button"

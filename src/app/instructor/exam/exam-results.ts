@@ -1,6 +1,6 @@
 import type { TFunction } from 'i18next';
 import type { ExamSessionOverview } from '#exam';
-import { getCandidateState } from '#exam';
+import { getCandidateStatus } from '#exam';
 import { downloadText } from '../../shell/download.ts';
 import { formatCsv } from '../results.ts';
 
@@ -16,7 +16,7 @@ export function formatExamResultsCsv(
   ];
   const lines = candidates.map((one) => [
     one.name,
-    t(`exam.state.${getCandidateState({ ...one, isAskedFor: false }, clock)}`),
+    t(`exam.state.${getCandidateStatus({ ...one, isAskedFor: false }, clock)}`),
     `${one.done} / ${one.tasks}`,
     one.now.extraMinutes,
     one.points ?? '',

@@ -3,7 +3,7 @@ import { formatClock, selectTranslation } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { fillRunPlaceholders } from '../../game/run-placeholders.ts';
-import { usePromise } from '../../shell/use-promise.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 
 const MS_PER_MINUTE = 60_000;
 
@@ -15,7 +15,7 @@ export function LabResultSummary(props: {
 }) {
   const { t, i18n } = useTranslation('class');
   const { save, grade } = props;
-  const opened = usePromise(async () => ({ run: save && (await openAnySave(save, () => null)) }), '');
+  const opened = useResolvedValue(async () => ({ run: save && (await openAnySave(save, () => null)) }), '');
   const text = selectTranslation(save?.level.texts ?? {}, i18n.language);
   if (opened === null) return <p role="status">{t('appeal.loading')}</p>;
   if (opened.run?.ok !== true) return <p>{t('appeal.noRun')}</p>;

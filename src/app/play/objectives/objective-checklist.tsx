@@ -44,10 +44,10 @@ function RequiredItems({
       )}
       {parts.length > 0 && (
         <ul className="steps steps-parts">
-          {parts.map(({ name, isThere }) => (
+          {parts.map(({ name, isSatisfied }) => (
             <ChecklistItem
               key={name}
-              isComplete={isThere}
+              isComplete={isSatisfied}
               name={formatRequiredItemName(need, name, translate)}
               detail=""
             />
@@ -64,15 +64,15 @@ function ChecklistItem(props: {
   readonly detail: string;
 }) {
   const { t } = useTranslation('room');
-  const { isComplete: isThere, name, detail } = props;
+  const { isComplete, name, detail } = props;
   return (
-    <li className="step" data-done={isThere}>
+    <li className="step" data-done={isComplete}>
       <span aria-hidden="true" className="step-sign">
-        {isThere ? '✓' : '○'}
+        {isComplete ? '✓' : '○'}
       </span>
       <span>
         {name}
-        <span className="u-hidden"> ({t(isThere ? 'progress.there' : 'progress.notThere')})</span>
+        <span className="u-hidden"> ({t(isComplete ? 'progress.there' : 'progress.notThere')})</span>
         {detail !== '' && <span className="step-detail"> {detail}</span>}
       </span>
     </li>

@@ -18,7 +18,7 @@ export function formatMissingItems(
   const { done, wanted, parts, isAwaited } = progress;
   if (isAwaited) return translate('room:progress.awaited', {});
   const missing = parts
-    .filter(({ isThere }) => !isThere)
+    .filter(({ isSatisfied }) => !isSatisfied)
     .map(({ name }) => formatRequiredItemName(need, name, translate));
   // If there are more candidates than required, no particular item is missing.
   if (done === 0 || done === wanted || missing.length === 0 || parts.length > wanted) return '';

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { listMissingHardware } from '#domain/selectors';
+import { listMissingClusterHardware } from '#domain/selectors';
 import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ExpansionCardItem } from './card-item.tsx';
@@ -78,7 +78,7 @@ export function PartsShelfDialog(props: {
 /** Lists the required hardware that has not been installed yet. */
 function MissingParts({ world }: { readonly world: World }) {
   const { t } = useTranslation(['app', 'room']);
-  const missing = listMissingHardware(world);
+  const missing = listMissingClusterHardware(world);
   if (missing.length === 0) return <p className="parts-complete">● {t('room:parts.complete')}</p>;
   return (
     <section aria-labelledby="parts-missing">

@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Device, DeviceId, World } from '#domain';
-import { deviceStatus, findComputerByDevice } from '#domain/selectors';
+import { deviceOperatingStatus, findComputerByDevice } from '#domain/selectors';
 import type { Session } from '#session';
 import {
-  pressPower,
+  submitPowerButtonPress,
   submitSystemDiskReplacement,
   submitWithFeedback,
 } from '../../rack-room/hardware-commands.ts';
@@ -20,7 +20,7 @@ export function DeviceRow(props: {
 }) {
   const { t } = useTranslation('room');
   const { session, world, device } = props;
-  const status = deviceStatus(world, device.id);
+  const status = deviceOperatingStatus(world, device.id);
   const computer = findComputerByDevice(world, device.id);
   const { name } = device;
   return (
@@ -37,7 +37,7 @@ export function DeviceRow(props: {
           {hasPowerButton(session, device) && (
             <CellButton
               label={t('wiring.pressNamed', { device: name })}
-              onPress={() => pressPower(session, device.id)}
+              onPress={() => submitPowerButtonPress(session, device.id)}
               text={t('wiring.press')}
             />
           )}

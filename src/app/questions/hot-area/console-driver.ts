@@ -1,6 +1,6 @@
 import type { HotAreaScreenSpec } from '#exam';
 import { translate } from '#i18n';
-import { accessibleName, elementText, selectRow } from '../../coach/guidance.ts';
+import { accessibleName, elementText, simulateRowSelection } from '../../coach/guidance.ts';
 
 /** A rectangle in CSS pixels, relative to the top left corner of the console picture. */
 export interface PixelBounds {
@@ -36,7 +36,7 @@ export async function navigateConsole(root: HTMLElement, actions: HotAreaScreenS
     if ('press' in action) press(await waitForControl(() => findControl(root, action.press), action.press));
     else if ('open' in action)
       press(await waitForControl(() => findRows(root, action.open).at(-1), action.open));
-    else selectRow(await waitForControl(() => findRows(root, action.select)[0], action.select));
+    else simulateRowSelection(await waitForControl(() => findRows(root, action.select)[0], action.select));
     await nextFrame();
   }
   await nextFrame();

@@ -4,7 +4,7 @@ import type { ExamQuestion, HotAreaScreenSpec } from '#exam';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
 import { loadConsoles } from '../../play/load-consoles.ts';
-import { usePromise } from '../../shell/use-promise.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import {
   findControl,
   navigateConsole,
@@ -33,7 +33,7 @@ interface PictureProps {
 export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
   const { t } = useTranslation('practice');
   const [isDrawn, setDrawn] = useState(false);
-  const session = usePromise(() => createHotAreaSession(screen), item.id);
+  const session = useResolvedValue(() => createHotAreaSession(screen), item.id);
   const root = useRef<HTMLDivElement>(null);
   const menus = useRef<HTMLDivElement>(null);
   const [problem, setProblem] = useState<Error | null>(null);

@@ -7,7 +7,7 @@ import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
-import { usePromise } from '../../shell/use-promise.ts';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { type CrossTabStore, openCrossTabStore } from '../../store/cross-tab-store.ts';
 import { useStore } from '../../store/external-store.ts';
 import './skills.css';
@@ -15,7 +15,10 @@ import './skills.css';
 /** Shows progress by skill, the reviews that are due, and today's recommended level. */
 export function SkillsScreen() {
   const { storage } = useServices();
-  const practice = usePromise(() => openCrossTabStore(storage, 'practice', parseReviewSchedule), 'practice');
+  const practice = useResolvedValue(
+    () => openCrossTabStore(storage, 'practice', parseReviewSchedule),
+    'practice',
+  );
   return practice === null ? <LoadingScreen /> : <Skills store={practice} />;
 }
 

@@ -112,7 +112,7 @@ export function getOriginalGroupDraft(fields: ApplicationWizardFields): GroupDra
 }
 
 /** Returns a field update that applies `part` to the selected group's settings. */
-export function buildGroupDraftPatch(
+export function patchSelectedGroupDraft(
   fields: ApplicationWizardFields,
   part: Partial<GroupDraft>,
 ): Partial<ApplicationWizardFields> {

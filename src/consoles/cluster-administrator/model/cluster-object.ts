@@ -44,7 +44,7 @@ export function objectKey(object: ClusterObject): string {
 export type StatusBadge = 'error' | 'offline' | 'warning' | 'paused' | 'pending';
 
 /** An object's display name: literal text from the simulation, or the translation key of a folder name. */
-export type ObjectLabel = { readonly text: string } | { readonly key: `folder.${FolderName}` };
+export type ObjectDisplayName = { readonly text: string } | { readonly key: `folder.${FolderName}` };
 
 /** The fixed folders in the tree. */
 export type FolderName =

@@ -1,7 +1,7 @@
 import type { ComputerNode, NodeId, World } from '#domain';
 import {
+  activeClusterName,
   clusterNameResource,
-  clusterNetworkName,
   findNodeByName,
   isRunningAsClusterMember,
   isWindowsRunning,
@@ -30,7 +30,7 @@ export function connectToCluster(world: World, from: ComputerNode, typed: string
   const name = typed.trim();
   const node = name === '.' ? from : findNodeByName(world, name);
   if (node !== undefined) return attemptConnection(world, from, { kind: 'node', node: node.id });
-  const isCluster = clusterNetworkName(world)?.toLowerCase() === name.toLowerCase();
+  const isCluster = activeClusterName(world)?.toLowerCase() === name.toLowerCase();
   if (!isCluster) return { ok: false, problem: 'noSuchCluster' };
   return attemptConnection(world, from, { kind: 'cluster' });
 }
@@ -51,14 +51,14 @@ export function findConnectionProblem(
 
 /** Lists the names that Open Connection suggests: the local computer, the cluster and its nodes. */
 export function listSuggestedConnectionNames(world: World): readonly string[] {
-  const cluster = clusterNetworkName(world);
+  const cluster = activeClusterName(world);
   if (cluster === null) return ['.'];
   return ['.', cluster, ...listClusterNodes(world).map((node) => node.name)];
 }
 
 /** Lists the clusters for the Browse dialog, which are those reachable by name from this computer. */
 export function listReachableClusterNames(world: World, from: ComputerNode): readonly string[] {
-  const name = clusterNetworkName(world);
+  const name = activeClusterName(world);
   return name !== null && connectToCluster(world, from, name).ok ? [name] : [];
 }
 

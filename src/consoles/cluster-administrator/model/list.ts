@@ -1,6 +1,6 @@
 import type { Group, NetworkRole, NodeId, Resource, World } from '#domain';
 import { rows } from '#domain/selectors';
-import { type ClusterObject, type ObjectLabel, objectKey, type StatusBadge } from './cluster-object.ts';
+import { type ClusterObject, type ObjectDisplayName, objectKey, type StatusBadge } from './cluster-object.ts';
 import { type ClusterInterface, clusterInterfaces } from './interfaces.ts';
 import { listAllResourceTypes } from './resource-types.ts';
 import {
@@ -32,7 +32,7 @@ export type ColumnId =
 
 /** The content of a list cell: literal text or a value to translate. */
 export type DetailsListCell =
-  | ObjectLabel
+  | ObjectDisplayName
   | { readonly state: DisplayState['key'] }
   | { readonly type: string }
   | { readonly role: NetworkRole };

@@ -13,7 +13,7 @@ import {
   listClusterNodes,
   listGroupResources,
   rows,
-  volumeDisplayName,
+  volumeAccessPath,
 } from '#domain/selectors';
 import {
   validateRequiredNames,
@@ -21,7 +21,7 @@ import {
   type WizardSpec,
   type WizardState,
 } from '../../shared/wizard-machine.ts';
-import { findParameterPage, type ParameterPageId, withPageParameterDefaults } from './parameter-pages.ts';
+import { findParameterPageId, type ParameterPageId, withPageParameterDefaults } from './parameter-pages.ts';
 import { resourceTypesWithRegistryTab } from './resource-draft.ts';
 import { listBuiltInResourceTypes } from './resource-types.ts';
 
@@ -116,7 +116,7 @@ const pageByReason: Partial<Readonly<Record<ReasonCode, NewResourcePageId>>> = {
 
 /** Returns the wizard's pages for the selected resource type. */
 export function listNewResourcePageIds({ resourceType }: NewResourceFields): readonly NewResourcePageId[] {
-  const program = findParameterPage(resourceType);
+  const program = findParameterPageId(resourceType);
   return [
     'resource',
     'owners',
@@ -132,7 +132,7 @@ export const newResourceWizardSpec: WizardSpec<NewResourceFields, NewResourcePag
   getPages: listNewResourcePageIds,
   buildCommand: buildCreateResourceCommand,
   findErrorPage: (reason, fields, params) => {
-    if (params['parameter'] !== undefined) return findParameterPage(fields.resourceType) ?? null;
+    if (params['parameter'] !== undefined) return findParameterPageId(fields.resourceType) ?? null;
     if (reason.startsWith('name.')) return isNetworkNameError(fields, params) ? 'networkName' : 'resource';
     return pageByReason[reason] ?? null;
   },
@@ -223,7 +223,7 @@ export function withDerivedResourceFields(
 function proposedDirectory(world: World, dependsOn: readonly string[]): string {
   const disks = dependsOn.flatMap((name) => findResourceByName(world, name)?.parameters.disk ?? []);
   const disk = disks[0] === undefined ? undefined : world.entities.disk[disks[0]];
-  const volume = disk === undefined ? '' : volumeDisplayName(world, disk);
+  const volume = disk === undefined ? '' : volumeAccessPath(world, disk);
   return volume === '' ? '' : `${volume}\\Exchsrvr`;
 }
 
@@ -285,7 +285,7 @@ function parametersOf(fields: NewResourceFields): ResourceParameterFields {
 }
 
 function programOf({ resourceType, program }: NewResourceFields): ResourceParameterFields {
-  const page = findParameterPage(resourceType);
+  const page = findParameterPageId(resourceType);
   return page === undefined ? {} : withPageParameterDefaults(page, program);
 }
 

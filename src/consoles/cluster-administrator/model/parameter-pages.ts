@@ -30,7 +30,7 @@ const pages: { readonly [T in ResourceTypeName]?: ParameterPageId } = {
 };
 
 /** Returns the Parameters page for a resource type, or undefined if the type uses none of these pages. */
-export function findParameterPage(resourceType: ResourceTypeName): ParameterPageId | undefined {
+export function findParameterPageId(resourceType: ResourceTypeName): ParameterPageId | undefined {
   return pages[resourceType];
 }
 

@@ -22,8 +22,8 @@ const stateKeys = {
 } as const;
 
 /** A state name as Windows spells it. */
-export type StateName = keyof typeof stateKeys;
-export type StateLabelKey = (typeof stateKeys)[StateName];
+export type WindowsStateName = keyof typeof stateKeys;
+export type StateLabelKey = (typeof stateKeys)[WindowsStateName];
 
 const badges: Partial<Readonly<Record<StateLabelKey, StatusBadge>>> = {
   offline: 'offline',
@@ -47,7 +47,7 @@ export interface DisplayState {
   readonly badge: StatusBadge | null;
 }
 
-function toDisplayState(state: StateName): DisplayState {
+function toDisplayState(state: WindowsStateName): DisplayState {
   const key = stateKeys[state];
   return { key, badge: badges[key] ?? null };
 }

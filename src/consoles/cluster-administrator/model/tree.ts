@@ -1,6 +1,6 @@
 import type { ComputerNode, World } from '#domain';
 import { listClusterNodes, rows } from '#domain/selectors';
-import { type ClusterObject, type ObjectLabel, objectKey } from './cluster-object.ts';
+import { type ClusterObject, type ObjectDisplayName, objectKey } from './cluster-object.ts';
 import { type DisplayState, groupDisplayState, networkDisplayState, nodeDisplayState } from './states.ts';
 
 /** An item in the console tree. */
@@ -8,7 +8,7 @@ export interface TreeRow {
   /** Unique within the tree. A group has different keys under Groups and under its owner node. */
   readonly key: string;
   readonly object: ClusterObject;
-  readonly label: ObjectLabel;
+  readonly label: ObjectDisplayName;
   /** Null for items that have no state, such as folders. */
   readonly state: DisplayState | null;
   readonly children: readonly TreeRow[];

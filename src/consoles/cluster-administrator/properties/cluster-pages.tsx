@@ -11,7 +11,7 @@ import {
   listQuorumCapableResources,
   shiftNetworkPriority,
 } from '../model/cluster-draft.ts';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 
 export interface ClusterSheetPageProps {
   readonly world: World;
@@ -45,7 +45,7 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
         onChange={(quorum) => change({ quorum })}
         error={problem === '' ? undefined : problem}
       />
-      <ReadOnlyProperties
+      <ReadOnlyPropertyList
         lines={[
           [t('field.partition'), disk?.volume ? `${disk.volume.letter}:` : ''],
           [t('field.rootPath'), '\\MSCS\\'],

@@ -5,7 +5,7 @@ import { Icon, PropertySheet, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { type ClusterDraft, clusterDraftToCommands, createClusterDraft } from '../model/cluster-draft.ts';
 import { NetworkPriorityPage, QuorumPage } from './cluster-pages.tsx';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
 /** The cluster's property sheet, with General, Quorum, Network Priority and Security tabs (U-30). */
@@ -49,7 +49,7 @@ function OpenSheet({
                 onChange={(name) => change({ name })}
                 description={t('properties.renameHint')}
               />
-              <ReadOnlyProperties lines={[[t('field.domain'), cluster.domain]]} />
+              <ReadOnlyPropertyList lines={[[t('field.domain'), cluster.domain]]} />
             </>
           ),
         },
@@ -60,7 +60,7 @@ function OpenSheet({
           label: t('tab.security'),
           content: (
             <>
-              <ReadOnlyProperties lines={[[t('field.serviceAccount'), cluster.serviceAccount]]} />
+              <ReadOnlyPropertyList lines={[[t('field.serviceAccount'), cluster.serviceAccount]]} />
               <p>{t('properties.securityHint')}</p>
             </>
           ),

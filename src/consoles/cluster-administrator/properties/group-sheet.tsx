@@ -6,7 +6,7 @@ import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { createGroupDraft, type GroupDraft, groupDraftToCommands } from '../model/group-draft.ts';
 import { groupDisplayState } from '../model/states.ts';
 import { OwnersField } from './owners-field.tsx';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A group's property sheet, with General, Failover and Failback tabs (U-31). */
@@ -61,7 +61,7 @@ function GeneralPage({ world, group, draft, change }: PageProps): ReactNode {
         owners={draft.preferredOwners}
         onChange={(preferredOwners) => change({ preferredOwners })}
       />
-      <ReadOnlyProperties
+      <ReadOnlyPropertyList
         lines={[
           [t('field.state'), t(`state.${groupDisplayState(world, group).key}`)],
           [t('field.node'), world.entities.node[group.owner]?.name ?? ''],

@@ -5,7 +5,7 @@ import { CheckBox, Icon, PropertySheet, RadioGroup, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { createNetworkDraft, networkDraftToCommands } from '../model/network-draft.ts';
 import { networkDisplayState } from '../model/states.ts';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
 const enabledRoles: readonly NetworkRole[] = ['client', 'internal', 'all'];
@@ -45,7 +45,7 @@ export function NetworkSheet({
           options={enabledRoles.map((id) => ({ id, label: t(`role.${id}`) }))}
         />
       </div>
-      <ReadOnlyProperties
+      <ReadOnlyPropertyList
         lines={[
           [t('field.state'), t(`state.${networkDisplayState(world, network.id).key}`)],
           [t('field.subnet'), network.subnet],

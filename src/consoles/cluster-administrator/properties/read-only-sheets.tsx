@@ -5,7 +5,7 @@ import { Icon, type IconName, PropertySheet } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { clusterInterfaces } from '../model/interfaces.ts';
 import { interfaceDisplayState, nodeDisplayState } from '../model/states.ts';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 
 /** A node's read-only property sheet: name, state, node number and Windows edition (U-33). */
 export function NodeSheet({
@@ -75,7 +75,7 @@ function ReadOnlySheet({
       icon={<Icon name={icon} />}
       onOk={onClose}
       onCancel={onClose}
-      tabs={[{ id: 'general', label: t('tab.general'), content: <ReadOnlyProperties lines={lines} /> }]}
+      tabs={[{ id: 'general', label: t('tab.general'), content: <ReadOnlyPropertyList lines={lines} /> }]}
     />
   );
 }

@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { Resource, ResourceParameterFields, World } from '#domain';
 import { CheckBox, DualListBox, IpAddressField, Select, TextField } from '#ui';
 import { listClientNetworkNames, listDependencyOptions } from '../model/new-resource.ts';
-import { findParameterPage } from '../model/parameter-pages.ts';
+import { findParameterPageId } from '../model/parameter-pages.ts';
 import type { ResourceDraft } from '../model/resource-draft.ts';
 import { resourceTypeLabelKeys } from '../model/resource-types.ts';
 import { resourceDisplayState } from '../model/states.ts';
 import { OwnersField } from './owners-field.tsx';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { ResourceParameterForm } from './resource-parameter-form.tsx';
 
 export interface ResourceSheetPageProps {
@@ -40,7 +40,7 @@ export function GeneralPage({ world, resource, draft, change }: ResourceSheetPag
       <CheckBox isChecked={draft.separateMonitor} onChange={(separateMonitor) => change({ separateMonitor })}>
         {t('field.separateMonitor')}
       </CheckBox>
-      <ReadOnlyProperties
+      <ReadOnlyPropertyList
         lines={[
           [t('field.resourceType'), t(`resourceType.${resourceTypeLabelKeys[resource.resourceType]}`)],
           [t('field.group'), group?.name ?? ''],
@@ -72,7 +72,7 @@ export function DependenciesPage({ world, resource, draft, change }: ResourceShe
  * The Parameters tab's keys for IP Address, Network Name, Physical Disk and System Attendant resources. Their
  * other private properties require the command line.
  */
-export const visibleParameterKeys = [
+export const parametersTabKeys = [
   'address',
   'mask',
   'network',
@@ -91,7 +91,7 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
   const { t } = useTranslation('consoles-cluadmin');
   const { parameters } = draft;
   const set = (part: ResourceParameterFields) => change({ parameters: { ...parameters, ...part } });
-  const program = findParameterPage(resource.resourceType);
+  const program = findParameterPageId(resource.resourceType);
   if (program !== undefined)
     return <ResourceParameterForm page={program} parameters={parameters} onChange={set} />;
   const flag = (key: 'enableNetbios' | 'requireDns' | 'requireKerberos') =>
@@ -145,7 +145,7 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
       {flag('enableNetbios')}
       {flag('requireDns')}
       {flag('requireKerberos')}
-      {facts.length === 0 ? null : <ReadOnlyProperties lines={facts} />}
+      {facts.length === 0 ? null : <ReadOnlyPropertyList lines={facts} />}
     </>
   );
 }

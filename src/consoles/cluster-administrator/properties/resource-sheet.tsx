@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Resource } from '#domain';
 import { Icon, PropertySheet } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { findParameterPage } from '../model/parameter-pages.ts';
+import { findParameterPageId } from '../model/parameter-pages.ts';
 import {
   createResourceDraft,
   resourceDraftToCommands,
@@ -11,7 +11,7 @@ import {
 } from '../model/resource-draft.ts';
 import { RegistryReplicationPage } from './registry-replication-page.tsx';
 import { AdvancedPage } from './resource-advanced-page.tsx';
-import { DependenciesPage, GeneralPage, ParametersPage, visibleParameterKeys } from './resource-pages.tsx';
+import { DependenciesPage, GeneralPage, ParametersPage, parametersTabKeys } from './resource-pages.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A resource's property sheet (U-32). Some types also have a Registry Replication tab. */
@@ -30,8 +30,8 @@ export function ResourceSheet({
   );
   const page = { world, resource, draft, change };
   const hasParameters =
-    findParameterPage(resource.resourceType) !== undefined ||
-    visibleParameterKeys.some((key) => resource.parameters[key] !== undefined);
+    findParameterPageId(resource.resourceType) !== undefined ||
+    parametersTabKeys.some((key) => resource.parameters[key] !== undefined);
   return (
     <PropertySheet
       title={t('properties.title', { name: resource.name })}

@@ -5,7 +5,7 @@ import { Icon, NumberField, PropertySheet, TextField } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { createResourceTypeDraft, resourceTypeDraftToCommands } from '../model/resource-type-draft.ts';
 import { resourceTypeLabel } from '../views/texts.ts';
-import { ReadOnlyProperties } from './read-only-properties.tsx';
+import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A resource type's property sheet, which sets its description and default poll intervals. */
@@ -24,7 +24,7 @@ export function ResourceTypeSheet({
   );
   const general = (
     <>
-      <ReadOnlyProperties
+      <ReadOnlyPropertyList
         lines={[
           [t('field.displayName'), resourceTypeLabel(t, name)],
           [t('field.resourceType'), name],

@@ -12,7 +12,7 @@ export interface BarVisibility {
 }
 
 /** The state and callbacks that the menu bar and toolbar need. */
-export interface MenuContext {
+export interface ClusterMenuBarContext {
   readonly t: ClusterAdminTranslator;
   /** The menu items for the selected object. */
   readonly items: readonly MenuItemModel[];
@@ -26,7 +26,7 @@ export interface MenuContext {
 }
 
 /** Builds the File and View menus. */
-export function buildClusterMenuBar(context: MenuContext): readonly MenuItem[] {
+export function buildClusterMenuBar(context: ClusterMenuBarContext): readonly MenuItem[] {
   const { t, items, run, isConnected, setDialog, shown, setShown } = context;
   const objectItems = toMenuEntries(items, t, run);
   return [
@@ -74,7 +74,7 @@ export function buildClusterMenuBar(context: MenuContext): readonly MenuItem[] {
   ];
 }
 
-export function buildClusterToolbar(context: MenuContext): readonly ToolBarItem[] {
+export function buildClusterToolbar(context: ClusterMenuBarContext): readonly ToolBarItem[] {
   const { t, items, run, setDialog } = context;
   const tool = (id: string, icon: 'up' | 'offline' | 'properties') => {
     const item = items.find((each) => each.kind === 'action' && each.id === id);

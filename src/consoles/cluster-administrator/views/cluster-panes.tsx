@@ -5,7 +5,12 @@ import { type ListColumn, ListView, type MenuEntry, SplitPane, type TreeNode, Tr
 import type { ClusterObject } from '../model/cluster-object.ts';
 import { buildDetailsList, type ColumnId, type DetailsList, type ListRow } from '../model/list.ts';
 import { buildClusterTree, defaultExpandedKeys, findRow, type TreeRow } from '../model/tree.ts';
-import { type ClusterAdminTranslator, formatListCell, formatObjectLabel, getObjectIcon } from './texts.ts';
+import {
+  type ClusterAdminTranslator,
+  formatListCell,
+  formatObjectDisplayName,
+  getObjectIcon,
+} from './texts.ts';
 
 /** The selection in the tree and list panes. */
 export interface ClusterSelection {
@@ -73,7 +78,7 @@ export function ClusterPanes({
       second={
         <ObjectList
           key={row.key}
-          label={formatObjectLabel(t, row.label)}
+          label={formatObjectDisplayName(t, row.label)}
           list={list}
           selectedKey={selection.listKey}
           onSelect={(listKey) => onSelection({ ...selection, listKey, pane: 'list' })}
@@ -180,7 +185,7 @@ function treeNode(t: ClusterAdminTranslator, row: TreeRow): TreeNode {
   const { state } = row;
   return {
     id: row.key,
-    label: formatObjectLabel(t, row.label),
+    label: formatObjectDisplayName(t, row.label),
     icon: getObjectIcon(row.object),
     ...(state === null || state.badge === null
       ? {}

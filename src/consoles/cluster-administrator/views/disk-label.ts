@@ -1,5 +1,5 @@
 import type { Disk, Volume, World } from '#domain';
-import { volumeDisplayName } from '#domain/selectors';
+import { volumeAccessPath } from '#domain/selectors';
 import type { ClusterAdminTranslator } from './texts.ts';
 
 /** Formats a shared disk for the wizards: drive letter or mount point, volume label and size. */
@@ -10,7 +10,7 @@ export function formatSharedDiskLabel(
   volume: Volume,
 ): string {
   return t('disk.label', {
-    volume: volumeDisplayName(world, disk),
+    volume: volumeAccessPath(world, disk),
     label: volume.label,
     number: disk.number,
     size: disk.sizeMb,

@@ -1,6 +1,6 @@
 import type { TFunction } from 'i18next';
 import type { IconName } from '#ui';
-import type { ClusterObject, ObjectLabel } from '../model/cluster-object.ts';
+import type { ClusterObject, ObjectDisplayName } from '../model/cluster-object.ts';
 import type { DetailsListCell } from '../model/list.ts';
 import { isBuiltInType, resourceTypeLabelKeys } from '../model/resource-types.ts';
 
@@ -8,7 +8,7 @@ import { isBuiltInType, resourceTypeLabelKeys } from '../model/resource-types.ts
 export type ClusterAdminTranslator = TFunction<'consoles-cluadmin'>;
 
 /** Formats a label. Folder names are translated, and object names are returned unchanged. */
-export function formatObjectLabel(t: ClusterAdminTranslator, label: ObjectLabel): string {
+export function formatObjectDisplayName(t: ClusterAdminTranslator, label: ObjectDisplayName): string {
   return 'text' in label ? label.text : t(label.key);
 }
 
@@ -17,7 +17,7 @@ export function formatListCell(t: ClusterAdminTranslator, cell: DetailsListCell 
   if ('state' in cell) return t(`state.${cell.state}`);
   if ('type' in cell) return resourceTypeLabel(t, cell.type);
   if ('role' in cell) return t(`role.${cell.role}`);
-  return formatObjectLabel(t, cell);
+  return formatObjectDisplayName(t, cell);
 }
 
 /** Returns a resource type's display name. Custom types are not translated. */

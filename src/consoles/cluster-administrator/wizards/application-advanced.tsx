@@ -4,9 +4,9 @@ import type { World } from '#domain';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import {
   type ApplicationWizardFields,
-  buildGroupDraftPatch,
   getSelectedGroupDraft,
   getVirtualServerResourceNames,
+  patchSelectedGroupDraft,
   type VirtualServerResourceDraft,
   withMatchingNetwork,
 } from '../model/application.ts';
@@ -79,7 +79,8 @@ type Text = ReturnType<typeof useTranslation<'consoles-cluadmin'>>['t'];
 function groupTabs(t: Text, { world, fields, change }: ApplicationPageProps) {
   const policy = {
     draft: getSelectedGroupDraft(fields),
-    change: (part: Parameters<typeof buildGroupDraftPatch>[1]) => change(buildGroupDraftPatch(fields, part)),
+    change: (part: Parameters<typeof patchSelectedGroupDraft>[1]) =>
+      change(patchSelectedGroupDraft(fields, part)),
   };
   const owners = (
     <OwnersField

@@ -4,12 +4,12 @@ import { listVirtualServerGroups, rows } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, RadioGroup, Select, TextField } from '#ui';
 import {
   type ApplicationWizardFields,
-  buildGroupDraftPatch,
   getExistingGroupName,
   getSelectedGroupDraft,
   getVirtualServerGroupName,
   getVirtualServerResourceNames,
   listApplicationDependencyOptions,
+  patchSelectedGroupDraft,
   withMatchingNetwork,
 } from '../model/application.ts';
 import { withDerivedResourceFields } from '../model/new-resource.ts';
@@ -77,13 +77,13 @@ export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNo
       <TextField
         label={t('field.name')}
         value={group.name}
-        onChange={(name) => change(buildGroupDraftPatch(fields, { name }))}
+        onChange={(name) => change(patchSelectedGroupDraft(fields, { name }))}
         shouldFocus
       />
       <TextField
         label={t('field.description')}
         value={group.description}
-        onChange={(description) => change(buildGroupDraftPatch(fields, { description }))}
+        onChange={(description) => change(patchSelectedGroupDraft(fields, { description }))}
       />
     </>
   );

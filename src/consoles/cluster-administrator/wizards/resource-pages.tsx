@@ -9,9 +9,9 @@ import {
   type NewResourceFields,
   type NewResourcePageId,
 } from '../model/new-resource.ts';
-import { findParameterPage, withPageParameterDefaults } from '../model/parameter-pages.ts';
+import { findParameterPageId, withPageParameterDefaults } from '../model/parameter-pages.ts';
 import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
-import { ReadOnlyProperties } from '../properties/read-only-properties.tsx';
+import { ReadOnlyPropertyList } from '../properties/read-only-property-list.tsx';
 import { RegistryReplicationPage } from '../properties/registry-replication-page.tsx';
 import { ResourceParameterForm } from '../properties/resource-parameter-form.tsx';
 import { formatSharedDiskLabel } from '../views/disk-label.ts';
@@ -225,7 +225,7 @@ function DataDirectoryPage({ fields, change }: ResourcePageProps): ReactNode {
 }
 
 function TypeParametersPage({ fields, change }: ResourcePageProps): ReactNode {
-  const page = findParameterPage(fields.resourceType);
+  const page = findParameterPageId(fields.resourceType);
   return page === undefined ? null : (
     <ResourceParameterForm
       page={page}
@@ -250,5 +250,5 @@ function SummaryPage({ fields }: ResourcePageProps): ReactNode {
     [t('field.routingGroup'), fields.routingGroup],
     [t('field.dataDirectory'), fields.dataDirectory],
   ] as const;
-  return <ReadOnlyProperties lines={lines} />;
+  return <ReadOnlyPropertyList lines={lines} />;
 }

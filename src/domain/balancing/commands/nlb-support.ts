@@ -46,7 +46,7 @@ export interface NlbHostFields {
 }
 
 /** Finds the network connection for the node and adapter named in a command. */
-export function findNlbAdapter(world: World, { node: name, adapter }: NlbHostFields): Nic | undefined {
+export function findNicForHostFields(world: World, { node: name, adapter }: NlbHostFields): Nic | undefined {
   const node = findNodeByName(world, name);
   const device = node === undefined ? undefined : world.entities.device[node.device];
   if (node === undefined || device === undefined) return undefined;
@@ -64,7 +64,7 @@ export function checkNewNlbHost(
   mask: string,
 ): CheckResult {
   const { node, adapter, priority } = settings;
-  const nic = findNlbAdapter(world, settings);
+  const nic = findNicForHostFields(world, settings);
   const taken = world.nlb?.hosts.find((host) => host.priority === priority);
   return (
     checkNodeRunning(world, node) ??
@@ -135,7 +135,7 @@ export function checkPortHasRule(world: World, port: number): CheckResult {
 
 /** Builds a host record in its configured initial state. */
 export function buildNlbHostRecord(world: World, settings: NlbHostFields): NlbHost {
-  const nic = findNlbAdapter(world, settings);
+  const nic = findNicForHostFields(world, settings);
   const { priority, initialState, retainSuspended } = settings;
   if (nic === undefined) throw new Error('Adapter not found. Validate the command first.');
   const host = { node: nic.node, nic: nic.id, priority, initialState, state: initialState, wentDown: false };

@@ -10,7 +10,7 @@ import { isRunningAsClusterMember } from '../states.ts';
 import {
   type AnalysisRequest,
   type AnalysisTask,
-  createAnalysisFinding,
+  createLeafAnalysisTask,
   createParentAnalysisTask,
 } from './task.ts';
 
@@ -33,25 +33,25 @@ function clusterNameTask(world: World, request: AnalysisRequest): AnalysisTask {
   const { cluster } = world;
   if (request.kind === 'create') {
     if (findNodeByName(world, request.cluster) !== undefined) {
-      return createAnalysisFinding('cluster.nameIsComputer', 'error', { cluster: request.cluster });
+      return createLeafAnalysisTask('cluster.nameIsComputer', 'error', { cluster: request.cluster });
     }
     const taken = cluster !== null && sameName(cluster.name, request.cluster);
     return taken
-      ? createAnalysisFinding('cluster.nameInUse', 'error', { cluster: request.cluster })
-      : createAnalysisFinding('cluster.nameFree', 'ok', { cluster: request.cluster });
+      ? createLeafAnalysisTask('cluster.nameInUse', 'error', { cluster: request.cluster })
+      : createLeafAnalysisTask('cluster.nameFree', 'ok', { cluster: request.cluster });
   }
   if (cluster === null || !sameName(cluster.name, request.cluster)) {
-    return createAnalysisFinding('cluster.notFound', 'error', { cluster: request.cluster });
+    return createLeafAnalysisTask('cluster.notFound', 'error', { cluster: request.cluster });
   }
   return listSponsorNodes(world).length === 0
-    ? createAnalysisFinding('cluster.notRunning', 'error', { cluster: cluster.name })
-    : createAnalysisFinding('cluster.answers', 'ok', { cluster: cluster.name });
+    ? createLeafAnalysisTask('cluster.notRunning', 'error', { cluster: cluster.name })
+    : createLeafAnalysisTask('cluster.answers', 'ok', { cluster: cluster.name });
 }
 
 function membershipTask(world: World, name: string): AnalysisTask {
   const member = findNodeByName(world, name)?.clusterMember ?? false;
-  if (!member) return createAnalysisFinding('membership.none', 'ok', { node: name });
-  return createAnalysisFinding('membership.already', 'error', {
+  if (!member) return createLeafAnalysisTask('membership.none', 'ok', { node: name });
+  return createLeafAnalysisTask('membership.already', 'error', {
     node: name,
     cluster: world.cluster?.name ?? '',
   });
@@ -67,7 +67,7 @@ export function analyzeClusterNameAndMembership(world: World, request: AnalysisR
     ...request.nodes.map((name) => membershipTask(world, name)),
   ];
   if (request.kind === 'add' && listClusterNodes(world).length + request.nodes.length > maxNodes) {
-    children.push(createAnalysisFinding('membership.full', 'error', { max: maxNodes }));
+    children.push(createLeafAnalysisTask('membership.full', 'error', { max: maxNodes }));
   }
   return createParentAnalysisTask('existingCluster', {}, children);
 }
@@ -76,25 +76,25 @@ function directoryTask(world: World, node: ComputerNode): AnalysisTask {
   const params = { node: node.name, domain: world.directory.domain };
   if (canReachDomainController(world, node.id))
     return exceedsKerberosSkew(node)
-      ? createAnalysisFinding('directory.clockSkewed', 'error', { ...clockSkewErrorParams(node) })
-      : createAnalysisFinding('directory.answers', 'ok', params);
+      ? createLeafAnalysisTask('directory.clockSkewed', 'error', { ...clockSkewErrorParams(node) })
+      : createLeafAnalysisTask('directory.answers', 'ok', params);
   const code = usesDomainDns(world, node.id) ? 'directory.unreachable' : 'directory.noDns';
-  return createAnalysisFinding(code, 'error', params);
+  return createLeafAnalysisTask(code, 'error', params);
 }
 
 function connectionTasks(world: World, request: AnalysisRequest, name: string): readonly AnalysisTask[] {
   const node = findNodeByName(world, name);
-  if (node === undefined) return [createAnalysisFinding('computer.notFound', 'error', { node: name })];
+  if (node === undefined) return [createLeafAnalysisTask('computer.notFound', 'error', { node: name })];
   if (!isWindowsRunning(world, node.id))
-    return [createAnalysisFinding('computer.notRunning', 'error', { node: node.name })];
+    return [createLeafAnalysisTask('computer.notRunning', 'error', { node: node.name })];
   const others = listSponsorNodes(world).filter((other) => other.id !== node.id);
   const cutOff =
     request.kind === 'add' &&
     others.length > 0 &&
     !others.some((other) => canCommunicate(world, other, node));
   const reached = cutOff
-    ? createAnalysisFinding('computer.unreachable', 'error', { node: node.name })
-    : createAnalysisFinding('computer.answers', 'ok', { node: node.name });
+    ? createLeafAnalysisTask('computer.unreachable', 'error', { node: node.name })
+    : createLeafAnalysisTask('computer.answers', 'ok', { node: node.name });
   return [reached, directoryTask(world, node)];
 }
 
@@ -109,13 +109,13 @@ export function analyzeConnectivity(world: World, request: AnalysisRequest): Ana
 function editionTask(world: World, node: ComputerNode): AnalysisTask {
   const params = { node: node.name, edition: node.edition };
   if (!supportsClustering(node.edition))
-    return createAnalysisFinding('edition.cannotCluster', 'error', params);
+    return createLeafAnalysisTask('edition.cannotCluster', 'error', params);
   const differs = listClusterNodes(world).some(
     (other) => other.id !== node.id && other.edition !== node.edition,
   );
   return differs
-    ? createAnalysisFinding('edition.differs', 'error', params)
-    : createAnalysisFinding('edition.fits', 'ok', params);
+    ? createLeafAnalysisTask('edition.differs', 'error', params)
+    : createLeafAnalysisTask('edition.fits', 'ok', params);
 }
 
 /** Compares the node's service pack with the other nodes' (F-30). Reports nothing if none has one. */
@@ -131,7 +131,7 @@ function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTas
     otherPack: differs?.servicePack ?? 0,
   };
   return [
-    createAnalysisFinding(
+    createLeafAnalysisTask(
       differs === undefined ? 'servicePack.same' : 'servicePack.differs',
       differs === undefined ? 'ok' : 'warning',
       params,
@@ -142,15 +142,15 @@ function servicePackTask(world: World, node: ComputerNode): readonly AnalysisTas
 function domainTask(node: ComputerNode, domain: string, netbiosName: string): AnalysisTask {
   const own = node.domain ?? '';
   if (node.domainAfterRestart !== undefined)
-    return createAnalysisFinding('domain.afterRestart', 'error', {
+    return createLeafAnalysisTask('domain.afterRestart', 'error', {
       node: node.name,
       domain: node.domainAfterRestart,
     });
   const params = { node: node.name, domain: own };
   const fits = own !== '' && (sameName(own, domain) || sameName(netbiosName, domain));
   return fits
-    ? createAnalysisFinding('domain.same', 'ok', params)
-    : createAnalysisFinding('domain.differs', 'error', params);
+    ? createLeafAnalysisTask('domain.same', 'ok', params)
+    : createLeafAnalysisTask('domain.differs', 'error', params);
 }
 
 /** Checks the edition, service pack and domain of each running computer. */

@@ -7,7 +7,7 @@ import { listSponsorNodes } from './computers.ts';
 import {
   type AnalysisRequest,
   type AnalysisTask,
-  createAnalysisFinding,
+  createLeafAnalysisTask,
   createParentAnalysisTask,
 } from './task.ts';
 
@@ -22,7 +22,7 @@ function arraysOf(world: World, node: ComputerNode): readonly Device[] {
 function listingTask(node: string, { name: device, listing }: Device): readonly AnalysisTask[] {
   if (listing === undefined) return [];
   const code = listing === 'alone' ? 'hardware.listedAlone' : 'hardware.notListed';
-  return [createAnalysisFinding(code, 'warning', { node, device })];
+  return [createLeafAnalysisTask(code, 'warning', { node, device })];
 }
 
 /** Returns a string that is equal for devices with the same model and the same card type in each slot. */
@@ -43,7 +43,7 @@ function mismatchTasks(
   });
   return mismatched === undefined
     ? []
-    : [createAnalysisFinding('hardware.differs', 'warning', { node: node.name, other: mismatched.name })];
+    : [createLeafAnalysisTask('hardware.differs', 'warning', { node: node.name, other: mismatched.name })];
 }
 
 /** Returns the hardware compatibility warnings (L-49, L-53), or null if there are none. */
@@ -63,7 +63,7 @@ export function analyzeHardwareCompatibility(
       ...(own?.cards ?? []).flatMap(({ slot, listing }) =>
         listing === 'cluster'
           ? []
-          : [createAnalysisFinding('hardware.cardNotListed', 'warning', { node: node.name, slot })],
+          : [createLeafAnalysisTask('hardware.cardNotListed', 'warning', { node: node.name, slot })],
       ),
       ...mismatchTasks(
         world,

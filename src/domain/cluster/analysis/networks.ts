@@ -14,7 +14,7 @@ import { getNicSegmentId } from '../../windows/nic-teams.ts';
 import type { ComputerNode, Nic } from '../../windows/world.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { listSponsorNodes } from './computers.ts';
-import { type AnalysisTask, createAnalysisFinding, createParentAnalysisTask } from './task.ts';
+import { type AnalysisTask, createLeafAnalysisTask, createParentAnalysisTask } from './task.ts';
 
 /**
  * A network that the wizards propose. It is named after its first connection and enabled for all
@@ -65,40 +65,44 @@ function privateWarnings(nic: Nic): readonly AnalysisTask[] {
   const params = { connection: nic.name };
   const found: AnalysisTask[] = [];
   if (nic.gateway !== '')
-    found.push(createAnalysisFinding('private.gateway', 'warning', { ...params, gateway: nic.gateway }));
+    found.push(createLeafAnalysisTask('private.gateway', 'warning', { ...params, gateway: nic.gateway }));
   if (nic.dns.some((server) => server !== '127.0.0.1'))
-    found.push(createAnalysisFinding('private.dns', 'warning', params));
-  if (nic.registerInDns) found.push(createAnalysisFinding('private.registersInDns', 'warning', params));
-  if (nic.team !== undefined) found.push(createAnalysisFinding('private.teamed', 'warning', params));
-  if (nic.netbios) found.push(createAnalysisFinding('private.netbios', 'warning', params));
+    found.push(createLeafAnalysisTask('private.dns', 'warning', params));
+  if (nic.registerInDns) found.push(createLeafAnalysisTask('private.registersInDns', 'warning', params));
+  if (nic.team !== undefined) found.push(createLeafAnalysisTask('private.teamed', 'warning', params));
+  if (nic.netbios) found.push(createLeafAnalysisTask('private.netbios', 'warning', params));
   return found;
 }
 
 function publicWarnings(nic: Nic): readonly AnalysisTask[] {
   const params = { connection: nic.name };
   const found: AnalysisTask[] = [];
-  if (nic.gateway === '') found.push(createAnalysisFinding('public.noGateway', 'warning', params));
-  if (nic.dns.length === 0) found.push(createAnalysisFinding('public.noDns', 'warning', params));
+  if (nic.gateway === '') found.push(createLeafAnalysisTask('public.noGateway', 'warning', params));
+  if (nic.dns.length === 0) found.push(createLeafAnalysisTask('public.noDns', 'warning', params));
   return found;
 }
 
 function connectionTask(world: World, node: ComputerNode, nic: Nic): AnalysisTask {
   const params = { node: node.name, connection: nic.name };
   const found: AnalysisTask[] = [];
-  if (!nicHasLink(world, nic)) found.push(createAnalysisFinding('connection.noLink', 'warning', params));
-  if (!isStatic(nic)) found.push(createAnalysisFinding('address.notStatic', 'warning', params));
+  if (!nicHasLink(world, nic)) found.push(createLeafAnalysisTask('connection.noLink', 'warning', params));
+  if (!isStatic(nic)) found.push(createLeafAnalysisTask('address.notStatic', 'warning', params));
   else {
     const other = findConflictingNic(world, nic);
     const owner = other === null ? undefined : world.entities.node[other.node]?.name;
     if (owner !== undefined) {
       found.push(
-        createAnalysisFinding('address.conflict', 'error', { ...params, address: nic.address, other: owner }),
+        createLeafAnalysisTask('address.conflict', 'error', {
+          ...params,
+          address: nic.address,
+          other: owner,
+        }),
       );
     }
     found.push(...(isPublic(world, nic) ? publicWarnings(nic) : privateWarnings(nic)));
   }
   if (found.length === 0)
-    found.push(createAnalysisFinding('connection.fits', 'ok', { ...params, address: nic.address }));
+    found.push(createLeafAnalysisTask('connection.fits', 'ok', { ...params, address: nic.address }));
   return createParentAnalysisTask('connection', params, found);
 }
 
@@ -111,7 +115,7 @@ function bindingTasks(world: World, node: ComputerNode): readonly AnalysisTask[]
   const publicNic = others.find((nic) => isPublic(world, nic));
   if (first === undefined || publicNic === undefined || isPublic(world, first)) return [];
   const params = { node: node.name, connection: first.name, public: publicNic.name };
-  return [createAnalysisFinding('adapters.bindingOrder', 'warning', params)];
+  return [createLeafAnalysisTask('adapters.bindingOrder', 'warning', params)];
 }
 
 /** Checks a computer's connections, adapter count (L-51), subnets (W-44) and binding order (W-37). */
@@ -119,12 +123,12 @@ function adapterTask(world: World, node: ComputerNode): AnalysisTask {
   const nics = nicsOf(world, node);
   const children: AnalysisTask[] = nics.map((nic) => connectionTask(world, node, nic));
   if (nics.length < 2)
-    children.push(createAnalysisFinding('adapters.single', 'warning', { node: node.name }));
+    children.push(createLeafAnalysisTask('adapters.single', 'warning', { node: node.name }));
   const subnets = nics.filter(isStatic).map((nic) => networkAddress(nic.address, nic.mask));
   const duplicate = subnets.find((subnet, index) => subnets.indexOf(subnet) !== index);
   if (duplicate !== undefined) {
     children.push(
-      createAnalysisFinding('adapters.sameSubnet', 'warning', { node: node.name, subnet: duplicate }),
+      createLeafAnalysisTask('adapters.sameSubnet', 'warning', { node: node.name, subnet: duplicate }),
     );
   }
   children.push(...bindingTasks(world, node));
@@ -137,10 +141,10 @@ function adapterTask(world: World, node: ComputerNode): AnalysisTask {
  */
 function countTask(world: World, { name: node }: ComputerNode): AnalysisTask {
   const networks = detectNetworks(world, [node]);
-  if (networks.length === 0) return createAnalysisFinding('networks.none', 'error', { node });
+  if (networks.length === 0) return createLeafAnalysisTask('networks.none', 'error', { node });
   if (networks.length === 1)
-    return createAnalysisFinding('networks.single', 'warning', { node, network: networks[0]?.name ?? '' });
-  return createAnalysisFinding('networks.enough', 'ok', { node, count: networks.length });
+    return createLeafAnalysisTask('networks.single', 'warning', { node, network: networks[0]?.name ?? '' });
+  return createLeafAnalysisTask('networks.enough', 'ok', { node, count: networks.length });
 }
 
 /** Warns about connections that belong to different networks but share a physical segment (W-42). */
@@ -153,7 +157,7 @@ function independenceTasks(world: World, node: ComputerNode): readonly AnalysisT
       const sameWire = getNicSegmentId(world, one) === getNicSegmentId(world, other);
       if (sameNetwork || !sameWire) continue;
       found.push(
-        createAnalysisFinding('networks.notIndependent', 'warning', {
+        createLeafAnalysisTask('networks.notIndependent', 'warning', {
           node: node.name,
           first: one.name,
           second: other.name,
@@ -168,14 +172,14 @@ function independenceTasks(world: World, node: ComputerNode): readonly AnalysisT
 function joinTask(world: World, node: ComputerNode, network: ClusterNetwork): AnalysisTask {
   const params = { node: node.name, network: network.name };
   const own = nicsOf(world, node).filter((nic) => isOnNetwork(nic, network));
-  if (own.length === 0) return createAnalysisFinding('network.noConnection', 'warning', params);
+  if (own.length === 0) return createLeafAnalysisTask('network.noConnection', 'warning', params);
   const theirs = listSponsorNodes(world).flatMap((other) =>
     nicsOf(world, other).filter((nic) => isOnNetwork(nic, network)),
   );
   const isReachable = own.some((nic) => theirs.some((other) => nicsReachEachOther(world, nic, other)));
   return isReachable
-    ? createAnalysisFinding('network.heard', 'ok', params)
-    : createAnalysisFinding('network.notHeard', 'warning', params);
+    ? createLeafAnalysisTask('network.heard', 'ok', params)
+    : createLeafAnalysisTask('network.notHeard', 'warning', params);
 }
 
 /** Checks the adapters and networks (L-51, W-28 to W-44). */

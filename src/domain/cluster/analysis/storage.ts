@@ -9,13 +9,13 @@ import {
   isDiskVisible,
   visibleDisks,
 } from '../../windows/storage.ts';
-import { volumeDisplayName } from '../../windows/volumes.ts';
+import { volumeAccessPath } from '../../windows/volumes.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
 import {
   type AnalysisRequest,
   type AnalysisTask,
-  createAnalysisFinding,
+  createLeafAnalysisTask,
   createParentAnalysisTask,
 } from './task.ts';
 
@@ -64,21 +64,21 @@ export function resolveQuorumChoice(
 
 function diskTask(world: World, node: ComputerNode, disk: Disk): AnalysisTask {
   const params = { node: node.name, disk: disk.number };
-  if (!disk.initialised) return createAnalysisFinding('disk.notInitialised', 'warning', params);
-  if (disk.dynamic === true) return createAnalysisFinding('disk.dynamic', 'warning', params);
-  if (disk.gpt === true) return createAnalysisFinding('disk.gpt', 'warning', params); // L-33
-  if (disk.volume === null) return createAnalysisFinding('disk.notFormatted', 'warning', params);
+  if (!disk.initialised) return createLeafAnalysisTask('disk.notInitialised', 'warning', params);
+  if (disk.dynamic === true) return createLeafAnalysisTask('disk.dynamic', 'warning', params);
+  if (disk.gpt === true) return createLeafAnalysisTask('disk.gpt', 'warning', params); // L-33
+  if (disk.volume === null) return createLeafAnalysisTask('disk.notFormatted', 'warning', params);
   const { fileSystem } = disk.volume;
-  const volume = volumeDisplayName(world, disk);
+  const volume = volumeAccessPath(world, disk);
   if (fileSystem !== 'NTFS')
-    return createAnalysisFinding('disk.notNtfs', 'warning', { ...params, volume, fileSystem });
+    return createLeafAnalysisTask('disk.notNtfs', 'warning', { ...params, volume, fileSystem });
   const other = rows(world, 'node').find(
     (row) => row.id !== node.id && isWindowsRunning(world, row.id) && isDiskVisible(world, row.id, disk.id),
   );
   const unguarded = findDiskResource(world, disk.id) === undefined;
   return other !== undefined && unguarded
-    ? createAnalysisFinding('disk.exposed', 'warning', { ...params, volume, other: other.name })
-    : createAnalysisFinding('disk.fits', 'ok', { ...params, volume });
+    ? createLeafAnalysisTask('disk.exposed', 'warning', { ...params, volume, other: other.name })
+    : createLeafAnalysisTask('disk.fits', 'ok', { ...params, volume });
 }
 
 /**
@@ -92,11 +92,11 @@ function hiddenDiskTasks(world: World, node: ComputerNode): readonly AnalysisTas
     const device = world.entities.device[array]?.name ?? '';
     if (reason === null || reason === 'noPath') continue;
     const task = {
-      scsiId: () => createAnalysisFinding('scsi.idConflict', 'warning', { node: node.name }),
-      termination: () => createAnalysisFinding('scsi.termination', 'warning', { node: node.name }),
-      zoned: () => createAnalysisFinding('array.zonedOff', 'warning', { node: node.name, device }),
-      notLoggedOn: () => createAnalysisFinding('iscsi.notLoggedOn', 'warning', { node: node.name, device }),
-      masked: () => createAnalysisFinding('disk.masked', 'warning', { node: node.name, disk: number }),
+      scsiId: () => createLeafAnalysisTask('scsi.idConflict', 'warning', { node: node.name }),
+      termination: () => createLeafAnalysisTask('scsi.termination', 'warning', { node: node.name }),
+      zoned: () => createLeafAnalysisTask('array.zonedOff', 'warning', { node: node.name, device }),
+      notLoggedOn: () => createLeafAnalysisTask('iscsi.notLoggedOn', 'warning', { node: node.name, device }),
+      masked: () => createLeafAnalysisTask('disk.masked', 'warning', { node: node.name, disk: number }),
     }[reason]();
     found.set(JSON.stringify([task.code, task.params]), task);
   }
@@ -113,7 +113,7 @@ function loopTasks(world: World, nodes: readonly ComputerNode[]): readonly Analy
     const servers = serversOnLoop(world, id);
     const isAffected = nodes.some(({ device }) => servers.includes(device));
     return isAffected && servers.length > MAX_SERVERS_ON_LOOP
-      ? [createAnalysisFinding('loop.tooManyNodes', 'warning', { device: name, count: servers.length })]
+      ? [createLeafAnalysisTask('loop.tooManyNodes', 'warning', { device: name, count: servers.length })]
       : [];
   });
 }
@@ -122,26 +122,26 @@ function nodeDisksTask(world: World, node: ComputerNode): AnalysisTask {
   const disks = visibleDisks(world, node.id);
   const children = disks.map((disk) => diskTask(world, node, disk));
   if (children.length === 0)
-    children.push(createAnalysisFinding('storage.noneFound', 'warning', { node: node.name }));
+    children.push(createLeafAnalysisTask('storage.noneFound', 'warning', { node: node.name }));
   children.push(...hiddenDiskTasks(world, node));
   return createParentAnalysisTask('node', { node: node.name }, children);
 }
 
 function quorumTask(world: World, request: AnalysisRequest): AnalysisTask {
   if (parseDisklessQuorumType(request.quorumDisk) !== null)
-    return createAnalysisFinding('quorum.withoutDisk', 'ok', {});
+    return createLeafAnalysisTask('quorum.withoutDisk', 'ok', {});
   const letter = request.quorumDisk.replace(/:$/, '').toUpperCase();
   const suitable = suitableQuorumDisks(world, request.nodes);
   if (letter !== '') {
     const fits = suitable.some((disk) => disk.volume?.letter.toUpperCase() === letter);
     return fits
-      ? createAnalysisFinding('quorum.found', 'ok', { letter })
-      : createAnalysisFinding('quorum.unsuitable', 'error', { letter });
+      ? createLeafAnalysisTask('quorum.found', 'ok', { letter })
+      : createLeafAnalysisTask('quorum.unsuitable', 'error', { letter });
   }
   const disk = defaultQuorumDisk(world, request.nodes);
   return disk === null
-    ? createAnalysisFinding('quorum.noSharedDisk', 'warning')
-    : createAnalysisFinding('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
+    ? createLeafAnalysisTask('quorum.noSharedDisk', 'warning')
+    : createLeafAnalysisTask('quorum.found', 'ok', { letter: disk.volume?.letter ?? '' });
 }
 
 /** Checks that a joining computer can see the quorum disk and the other cluster disks (L-55). */
@@ -156,10 +156,10 @@ function clusterDiskTasks(world: World, node: ComputerNode): readonly AnalysisTa
     if (isQuorum) {
       found.push(
         sees
-          ? createAnalysisFinding('quorum.found', 'ok', params)
-          : createAnalysisFinding('quorum.notVisible', 'error', params),
+          ? createLeafAnalysisTask('quorum.found', 'ok', params)
+          : createLeafAnalysisTask('quorum.notVisible', 'error', params),
       );
-    } else if (!sees) found.push(createAnalysisFinding('disk.notVisible', 'warning', params));
+    } else if (!sees) found.push(createLeafAnalysisTask('disk.notVisible', 'warning', params));
   }
   return found;
 }
@@ -171,7 +171,7 @@ export function analyzeStorage(
   nodes: readonly ComputerNode[],
 ): AnalysisTask {
   if (request.minimum === true && request.quorumDisk === '')
-    return createParentAnalysisTask('storage', {}, [createAnalysisFinding('storage.notChecked', 'ok')]);
+    return createParentAnalysisTask('storage', {}, [createLeafAnalysisTask('storage.notChecked', 'ok')]);
   const children: AnalysisTask[] = nodes.map((node) => nodeDisksTask(world, node));
   if (request.kind === 'create') children.push(quorumTask(world, request));
   else for (const node of nodes) children.push(...clusterDiskTasks(world, node));

@@ -203,7 +203,7 @@ export interface AnalysisRequest {
 }
 
 /** Creates a task that has no children. */
-export function createAnalysisFinding(
+export function createLeafAnalysisTask(
   code: AnalysisCode,
   status: AnalysisStatus,
   params: AnalysisParams = {},

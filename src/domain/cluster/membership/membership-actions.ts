@@ -16,7 +16,7 @@ import {
 import { failOverOrphanedGroup, markResourcesLost, orphanedGroups } from '../groups/failover.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { isRunningAsClusterMember } from '../states.ts';
-import { membershipMachine } from './membership-machine.ts';
+import { clusterMembershipMachine } from './membership-machine.ts';
 import { isQuorumDefended } from './quorum-actions.ts';
 import { quorumKind } from './quorum-kind.ts';
 import { hasVoteMajority } from './quorum-votes.ts';
@@ -108,7 +108,7 @@ function removeLost(tx: Tx): void {
 
 /** The membership state machine, with its guard inputs and side effects. */
 export const membershipMachineSpec: MachineSpec = {
-  machine: membershipMachine,
+  machine: clusterMembershipMachine,
   facts: (world) => ({
     split: hasUnreachableMembers(world),
     quorumContested:

@@ -19,7 +19,7 @@ export type MembershipEvent = { readonly facts: MembershipFacts } & (
  * Tracks the agreed membership and runs the regroup protocol (W-5, W-6, W-23, W-24). Failed members remain in
  * the list until a regroup removes them.
  */
-export const membershipMachine = setup({
+export const clusterMembershipMachine = setup({
   types: {
     context: {} as { members: readonly NodeId[]; split: boolean },
     events: {} as MembershipEvent,

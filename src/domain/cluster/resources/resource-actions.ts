@@ -4,7 +4,7 @@ import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { moveProtocolLoggingToOwner } from '../../exchange/protocol-bindings.ts';
+import { recordProtocolLoggingNode } from '../../exchange/protocol-bindings.ts';
 import { mountStorageGroups } from '../../exchange/storage-groups.ts';
 import { mountPath } from '../../windows/volumes.ts';
 import { shouldBeOnline } from '../groups/persistent-state.ts';
@@ -133,7 +133,7 @@ function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource)
 function cameOnline(tx: Tx, chartId: string): void {
   const { resource, group } = rowOf(tx.world, chartId);
   mountStorageGroups(tx, resource, group);
-  moveProtocolLoggingToOwner(tx, resource, group);
+  recordProtocolLoggingNode(tx, resource, group);
   const hangLimitMs = resource.parameters.isAliveTimeoutMs ?? null;
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });

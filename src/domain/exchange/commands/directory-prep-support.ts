@@ -13,7 +13,7 @@ import {
 import { checkLocalAdmin, checkUserInGroups } from '../../windows/commands/permission-checks.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
-import type { DomainGroup } from '../../windows/principals.ts';
+import type { DomainAdministratorGroup } from '../../windows/principals.ts';
 import { domainPrincipalExists, normalizePrincipalName } from '../../windows/security.ts';
 import type { Directory, Job, JobStep } from '../../windows/world.ts';
 
@@ -28,7 +28,7 @@ export interface DirectoryPrepConfig {
   /** An extra precondition, checked after the domain membership, connectivity and permission checks. */
   readonly first: (world: World) => CheckResult;
   /** The domain groups that the logged-on user must belong to. */
-  readonly groups: readonly DomainGroup[];
+  readonly groups: readonly DomainAdministratorGroup[];
   /** Applies any additional changes on success. */
   readonly finish?: (tx: Tx, command: DirectoryPrepCommand) => void;
 }

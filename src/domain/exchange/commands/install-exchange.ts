@@ -18,7 +18,7 @@ import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, ExchangeComponent, JobOf } from '../../windows/world.ts';
-import { listEvssWithResources } from '../exchange-resources.ts';
+import { listNonOrphanedEvss } from '../exchange-resources.ts';
 import { checkNoConcurrentSetup, checkNoEvsOnNode, checkSetupOptions } from './setup-support.ts';
 
 /**
@@ -61,7 +61,7 @@ function checkSmtpDomainConflict({ directory }: World, { name, domain }: Compute
 /** Rejects a cluster of three or more nodes that has too many EVSs to keep one node passive (E-38, E-61). */
 function checkEvsCount(world: World): CheckResult {
   const nodes = listClusterNodes(world).length;
-  return rejectIf(nodes >= 3 && listEvssWithResources(world).length > nodes - 1, 'exchange.tooManyEvs');
+  return rejectIf(nodes >= 3 && listNonOrphanedEvss(world).length > nodes - 1, 'exchange.tooManyEvs');
 }
 
 function validateInstall(world: World, command: CommandPayload<InstallExchange>): Verdict {

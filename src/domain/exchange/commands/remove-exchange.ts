@@ -13,7 +13,7 @@ import {
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
-import { listEvssWithResources } from '../exchange-resources.ts';
+import { listNonOrphanedEvss } from '../exchange-resources.ts';
 import { checkNoConcurrentSetup, checkNoEvsOnNode } from './setup-support.ts';
 
 /** Runs Exchange Setup with the Remove action (E-71). */
@@ -32,7 +32,7 @@ function isLastExchangeNode(world: World, { id }: ComputerNode): boolean {
  * Exchange resource types.
  */
 function checkNoEvsRemains(world: World, node: ComputerNode): CheckResult {
-  const [remaining] = listEvssWithResources(world);
+  const [remaining] = listNonOrphanedEvss(world);
   const isBlocked = remaining !== undefined && node.clusterMember && isLastExchangeNode(world, node);
   return rejectIf(isBlocked, 'exchange.evsStillThere', { evs: remaining?.name ?? '', node: node.name });
 }

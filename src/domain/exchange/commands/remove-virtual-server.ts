@@ -7,7 +7,7 @@ import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { closeEvsOutage } from '../../run/settle-ledger.ts';
 import type { ServerRole } from '../../windows/directory-roles.ts';
-import { listEvssWithResources, ownsMta } from '../exchange-resources.ts';
+import { listNonOrphanedEvss, ownsMta } from '../exchange-resources.ts';
 import { clearServerRoles } from '../role-changes.ts';
 import {
   hasLastPublicStoreInAdminGroup,
@@ -27,7 +27,7 @@ export interface RemoveVirtualServer {
 
 /** Rejects removing the EVS that hosts the cluster's only MTA while other EVSs exist (E-67). */
 function checkMtaRemovedLast(world: World, evs: ExchangeVirtualServer): CheckResult {
-  const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
+  const others = listNonOrphanedEvss(world).filter(({ id }) => id !== evs.id);
   const isNeeded = ownsMta(world, evs) && others.length > 0;
   return rejectIf(isNeeded, 'exchange.mtaLast', {
     evs: evs.name,
@@ -53,7 +53,7 @@ const roleReasons = [
  */
 function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): CheckResult {
   const names = (list: readonly ExchangeVirtualServer[]): string => list.map(({ name }) => name).join(', ');
-  const others = listEvssWithResources(world).filter(({ id }) => id !== evs.id);
+  const others = listNonOrphanedEvss(world).filter(({ id }) => id !== evs.id);
   if (others.length === 0) return null;
   const peers = others.filter((other) => sameName(other.administrativeGroup, evs.administrativeGroup));
   const isLast =

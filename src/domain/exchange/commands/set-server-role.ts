@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { findSystemAttendant } from '../exchange-resources.ts';
 import { assignServerRole } from '../role-changes.ts';
 import type { AssignableRole } from '../server-roles.ts';
-import { assignableRoles, findEvsHoldingRole, hasRoutingGroupConnector } from '../server-roles.ts';
+import { assignableRoles, findEvsHoldingRole, routingGroupHasConnector } from '../server-roles.ts';
 import { checkServerManageable, getEvsByName } from './exchange-support.ts';
 
 export interface SetServerRole {
@@ -28,7 +28,7 @@ export const setServerRole: CommandSpec<SetServerRole> = {
       () => {
         const evs = getEvsByName(world, server);
         const { routingGroup } = evs;
-        const lacksConnector = role === 'bridgehead' && !hasRoutingGroupConnector(world, routingGroup);
+        const lacksConnector = role === 'bridgehead' && !routingGroupHasConnector(world, routingGroup);
         return (
           rejectIf(findSystemAttendant(world, evs) === undefined, 'role.onlyObject', { server }) ??
           rejectIf(lacksConnector, 'role.noConnector', { routingGroup }) ??

@@ -4,7 +4,7 @@ import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { findActiveMaintenanceRun, findMaintenanceJobByName } from '../agents.ts';
-import { predictMaintenanceResult } from '../readiness.ts';
+import { predictMaintenanceRunStatus } from '../readiness.ts';
 import { estimateMaintenanceImpact } from '../scripts.ts';
 import type { MaintenanceJob } from '../world.ts';
 
@@ -60,7 +60,7 @@ export function maintenanceJobWarnings(
 ): readonly Reason[] {
   const node = getNodeByName(world, fields.node);
   const job = getMaintenanceJob(world, fields);
-  const maintenanceResult = predictMaintenanceResult(world, node, job, limitMs);
+  const maintenanceResult = predictMaintenanceRunStatus(world, node, job, limitMs);
   if (maintenanceResult !== 'completed')
     return [{ reason: 'goexchange.wouldFail', params: { maintenanceResult } }];
   const { users } = estimateMaintenanceImpact(world, node, job);

@@ -3,8 +3,8 @@ import { assertDefined, checkNameValid, rejectIf, runChecks } from '../../core/c
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { patchAgent } from '../agent-changes.ts';
-import { findDesignatedEvs, findMaintenanceJobByName, resolveStoreNames } from '../agents.ts';
-import { maintenanceScripts } from '../scripts.ts';
+import { findDesignatedEvs, findMaintenanceJobByName, findStoresByName } from '../agents.ts';
+import { maintenanceScriptIds } from '../scripts.ts';
 import type { MaintenanceScript, StoreName } from '../world.ts';
 import {
   checkAgentRunning,
@@ -28,7 +28,7 @@ export const createMaintenanceJob: CommandSpec<CreateMaintenanceJob> = {
   schema: () =>
     z.strictObject({
       ...maintenanceJobRefSchemaFields,
-      script: z.enum(maintenanceScripts),
+      script: z.enum(maintenanceScriptIds),
       only: z.optional(z.strictObject({ storageGroup: z.string(), store: z.string() })),
     }),
   place: 'GOexchange ▸ Jobs ▸ New Job',
@@ -48,7 +48,7 @@ export const createMaintenanceJob: CommandSpec<CreateMaintenanceJob> = {
       () => {
         if (only === undefined) return null;
         const computer = getNodeByName(world, node);
-        const found = resolveStoreNames(findDesignatedEvs(world, computer), [only]);
+        const found = findStoresByName(findDesignatedEvs(world, computer), [only]);
         return rejectIf(found.length === 0, 'store.unknown', {
           server: assertDefined(computer.goexchange).evs,
           store: only.store,

@@ -8,7 +8,7 @@ import type { ExchangeVirtualServer } from '../../exchange/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { setNodeLicense } from '../agent-changes.ts';
 import { findNodeLicense, listEvssOnNode } from '../agents.ts';
-import type { LicenseTerms } from '../world.ts';
+import type { LicenseLimits } from '../world.ts';
 
 /** The input that Setup and the License Wizard have in common (GX-43). */
 export interface LicensingFields {
@@ -35,7 +35,7 @@ function chosenServer(world: World, { node, evs }: LicensingFields): ExchangeVir
  * Returns the license that the node would receive, or undefined if all purchased licenses are issued to other
  * nodes (GX-45).
  */
-function termsFor(world: World, command: LicensingFields): LicenseTerms | undefined {
+function termsFor(world: World, command: LicensingFields): LicenseLimits | undefined {
   const { boughtLicences: bought, issuedLicences: issued = [] } = world;
   const own = findNodeLicense(world, getNodeByName(world, command.node));
   if (own === undefined && bought !== undefined && issued.length >= bought.licences) return undefined;

@@ -4,9 +4,9 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
-import { needsRepair, repairFault } from '../faults/flapping.ts';
+import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { faultCommandSchema } from './inject-fault.ts';
+import { faultOnTargetSchema } from './inject-fault.ts';
 
 /** The command to call a technician for a suspected fault at `target`. */
 export interface CallTechnician {
@@ -33,7 +33,7 @@ export const isTechnicianBusy = (world: World): boolean =>
  */
 export const callTechnician: CommandSpec<CallTechnician> = {
   type: 'callTechnician',
-  schema: () => faultCommandSchema,
+  schema: () => faultOnTargetSchema,
   place: 'Pager ▸ Call a technician',
   query: (world, { fault, target }) =>
     runChecks([
@@ -55,7 +55,7 @@ export const callTechnician: CommandSpec<CallTechnician> = {
 /** Ends a technician's visit and repairs the reported fault if it exists. */
 export function finishTechnicianVisit(tx: Tx, event: QueuedEvent): void {
   const { faultKind, hit } = event as VisitEvent;
-  const isFound = needsRepair(tx.world, faultKind, hit);
+  const isFound = faultTargetNeedsRepair(tx.world, faultKind, hit);
   tx.emit(isFound ? 'technician.mended' : 'technician.foundNothing', hit, { faultKind, hit });
   if (isFound) repairFault(tx, faultKind, hit);
 }

@@ -1,9 +1,9 @@
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
-import { needsRepair, repairFault } from '../faults/flapping.ts';
+import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
-import { faultCommandSchema } from './inject-fault.ts';
+import { faultOnTargetSchema } from './inject-fault.ts';
 
 export interface HealFault {
   readonly type: 'healFault';
@@ -17,7 +17,7 @@ export interface HealFault {
  */
 export const healFault: CommandSpec<HealFault> = {
   type: 'healFault',
-  schema: () => faultCommandSchema,
+  schema: () => faultOnTargetSchema,
   by: ['instructor', 'script'],
   place: 'Instructor ▸ Repair',
   query: (world, { fault, target }) => {
@@ -26,7 +26,7 @@ export const healFault: CommandSpec<HealFault> = {
     return runChecks([
       () => rejectIf(hit === null, 'fault.noTarget', { fault }),
       () => rejectIf(spec.heal === undefined, 'fault.mendedByHand', { fault }),
-      () => rejectIf(hit !== null && !needsRepair(world, fault, hit), 'fault.notThere', { fault }),
+      () => rejectIf(hit !== null && !faultTargetNeedsRepair(world, fault, hit), 'fault.notThere', { fault }),
     ]);
   },
   execute(tx, { fault, target }) {

@@ -17,7 +17,7 @@ export interface InjectFault {
 const text = z.string().check(z.minLength(1));
 
 /** The schema for a fault kind and its target, as written in level files. */
-export const faultCommandSchema = z.strictObject({
+export const faultOnTargetSchema = z.strictObject({
   fault: z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]),
   target: z.discriminatedUnion('kind', [
     z.strictObject({ kind: z.literal('node'), node: text }),
@@ -73,7 +73,7 @@ export function applyInjectedFault(tx: Tx, event: QueuedEvent): void {
  */
 export const injectFault: CommandSpec<InjectFault> = {
   type: 'injectFault',
-  schema: () => faultCommandSchema,
+  schema: () => faultOnTargetSchema,
   place: 'Instructor ▸ Inject fault',
   by: ['instructor', 'script'],
   query: (world, { fault, target }) =>

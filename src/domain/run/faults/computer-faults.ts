@@ -5,14 +5,14 @@ import { nodeId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import { computerState } from '../../windows/computers.ts';
 import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
-import { computerTargetKinds, targetNodeId } from './targets.ts';
+import { computerTargetKinds, nodeIdFromTargetName } from './targets.ts';
 
 /** The operating system hangs or shows a blue screen (F-8). */
 const hangFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
-  inject: (tx, hit) => tx.ask(`computer:${targetNodeId(tx.world, hit)}`, { type: 'HANG' }),
-  healed: (world, hit) => computerState(world, targetNodeId(world, hit)) === 'running',
+  inject: (tx, hit) => tx.ask(`computer:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
+  healed: (world, hit) => computerState(world, nodeIdFromTargetName(world, hit)) === 'running',
 };
 
 /**
@@ -54,8 +54,8 @@ const webHangFault: FaultSpec = {
 const serviceCrashFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
-  inject: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'CRASH' }),
-  healed: (world, hit) => isRunningAsClusterMember(world, targetNodeId(world, hit)),
+  inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'CRASH' }),
+  healed: (world, hit) => isRunningAsClusterMember(world, nodeIdFromTargetName(world, hit)),
 };
 
 /**
@@ -65,9 +65,9 @@ const serviceCrashFault: FaultSpec = {
 const serviceHangFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
-  inject: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'HANG' }),
-  heal: (tx, hit) => tx.ask(`clussvc:${targetNodeId(tx.world, hit)}`, { type: 'RECOVER' }),
-  healed: (world, hit) => chartStatePath(world, `clussvc:${targetNodeId(world, hit)}`) !== 'hung',
+  inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
+  heal: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'RECOVER' }),
+  healed: (world, hit) => chartStatePath(world, `clussvc:${nodeIdFromTargetName(world, hit)}`) !== 'hung',
 };
 
 declare module './fault-kinds.ts' {

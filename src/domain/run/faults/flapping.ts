@@ -52,7 +52,7 @@ const dormantFaultsOn = (world: World, kind: FaultKind, name: string): readonly 
   );
 
 /** Whether the target needs repair, including an intermittent fault that is currently dormant. */
-export function needsRepair(world: World, kind: FaultKind, hit: string): boolean {
+export function faultTargetNeedsRepair(world: World, kind: FaultKind, hit: string): boolean {
   return !faultSpecs[kind].healed(world, hit) || dormantFaultsOn(world, kind, hit).length > 0;
 }
 

@@ -15,7 +15,7 @@ import { listScoredEvss } from '../../exchange/availability.ts';
 import type { FaultTarget } from '../goal.ts';
 
 /** Returns the node ID for a resolved target name. */
-export const targetNodeId = (world: World, hit: string): NodeId =>
+export const nodeIdFromTargetName = (world: World, hit: string): NodeId =>
   findNodeByName(world, hit)?.id ?? nodeId(hit);
 
 /** The target kinds that identify a computer, either by name or as the current owner of an EVS or group. */

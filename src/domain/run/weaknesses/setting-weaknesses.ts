@@ -3,7 +3,7 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import type { ClusterNetwork, Group, Resource } from '../../cluster/world.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { isResourceServiceDisabled, serviceForResourceType } from '../../exchange/protocol-services.ts';
+import { findProtocolService, isResourceServiceDisabled } from '../../exchange/protocol-services.ts';
 import { listCriticalGroups, listCriticalResources } from './critical-resources.ts';
 import type { WeaknessSpec } from './weakness.ts';
 
@@ -43,9 +43,7 @@ export const protocolDisabledWeakness: WeaknessSpec = {
   remedy: (world, node) =>
     [
       ...new Set(
-        listCriticalResources(world).flatMap(
-          ({ resourceType }) => serviceForResourceType(resourceType) ?? [],
-        ),
+        listCriticalResources(world).flatMap(({ resourceType }) => findProtocolService(resourceType) ?? []),
       ),
     ].map((service) => ({ type: 'setServiceStartType', node, service, startType: 'manual' })),
 };

@@ -2,7 +2,7 @@ import { listClusterNodes } from '../../cluster/members.ts';
 import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
 import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { evaluatePlugCandidates, listLivePowerFeeds } from '../../hardware/devices.ts';
+import { evaluatePlugCandidates, listLiveFeedsForDevice } from '../../hardware/devices.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
@@ -59,17 +59,17 @@ export const singlePowerFeedWeakness: WeaknessSpec = {
     const arrays = listCriticalDisks(world).flatMap((disk) => world.entities.disk[disk]?.array ?? []);
     const devices = new Set<DeviceId>([...listClusterNodes(world).map(({ device }) => device), ...arrays]);
     return [...devices]
-      .filter((id) => powerInletsOf(world, id).length >= 2 && listLivePowerFeeds(world, id).length < 2)
+      .filter((id) => powerInletsOf(world, id).length >= 2 && listLiveFeedsForDevice(world, id).length < 2)
       .flatMap((id) => world.entities.device[id]?.name ?? []);
   },
   remedy: (world, subject) => {
     const device = findDeviceByName(world, subject);
     // One cable adds at most one feed, so there is no need to try every outlet for a device that has none.
-    if (device === undefined || listLivePowerFeeds(world, device.id).length === 0) return [];
+    if (device === undefined || listLiveFeedsForDevice(world, device.id).length === 0) return [];
     return findCablingFix(
       world,
       powerInletsOf(world, device.id),
-      (next) => listLivePowerFeeds(next, device.id).length >= 2,
+      (next) => listLiveFeedsForDevice(next, device.id).length >= 2,
     );
   },
 };

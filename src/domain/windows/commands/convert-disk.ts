@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { mountAndWriteVolume } from '../shared-volumes.ts';
-import { volumeDisplayName } from '../volumes.ts';
+import { volumeAccessPath } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
@@ -27,7 +27,7 @@ function checkConvertible(world: World, { disk, to }: ConvertDisk): CheckResult 
   const { dynamic = false, gpt = false, volume } = row;
   const notEmptyRejection = rejectIf(volume !== null, 'disk.stillHasVolume', {
     disk,
-    volume: volumeDisplayName(world, row),
+    volume: volumeAccessPath(world, row),
   });
   if (to === 'mbr') return rejectIf(!gpt, 'disk.alreadyMbr', { disk }) ?? notEmptyRejection;
   if (to === 'dynamic') return rejectIf(dynamic, 'disk.alreadyDynamic', { disk });

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { mountAndWriteVolume } from '../shared-volumes.ts';
-import { volumeDisplayName } from '../volumes.ts';
+import { volumeAccessPath } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
@@ -45,7 +45,7 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
     tx.patch('disk', id, { volume: { ...before, fileSystem: 'NTFS' } });
     tx.emit('volume.converted', id, {
       disk,
-      volume: volumeDisplayName(tx.world, getDiskByNumber(tx.world, disk)),
+      volume: volumeAccessPath(tx.world, getDiskByNumber(tx.world, disk)),
     });
     mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, id);
   },

@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { eraseVolumeContents } from '../shared-volumes.ts';
-import { volumeDisplayName } from '../volumes.ts';
+import { volumeAccessPath } from '../volumes.ts';
 import {
   checkDiskManageable,
   checkNotBeingFormatted,
@@ -32,13 +32,13 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
     ]);
     if (!verdict.ok) return verdict;
-    const volume = volumeDisplayName(world, getDiskByNumber(world, disk));
+    const volume = volumeAccessPath(world, getDiskByNumber(world, disk));
     const dataLossWarning = { reason: 'volume.dataLost', params: { disk, volume } } as const;
     return { ...verdict, warnings: [dataLossWarning, ...concurrentAccessWarnings(world, node, disk)] };
   },
   execute(tx, { disk }) {
     const { mountedOn: _mountedOn, ...empty } = getDiskByNumber(tx.world, disk);
-    const volume = volumeDisplayName(tx.world, empty);
+    const volume = volumeAccessPath(tx.world, empty);
     eraseVolumeContents(tx, empty.id);
     tx.put('disk', empty.id, { ...empty, volume: null });
     tx.emit('volume.deleted', empty.id, { disk, volume });

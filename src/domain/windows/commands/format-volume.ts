@@ -8,7 +8,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { eraseVolumeContents, mountAndWriteNewVolume } from '../shared-volumes.ts';
 import { findDiskResource, isDiskVisible } from '../storage.ts';
-import { volumeDisplayName } from '../volumes.ts';
+import { volumeAccessPath } from '../volumes.ts';
 import type { JobOf } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
@@ -59,7 +59,7 @@ function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): rea
   if (volume !== null)
     warnings.push({
       reason: 'disk.alreadyFormatted',
-      params: { disk, volume: volumeDisplayName(world, getDiskByNumber(world, disk)) },
+      params: { disk, volume: volumeAccessPath(world, getDiskByNumber(world, disk)) },
     });
   if (fileSystem !== 'NTFS') warnings.push({ reason: 'volume.notNtfs', params: { disk, fileSystem } }); // L-32
   return warnings;
@@ -140,7 +140,7 @@ export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string |
   tx.patch('disk', disk.id, { volume });
   tx.emit('volume.formatted', disk.id, {
     disk: number,
-    volume: volumeDisplayName(tx.world, tx.get('disk', disk.id)),
+    volume: volumeAccessPath(tx.world, tx.get('disk', disk.id)),
     label,
   });
   mountAndWriteNewVolume(tx, job.node, disk.id);

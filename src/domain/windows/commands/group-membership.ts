@@ -7,11 +7,15 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findAccountByName, listDomainAccounts } from '../accounts.ts';
 import { canReachDomainController } from '../network.ts';
-import { type DomainGroup, domainAdministratorGroups, localAdministratorsGroup } from '../principals.ts';
+import {
+  type DomainAdministratorGroup,
+  domainAdministratorGroups,
+  localAdministratorsGroup,
+} from '../principals.ts';
 import {
   domainAdministratorGroupsOf,
   domainPrincipalExists,
-  isLocalUser,
+  isLocalAccountName,
   localAdministrators,
   normalizePrincipalName,
 } from '../security.ts';
@@ -29,7 +33,7 @@ import { checkLocalAdmin } from './permission-checks.ts';
 
 /** An account and an administrator group: a local group if `node` is set, or otherwise a domain group. */
 export interface GroupMembershipFields extends SourceComputerFields {
-  readonly group: DomainGroup | typeof localAdministratorsGroup;
+  readonly group: DomainAdministratorGroup | typeof localAdministratorsGroup;
   readonly account: string;
   readonly node?: string;
 }
@@ -67,7 +71,7 @@ function validateLocalChange(world: World, command: GroupCommand, node: string, 
     () => checkNodeRunning(world, node),
     () => rejectIf(group !== localAdministratorsGroup, 'group.unknown', { group }),
     () => checkLocalAdmin(world, from, node),
-    () => rejectIf(isAdding && isLocalUser(account), 'account.unknown', { account }),
+    () => rejectIf(isAdding && isLocalAccountName(account), 'account.unknown', { account }),
     () => rejectIf(isAdding && !canReachDomainController(world, row().id), 'directory.unreachable'),
     () => rejectIf(isAdding && !domainPrincipalExists(world, account), 'account.unknown', { account }),
     () =>
@@ -77,11 +81,11 @@ function validateLocalChange(world: World, command: GroupCommand, node: string, 
         account,
         group,
       ),
-    () => rejectIf(!isAdding && isLocalUser(account), 'account.builtIn', { account }),
+    () => rejectIf(!isAdding && isLocalAccountName(account), 'account.builtIn', { account }),
   ]);
 }
 
-function isLastMember(world: World, group: DomainGroup, account: string): boolean {
+function isLastMember(world: World, group: DomainAdministratorGroup, account: string): boolean {
   const groupMembers = listDomainAccounts(world).filter((row) =>
     domainAdministratorGroupsOf(row).includes(group),
   );
@@ -115,7 +119,7 @@ function setLocalMembership(tx: Tx, name: string, account: string, isAdding: boo
   tx.patch('node', node.id, { localAdministrators: isAdding ? [...others, account] : others });
 }
 
-function setDomainMembership(tx: Tx, row: Account, group: DomainGroup, isAdding: boolean): void {
+function setDomainMembership(tx: Tx, row: Account, group: DomainAdministratorGroup, isAdding: boolean): void {
   const others = domainAdministratorGroupsOf(row).filter((other) => other !== group);
   const groups = domainAdministratorGroups.filter(
     (name) => others.includes(name) || (isAdding && name === group),

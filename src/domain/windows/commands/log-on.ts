@@ -7,7 +7,7 @@ import type { World } from '../../core/world.ts';
 import { DEFAULT_ADMIN_PASSWORD, findAccountByName } from '../accounts.ts';
 import { clockSkewErrorParams, exceedsKerberosSkew } from '../clock.ts';
 import { canReachDomainController } from '../network.ts';
-import { localAdministratorName, loggedOnUser, normalizePrincipalName } from '../security.ts';
+import { loggedOnUser, normalizePrincipalName, qualifiedLocalAdminName } from '../security.ts';
 import type { Account, ComputerNode } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 import { checkPasswordPolicy, invalidateServicePassword, updateAccount } from './directory-support.ts';
@@ -26,7 +26,7 @@ export interface LogOn {
 }
 
 const isLocal = (node: ComputerNode, account: string): boolean =>
-  sameName(account, localAdministratorName(node));
+  sameName(account, qualifiedLocalAdminName(node));
 
 /** Whether the computer has cached the user's credentials. Administrator is cached from the initial setup. */
 function hasCachedCredentials({ knownUsers = [] }: ComputerNode, name: string): boolean {
@@ -100,8 +100,8 @@ export const logOn: CommandSpec<LogOn> = {
   execute(tx, { node: name, account: typed, newPassword }) {
     const node = getNodeByName(tx.world, name);
     if (isLocal(node, typed)) {
-      tx.patch('node', node.id, { loggedOn: localAdministratorName(node) });
-      tx.emit('account.loggedOn', node.id, { node: node.name, account: localAdministratorName(node) });
+      tx.patch('node', node.id, { loggedOn: qualifiedLocalAdminName(node) });
+      tx.emit('account.loggedOn', node.id, { node: node.name, account: qualifiedLocalAdminName(node) });
       return;
     }
     const account = assertDefined(findAccountByName(tx.world, normalizePrincipalName(tx.world, typed)));

@@ -1,7 +1,7 @@
 import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import type { DomainGroup } from '../principals.ts';
+import type { DomainAdministratorGroup } from '../principals.ts';
 import { exchangeRoleOf, isInDomainGroup, isLocalAdministrator, loggedOnUser } from '../security.ts';
 import { checkNodeExists, getNodeByName } from './computer-checks.ts';
 
@@ -40,7 +40,7 @@ export function checkLocalAdmin(world: World, from: string | undefined, node: st
 export function checkUserInGroups(
   world: World,
   from: string | undefined,
-  groups: readonly DomainGroup[],
+  groups: readonly DomainAdministratorGroup[],
 ): CheckResult {
   return checkLoggedOnUser(world, from, (user) => {
     const missing = groups.find((group) => !isInDomainGroup(world, user, group));

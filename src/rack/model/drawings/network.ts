@@ -12,12 +12,12 @@ import {
 } from './metal.ts';
 import {
   drawFibreChannelPort,
+  drawLabelAnchor,
   drawLed,
   drawNamePlate,
   drawPowerInlet,
   drawRj45Port,
   drawRj45PortWithLeds,
-  labelAnchor,
 } from './parts.ts';
 import { createDrawing, line, rect, type SvgDrawing } from './svg.ts';
 
@@ -29,7 +29,7 @@ export function drawLanSwitchRear(): SvgDrawing {
   const sockets = Array.from({ length: 16 }, (_, index) => {
     const key = String(index + 1);
     const x = 112 + index * 18.6 + Math.floor(index / 4) * 4;
-    return [labelAnchor(key, x + 8.2, 6.8, 8.8), drawRj45PortWithLeds(key, x, 11, 16.4, 19.6, LANE_1U)];
+    return [drawLabelAnchor(key, x + 8.2, 6.8, 8.8), drawRj45PortWithLeds(key, x, 11, 16.4, 19.6, LANE_1U)];
   });
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLUE_STEEL), [
     ...drawChassis(1),
@@ -37,7 +37,7 @@ export function drawLanSwitchRear(): SvgDrawing {
     drawRecessedPanel(108, 2, 318, 30.5, '#1d3145'),
     ...sockets,
     drawPowerInlet('psu1', 434, 10.5, 24, 20, LANE_1U),
-    labelAnchor('psu1', 446, 5.8, 7.4),
+    drawLabelAnchor('psu1', 446, 5.8, 7.4),
   ]);
 }
 
@@ -48,7 +48,7 @@ export function drawFcSwitchRear(metal: MetalPalette = VIOLET_STEEL, recessColor
     const x = 114 + index * 38 + Math.floor(index / 4) * 6;
     return [
       drawLed(`link-${key}`, x + 4, 7, 2.4),
-      labelAnchor(key, x + 14, 7, 8.8),
+      drawLabelAnchor(key, x + 14, 7, 8.8),
       drawLed(`act-${key}`, x + 24, 7, 2.4),
       drawFibreChannelPort(key, x, 12.5, 28, 18, LANE_1U),
     ];
@@ -59,7 +59,7 @@ export function drawFcSwitchRear(metal: MetalPalette = VIOLET_STEEL, recessColor
     drawRecessedPanel(108, 2, 316, 30.5, recessColor),
     ...sockets,
     drawPowerInlet('psu1', 434, 10.5, 24, 20, LANE_1U),
-    labelAnchor('psu1', 446, 5.8, 7.4),
+    drawLabelAnchor('psu1', 446, 5.8, 7.4),
   ]);
 }
 
@@ -70,7 +70,7 @@ export function drawHubRear(): SvgDrawing {
     const x = 122 + index * 32;
     return [
       drawLed(`link-${key}`, x + 1.5, 7, 2.4),
-      labelAnchor(key, x + 11, 7, 8.8),
+      drawLabelAnchor(key, x + 11, 7, 8.8),
       drawLed(`act-${key}`, x + 20.5, 7, 2.4),
       drawRj45Port(key, x, 12, 22, 18, LANE_1U),
     ];
@@ -82,7 +82,7 @@ export function drawHubRear(): SvgDrawing {
     ...sockets,
     drawVents(392, 8, 34, 24, 'slots'),
     drawPowerInlet('psu1', 434, 10.5, 24, 20, LANE_1U),
-    labelAnchor('psu1', 446, 5.8, 7.4),
+    drawLabelAnchor('psu1', 446, 5.8, 7.4),
   ]);
 }
 

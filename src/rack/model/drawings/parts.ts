@@ -5,7 +5,7 @@ import { circle, formatCoordinate, path, rect, reusableShape, type ShapeTree, sv
  * The strip below the labels in which cables run horizontally. `y` is the position of the first cable, and
  * `room` is the space for more cables below it. Both are in mm.
  */
-export interface CableLane {
+export interface HorizontalCableStrip {
   readonly y: number;
   readonly room: number;
 }
@@ -14,14 +14,14 @@ export interface CableLane {
  * Marks the position of a port. An anchor is an invisible element whose ID prefix gives its type: `port-`,
  * `led-`, `label-` (fixed text), `slot-` (dynamic text) or `hit-` (a clickable area).
  */
-export function portAnchor(
+export function drawPortAnchor(
   key: string,
   kind: string,
   x: number,
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   return rect(x, y, width, height, {
     id: `port-${key}`,
@@ -33,7 +33,7 @@ export function portAnchor(
 }
 
 /** Marks the position of a label. The scene draws the text later, so that it uses the bundled font. */
-export function labelAnchor(key: string, cx: number, cy: number, size: number): ShapeTree {
+export function drawLabelAnchor(key: string, cx: number, cy: number, size: number): ShapeTree {
   return rect(cx - 1, cy - 1, 2, 2, { id: `label-${key}`, 'data-size': size, fill: 'none' });
 }
 
@@ -50,7 +50,7 @@ export function drawLed(key: string, cx: number, cy: number, r = 2.6): ShapeTree
 }
 
 /** Marks an area for dynamic text. */
-export function dynamicTextAnchor(
+export function drawDynamicTextAnchor(
   key: string,
   x: number,
   y: number,
@@ -72,12 +72,12 @@ export function drawRj45Port(
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
   head = 0,
 ): ShapeTree {
   return [
     reusableShape(`rj45-${width}x${height}-${head}`, x, y, () => rj45Shape(width, height, head)),
-    portAnchor(key, 'rj45', x, y, width, height, lane),
+    drawPortAnchor(key, 'rj45', x, y, width, height, lane),
   ];
 }
 
@@ -114,7 +114,7 @@ export function drawRj45PortWithLeds(
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   const head = 4.2;
   return [
@@ -131,11 +131,11 @@ export function drawFibreChannelPort(
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   return [
     reusableShape(`fibre-${width}x${height}`, x, y, () => fibreShape(width, height)),
-    portAnchor(key, 'fc', x, y, width, height, lane),
+    drawPortAnchor(key, 'fc', x, y, width, height, lane),
   ];
 }
 
@@ -164,11 +164,11 @@ export function drawScsiPort(
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   return [
     reusableShape(`scsi-${width}x${height}`, x, y, () => scsiShape(width, height)),
-    portAnchor(key, 'scsi', x, y, width, height, lane),
+    drawPortAnchor(key, 'scsi', x, y, width, height, lane),
   ];
 }
 
@@ -198,11 +198,11 @@ export function drawPowerInlet(
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   return [
     reusableShape(`inlet-${width}x${height}`, x, y, () => inletShape(width, height)),
-    portAnchor(key, 'inlet', x, y, width, height, lane),
+    drawPortAnchor(key, 'inlet', x, y, width, height, lane),
   ];
 }
 
@@ -230,11 +230,11 @@ export function drawPowerOutlet(
   y: number,
   width: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   return [
     reusableShape(`outlet-${width}x${height}`, x, y, () => outletShape(width, height)),
-    portAnchor(key, 'outlet', x, y, width, height, lane),
+    drawPortAnchor(key, 'outlet', x, y, width, height, lane),
   ];
 }
 
@@ -301,19 +301,19 @@ export function drawNamePlate(
     return [
       ...face,
       drawLed('status', x + 8.5, y + height / 2, 3.4),
-      dynamicTextAnchor('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
-      dynamicTextAnchor('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
-      console ? dynamicTextAnchor('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
+      drawDynamicTextAnchor('name', x + 16, y + 1.6, width - (console ? 36 : 19), height * 0.52),
+      drawDynamicTextAnchor('status', x + 16, y + height * 0.53, width - 19, height * 0.43),
+      console ? drawDynamicTextAnchor('screen', x + width - 19, y + 3.4, 16, 10.5) : [],
       hitBox,
     ];
   }
   const statusY = console ? y + height - 22 : y + height * 0.7;
   return [
     ...face,
-    dynamicTextAnchor('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
+    drawDynamicTextAnchor('name', x + 5, y + 2.5, width - 10, statusY - y - 9.5),
     drawLed('status', x + 9.5, statusY, 3.4),
-    dynamicTextAnchor('status', x + 17, statusY - 7.5, width - 20, 15),
-    console ? dynamicTextAnchor('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
+    drawDynamicTextAnchor('status', x + 17, statusY - 7.5, width - 20, 15),
+    console ? drawDynamicTextAnchor('screen', x + width - 38, y + height - 14, 34, 11.5) : [],
     hitBox,
   ];
 }
@@ -324,13 +324,13 @@ export function drawPowerSupply(
   x: number,
   y: number,
   height: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
 ): ShapeTree {
   const middle = y + height * 0.46;
   const isLow = height < 40;
   return [
     drawRaisedPanel(x, y, 70, height),
-    isLow ? labelAnchor(key, x + 17, y + 6.2, 8) : labelAnchor(key, x + 55, y + 8.8, 10),
+    isLow ? drawLabelAnchor(key, x + 17, y + 6.2, 8) : drawLabelAnchor(key, x + 55, y + 8.8, 10),
     framedFan(
       x + 19 + (isLow ? 0 : 4),
       middle + (isLow ? 5.5 : 2),

@@ -9,19 +9,19 @@ import {
   RACK_UNIT_MM,
 } from './metal.ts';
 import {
-  type CableLane,
   drawFibreChannelPort,
+  drawLabelAnchor,
   drawLed,
   drawNamePlate,
   drawPowerSupply,
   drawRj45Port,
   drawScsiPort,
-  labelAnchor,
+  type HorizontalCableStrip,
 } from './parts.ts';
 import { circle, createDrawing, line, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
-const LANE: CableLane = { y: 69.5, room: 13 };
+const LANE: HorizontalCableStrip = { y: 69.5, room: 13 };
 const SLOT = { x: 222, pitch: 51, width: 48, y: 8, height: 56 } as const;
 
 export const PCI_SLOT_COUNT = 3;
@@ -56,7 +56,7 @@ function slotContents(key: string, x: number): ShapeTree {
 
 function networkSocket(key: string, x: number, width: number): readonly ShapeTree[] {
   return [
-    labelAnchor(key, x + width / 2, 15.6, 10.4),
+    drawLabelAnchor(key, x + width / 2, 15.6, 10.4),
     drawLed(`link-${key}`, x + 5.5, 26.6, 2.9),
     drawLed(`act-${key}`, x + 22.5, 26.6, 2.9),
     drawRj45Port(key, x, 33, width, 24, LANE),
@@ -65,7 +65,7 @@ function networkSocket(key: string, x: number, width: number): readonly ShapeTre
 
 function scsiCard(key: string, x: number): ShapeTree {
   return [
-    labelAnchor(key, x + 22, 15.6, 7),
+    drawLabelAnchor(key, x + 22, 15.6, 7),
     drawLed(`link-${key}`, x + 24, 26.6, 2.9),
     drawScsiPort(key, x + 3, 34, 42, 17, LANE),
   ];
@@ -73,7 +73,7 @@ function scsiCard(key: string, x: number): ShapeTree {
 
 function fibreCard(key: string, x: number): ShapeTree {
   return [
-    labelAnchor(key, x + 22, 15.6, 10.4),
+    drawLabelAnchor(key, x + 22, 15.6, 10.4),
     drawLed(`link-${key}`, x + 16, 26.6, 2.9),
     drawLed(`act-${key}`, x + 32, 26.6, 2.9),
     drawFibreChannelPort(key, x + 10, 34, 28, 19, LANE),

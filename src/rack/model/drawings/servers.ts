@@ -9,17 +9,17 @@ import {
   RACK_UNIT_MM,
 } from './metal.ts';
 import {
-  type CableLane,
+  drawDynamicTextAnchor,
   drawFibreChannelPort,
+  drawLabelAnchor,
   drawLed,
   drawNamePlate,
   drawPowerSupply,
   drawRj45Port,
   drawRj45PortWithLeds,
   drawScsiPort,
-  dynamicTextAnchor,
+  type HorizontalCableStrip,
   hitArea,
-  labelAnchor,
 } from './parts.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
@@ -39,7 +39,7 @@ export function drawServerRear(storage: 'fc' | 'scsi'): SvgDrawing {
         ]
       : [
           drawRaisedPanel(290, 8, 80, 56),
-          labelAnchor('scsi1', 330, 16, 10),
+          drawLabelAnchor('scsi1', 330, 16, 10),
           drawLed('link-scsi1', 330, 26),
           drawScsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
         ];
@@ -112,21 +112,21 @@ export function drawSmallServerFront(): SvgDrawing {
 
 function adapter(key: string, x: number): readonly ShapeTree[] {
   return [
-    labelAnchor(key, x + 14, 15.6, 10.4),
+    drawLabelAnchor(key, x + 14, 15.6, 10.4),
     drawLed(`link-${key}`, x + 5.5, 26.6, 2.9),
     drawLed(`act-${key}`, x + 22.5, 26.6, 2.9),
     drawRj45Port(key, x, 33, 28, 24, LANE_2U),
   ];
 }
 
-function smallAdapter(key: string, x: number, lane: CableLane): readonly ShapeTree[] {
-  return [labelAnchor(key, x + 14, 6.8, 9.2), drawRj45PortWithLeds(key, x + 2, 11, 24, 20, lane)];
+function smallAdapter(key: string, x: number, lane: HorizontalCableStrip): readonly ShapeTree[] {
+  return [drawLabelAnchor(key, x + 14, 6.8, 9.2), drawRj45PortWithLeds(key, x + 2, 11, 24, 20, lane)];
 }
 
 function card(x: number, key: string): ShapeTree {
   return [
     drawRaisedPanel(x, 8, 42, 56),
-    labelAnchor(key, x + 21, 15.6, 10.4),
+    drawLabelAnchor(key, x + 21, 15.6, 10.4),
     drawLed(`link-${key}`, x + 13, 26.6, 2.9),
     drawLed(`act-${key}`, x + 29, 26.6, 2.9),
     drawVents(x + 8, 56.5, 26, 4.6),
@@ -199,7 +199,7 @@ function powerButton(cx: number, cy: number, r = 11): ShapeTree {
         'stroke-linecap': 'round',
       },
     ),
-    dynamicTextAnchor('power', cx - r, cy - r, 2 * r, 2 * r),
+    drawDynamicTextAnchor('power', cx - r, cy - r, 2 * r, 2 * r),
     hitArea('power', cx - r - 2, cy - r - 2, 2 * r + 4, 2 * r + 4),
   ];
 }

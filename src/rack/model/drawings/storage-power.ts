@@ -10,17 +10,17 @@ import {
   RACK_UNIT_MM,
 } from './metal.ts';
 import {
-  type CableLane,
+  drawDynamicTextAnchor,
   drawFibreChannelPort,
+  drawLabelAnchor,
   drawLed,
   drawNamePlate,
   drawPowerOutlet,
   drawPowerSupply,
   drawRj45Port,
   drawScsiPort,
-  dynamicTextAnchor,
+  type HorizontalCableStrip,
   hitArea,
-  labelAnchor,
 } from './parts.ts';
 import { circle, createDrawing, line, path, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
@@ -59,7 +59,7 @@ export function drawStorageArrayFront(): SvgDrawing {
       drawVents(x + 8, y + 20, 31, 14),
       rect(x + 9, y + 37, 29, 3.6, { rx: 1.6, fill: '#4c5963' }),
       drawLed(key, x + 8, y + 9, 2.4),
-      dynamicTextAnchor(key, x + 13, y + 3.5, 31, 11),
+      drawDynamicTextAnchor(key, x + 13, y + 3.5, 31, 11),
     ];
   });
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 3 - 1, getCommonSvgDefs(GRAPHITE), [
@@ -84,18 +84,18 @@ function controller(
   key: 'a' | 'b',
   x: number,
   y: number,
-  lane: CableLane,
+  lane: HorizontalCableStrip,
   storage: ArrayPorts,
 ): readonly ShapeTree[] {
   const sockets = {
     fc: () => [port(`${key}0`, x + 108, y, lane), port(`${key}1`, x + 158, y, lane)],
     scsi: () => [
-      labelAnchor(`${key}0`, x + 133, y + 8, 10),
+      drawLabelAnchor(`${key}0`, x + 133, y + 8, 10),
       drawLed(`link-${key}0`, x + 133, y + 17, 2.3),
       drawScsiPort(`${key}0`, x + 103, y + 23, 60, 18, lane),
     ],
     iscsi: () => [
-      labelAnchor(`${key}0`, x + 133, y + 8, 10),
+      drawLabelAnchor(`${key}0`, x + 133, y + 8, 10),
       drawLed(`link-${key}0`, x + 121, y + 17, 2.3),
       drawLed(`act-${key}0`, x + 145, y + 17, 2.3),
       drawRj45Port(`${key}0`, x + 121, y + 22, 24, 20, lane),
@@ -112,9 +112,9 @@ function controller(
   ];
 }
 
-function port(key: string, x: number, y: number, lane: CableLane): ShapeTree {
+function port(key: string, x: number, y: number, lane: HorizontalCableStrip): ShapeTree {
   return [
-    labelAnchor(key, x + 16, y + 8, 10),
+    drawLabelAnchor(key, x + 16, y + 8, 10),
     drawLed(`link-${key}`, x + 5, y + 16.6, 2.7),
     drawLed(`act-${key}`, x + 27, y + 16.6, 2.7),
     drawFibreChannelPort(key, x, y + 23, 32, 20, lane),
@@ -126,7 +126,7 @@ export function drawUpsRear(): SvgDrawing {
   const outlets = Array.from({ length: 6 }, (_, index) => {
     const x = 150 + index * 37;
     return [
-      labelAnchor(`out${index + 1}`, x + 14.5, 15, 10.4),
+      drawLabelAnchor(`out${index + 1}`, x + 14.5, 15, 10.4),
       drawPowerOutlet(`out${index + 1}`, x, 26, 29, 28, LANE_2U),
     ];
   });
@@ -157,7 +157,7 @@ export function drawPowerStripRear(): SvgDrawing {
   const outlets = Array.from({ length: 8 }, (_, index) => {
     const x = 116 + index * 38 + Math.floor(index / 4) * 10;
     return [
-      labelAnchor(`out${index + 1}`, x + 13, 6.4, 8.6),
+      drawLabelAnchor(`out${index + 1}`, x + 13, 6.4, 8.6),
       drawPowerOutlet(`out${index + 1}`, x, 11.4, 26, 20, LANE_1U),
     ];
   });
@@ -202,7 +202,7 @@ function lcd(x: number, y: number, width: number, height: number): ShapeTree {
     }),
     rect(x, y, width, height, { rx: 1.5, fill: '#0a2115' }),
     rect(x, y, width, height * 0.4, { rx: 1.5, fill: '#ffffff', 'fill-opacity': 0.04 }),
-    dynamicTextAnchor('lcd', x + 4, y + 2, width - 8, height - 4),
+    drawDynamicTextAnchor('lcd', x + 4, y + 2, width - 8, height - 4),
   ];
 }
 

@@ -1,7 +1,7 @@
 /**
  * The schema of release 8a3d0fce. Its databases are unversioned and already have some or all of these tables.
  */
-export const baseline: readonly string[] = [
+export const baselineMigration: readonly string[] = [
   `create table if not exists levels (hash text primary key, body text not null)`,
   `create table if not exists classes (id text primary key, pin text not null unique, created bigint not null,
     settings text not null, orders integer not null)`,

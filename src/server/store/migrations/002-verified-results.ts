@@ -1,4 +1,4 @@
-export const verifiedResults: readonly string[] = [
+export const verifiedResultsMigration: readonly string[] = [
   // The verified result of a class attempt that has ended. Rows are never updated.
   `create table attempt_results (seat text not null, attempt integer not null, class text not null,
     body text not null, primary key (seat, attempt))`,

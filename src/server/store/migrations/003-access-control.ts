@@ -1,4 +1,4 @@
-export const accessControl: readonly string[] = [
+export const accessControlMigration: readonly string[] = [
   'create table instructor_sessions (token text primary key, expires bigint not null)',
   'alter table classes add column locked integer not null default 0',
   // Completes exam joins that the baseline release left half-written after a crash.

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { minutes } from '#kernel';
-import { initialShellState, interpretCommandLine } from '#prompt';
+import { initialShellState, planCommandLine } from '#prompt';
 import {
   buildBackupCommand,
   defaultDestination,
@@ -10,10 +10,10 @@ import { groupByStartMenuFolder } from '../../../../src/consoles/desktop/desktop
 import {
   getKeyPressResult,
   initialSetupState,
-  isSelectionMissing,
   keysByPage,
   listAsrBackupSets,
   listAsrSetsWithFloppy,
+  needsMediaSelection,
   type SetupState,
 } from '../../../../src/consoles/text-mode-setup/setup-pages.ts';
 import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
@@ -23,9 +23,9 @@ describe('Backup', () => {
   it('opens from Accessories > System Tools and from the command prompt (A-4)', () => {
     expect(groupByStartMenuFolder(['backup']).map(({ folder }) => folder)).toEqual(['systemTools']);
     const run = createRunAfterExchangeSetup();
-    expect(interpretCommandLine(run.world, initialShellState('NODE1'), 'ntbackup').effect).toBe('openBackup');
+    expect(planCommandLine(run.world, initialShellState('NODE1'), 'ntbackup').effect).toBe('openBackup');
     expect(
-      interpretCommandLine(run.world, initialShellState('NODE1'), 'ntbackup backup c:').outcome([], run.world)
+      planCommandLine(run.world, initialShellState('NODE1'), 'ntbackup backup c:').outcome([], run.world)
         .exitCode,
     ).toBe(87);
   });
@@ -67,8 +67,8 @@ describe('text-mode Setup', () => {
     expect(getKeyPressResult(initialSetupState, 'enter')).toEqual(at('welcome'));
     expect(getKeyPressResult(at('welcome'), 'f2')).toEqual(at('floppy'));
     expect(getKeyPressResult(at('floppy'), 'enter')).toBeNull();
-    expect(isSelectionMissing(at('floppy'))).toBe(true);
-    expect(isSelectionMissing(at('floppy', { floppy: 1 }))).toBe(false);
+    expect(needsMediaSelection(at('floppy'))).toBe(true);
+    expect(needsMediaSelection(at('floppy', { floppy: 1 }))).toBe(false);
     expect(getKeyPressResult(at('floppy', { floppy: 1 }), 'enter')).toEqual(at('media', { floppy: 1 }));
     expect(getKeyPressResult(at('media', { floppy: 1 }), 'enter')).toBeNull();
     expect(getKeyPressResult(at('media', { floppy: 1, media: 1 }), 'enter')).toBe('begin');

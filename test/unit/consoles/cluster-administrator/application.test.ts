@@ -3,12 +3,12 @@ import type { World } from '#domain';
 import {
   type ApplicationWizardFields,
   type ApplicationWizardPageId,
-  buildGroupDraftPatch,
   getSelectedGroupDraft,
   getVirtualServerResourceNames,
   initialApplicationWizardState,
   listApplicationDependencyOptions,
   listApplicationWizardPages,
+  patchSelectedGroupDraft,
   withMatchingNetwork,
 } from '../../../../src/consoles/cluster-administrator/model/application.ts';
 import {
@@ -26,7 +26,7 @@ const { world } = createBareClusterRun();
 const initialFields = initialApplicationWizardState(world, '').fields;
 const named = (name: string, fields = initialFields) => ({
   ...fields,
-  ...buildGroupDraftPatch(fields, { name }),
+  ...patchSelectedGroupDraft(fields, { name }),
 });
 /** Valid input for creating a virtual server with a Generic Service resource. */
 const filled: ApplicationWizardFields = {
@@ -120,7 +120,7 @@ describe('Cluster Application wizard (U-25)', () => {
     ['advanced', 'parameter.missing', { network: '' }],
     ['advanced', 'name.empty', { ip: { ...initialFields.ip, resource: ' ' } }],
     ['advanced', 'name.taken', { name: { ...initialFields.name, resource: 'Cluster Name' } }],
-    ['advanced', 'number.outOfRange', { ...buildGroupDraftPatch(filled, { failoverPeriodHours: 2000 }) }],
+    ['advanced', 'number.outOfRange', { ...patchSelectedGroupDraft(filled, { failoverPeriodHours: 2000 }) }],
     [
       'application',
       'application.nothingToDo',
@@ -164,11 +164,11 @@ describe('Cluster Application wizard (U-25)', () => {
   it("retains each group's settings when the selected group changes", () => {
     const typed = reduceWizard(initialApplicationWizardState(world, ''), {
       type: 'change',
-      fields: buildGroupDraftPatch(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
+      fields: patchSelectedGroupDraft(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
     });
     const other = { ...typed.fields, groupChoice: 'existing', existingGroup: 'Disk Group 1' } as const;
     expect(getSelectedGroupDraft(other)).toMatchObject({ name: 'Disk Group 1', failoverThreshold: 10 });
-    const renamed = { ...other, ...buildGroupDraftPatch(other, { name: 'POST' }) };
+    const renamed = { ...other, ...patchSelectedGroupDraft(other, { name: 'POST' }) };
     expect(getSelectedGroupDraft({ ...renamed, groupChoice: 'new' })).toMatchObject({
       name: 'PRINT',
       failoverThreshold: 2,
@@ -211,7 +211,7 @@ describe('Cluster Application wizard (U-25)', () => {
   it('builds a single command that includes only the changed group settings', () => {
     const changed = {
       ...filled,
-      ...buildGroupDraftPatch(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
+      ...patchSelectedGroupDraft(filled, { failback: { kind: 'immediate' }, preferredOwners: ['NODE1'] }),
     };
     expect(buildConfigureApplicationCommand(filled).virtualServer?.policy).toEqual({});
     const command = buildConfigureApplicationCommand(changed);

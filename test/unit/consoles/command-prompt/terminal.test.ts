@@ -13,8 +13,8 @@ import {
   createTerminal,
   interruptWait,
   isWaitOver,
-  type PromptSession,
   runTerminalLines,
+  type SubmittableSession,
 } from '../../../../src/consoles/command-prompt/terminal.ts';
 import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -23,7 +23,7 @@ import { createClusterRun } from '../../../support/build-cluster.ts';
 function createPromptFixture() {
   const run = createClusterRun();
   const submitted: Command[] = [];
-  const session: PromptSession = {
+  const session: SubmittableSession = {
     frame: () => ({ world: run.world, events: [], jump: false }),
     submit: (command) => {
       submitted.push(command);

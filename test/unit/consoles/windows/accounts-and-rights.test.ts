@@ -19,7 +19,7 @@ import {
 } from '../../../../src/consoles/shared/principals.ts';
 import {
   buildDelegationCommands,
-  withDelegation,
+  withExchangeDelegation,
   withoutDelegation,
 } from '../../../../src/consoles/users-and-computers/delegation.ts';
 import {
@@ -131,7 +131,11 @@ describe('Exchange Administration Delegation Wizard', () => {
   const start = [{ account: 'Administrator', role: 'fullAdministrator' }] as const;
 
   it('changes, adds and removes entries, and sends a command for each change', () => {
-    const list = withDelegation(withDelegation(start, 'clussvc', 'viewOnly'), 'CLUSSVC', 'administrator');
+    const list = withExchangeDelegation(
+      withExchangeDelegation(start, 'clussvc', 'viewOnly'),
+      'CLUSSVC',
+      'administrator',
+    );
     expect(list).toHaveLength(2);
     expect(buildDelegationCommands(start, list)).toEqual([
       { type: 'delegateExchange', account: 'CLUSSVC', role: 'administrator' },
@@ -141,7 +145,11 @@ describe('Exchange Administration Delegation Wizard', () => {
   });
 
   it('adds the new Full Administrator before removing the old one', () => {
-    const list = withDelegation(withoutDelegation(start, 'Administrator'), 'clussvc', 'fullAdministrator');
+    const list = withExchangeDelegation(
+      withoutDelegation(start, 'Administrator'),
+      'clussvc',
+      'fullAdministrator',
+    );
     const changes = buildDelegationCommands(start, list);
     expect(changes.map((command) => 'role' in command && command.role)).toEqual([
       'fullAdministrator',
@@ -149,8 +157,8 @@ describe('Exchange Administration Delegation Wizard', () => {
     ]);
     executeAll(changes);
     expect(run.world.directory.exchangeDelegations).toEqual(list);
-    const lower = withDelegation(
-      withDelegation(list, 'clussvc', 'viewOnly'),
+    const lower = withExchangeDelegation(
+      withExchangeDelegation(list, 'clussvc', 'viewOnly'),
       'Administrator',
       'fullAdministrator',
     );

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { DEFAULT_ADMIN_PASSWORD } from '#domain';
 import { getInitialWorld } from '#session';
-import { getEventSortKey } from '../../../../src/consoles/event-viewer/event-columns.ts';
+import { getEventTimeSortKey } from '../../../../src/consoles/event-viewer/event-columns.ts';
 import { findAdjacentEvent, readEventLog } from '../../../../src/consoles/event-viewer/event-rows.ts';
 import { formatDate } from '../../../../src/consoles/shared/calendar.ts';
 import { getBuiltInLevel } from '../../../levels/support.ts';
@@ -27,7 +27,7 @@ describe('Event Viewer', () => {
       'System',
     );
     expect(events.some(({ type }) => type === 'routine')).toBe(true);
-    expect(events.toSorted((a, b) => getEventSortKey(b) - getEventSortKey(a))).toEqual(events);
+    expect(events.toSorted((a, b) => getEventTimeSortKey(b) - getEventTimeSortKey(a))).toEqual(events);
   });
 
   it('records logons and logoffs in the Security log', () => {

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from 'vitest';
 import {
+  activeClusterName,
   type Command,
   canModifyDisk,
-  clusterNetworkName,
   countAllAffectedUsers,
   findNodeByName,
   findResourceByName,
@@ -109,7 +109,7 @@ describe('evicting the last node (N-32)', () => {
 });
 
 describe('renaming the cluster (R-28)', () => {
-  const nameOf = (run: EngineHarness) => clusterNetworkName(run.world);
+  const nameOf = (run: EngineHarness) => activeClusterName(run.world);
   const restart = (run: EngineHarness) => {
     run.do({ type: 'offlineResource', resource: 'Cluster Name' });
     run.wait(seconds(10));

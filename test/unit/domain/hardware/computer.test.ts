@@ -3,7 +3,7 @@ import {
   advanceWorldTo,
   computerState,
   type DomainEventType,
-  deviceStatus,
+  deviceOperatingStatus,
   executeCommand,
   runningJobs,
   type World,
@@ -45,7 +45,7 @@ describe('a server', () => {
     for (const command of wiringCommands) run.do(command);
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     expect(state(run.world)).toBe('starting');
-    expect(deviceStatus(run.world, 'dev:NODE1')).toBe('starting');
+    expect(deviceOperatingStatus(run.world, 'dev:NODE1')).toBe('starting');
     expect(run.try({ type: 'pressPowerButton', device: 'NODE1' })).toMatchObject({
       reason: 'node.notRunning',
     });
@@ -65,7 +65,7 @@ describe('a server', () => {
     expect(state(run.world)).toBe('shuttingDown');
     run.wait(run.world.timing.shutdownMs);
     expect(state(run.world)).toBe('off');
-    expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
+    expect(deviceOperatingStatus(run.world, 'dev:NODE1')).toBe('off');
     expect(eventsOfType(run, 'computer.shutDown')).toHaveLength(1);
     expect(eventsOfType(run, 'computer.died')).toHaveLength(0);
   });
@@ -76,11 +76,11 @@ describe('a server', () => {
     expect(state(run.world)).toBe('running');
     run.do({ type: 'disconnectCable', port: 'NODE1/psu2' });
     expect(state(run.world)).toBe('off');
-    expect(deviceStatus(run.world, 'dev:NODE1')).toBe('noPower');
+    expect(deviceOperatingStatus(run.world, 'dev:NODE1')).toBe('noPower');
     expect(eventsOfType(run, 'computer.died')).toHaveLength(1);
     run.do({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out3' });
     run.wait(600_000);
-    expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
+    expect(deviceOperatingStatus(run.world, 'dev:NODE1')).toBe('off');
     run.do({ type: 'pressPowerButton', device: 'NODE1' });
     run.wait(run.world.timing.bootMs);
     expect(eventsOfType(run, 'computer.started').at(-1)?.data).toEqual({
@@ -92,7 +92,7 @@ describe('a server', () => {
   it('stays hung until the power button is held', () => {
     const run = room();
     hang(run);
-    expect(deviceStatus(run.world, 'dev:NODE1')).toBe('hung');
+    expect(deviceOperatingStatus(run.world, 'dev:NODE1')).toBe('hung');
     expect(run.try({ type: 'pressPowerButton', device: 'NODE1' })).toMatchObject({
       reason: 'device.hung',
     });

@@ -3,7 +3,7 @@ import {
   type Command,
   diskUnreachableReason,
   isDiskVisible,
-  listMissingHardware,
+  listMissingClusterHardware,
   type PortId,
   storagePathCount,
   type World,
@@ -135,7 +135,7 @@ describe('an iSCSI array (T-18)', () => {
   it('removes the need for a storage adapter in a server', () => {
     const run = lan();
     run.do({ type: 'placeDevice', model: 'server-2u-pci', name: 'NEW', rack: 'A', unit: 21 });
-    expect(listMissingHardware(run.world)).toEqual([{ part: 'networkAdapter', device: 'NEW' }]);
+    expect(listMissingClusterHardware(run.world)).toEqual([{ part: 'networkAdapter', device: 'NEW' }]);
   });
 
   it("is dropped from the initiator's targets when it is removed from the rack", () => {

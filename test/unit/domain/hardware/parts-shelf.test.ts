@@ -3,7 +3,7 @@ import {
   type Command,
   findNodeByName,
   listFreeRackPositions,
-  listMissingHardware,
+  listMissingClusterHardware,
   nicsOf,
   type PortId,
   rows,
@@ -157,16 +157,16 @@ describe('missing cluster hardware', () => {
       devices: setup.devices.filter(({ name }) => name !== 'ARRAY1'),
       disks: [],
     });
-    expect(listMissingHardware(run.world)).toEqual([{ part: 'array', device: '' }]);
+    expect(listMissingClusterHardware(run.world)).toEqual([{ part: 'array', device: '' }]);
     run.do(place('server-2u-pci', 'NEW'));
     run.do(place('storage-array-scsi', 'STORE', 20));
-    expect(listMissingHardware(run.world)).toEqual([
+    expect(listMissingClusterHardware(run.world)).toEqual([
       { part: 'networkAdapter', device: 'NEW' },
       { part: 'storageAdapter', device: 'NEW' },
     ]);
     run.do(installCard(1, 'network'));
     run.do(installCard(2, 'scsi'));
-    expect(listMissingHardware(run.world)).toEqual([]);
+    expect(listMissingClusterHardware(run.world)).toEqual([]);
   });
 });
 

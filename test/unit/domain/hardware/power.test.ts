@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   type DeviceId,
-  deviceStatus,
+  deviceOperatingStatus,
   hasPower,
   isDeviceOn,
-  listLivePowerFeeds,
+  listLiveFeedsForDevice,
   type PortId,
   portLinkState,
   type World,
@@ -25,19 +25,19 @@ describe('power', () => {
     expect(isDeviceOn(world, 'dev:DC1')).toBe(true);
     expect(hasPower(world, 'dev:PDU-A')).toBe(true);
     expect(hasPower(world, 'dev:NODE1')).toBe(false);
-    expect(deviceStatus(world, 'dev:NODE1')).toBe('noPower');
+    expect(deviceOperatingStatus(world, 'dev:NODE1')).toBe('noPower');
   });
 
   it('counts each live feed once', () => {
     const run = new EngineHarness(twoNodeRoom());
     run.do(power('NODE1/psu1', 'PDU-A/out2'));
-    expect(listLivePowerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
+    expect(listLiveFeedsForDevice(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
     run.do(power('NODE1/psu2', 'PDU-A/out3'));
-    expect(listLivePowerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
+    expect(listLiveFeedsForDevice(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A']);
     run.do({ type: 'disconnectCable', port: 'NODE1/psu2' });
     run.do(power('UPS-A/out3', 'NODE1/psu2'));
-    expect(listLivePowerFeeds(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A', 'dev:UPS-A']);
-    expect(deviceStatus(run.world, 'dev:NODE1')).toBe('off');
+    expect(listLiveFeedsForDevice(run.world, 'dev:NODE1')).toEqual(['dev:PDU-A', 'dev:UPS-A']);
+    expect(deviceOperatingStatus(run.world, 'dev:NODE1')).toBe('off');
   });
 
   it('shows connected ports as live and is cut off by a failed power strip', () => {
@@ -49,7 +49,7 @@ describe('power', () => {
     expect(hasPower(broken, 'dev:NODE1')).toBe(false);
     expect(hasPower(broken, 'dev:LAN-SW1')).toBe(false);
     expect(portLinkState(broken, 'NODE1/psu1')).toBe('down');
-    expect(deviceStatus(broken, 'dev:PDU-A')).toBe('broken');
+    expect(deviceOperatingStatus(broken, 'dev:PDU-A')).toBe('broken');
   });
 
   it('passes through daisy-chained strips, but not through a loop that has no feed', () => {
@@ -84,13 +84,13 @@ describe('the power button', () => {
     const run = new EngineHarness(twoNodeRoom());
     run.do(power('ARRAY1/psu1', 'PDU-A/out2'));
     run.do({ type: 'pressPowerButton', device: 'ARRAY1' });
-    expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('on');
+    expect(deviceOperatingStatus(run.world, 'dev:ARRAY1')).toBe('on');
     run.do({ type: 'disconnectCable', port: 'ARRAY1/psu1' });
-    expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('noPower');
+    expect(deviceOperatingStatus(run.world, 'dev:ARRAY1')).toBe('noPower');
     run.do(power('ARRAY1/psu1', 'PDU-A/out2'));
-    expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('on');
+    expect(deviceOperatingStatus(run.world, 'dev:ARRAY1')).toBe('on');
     run.do({ type: 'pressPowerButton', device: 'ARRAY1' });
-    expect(deviceStatus(run.world, 'dev:ARRAY1')).toBe('off');
+    expect(deviceOperatingStatus(run.world, 'dev:ARRAY1')).toBe('off');
     const eventTypes = run.world.events
       .filter((event) => event.type.startsWith('device.'))
       .map((event) => event.type);

@@ -19,7 +19,7 @@ const formatProgress = (session: Session, need: StepCondition): string => {
   return `${done} of ${wanted}`;
 };
 const completedParts = (session: Session, need: StepCondition): readonly string[] =>
-  progress(session, need).parts.flatMap(({ name, isThere }) => (isThere ? [name] : []));
+  progress(session, need).parts.flatMap(({ name, isSatisfied }) => (isSatisfied ? [name] : []));
 
 function submitAndWait(session: Session, ...commands: readonly Command[]): void {
   for (const command of commands) expect(session.submit(command, 'script')).toMatchObject({ ok: true });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, computerState, deviceStatus, findNodeByName, nodeState, rows } from '#domain';
+import { type Command, computerState, deviceOperatingStatus, findNodeByName, nodeState, rows } from '#domain';
 import { minutes } from '#kernel';
 import { buildRackViewModel } from '#rack/model';
 import { createRunAfterExchangeSetup } from '../../../support/after-exchange-setup.ts';
@@ -116,7 +116,7 @@ describe('a system disk failure', () => {
     });
     run.do({ type: 'holdPowerButton', device: 'NODE2' });
     run.do({ type: 'pressPowerButton', device: 'NODE2' });
-    expect(deviceStatus(run.world, getNode2(run).device)).toBe('noSystem');
+    expect(deviceOperatingStatus(run.world, getNode2(run).device)).toBe('noSystem');
     expect(ledState(run)).toBe('fault');
     expect(run.try({ type: 'reinstallWindows', node: 'NODE2' })).toMatchObject({
       reason: 'restore.diskDead',
@@ -136,7 +136,7 @@ describe('Automated System Recovery', () => {
     const run = withReplacedDisk(true);
     run.do({ type: 'restoreNode', node: 'NODE2', floppy: 1, media: 1 });
     run.wait(minutes(44));
-    expect(deviceStatus(run.world, getNode2(run).device)).toBe('setup');
+    expect(deviceOperatingStatus(run.world, getNode2(run).device)).toBe('setup');
     expect(ledState(run)).toBe('activity');
     const elapsed = run.waitUntil((world) => nodeState(world, getNode2(run).id) === 'Up', minutes(5));
     expect(elapsed).toBeGreaterThan(minutes(1));

@@ -6,7 +6,7 @@ import {
   findResourceByName,
   resourceState,
   validateCommand,
-  volumeDisplayName,
+  volumeAccessPath,
 } from '#domain';
 import { minutes } from '#kernel';
 import {
@@ -61,7 +61,7 @@ describe('removing a drive letter (L-14)', () => {
     run.do(remove());
     expect(dataDisk(run)?.volume).toMatchObject({ letter: '', fileSystem: 'NTFS', label: 'Data' });
     const disk = dataDisk(run);
-    expect(disk === undefined ? null : volumeDisplayName(run.world, disk)).toBe('');
+    expect(disk === undefined ? null : volumeAccessPath(run.world, disk)).toBe('');
     expect(reasonOf(run, remove())).toBe('letter.none');
     expect(reasonOf(run, { type: 'changeDriveLetter', node: 'NODE1', disk: 1, letter: 'S' })).toBeNull();
     run.do(letter('T'));

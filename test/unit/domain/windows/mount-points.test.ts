@@ -5,7 +5,7 @@ import {
   findResourceByName,
   listWindowsEvents,
   resourceState,
-  volumeDisplayName,
+  volumeAccessPath,
   type WorldSetup,
 } from '#domain';
 import { minutes } from '#kernel';
@@ -72,7 +72,7 @@ describe('a volume mount point (L-14)', () => {
     run.do(format('S:\\Logs'));
     run.wait(minutes(1));
     expect(getDisk3(run).volume).toMatchObject({ letter: '', mountedAt: { disk: 'disk:2', folder: 'Logs' } });
-    expect(volumeDisplayName(run.world, getDisk3(run))).toBe('S:\\Logs');
+    expect(volumeAccessPath(run.world, getDisk3(run))).toBe('S:\\Logs');
   });
 
   it('requires an unused folder on another shared NTFS volume', () => {
@@ -102,7 +102,7 @@ describe('a volume mount point (L-14)', () => {
     run.do({ type: 'deleteVolume', node: 'NODE1', disk: 2 });
     expect(getDisk3(run).volume).not.toHaveProperty('mountedAt');
     run.do({ type: 'changeDriveLetter', ...target, letter: 'T' });
-    expect(volumeDisplayName(run.world, getDisk3(run))).toBe('T:');
+    expect(volumeAccessPath(run.world, getDisk3(run))).toBe('T:');
   });
 });
 

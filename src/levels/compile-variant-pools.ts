@@ -9,7 +9,7 @@ import { durationToMs } from './units.ts';
 type Fault = LevelFile['faults'][number];
 
 /** Compiles the pools from which the seed selects variants. Returns null if the level has none. */
-export function compileVariants(
+export function compileVariantPools(
   { twists }: LevelFile,
   errors: LevelErrorCollector,
 ): readonly VariantPool[] | null {

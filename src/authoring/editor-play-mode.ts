@@ -18,9 +18,9 @@ import type { ParsedLevel } from './level-files.ts';
  * The level editor's play modes: `build` installs and cables hardware, `start` records the setup steps, and
  * `solve` records the solution.
  */
-export const authoringModes = ['build', 'start', 'solve'] as const;
+export const editorPlayModes = ['build', 'start', 'solve'] as const;
 
-export type AuthoringMode = (typeof authoringModes)[number];
+export type EditorPlayMode = (typeof editorPlayModes)[number];
 
 /** Minimum rack height in build mode. */
 const MIN_RACK_UNITS = 24;
@@ -49,8 +49,8 @@ const endless = {
  * Compiles an unfinished level so that its author can play it in the given mode. `text` supplies the
  * briefing.
  */
-export function compileForAuthoringMode(
-  mode: AuthoringMode,
+export function compileForEditorPlayMode(
+  mode: EditorPlayMode,
   { sources, locate, problems }: ParsedLevel,
   text: LevelText,
 ): Result<CompiledLevel, readonly LevelError[]> {

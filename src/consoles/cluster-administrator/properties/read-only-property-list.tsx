@@ -2,6 +2,6 @@ import type { ReactNode } from 'react';
 import { type LabelValuePairs, PropertyList } from '../../shared/property-list.tsx';
 
 /** A read-only list of labels and values on a property page. */
-export function ReadOnlyProperties({ lines }: { readonly lines: LabelValuePairs }): ReactNode {
+export function ReadOnlyPropertyList({ lines }: { readonly lines: LabelValuePairs }): ReactNode {
   return <PropertyList className="wizard-facts" entries={lines} />;
 }

@@ -8,7 +8,7 @@ const pool: CpuCanvas[] = [];
  * Preallocates two window-sized canvases for the first scene. The browser allocates canvas memory on the
  * first draw call, which takes a few milliseconds, so the preload script does this while the page is idle.
  */
-export function openSheets({ width, height }: Size): void {
+export function preallocateLayerCanvases({ width, height }: Size): void {
   for (const surface of [createCpuCanvas(width, height), createCpuCanvas(width, height)]) {
     surface.context?.clearRect(0, 0, 1, 1);
     pool.push(surface);

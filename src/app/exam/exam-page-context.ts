@@ -6,7 +6,7 @@ import type { LevelTitleAndSummary } from '../shell/level-title.ts';
 import type { RunRecord } from '../store/runs.ts';
 
 /** The data and navigation that let self-administered and hosted exams share the same pages. */
-export interface ExamEnvironment {
+export interface ExamPageContext {
   readonly exam: Exam;
   readonly objectives: readonly ExamObjective[];
   /** The questions as they are presented to the candidate. */
@@ -27,12 +27,12 @@ export interface LabStorage {
   readonly onSaved?: (run: RunRecord) => void;
 }
 
-const EnvironmentContext = createContext<ExamEnvironment | null>(null);
+const EnvironmentContext = createContext<ExamPageContext | null>(null);
 
-export const ExamEnvironmentProvider = EnvironmentContext.Provider;
+export const ExamPageContextProvider = EnvironmentContext.Provider;
 
-export function useExamEnvironment(): ExamEnvironment {
+export function useExamPageContext(): ExamPageContext {
   const environment = useContext(EnvironmentContext);
-  if (environment === null) throw new Error('useExamEnvironment requires an ExamEnvironmentProvider');
+  if (environment === null) throw new Error('useExamPageContext requires an ExamPageContextProvider');
   return environment;
 }

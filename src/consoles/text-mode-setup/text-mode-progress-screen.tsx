@@ -5,7 +5,13 @@ import { formatDuration, formatPercent } from '#i18n';
 import { findLatestJob, getSetupProgress } from '../shared/setup-progress.ts';
 
 /** Shows the current step and progress of Setup or ASR until the server restarts. */
-export function TextModeProgress({ world, computer }: { world: World; computer: ComputerNode }): ReactNode {
+export function TextModeProgressScreen({
+  world,
+  computer,
+}: {
+  world: World;
+  computer: ComputerNode;
+}): ReactNode {
   const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin', 'events']);
   const job = findLatestJob(world, computer, ['restoreNode', 'reinstallWindows']);
   if (job === null) return null;

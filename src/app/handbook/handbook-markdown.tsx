@@ -4,7 +4,7 @@ import { Fragment, type ReactNode } from 'react';
  * Renders a Markdown subset: paragraphs, lists (`- `), tables (`| `, header row first), *names*, **terms**
  * and `commands`.
  */
-export function RichText({ text }: { readonly text: string }) {
+export function HandbookMarkdown({ text }: { readonly text: string }) {
   return text.split('\n\n').map((block) => <Block key={block} lines={block.split('\n')} />);
 }
 

@@ -7,8 +7,8 @@ import { buildLabFromDefinition, type LabDefinition, type ScenarioLab } from '#s
 import { createPacer, type SaveFile } from '#session';
 import { activateSessionWithContext } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
-import { handbookDemos, openHandbookDemo } from '../handbook/demos/handbook-demos.ts';
-import { getDemoRouteName, type HandbookPage, handbookPages } from '../handbook/pages.ts';
+import { buildHandbookDemo, handbookDemos } from '../handbook/demos/handbook-demos.ts';
+import { getDemoRouteName, type HandbookPageMetadata, handbookPages } from '../handbook/pages.ts';
 import { createSandboxSession, type SavedSandboxRun } from '../questions/sandbox-session.ts';
 import type { Route } from '../routes/route.ts';
 import type { AppServices } from '../services/services.ts';
@@ -17,7 +17,7 @@ import type { AppServices } from '../services/services.ts';
 export interface Sandbox {
   readonly game: Game;
   /** The question or handbook page that the sandbox illustrates. */
-  readonly about: { readonly question: LabDefinition } | { readonly page: HandbookPage };
+  readonly about: { readonly question: LabDefinition } | { readonly page: HandbookPageMetadata };
   readonly lab: ScenarioLab;
 }
 
@@ -36,7 +36,7 @@ let activeToken: object | null = null;
  * Opens the sandbox for a question or handbook page, restoring its progress after a reload. Returns null if
  * the name is unknown.
  */
-export async function enterSandbox(
+export async function openSandbox(
   services: AppServices,
   home: Extract<Route, { screen: 'try' }>,
 ): Promise<Sandbox | null> {
@@ -80,7 +80,7 @@ async function buildForPage(name: string) {
   await loadTranslations('handbook');
   const room = handbookDemos[page.room];
   const titles = { [currentLanguage().id]: translate(`handbook:page.${page.id}.title`, {}) };
-  return { about: { page }, room, built: openHandbookDemo(room), titles };
+  return { about: { page }, room, built: buildHandbookDemo(room), titles };
 }
 
 function buildForQuestion(name: string) {
