@@ -17,7 +17,7 @@ export interface FaultSpec {
     readonly between?: readonly (readonly string[])[];
     readonly takesMs?: number;
   };
-  /** For a resource fault, the resource type that a technician can be called for. */
+  /** The only resource type for which this fault is offered. Absent if it applies to all types. */
   readonly resourceType?: string;
   /** Target fields that are normally optional but that this fault requires. */
   readonly needs?: readonly 'between'[];

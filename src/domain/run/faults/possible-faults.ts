@@ -1,3 +1,4 @@
+import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultSpecs, findAffectedObjectName } from './fault-specs.ts';
@@ -12,8 +13,15 @@ export interface FaultOnTarget {
 /** Lists the faults that can be injected now, each with its target. */
 export function listInjectableFaults(world: World): readonly FaultOnTarget[] {
   return listAllFaultTargetPairs(world).filter(
-    ({ fault, target }) => findAffectedObjectName(world, fault, target) !== null,
+    ({ fault, target }) =>
+      findAffectedObjectName(world, fault, target) !== null && suitsResourceType(world, fault, target),
   );
+}
+
+function suitsResourceType(world: World, fault: FaultKind, target: FaultTarget): boolean {
+  const { resourceType } = faultSpecs[fault];
+  if (resourceType === undefined || target.kind !== 'resource') return true;
+  return findResourceByName(world, target.resource)?.resourceType === resourceType;
 }
 
 /** Pairs every fault kind with each target in its target set, without checking that the target resolves. */

@@ -1,5 +1,4 @@
 import { listClusterNodes } from '../../cluster/members.ts';
-import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { faultSpecs } from './fault-specs.ts';
 import { type FaultOnTarget, listInjectableFaults } from './possible-faults.ts';
@@ -10,10 +9,8 @@ import { type FaultOnTarget, listInjectableFaults } from './possible-faults.ts';
  */
 export function listTechnicianCallOptions(world: World): readonly FaultOnTarget[] {
   if (listClusterNodes(world).length === 0) return [];
-  const types = new Map<string, string>(rows(world, 'resource').map((row) => [row.name, row.resourceType]));
   return listInjectableFaults(world).filter(({ fault, target }) => {
     if (faultSpecs[fault].visitMs === undefined) return false;
-    if (target.kind === 'resource') return types.get(target.resource) === faultSpecs[fault].resourceType;
     return (
       target.kind !== 'port' ||
       world.entities.port[target.port as `${string}/${string}`]?.portKind !== 'inlet'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { describeCommand } from '#content';
-import type { Command } from '#domain';
-import { countAllAffectedUsers, listTechnicianCallOptions } from '#domain/selectors';
+import { type Command, listInjectableFaults } from '#domain';
+import { countAllAffectedUsers, findResourceByName, listTechnicianCallOptions } from '#domain/selectors';
 import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { createSession, type Session } from '#session';
@@ -20,6 +20,24 @@ const technicianEvents = (session: Session) =>
     .world.events.flatMap(({ type, at }) =>
       type.startsWith('technician') ? [`${type} ${at / 60_000}`] : [],
     );
+
+describe.each([
+  ['an instructor', listInjectableFaults],
+  ['a technician', listTechnicianCallOptions],
+])('the faults offered for %s', (_, listFaults) => {
+  it.each([
+    ['duplicateAddress', 'IP Address'],
+    ['duplicateName', 'Network Name'],
+  ])('include %s only for %s resources', (kind, resourceType) => {
+    const { world } = startSession().frame();
+    const types = listFaults(world).flatMap(({ fault, target }) =>
+      fault === kind && target.kind === 'resource'
+        ? [findResourceByName(world, target.resource)?.resourceType]
+        : [],
+    );
+    expect(new Set(types)).toEqual(new Set([resourceType]));
+  });
+});
 
 describe('a technician', () => {
   it('repairs the reported fault on arrival', () => {
