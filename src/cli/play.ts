@@ -143,8 +143,7 @@ function rejectRemainingSteps(
 }
 
 function printRun(output: Output, session: Session, report: readonly string[], run: ScriptResult): void {
-  for (const line of formatTimelineLines(session.frame().world.events, session.level.texts['en']))
-    output.line(line);
+  for (const line of formatTimelineLines(session.frame().world, session.level.texts['en'])) output.line(line);
   output.line('');
   for (const line of report) output.line(line);
   for (const { step, command, verdict } of run.refused) {

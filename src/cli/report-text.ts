@@ -1,8 +1,8 @@
 import { describeDomainEvent, downtimeKindMessageKey, getFaultEndMessageParams } from '#content';
-import { type DomainEvent, eventsSinceRunStart, type ScoreReport } from '#domain';
+import { eventsSinceRunStart, type ScoreReport, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import type { LevelText } from '#levels';
-import type { CounterfactualList } from '#session';
+import { type CounterfactualList, fillRunPlaceholders } from '#session';
 
 /** Formats elapsed simulated time as `1:02:03`. */
 export function formatElapsedTime(ms: number): string {
@@ -60,10 +60,9 @@ export function formatCounterfactualLines(counterfactuals: CounterfactualList): 
 }
 
 /** Formats the run's events, except debug events. */
-export function formatTimelineLines(
-  events: readonly DomainEvent[],
-  levelText: LevelText | undefined,
-): readonly string[] {
+export function formatTimelineLines(world: World, levelText: LevelText | undefined): readonly string[] {
+  const { events } = world;
+  const objectiveTitle = (id: string) => fillRunPlaceholders(levelText?.objectives[id]?.title ?? id, world);
   return eventsSinceRunStart(events)
     .filter((event) => event.severity !== 'debug')
     .map((event) => {
@@ -71,7 +70,7 @@ export function formatTimelineLines(
         event,
         translateEnglish,
         event.type === 'objective.met'
-          ? { objective: levelText?.objectives[event.data.objective]?.title ?? event.data.objective }
+          ? { objective: objectiveTitle(event.data.objective) }
           : getFaultEndMessageParams(event, events, translateEnglish),
       );
       return `  ${formatElapsedTime(event.at)}  ${text}`;

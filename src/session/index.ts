@@ -28,6 +28,7 @@ export {
   truncateRun,
 } from './recorded-run.ts';
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
+export { fillRunPlaceholders } from './run-placeholders.ts';
 export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 export { type RejectedStep, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';

@@ -88,7 +88,7 @@ async function injectFault(instructor: Page, { label, on }: (typeof FAULTS)[numb
   await button(instructor, 'Inject fault').click();
   await instructor.getByLabel('Fault type').selectOption({ label });
   const all = on?.length ?? BROWSERS + CLIENTS;
-  await instructor.getByText(new RegExp(`^Applies to [1-9]\\d* of ${all} trainees`)).waitFor();
+  await instructor.getByText(new RegExp(`^Trainees affected: [1-9]\\d* of ${all}$`)).waitFor();
   if (on === null) expect(await findScreenProblems(instructor, 'inject fault')).toEqual([]);
   await button(instructor, /^Inject$/).click();
   await instructor.getByRole('dialog').waitFor({ state: 'detached' });

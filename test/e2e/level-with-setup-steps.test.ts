@@ -27,7 +27,7 @@ describe('level 02, played by keyboard', () => {
     await page.goto(`${inject('baseUrl')}#/play/02-two-of-everything?seed=3`);
     const driver = createKeyboardDriver(page);
     await page
-      .getByRole('heading', { name: 'Level Redundant power and storage paths' })
+      .getByRole('heading', { name: 'Level: Redundant power and storage paths' })
       .waitFor({ state: 'attached' });
     await selectSpeed(driver, 'Pause');
 

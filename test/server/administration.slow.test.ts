@@ -164,6 +164,10 @@ it('backs up an unversioned database, rejects bad backups, and never overwrites'
   const file = join(newFolder(), 'class.backup');
   expect(await run('backup', file, '--data', source)).toMatch(/^0 /);
   expect(await run('backup', file, '--data', source)).toMatch(/^1 .*already exists/);
+  const inMissingFolder = join(root, 'missing', 'class.backup');
+  expect(await run('backup', inMissingFolder, '--data', source)).toMatch(
+    /^1 .*class\.backup cannot be written/,
+  );
   const header = (schema: string) => JSON.stringify({ format: 'cluster-room-backup', version: 1, schema });
   const restoreFrom = (content: string | Buffer) =>
     run('restore', join(newFolder({ content }), 'content'), '--data', target);

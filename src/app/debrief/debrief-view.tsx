@@ -266,11 +266,13 @@ function medalText(
   if (report.outcome === 'lost') return t('debrief:medal.lost');
   if (report.floorUserMs === null) return t('debrief:medal.noFloor');
   if (report.dataLoss) return t('debrief:medal.dataLoss');
-  const over = Math.max(0, report.lostUserMs - report.floorUserMs);
-  return t('debrief:medal.floor', {
+  const over = (report.lostUserMs - report.floorUserMs) / USER_MS_PER_MINUTE;
+  // A difference that rounds to 0.0 counts as meeting par.
+  const result = t(over < 0.05 ? 'debrief:medal.metPar' : 'debrief:medal.overPar', {
     floor: formatNumber(report.floorUserMs / USER_MS_PER_MINUTE, 1),
-    over: formatNumber(over / USER_MS_PER_MINUTE, 1),
+    over: formatNumber(over, 1),
   });
+  return `${result} ${t('debrief:medal.aboutPar')}`;
 }
 
 function Statistic(props: { readonly label: string; readonly value: string; readonly note?: string }) {

@@ -59,19 +59,7 @@ export function TimelineChart(props: {
           />
         )}
       </svg>
-      {labels.map((label) => (
-        <span
-          key={label.key}
-          className="timeline-label"
-          data-side={label.side}
-          style={{
-            left: label.xPx,
-            top: laneY(label.lane) - TIMELINE_HEIGHTS.mark / 2 - 19 - label.row * 17,
-          }}
-        >
-          {label.text}
-        </span>
-      ))}
+      <MarkLabels labels={labels} />
       <AxisLabels world={world} ticks={ticks} timeToX={timeToX} width={width} />
       {hasCursor && (
         <span className="timeline-flag" style={{ left: Math.max(40, Math.min(width - 40, cursorX)) }}>
@@ -80,6 +68,22 @@ export function TimelineChart(props: {
       )}
     </div>
   );
+}
+
+function MarkLabels({ labels }: { readonly labels: ReturnType<typeof placeLabels> }) {
+  return labels.map((label) => (
+    <span
+      key={label.key}
+      className="timeline-label"
+      data-side={label.side}
+      style={{
+        left: label.xPx,
+        top: laneY(label.lane) - TIMELINE_HEIGHTS.mark / 2 - 19 - label.row * 17,
+      }}
+    >
+      {label.text}
+    </span>
+  ));
 }
 
 /** Labels the time axis, omitting ticks that are too close to either edge. */

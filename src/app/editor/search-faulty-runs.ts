@@ -2,7 +2,7 @@ import type { findSilverAndBronzeRuns } from '#authoring';
 import type { LevelWithFaultyRuns } from '#levels';
 
 /** Generates faulty runs in a worker, so that the editor stays responsive. */
-export async function generateFaultyRunsInWorker(
+export async function findSilverAndBronzeRunsInWorker(
   level: LevelWithFaultyRuns,
 ): Promise<ReturnType<typeof findSilverAndBronzeRuns>> {
   const worker = new Worker(new URL('./faulty-runs-worker.ts', import.meta.url), { type: 'module' });

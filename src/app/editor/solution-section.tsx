@@ -6,7 +6,7 @@ import { createAppendEdits } from './draft.ts';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
-import { generateFaultyRunsInWorker } from './search-faulty-runs.ts';
+import { findSilverAndBronzeRunsInWorker } from './search-faulty-runs.ts';
 import { EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -64,7 +64,7 @@ function FaultyRuns() {
     const { compiled } = draft.check();
     if (!compiled.ok) return;
     setSearch('running');
-    const found = await generateFaultyRunsInWorker(compiled.value);
+    const found = await findSilverAndBronzeRunsInWorker(compiled.value);
     const added = found.filter(({ id }) => !mistakes.some((one) => one.id === id));
     if (added.length > 0) draft.edit(createAppendEdits('blunders.yaml', ['blunders'], mistakes, added));
     setSearch(added.length);

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { selectTranslation } from '#i18n';
 import type { CompiledLevel, LevelText } from '#levels';
-import { fillRunPlaceholders } from './run-placeholders.ts';
+import { fillRunPlaceholders } from '#session';
 
 interface CacheEntry {
   /** The level text as JSON, with its placeholders unresolved. */

@@ -8,7 +8,11 @@ import { t as anyText, formatNumber, translate } from '#i18n';
 export function faultTargetLabel(target: FaultTarget, t: TFunction<'class'>): string {
   if (target.kind === 'ownerOfEvs') return t('inject.owner');
   if (target.kind === 'ownerOfGroup') return t('inject.ownerOf', { group: target.group });
-  return faultTargetName(target, (port) => port.replace('/', ' · ')) ?? t('inject.whole');
+  return (
+    faultTargetName(target, (port) =>
+      port.replace(/\/(.*)/, (_, name: string) => ` · ${name.toUpperCase()}`),
+    ) ?? t('inject.whole')
+  );
 }
 
 const MS_PER_MINUTE = 60_000;

@@ -89,7 +89,8 @@ function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clo
   const { doubt } = desk;
   return (
     <td data-tone={toneOf[status]}>
-      <ToneIcon tone={toneOf[status]} /> {t(`desk.need.${status}`)}
+      <ToneIcon tone={toneOf[status]} />
+      &nbsp;{t(`desk.need.${status}`)}
       {doubt !== null && <small>{t(`desk.doubt.${doubt.why}`, { seq: doubt.seq ?? '' })}</small>}
     </td>
   );

@@ -10,7 +10,7 @@ import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
-import { useLevelTitleLookup } from '../shell/level-title.ts';
+import { formatLevelNumber, useLevelTitleLookup } from '../shell/level-title.ts';
 import { useStore } from '../store/external-store.ts';
 import { AccountButtons } from './account-buttons.tsx';
 import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
@@ -209,7 +209,7 @@ function LevelChoice({ serverLevels: beside }: { readonly serverLevels: readonly
       <optgroup label={label}>
         {levels.map((level) => (
           <option key={level} value={level}>
-            {textsOf(level).title}
+            {formatLevelNumber(level)} · {textsOf(level).title}
           </option>
         ))}
       </optgroup>

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
-import { fillRunPlaceholders } from '../game/run-placeholders.ts';
+import { fillRunPlaceholders } from '#session';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { fetchClassLevel } from './seat-runs.ts';

@@ -42,3 +42,11 @@ export function useLevelTitle(levelId: string | null): string {
   const textsOf = useLevelTitleLookup();
   return levelId === null ? '' : textsOf(levelId).title;
 }
+
+/** Returns the number at the start of a level's ID. */
+export function levelNumber(levelId: string): number {
+  return Number.parseInt(stripCustomPrefix(levelId), 10);
+}
+
+/** Formats a level's number with two digits, as it appears on the course map. */
+export const formatLevelNumber = (levelId: string): string => String(levelNumber(levelId)).padStart(2, '0');

@@ -44,7 +44,7 @@ export interface TerminalResult {
   readonly isOver: boolean;
 }
 
-export type SubmittableSession = Pick<Session, 'frame' | 'submit'>;
+export type SimCommandTarget = Pick<Session, 'frame' | 'submit'>;
 
 const MAX_SCROLLBACK_ENTRIES = 400;
 const MAX_HISTORY_LINES = 50;
@@ -85,7 +85,7 @@ export function cancelInputLine(terminal: TerminalState, line: string): Terminal
 
 /** Runs lines in order, stopping at the first command that has to wait. */
 export function runTerminalLines(
-  session: SubmittableSession,
+  session: SimCommandTarget,
   terminal: TerminalState,
   lines: readonly string[],
 ): TerminalResult {
@@ -137,7 +137,7 @@ export function isWaitOver({ run, untilMs }: PendingCommand, world: World): bool
 
 /** Prints the result of a finished wait and runs any queued lines. */
 export function completePendingCommand(
-  session: SubmittableSession,
+  session: SimCommandTarget,
   terminal: TerminalState,
   waiting: PendingCommand,
 ): TerminalResult {

@@ -41,8 +41,9 @@ export async function writeBackupFile(file: string, records: AsyncIterable<Backu
   } catch (error) {
     if (existsSync(partial)) rmSync(partial);
     if (error instanceof StorageError) throw error;
+    const { code, message } = error as NodeJS.ErrnoException;
     throw new StorageError(
-      `The backup could not be written (${(error as Error).message}). Check the path, its permissions and the free disk space.`,
+      `${file} cannot be written (${code ?? message}). Check that the folder exists, is writable and has enough free space.`,
     );
   }
 }

@@ -56,7 +56,7 @@ async function enterFromTitle(driver: UiDriver, seed: number): Promise<void> {
   await driver.press(card.getByRole('link', { name: 'Briefing' }));
   await driver.fill(page.getByLabel('Seed'), String(seed));
   await driver.press(button(page, 'Enter the rack room'));
-  await page.getByRole('heading', { name: 'Level Build your first cluster' }).waitFor({ state: 'attached' });
+  await page.getByRole('heading', { name: 'Level: Build your first cluster' }).waitFor({ state: 'attached' });
   await selectSpeed(driver, 'Pause');
 }
 

@@ -38,6 +38,11 @@ function brokenLevel(name: string, change: (text: string) => string): string {
 }
 
 describe('play', { timeout: 180_000 }, () => {
+  it('names the failed server in an objective title', async () => {
+    const { out } = await sim('play', '00-first-five-minutes', '--solution');
+    expect(out).toContain('Objective complete: Survive the failure of NODE1');
+  });
+
   it('wins with the solution and prints one JSON object', async () => {
     const { code, out, errors } = await sim(
       'play',

@@ -106,7 +106,9 @@ describe.each([
 describe('the command-line report', () => {
   it('shows the title of a completed objective', () => {
     const met = { ...event('objective.met', { objective: 'survive' }), at: 1000 } as DomainEvent;
-    expect(formatTimelineLines([met], getFirstLevel().texts['en']).join()).toContain(
+    const level = getFirstLevel();
+    const { world } = createSession({ level, seed: 1 }).frame();
+    expect(formatTimelineLines({ ...world, events: [met] }, level.texts['en']).join()).toContain(
       'Survive a server failure',
     );
   });

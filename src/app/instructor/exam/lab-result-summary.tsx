@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { formatClock, selectTranslation } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
-import { fillRunPlaceholders } from '../../game/run-placeholders.ts';
+import { fillRunPlaceholders } from '#session';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 
 const MS_PER_MINUTE = 60_000;

@@ -1,11 +1,5 @@
 import { chapters } from 'virtual:levels';
 import type { ChapterId } from '#levels';
-import { stripCustomPrefix } from '../../store/custom-level-index.ts';
-
-/** Returns the number at the start of a level's ID. */
-export function levelNumber(levelId: string): number {
-  return Number.parseInt(stripCustomPrefix(levelId), 10);
-}
 
 /** Groups levels by chapter. Empty chapters are included so that they keep their row in the floor plan. */
 export function groupByChapter<Level extends { readonly chapter: ChapterId }>(

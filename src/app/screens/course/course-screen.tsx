@@ -6,13 +6,13 @@ import { getLevelProgress, type LevelProgress } from '../../progress/progress.ts
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
 import { useServices } from '../../services/services.ts';
-import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { levelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
 import { NextLevelCard } from '../../shell/next-level-card.tsx';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { useStore } from '../../store/external-store.ts';
 import type { ArchivedRun, RunRecord } from '../../store/runs.ts';
 import { ArchivedRunList } from './archived-run-list.tsx';
-import { groupByChapter, levelNumber } from './chapters.ts';
+import { groupByChapter } from './chapters.ts';
 import { CustomLevelsSection } from './custom-levels-section.tsx';
 import { FloorPlan, type LevelCompletionState } from './floor-plan.tsx';
 import { LevelCard } from './level-card.tsx';

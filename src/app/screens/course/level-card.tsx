@@ -5,12 +5,11 @@ import type { LevelProgress } from '../../progress/progress.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
-import { useLevelTitleLookup } from '../../shell/level-title.ts';
+import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { useStore } from '../../store/external-store.ts';
 import { getRunSeed, type RunRecord } from '../../store/runs.ts';
-import { levelNumber } from './chapters.ts';
 
 /** A course map card with a level's summary, best result and links. */
 export function LevelCard(props: {
@@ -23,7 +22,7 @@ export function LevelCard(props: {
   const { t } = useTranslation('app');
   const { title, summary } = useLevelTitleLookup()(props.levelId);
   const { medal, bestLostUserMs, wins } = props.progress;
-  const number = String(levelNumber(props.levelId)).padStart(2, '0');
+  const number = formatLevelNumber(props.levelId);
   const titleId = `level-${props.levelId}`;
   const custom = useStore(useServices().ownLevels)[props.levelId];
   return (

@@ -14,7 +14,7 @@ import {
   interruptWait,
   isWaitOver,
   runTerminalLines,
-  type SubmittableSession,
+  type SimCommandTarget,
 } from '../../../../src/consoles/command-prompt/terminal.ts';
 import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
@@ -23,7 +23,7 @@ import { createClusterRun } from '../../../support/build-cluster.ts';
 function createPromptFixture() {
   const run = createClusterRun();
   const submitted: Command[] = [];
-  const session: SubmittableSession = {
+  const session: SimCommandTarget = {
     frame: () => ({ world: run.world, events: [], jump: false }),
     submit: (command) => {
       submitted.push(command);
