@@ -60,6 +60,11 @@ async function finishedCandidate(pin: string): Promise<Page> {
   return page;
 }
 
+it('the forms for a new class and a new exam session fit every screen', async () => {
+  await instructor.getByLabel('Level').waitFor();
+  expect(await findScreenProblems(instructor, 'instructor home')).toEqual([]);
+});
+
 it('the instructor sees an abandoned attempt and its fault', async () => {
   const { id, anna } = await openClass();
   await api.sendCommand(id, {

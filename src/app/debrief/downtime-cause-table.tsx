@@ -31,7 +31,7 @@ export function DowntimeCauseTable(props: {
             <th scope="col" className="ledger-number">
               {t('ledger.minutes')}
             </th>
-            <th scope="col" className="ledger-number">
+            <th scope="col" className="ledger-number ledger-seconds">
               {t('ledger.seconds')}
             </th>
           </tr>
@@ -50,7 +50,9 @@ export function DowntimeCauseTable(props: {
                 </span>
               </td>
               <td className="ledger-number">{formatNumber(line.userMs / USER_MS_PER_MINUTE, 1)}</td>
-              <td className="ledger-number">{formatNumber(line.userMs / USER_MS_PER_SECOND, 3)}</td>
+              <td className="ledger-number ledger-seconds">
+                {formatNumber(line.userMs / USER_MS_PER_SECOND, 3)}
+              </td>
             </tr>
           ))}
         </tbody>
@@ -60,7 +62,7 @@ export function DowntimeCauseTable(props: {
               {sum === report.lostUserMs ? t('ledger.sumExact') : t('ledger.sum')}
             </th>
             <td className="ledger-number">{formatNumber(sum / USER_MS_PER_MINUTE, 1)}</td>
-            <td className="ledger-number">{formatNumber(sum / USER_MS_PER_SECOND, 3)}</td>
+            <td className="ledger-number ledger-seconds">{formatNumber(sum / USER_MS_PER_SECOND, 3)}</td>
           </tr>
         </tfoot>
       </table>

@@ -4,7 +4,7 @@ import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { AdmissionControls } from './admission.tsx';
-import { JoinDetailsHeader } from './class-header.tsx';
+import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { DeskTable } from './desk-table.tsx';
 import type { ClassSnapshot } from './use-class.ts';
@@ -23,7 +23,7 @@ export function ClassDashboard({
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <JoinDetailsHeader title={now.class.settings.title} pin={now.class.pin} seats={now.desks.length} />
+        <ClassHeader snapshot={now} />
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
             {formatApiError(problem, t)}

@@ -89,8 +89,10 @@ function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clo
   const { doubt } = desk;
   return (
     <td data-tone={toneOf[status]}>
-      <ToneIcon tone={toneOf[status]} />
-      &nbsp;{t(`desk.need.${status}`)}
+      <span className="desk-status">
+        <ToneIcon tone={toneOf[status]} />
+        {t(`desk.need.${status}`)}
+      </span>
       {doubt !== null && <small>{t(`desk.doubt.${doubt.why}`, { seq: doubt.seq ?? '' })}</small>}
     </td>
   );

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import { JoinDetailsHeader } from './class-header.tsx';
+import { ClassHeader } from './class-header.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
 /** Shows anonymous class totals for display on a projector. */
@@ -17,7 +17,7 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
-        <JoinDetailsHeader title={now.class.settings.title} pin={now.class.pin} seats={now.desks.length} />
+        <ClassHeader snapshot={now} />
         <dl className="projector-figures">
           {figures.map(({ name, value, all }) => (
             <div key={name} className="app-card">

@@ -24,7 +24,7 @@ export function ReadOnlyClusterAdministrator({ world }: { readonly world: World 
             <StatusBar parts={[t('status.objects', { count: countListedObjects(world, selection) })]} />
           }
         >
-          <ClusterPanes world={world} selection={selection} onSelection={setSelection} />
+          <ClusterPanes world={world} selection={selection} onSelection={setSelection} treeShare={0.4} />
         </ConsoleFrame>
       </div>
     </AriaLocaleProvider>

@@ -29,7 +29,12 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <JoinDetailsHeader title={now.facts.title} pin={now.pin} seats={now.candidates.length} />
+        <JoinDetailsHeader
+          title={now.facts.title}
+          pin={now.pin}
+          subject={t('exam.kind')}
+          attendance={t('desk.candidates', { count: now.candidates.length })}
+        />
         {problem !== null && (
           <p className="app-notice" data-kind="error" role="alert">
             {formatApiError(problem, t)}

@@ -37,6 +37,8 @@ export interface ClusterPanesProps {
   readonly world: World;
   readonly selection: ClusterSelection;
   readonly onSelection: (selection: ClusterSelection) => void;
+  /** The tree's initial share of the width, from 0 to 1. */
+  readonly treeShare?: number;
   readonly menuOf?: (object: ClusterObject) => readonly MenuEntry[];
   readonly onOpen?: (object: ClusterObject) => void;
 }
@@ -46,6 +48,7 @@ export function ClusterPanes({
   world,
   selection,
   onSelection,
+  treeShare = 0.3,
   menuOf,
   onOpen,
 }: ClusterPanesProps): ReactNode {
@@ -57,7 +60,7 @@ export function ClusterPanes({
   const objectIn = (key: string | null) => list.rows.find((each) => each.key === key)?.object ?? row.object;
   return (
     <SplitPane
-      initialShare={0.3}
+      initialShare={treeShare}
       firstLabel={t('pane.tree')}
       secondLabel={t('pane.list')}
       first={
