@@ -1,6 +1,7 @@
 import { expect, inject, it } from 'vitest';
 import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { reloadAtRoute } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 it('practice questions are answered by keyboard, explained and scheduled for review', async () => {
@@ -81,5 +82,22 @@ it('hot-area and case study questions work by keyboard, and an answer can be tri
   await answer.press('Enter');
   await page.getByText('Your answer is correct.', { exact: true }).waitFor();
   expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('draws every hot-area picture far below the viewport, as in an exam review, without scrolling', async () => {
+  const page = await newPage(await workerBrowser());
+  await page.addInitScript(`{
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('.hot-area { margin-block-start: 5000px }');
+    document.adoptedStyleSheets = [sheet];
+  }`);
+  for (const { id, options } of readQuestionBank().items.filter(({ kind }) => kind === 'hotArea')) {
+    await reloadAtRoute(page, inject('baseUrl'), `#/practice/question/${id}`);
+    await expect
+      .poll(() => page.locator('.hot-spot').count(), { timeout: 20_000, message: id })
+      .toBe(options.length);
+    expect(await page.evaluate('scrollY'), id).toBe(0);
+  }
   await page.context().close();
 });

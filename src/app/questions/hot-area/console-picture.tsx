@@ -24,13 +24,14 @@ export interface Hotspot extends PixelBounds {
 interface PictureProps {
   readonly item: ExamQuestion;
   readonly screen: HotAreaScreenSpec;
+  readonly widthPx: number;
   readonly onDrawn: (spots: readonly Hotspot[]) => void;
 }
 
 /**
  * Renders a noninteractive console in a question's state. The trainee clicks the hotspots that overlay it.
  */
-export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
+export function ConsolePicture({ item, screen, widthPx, onDrawn }: PictureProps) {
   const { t } = useTranslation('practice');
   const [isDrawn, setDrawn] = useState(false);
   const session = useResolvedValue(() => createHotAreaSession(screen), item.id);
@@ -56,7 +57,14 @@ export function ConsolePicture({ item, screen, onDrawn }: PictureProps) {
   if (problem !== null) throw problem;
   return (
     <>
-      <div ref={root} className="hot-picture" aria-hidden="true" inert data-drawn={isDrawn}>
+      <div
+        ref={root}
+        className="hot-picture"
+        style={{ width: widthPx }}
+        aria-hidden="true"
+        inert
+        data-drawn={isDrawn}
+      >
         {session !== null && (
           <Suspense>
             <ServerDesktop session={session} node={screen.node} tools={toolsOf(session)} />

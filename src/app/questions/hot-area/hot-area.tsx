@@ -32,6 +32,7 @@ export function HotAreaQuestionView({ item, answer, onAnswer, isExplained }: Hot
             key={`${item.id} ${width} ${i18n.language}`}
             item={item}
             screen={item.screen}
+            widthPx={width}
             onDrawn={setSpots}
           />
         )}
