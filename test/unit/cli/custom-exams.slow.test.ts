@@ -74,7 +74,7 @@ it('supports custom exams, questions and objectives without affecting the built-
   const file = join(folder, 'evidence.json');
   writeFileSync(file, JSON.stringify(createExamEvidence(first ?? expect.fail(), custom, content)));
   expect(await run('evidence', file, '--data', folder)).toMatch(/^0 .*Ours[\s\S]*Verification succeeded/);
-  expect(await run('evidence', file)).toMatch(/^1 [\s\S]*Exam ours is missing/);
+  expect(await run('evidence', file)).toMatch(/^1 [\s\S]*Exam ours is not included/);
 });
 
 it('reports errors in a custom exam and still offers the built-in exams', () => {
