@@ -204,12 +204,13 @@ function LevelChoice({ serverLevels: beside }: { readonly serverLevels: readonly
   const ownLevels = useStore(useServices().ownLevels);
   const textsOf = useLevelTitleLookup();
   const custom = Object.entries(ownLevels).flatMap(([level, { isReady }]) => (isReady ? [level] : []));
-  const group = (label: string, levels: readonly string[]) =>
+  const numbered = (level: string) => `${formatLevelNumber(level)} · ${textsOf(level).title}`;
+  const group = (label: string, levels: readonly string[], nameOf: (level: string) => string) =>
     levels.length > 0 && (
       <optgroup label={label}>
         {levels.map((level) => (
           <option key={level} value={level}>
-            {formatLevelNumber(level)} · {textsOf(level).title}
+            {nameOf(level)}
           </option>
         ))}
       </optgroup>
@@ -219,9 +220,9 @@ function LevelChoice({ serverLevels: beside }: { readonly serverLevels: readonly
     <>
       <label htmlFor={id}>{t('trainer.level')}</label>
       <select id={id} name="level" defaultValue={course[1]}>
-        {group(t('trainer.course'), course)}
-        {group(t('trainer.own'), custom)}
-        {group(t('trainer.beside'), beside)}
+        {group(t('trainer.course'), course, numbered)}
+        {group(t('trainer.own'), custom, numbered)}
+        {group(t('trainer.beside'), beside, (level) => textsOf(level).title)}
       </select>
     </>
   );
