@@ -15,7 +15,7 @@ import {
   type LogAck,
   type LogEntry,
   type LogUploadMessage,
-  MAX_SOCKET_MESSAGE_LENGTH,
+  MAX_CLIENT_MESSAGE_LENGTH,
   type ServerMessage,
 } from './messages.ts';
 
@@ -47,7 +47,7 @@ const MESSAGE_OVERHEAD = 2000;
 
 /** Returns as many leading entries as fit in one message. */
 function takeFirstChunk(entries: readonly LogEntry[]): readonly LogEntry[] {
-  let remaining = MAX_SOCKET_MESSAGE_LENGTH - MESSAGE_OVERHEAD;
+  let remaining = MAX_CLIENT_MESSAGE_LENGTH - MESSAGE_OVERHEAD;
   const overflowIndex = entries.findIndex((entry) => {
     remaining -= JSON.stringify(entry).length + 1;
     return remaining < 0;

@@ -4,8 +4,8 @@ import type { CommandLogEntry } from '#kernel';
 import type { ReplayFailure } from '#session';
 import type { DeskProgress } from './desk-progress.ts';
 
-/** The maximum length of a WebSocket message, in characters. Longer logs are sent in chunks. */
-export const MAX_SOCKET_MESSAGE_LENGTH = 64_000;
+/** The default size limit for a client's WebSocket message or HTTP body. Longer logs are sent in chunks. */
+export const MAX_CLIENT_MESSAGE_LENGTH = 64_000;
 /** The maximum length of a trainee or class name. */
 export const MAX_DISPLAY_NAME_LENGTH = 40;
 export const MAX_TEXT_LENGTH = 500;

@@ -2,7 +2,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
-import { MAX_SOCKET_MESSAGE_LENGTH } from '#classroom';
+import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
 import { addAccountRoutes, createInstructorAuthHook } from './account-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
@@ -86,7 +86,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
         app.log.warn({ err: error }, 'A result could not be verified and will be retried'),
       );
   });
-  const sockets = new WebSocketServer({ noServer: true, maxPayload: 4 * MAX_SOCKET_MESSAGE_LENGTH });
+  const sockets = new WebSocketServer({ noServer: true, maxPayload: 4 * MAX_CLIENT_MESSAGE_LENGTH });
   app.server.on('upgrade', (request: IncomingMessage, socket: Socket, head: Buffer) => {
     if (request.url === '/class/line')
       sockets.handleUpgrade(request, socket, head, (webSocket) => desks.add(webSocket));

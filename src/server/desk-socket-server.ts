@@ -5,7 +5,7 @@ import {
   type InstructorCommand,
   type LogAck,
   type LogUploadMessage,
-  MAX_SOCKET_MESSAGE_LENGTH,
+  MAX_CLIENT_MESSAGE_LENGTH,
   type Seat,
   type ServerMessage,
 } from '#classroom';
@@ -106,7 +106,7 @@ export class DeskSocketServer {
 
   private async handleMessage(client: Client, data: string): Promise<void> {
     const message =
-      data.length > MAX_SOCKET_MESSAGE_LENGTH ? null : clientMessageSchema.safeParse(tryParseJson(data));
+      data.length > MAX_CLIENT_MESSAGE_LENGTH ? null : clientMessageSchema.safeParse(tryParseJson(data));
     if (message === null || !message.success) {
       client.socket.close(1008, 'malformed');
       return;

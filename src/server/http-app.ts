@@ -1,5 +1,5 @@
 import fastify, { type FastifyInstance, type FastifyRequest, type LogLevel } from 'fastify';
-import { MAX_SOCKET_MESSAGE_LENGTH } from '#classroom';
+import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
 import { createErrorHandler } from './requests.ts';
 import { StorageError } from './store/storage-error.ts';
 
@@ -30,7 +30,7 @@ export function createHttpApp({
   report,
 }: HttpOptions): FastifyInstance {
   const app = fastify({
-    bodyLimit: MAX_SOCKET_MESSAGE_LENGTH,
+    bodyLimit: MAX_CLIENT_MESSAGE_LENGTH,
     forceCloseConnections: true,
     trustProxy:
       typeof trustProxy === 'number' ? (_address: string, hop: number) => hop < trustProxy : [...trustProxy],
