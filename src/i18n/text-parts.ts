@@ -3,7 +3,7 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `consoles` (server
  * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
- * and `game` (everything else).
+ * `inspector`, and `game` (everything else).
  */
 export type TranslationChunkName =
   | 'practice'
@@ -12,13 +12,15 @@ export type TranslationChunkName =
   | 'consoles'
   | 'class'
   | 'editor'
-  | 'handbook';
+  | 'handbook'
+  | 'inspector';
 
 export const chunkByNamespace = {
   common: 'shell',
   ui: 'shell',
   app: 'shell',
   audio: 'game',
+  'cluster-view': 'game',
   coach: 'game',
   commands: 'game',
   debrief: 'game',
@@ -34,6 +36,7 @@ export const chunkByNamespace = {
   practice: 'practice',
   exam: 'practice',
   handbook: 'handbook',
+  inspector: 'inspector',
   'cluster-log': 'consoles',
   'consoles-backup': 'consoles',
   'consoles-cluadmin': 'consoles',

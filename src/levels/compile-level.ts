@@ -74,6 +74,7 @@ export function compileLevel(
     ...(level.coach === undefined ? {} : { coach: level.coach }),
     ...(level.test === undefined ? {} : { isTest: level.test }),
     ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
+    ...(testsDiagnosis(level) ? {} : { showsInternals: true }),
     reference,
     ...(tempting.length === 0 ? {} : { tempting }),
     past,
@@ -81,6 +82,12 @@ export function compileLevel(
     blunders: faultyRuns,
     texts,
   });
+}
+
+/** Whether the trainee must find the cause of a problem without help. */
+function testsDiagnosis({ chapter, course, test }: LevelFile): boolean {
+  const isTroubleshootingChapter = chapter === 'cases' || chapter === 'call';
+  return isTroubleshootingChapter || test === true || course?.skills.includes('diagnosis') === true;
 }
 
 /** Compiles the preset steps, followed by the level's own. Errors in a preset point to the preset's file. */

@@ -26,6 +26,8 @@ export interface CompiledLevel {
   readonly coach?: 'on' | 'offered';
   /** How much the "At risk" indicator reports. Defaults to full monitoring. */
   readonly monitoring?: RiskReportingMode;
+  /** Allows the cluster view to show facts that no console shows. Absent in troubleshooting levels. */
+  readonly showsInternals?: true;
   readonly reference: readonly CompiledScriptStep[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
   readonly tempting?: readonly ScriptedMistake[];

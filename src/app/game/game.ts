@@ -1,3 +1,4 @@
+import { type Disclosure, fullDisclosure, getLevelDisclosure } from '#cluster-view';
 import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
 import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
@@ -22,6 +23,8 @@ export interface Game {
   readonly isExam: boolean;
   /** Whether this is a sandbox with no objectives and no effect on progress. */
   readonly isTrial: boolean;
+  /** The information that the cluster view and the inspector can show. */
+  readonly disclosure: Disclosure;
   /** The route to the exam's task list, or null outside an exam. */
   readonly tasks: Route | null;
   readonly director: ReturnType<typeof createObjectiveTracker>;
@@ -92,6 +95,7 @@ export function startGame(
     home: context.home,
     isExam,
     isTrial,
+    disclosure: isTrial ? fullDisclosure : getLevelDisclosure(session.level, isExam),
     tasks: context.tasks ?? null,
     director,
     undoHistory,

@@ -1,0 +1,12 @@
+import type { Selection } from '#cluster-view';
+import type { Session } from '#session';
+import { createStore, type Store } from '../store/external-store.ts';
+
+const stores = new WeakMap<Session, Store<Selection | null>>();
+
+/** Returns the selection that a session's rack, cluster view and inspector share. */
+export function getSelectionStore(session: Session): Store<Selection | null> {
+  const store = stores.get(session) ?? createStore<Selection | null>(null);
+  stores.set(session, store);
+  return store;
+}

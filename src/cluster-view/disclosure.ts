@@ -1,0 +1,39 @@
+import type { CompiledLevel } from '#levels';
+
+/** The information that the cluster view and the inspector are allowed to show. */
+export interface Disclosure {
+  /** The node, group and network states and the group owners, as the cluster reports them. */
+  readonly clusterStates: boolean;
+  /** The resource states, dependencies and properties that Cluster Administrator shows. */
+  readonly resources: boolean;
+  /** The host statuses that NLB Manager shows. */
+  readonly nlbStates: boolean;
+  /** Facts that no console shows: heartbeats, arbitration, storage paths, timers, counters and causes. */
+  readonly internals: boolean;
+}
+
+/** Everything is shown, as in a sandbox or the debrief of a finished run. */
+export const fullDisclosure: Disclosure = {
+  clusterStates: true,
+  resources: true,
+  nlbStates: true,
+  internals: true,
+};
+
+type LevelVisibility = Pick<CompiledLevel, 'showsInternals' | 'monitoring' | 'tools'>;
+
+/**
+ * Returns what can be shown while a level is being played. Where the trainee must find the cause of a
+ * problem, the view shows at most what the level's consoles show, and less if monitoring is reduced.
+ */
+export function getLevelDisclosure(level: LevelVisibility, isExam: boolean): Disclosure {
+  const { monitoring = 'full', tools } = level;
+  if (level.showsInternals === true && monitoring === 'full' && !isExam) return fullDisclosure;
+  const hasClusterAdministrator = tools.includes('cluster-administrator');
+  return {
+    clusterStates: hasClusterAdministrator && monitoring !== 'none',
+    resources: hasClusterAdministrator && monitoring === 'full',
+    nlbStates: tools.includes('nlb-manager') && monitoring === 'full',
+    internals: false,
+  };
+}
