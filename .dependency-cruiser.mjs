@@ -169,6 +169,7 @@ export const APP_LAYERS = [
   'debrief',
   'questions',
   'try-it',
+  'sandbox',
   'exam',
   'hosted-exam',
   'practice',

@@ -40,6 +40,10 @@ const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
   'handbook',
 );
+const SandboxScreen = lazyWithTexts(
+  async () => (await import('./sandbox/design-list-screen.tsx')).DesignListScreen,
+  'sandbox',
+);
 const TryScreen = lazyWithTexts(
   async () => (await import('./try-it/sandbox-screen.tsx')).SandboxScreen,
   'practice',
@@ -121,6 +125,8 @@ function Screen({ route }: { readonly route: Route }) {
       return <SkillsScreen />;
     case 'handbook':
       return <HandbookScreen page={route.page} />;
+    case 'sandbox':
+      return <SandboxScreen />;
     case 'try':
       return <TryScreen key={route.room} room={route.room} back={route.back} />;
     case 'class':
@@ -143,7 +149,7 @@ function Screen({ route }: { readonly route: Route }) {
 /** Lazily loads a screen together with its translations. */
 function lazyWithTexts<P extends object>(
   load: () => Promise<(props: P) => ReactNode>,
-  extraBundle?: 'class' | 'editor' | 'handbook' | 'practice',
+  extraBundle?: 'class' | 'editor' | 'handbook' | 'practice' | 'sandbox',
 ) {
   return lazyView(async () => {
     const parts = extraBundle === undefined ? [] : [loadTranslations(extraBundle)];

@@ -30,6 +30,7 @@ import type practice from './locales/en/practice.json';
 import type rack from './locales/en/rack.json';
 import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
+import type sandbox from './locales/en/sandbox.json';
 import type ui from './locales/en/ui.json';
 
 /** The English messages by namespace. They define the valid keys for all languages at compile time. */
@@ -44,6 +45,7 @@ export interface Resources {
   exam: typeof exam;
   practice: typeof practice;
   room: typeof room;
+  sandbox: typeof sandbox;
   rack: typeof rack;
   'cluster-view': typeof clusterView;
   inspector: typeof inspector;

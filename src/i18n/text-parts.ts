@@ -3,7 +3,7 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `consoles` (server
  * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
- * `inspector`, and `game` (everything else).
+ * `inspector`, `sandbox`, and `game` (everything else).
  */
 export type TranslationChunkName =
   | 'practice'
@@ -13,7 +13,8 @@ export type TranslationChunkName =
   | 'class'
   | 'editor'
   | 'handbook'
-  | 'inspector';
+  | 'inspector'
+  | 'sandbox';
 
 export const chunkByNamespace = {
   common: 'shell',
@@ -37,6 +38,7 @@ export const chunkByNamespace = {
   exam: 'practice',
   handbook: 'handbook',
   inspector: 'inspector',
+  sandbox: 'sandbox',
   'cluster-log': 'consoles',
   'consoles-backup': 'consoles',
   'consoles-cluadmin': 'consoles',

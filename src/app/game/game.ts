@@ -78,7 +78,7 @@ export function startGame(
   const unsubscribeSettings = settings.subscribe(applySpeedSettings);
   const autosaver = startAutosave(context.saveRun, session, { director, undoHistory });
   const isExam = context.tasks !== undefined;
-  const isTrial = context.home?.screen === 'try';
+  const isTrial = context.home?.screen === 'try' || context.home?.screen === 'sandbox';
   const stopRecording =
     context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};
   const onVisibility = () => {

@@ -16,6 +16,8 @@ export type Route =
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
   /** A handbook page, or the table of contents if `page` is null. */
   | { readonly screen: 'handbook'; readonly page: string | null }
+  /** Free play in one of the sandbox designs, or the list of designs if `design` is null. */
+  | { readonly screen: 'sandbox'; readonly design: string | null }
   /** A sandbox for a handbook page or exam question. `back` is the URL to return to. */
   | { readonly screen: 'try'; readonly room: string; readonly back: string | null }
   /** The trainee's class page. Prompts for the PIN if it is null. `path` selects a page of a hosted exam. */
@@ -47,6 +49,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (parts[0] === 'trainer') return parseInstructorRoute(parts.slice(1)) ?? unknown;
   if (parts[0] === 'practice') return { screen: parts[0], path: parts.slice(1) };
   if (parts[0] === 'handbook' && parts.length < 3) return { screen: parts[0], page: parts[1] ?? null };
+  if (parts[0] === 'sandbox' && parts.length < 3) return { screen: parts[0], design: parts[1] ?? null };
   if (parts[0] === 'try') return parseTryRoute(parts.slice(1), query) ?? unknown;
   if (parts[0] === 'class') return parseClassRoute(parts.slice(1)) ?? unknown;
   const [screen, levelId, ...rest] = parts;
@@ -80,6 +83,8 @@ export function hrefOf(route: Route): string {
       return ['#/practice', ...(route.path ?? [])].join('/');
     case 'handbook':
       return `#/handbook${route.page === null ? '' : `/${route.page}`}`;
+    case 'sandbox':
+      return `#/sandbox${route.design === null ? '' : `/${route.design}`}`;
     case 'try':
       return `#/try/${route.room}${route.back === null ? '' : `?back=${encodeURIComponent(route.back)}`}`;
     case 'class':
@@ -153,6 +158,7 @@ export function isSameScreen(a: Route, b: Route): boolean {
       ? route.levelId
       : route.screen === 'trainer' ||
           route.screen === 'practice' ||
+          route.screen === 'sandbox' ||
           route.screen === 'try' ||
           route.screen === 'handbook'
         ? hrefOf(route)
