@@ -28,6 +28,7 @@ export { formatJobName } from './job-text.ts';
 export { createPagerCard, type PagerCard, type PagerSeverity } from './pager.ts';
 export { formatPortLabel } from './port-label.ts';
 export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './reason-text.ts';
+export { describeResourceFailure } from './resource-failure-text.ts';
 export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
 export {

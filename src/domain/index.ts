@@ -8,6 +8,7 @@ export { findMissingRequirement } from './cluster/resources/completeness.ts';
 export type { ResourceParameterFields } from './cluster/resources/parameter-fields.ts';
 export { builtInResourceTypeNames } from './cluster/resources/resource-type-rules.ts';
 export type * from './cluster/world.ts';
+export type * from './core/chart-transition.ts';
 export type * from './core/command-spec.ts';
 export { defaultTiming } from './core/default-timing.ts';
 export type * from './core/domain-event.ts';

@@ -33,3 +33,4 @@ export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 export { type RejectedStep, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
 export type * from './session-types.ts';
+export { type ChartTransition, listTransitions } from './transitions.ts';

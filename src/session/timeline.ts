@@ -5,6 +5,7 @@ import {
   type DomainEvent,
   executeCommand,
   nextEventAt,
+  type TransitionObserver,
   type World,
 } from '#domain';
 import { type CommandLogEntry, ms, type SimTime } from '#kernel';
@@ -88,13 +89,14 @@ export function advanceWorld(
   at: SimTime,
   visit: (world: World) => boolean = () => false,
   writableTables = new CopyOnWriteTables(),
+  observer?: TransitionObserver,
 ): World {
   let current = world;
   for (let next = nextEventAt(current); next !== null && next <= at; next = nextEventAt(current)) {
     if (visit(current)) writableTables.letGo();
-    current = advanceWorldTo(current, next, writableTables);
+    current = advanceWorldTo(current, next, writableTables, observer);
   }
-  return current.now < at ? advanceWorldTo(current, at, writableTables) : current;
+  return current.now < at ? advanceWorldTo(current, at, writableTables, observer) : current;
 }
 
 /** Replays the log from a checkpoint up to `at`. */
@@ -103,14 +105,15 @@ export function replayFromCheckpoint(
   log: readonly CommandLogEntry<Command>[],
   at: SimTime,
   visit: WorldVisitor = () => false,
+  observer?: TransitionObserver,
 ): World {
   const writableTables = new CopyOnWriteTables();
   let { world, logLength } = from;
   for (const envelope of log.slice(from.logLength)) {
     if (envelope.at > at) break;
-    world = advanceWorld(world, envelope.at, (seen) => visit(seen, logLength), writableTables);
-    world = executeCommand(world, envelope, writableTables).world;
+    world = advanceWorld(world, envelope.at, (seen) => visit(seen, logLength), writableTables, observer);
+    world = executeCommand(world, envelope, writableTables, observer).world;
     logLength += 1;
   }
-  return advanceWorld(world, ms(at), (seen) => visit(seen, logLength), writableTables);
+  return advanceWorld(world, ms(at), (seen) => visit(seen, logLength), writableTables, observer);
 }

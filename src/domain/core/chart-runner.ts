@@ -46,5 +46,12 @@ export function deliverStatechartEvent(tx: Tx, chartId: string, spec: MachineSpe
   if (chart === undefined) return;
   const facts = spec.facts(tx.world, chartId);
   const step = stepChart(spec.machine, chart, { ...event, facts } as QueuedEvent);
-  if (step.changed || step.effects.length > 0) applyStep(tx, spec, chartId, step, toStatePath(chart.value));
+  if (!step.changed && step.effects.length === 0) return;
+  const from = toStatePath(chart.value);
+  if (tx.observer !== undefined) {
+    const to = toStatePath(step.state.value);
+    if (from !== to)
+      tx.observer({ at: tx.world.now, chart: chartId, from, to, event: event.type, cause: tx.cause });
+  }
+  applyStep(tx, spec, chartId, step, from);
 }

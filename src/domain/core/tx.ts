@@ -16,6 +16,7 @@ import type { Shelf } from '../hardware/shelf.ts';
 import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
 import type { Directory } from '../windows/world.ts';
+import type { TransitionObserver } from './chart-transition.ts';
 import type { Cause, DomainEvent, Severity } from './domain-event.ts';
 import type { DomainEventDataByType, DomainEventType } from './event-types.ts';
 import type { NetworkEnvironment } from './network-environment.ts';
@@ -74,17 +75,20 @@ export class Tx {
   readonly cause: Cause;
   /** Whether a write requires derived state to be recomputed. */
   touched = false;
+  /** Receives each statechart transition that this transaction takes. */
+  readonly observer: TransitionObserver | undefined;
 
   private readonly before: World;
   private readonly stepped = new Map<string, Set<string>>();
   private readonly own: CopyOnWriteTables;
 
   /** Starts a transaction. `own` holds the tables that earlier transactions in the batch already copied. */
-  constructor(world: World, cause: Cause, own = new CopyOnWriteTables()) {
+  constructor(world: World, cause: Cause, own = new CopyOnWriteTables(), observer?: TransitionObserver) {
     this.world = world;
     this.before = world;
     this.cause = cause;
     this.own = own;
+    this.observer = observer;
   }
 
   /** Whether this transaction changed any of these tables. */

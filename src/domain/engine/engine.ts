@@ -2,6 +2,7 @@ import { type CommandLogEntry, invariant, type QueueItem, type SimTime } from '#
 import { convergeOnNlbMembershipChange } from '../balancing/convergence.ts';
 import { settleCluster } from '../cluster/settle-cluster.ts';
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
+import type { TransitionObserver } from '../core/chart-transition.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
@@ -39,8 +40,18 @@ export function settleDerivedState(tx: Tx): void {
   settleGoal(tx);
 }
 
-function deliver(world: World, item: QueueItem, own: CopyOnWriteTables): World {
-  const tx = new Tx({ ...world, now: item.at, queue: world.queue.slice(1) }, item.cause as Cause, own);
+function deliver(
+  world: World,
+  item: QueueItem,
+  own: CopyOnWriteTables,
+  observer?: TransitionObserver,
+): World {
+  const tx = new Tx(
+    { ...world, now: item.at, queue: world.queue.slice(1) },
+    item.cause as Cause,
+    own,
+    observer,
+  );
   const handler = queuedEventHandlers[item.to];
   if (handler !== undefined) handler(tx, item.event);
   else {
@@ -58,9 +69,14 @@ export function nextEventAt(world: World): SimTime | null {
 
 /**
  * Advances the world to `until`, delivering all due events in order. Time stops when the run ends. `own`
- * tracks the tables that can be updated in place.
+ * tracks the tables that can be updated in place. `observer` receives each statechart transition.
  */
-export function advanceWorldTo(world: World, until: SimTime, own = new CopyOnWriteTables()): World {
+export function advanceWorldTo(
+  world: World,
+  until: SimTime,
+  own = new CopyOnWriteTables(),
+  observer?: TransitionObserver,
+): World {
   let next = world;
   let time = world.now;
   let count = 0;
@@ -72,7 +88,7 @@ export function advanceWorldTo(world: World, until: SimTime, own = new CopyOnWri
       count <= MAX_DELIVERIES_PER_TIMESTAMP,
       `more than ${MAX_DELIVERIES_PER_TIMESTAMP} deliveries at ${time} ms; the last was to ${item.to}`,
     );
-    next = deliver(next, item, own);
+    next = deliver(next, item, own, observer);
   }
   if (next.goal.outcome !== 'running' || next.now >= until) return next;
   return { ...next, now: until };
@@ -86,6 +102,7 @@ export function executeCommand(
   world: World,
   envelope: CommandLogEntry<Command>,
   own = new CopyOnWriteTables(),
+  observer?: TransitionObserver,
 ): { readonly world: World; readonly verdict: Verdict } {
   invariant(
     world.now === envelope.at,
@@ -94,12 +111,12 @@ export function executeCommand(
   const { command, seq, actor } = envelope;
   const verdict = validateCommand(world, command);
   if (world.goal.outcome !== 'running') return { world, verdict };
-  const tx = new Tx(world, { kind: 'command', seq, actor }, own);
+  const tx = new Tx(world, { kind: 'command', seq, actor }, own, observer);
   if (verdict.ok) {
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
     getCommandSpec(command.type).execute(tx, command as never);
   } else
     tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
   settleDerivedState(tx);
-  return { world: advanceWorldTo(tx.world, tx.world.now, own), verdict };
+  return { world: advanceWorldTo(tx.world, tx.world.now, own, observer), verdict };
 }

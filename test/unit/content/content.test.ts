@@ -5,6 +5,7 @@ import {
   createPagerCard,
   describeDomainEvent,
   describeReason,
+  describeResourceFailure,
   describeWindowsEvent,
   reasonMessageKey,
 } from '#content';
@@ -17,6 +18,7 @@ import { createSession, runScript } from '#session';
 import { formatPortLabel } from '../../../src/content/port-label.ts';
 import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
+import enClusterLog from '../../../src/i18n/locales/en/cluster-log.json' with { type: 'json' };
 import enEvents from '../../../src/i18n/locales/en/events.json' with { type: 'json' };
 import { getFirstLevel } from '../../levels/support.ts';
 
@@ -32,6 +34,12 @@ describe('texts', { timeout: 180_000 }, () => {
     for (const code of reasonCodes) strict(reasonMessageKey(code), {});
     for (const code of analysisCodes) strict(configAnalysisMessageKey(code), {});
     for (const type of Object.keys(commandSpecs)) strict(commandNameKey(type as CommandType), {});
+  });
+
+  it('exist for every resource failure reason', () => {
+    const general = describeResourceFailure('unknown', strict);
+    for (const reason of [...Object.keys(enClusterLog.failure), 'bindingConflict', 'ownerDown'])
+      expect(describeResourceFailure(reason, strict), reason).not.toBe(general);
   });
 
   it('exist for every event of the Windows catalogue, and for no other', () => {
