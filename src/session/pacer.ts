@@ -3,6 +3,7 @@ import { computerState, countAllAffectedUsers, findActiveMaintenanceRun, rows } 
 import { ms } from '#kernel';
 import { createFailureDetector } from './failures.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
+import { hasStateChanged } from './state-change.ts';
 
 /** The clock and frame scheduler that the pacer uses. */
 export interface PacerHost {
@@ -40,6 +41,8 @@ const LOOK_AHEAD_MS = 24 * 3_600_000;
  * one click from wasting a simulated day.
  */
 const SHORT_LOOK_AHEAD_MS = 5 * 60_000;
+/** The maximum simulated time that `step` can advance. */
+const STEP_LOOK_AHEAD_MS = 60_000;
 
 /** Creates a pacer that is initially paused. */
 export function createPacer(session: AdvanceableSession, host: PacerHost): Pacer {
@@ -57,10 +60,12 @@ class SessionPacer implements Pacer {
   private current: Pace = 'paused';
   /** The speed to restore after skipping to the next event. */
   private beforeJump: Pace = 'paused';
-  /** The latest simulated time that the current skip can reach. */
+  /** The latest simulated time that the current skip or step can reach. */
   private jumpTo = 0;
   private hidden = false;
   private lastMs = 0;
+  /** The fraction of a simulated millisecond that is carried over to the next frame. */
+  private remainderMs = 0;
   private cancel: (() => void) | null = null;
 
   constructor(session: AdvanceableSession, host: PacerHost) {
@@ -79,11 +84,12 @@ class SessionPacer implements Pacer {
   setPace(pace: Pace): void {
     if (pace === this.current) return;
     if (pace === 'nextEvent') {
-      this.beforeJump = this.current;
+      this.beforeJump = this.current === 'step' ? 'paused' : this.current;
       const { world } = this.session.frame();
       const isShort = needsIntervention(world) || this.isIdleUntilDeadline();
       this.jumpTo = world.now + (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS);
     }
+    if (pace === 'step') this.jumpTo = this.session.frame().world.now + STEP_LOOK_AHEAD_MS;
     this.current = pace;
     this.lastMs = this.host.now();
     for (const listener of [...this.listeners]) listener(pace);
@@ -133,6 +139,7 @@ class SessionPacer implements Pacer {
   private tick(): void {
     if (this.session.frame().world.goal.outcome !== 'running') this.setPace('paused');
     else if (this.current === 'nextEvent') this.jump();
+    else if (this.current === 'step') this.step();
     else if (this.current !== 'paused') this.advanceAtSpeed(this.current);
     if (this.cancel === null) this.reschedule();
   }
@@ -141,10 +148,12 @@ class SessionPacer implements Pacer {
     const now = this.host.now();
     const elapsed = Math.min(now - this.lastMs, MAX_STEP_MS);
     const { world } = this.session.frame();
-    const target = world.now + Math.floor(elapsed * factor);
+    const dueMs = elapsed * factor + this.remainderMs;
+    const target = world.now + Math.floor(dueMs);
     const next = this.session.nextEventAt();
     if ((next === null || next > target) && elapsed < IDLE_STEP_MS) return;
     this.lastMs = now;
+    this.remainderMs = dueMs % 1;
     let failure: DomainEvent | null = null;
     this.advance(target, (frame) => {
       const newFailure = this.findNewFailure(frame);
@@ -163,7 +172,17 @@ class SessionPacer implements Pacer {
     if (!found && this.session.nextEventAt() !== null) return;
     const { beforeJump } = this;
     this.setPace(beforeJump);
-    if (failure !== null && beforeJump !== 'paused' && beforeJump !== 1) this.slowDown(failure);
+    if (failure !== null && typeof beforeJump === 'number' && beforeJump > 1) this.slowDown(failure);
+  }
+
+  private step(): void {
+    const before = this.session.frame().world;
+    const isDone = this.advance(this.jumpTo, (frame) => {
+      // Record any failure, so that it does not cause a slowdown after the trainee resumes.
+      this.findNewFailure(frame);
+      return hasStateChanged(before, frame.world);
+    });
+    if (isDone) this.setPace('paused');
   }
 
   /** Whether no events are scheduled before the level's deadline. */

@@ -140,5 +140,8 @@ export interface SaveError {
   readonly detail: string;
 }
 
-/** The simulation speed. Numbers are multiples of real time. */
-export type Pace = 'paused' | 1 | 10 | 60 | 'nextEvent';
+/**
+ * The simulation speed. Numbers are multiples of real time. `nextEvent` skips to the next event and restores
+ * the previous speed. `step` advances to the next state change and pauses.
+ */
+export type Pace = 'paused' | 0.25 | 1 | 10 | 60 | 'nextEvent' | 'step';

@@ -43,7 +43,7 @@ it('help for a console or an event opens over the run and pauses it', async () =
   const desk = new DesktopDriver(page);
   await desk.openScreen('NODE2');
   await desk.start('Administrative Tools', 'Event Viewer');
-  await page.getByRole('radio').nth(1).click();
+  await page.getByRole('radio', { name: 'Real time' }).click();
   const paused = page.getByRole('radio', { name: 'Pause', includeHidden: true });
   await desk.press('Help on Event Viewer (F1)');
   await waitForTopic(page, 'Event logs');

@@ -10,7 +10,7 @@ import { pointInConsole } from './point-in-console.ts';
 import { pointAtCable, pointAtPowerButton } from './point-in-room.ts';
 
 /** The selector of the button for the fastest speed at which a failover can still be followed. */
-const FASTER = '.top-pace [role=radio]:nth-of-type(3)';
+const FASTER = '.top-pace [role=radio]:nth-of-type(4)';
 
 /** Returns the guidance for the trainee's next action. */
 export function nextGuidance(game: Game, room: RoomHandle | null): Guidance {

@@ -4,6 +4,7 @@ import { useSettings } from '../services/services.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { formatKeyName } from '../shell/key-text.ts';
 import { shortcutActions } from '../store/shortcuts.ts';
+import './help-dialog.css';
 
 const figures = ['withoutMail', 'lost', 'availability', 'atRisk'] as const;
 

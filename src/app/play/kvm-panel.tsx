@@ -8,6 +8,7 @@ import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
 import { usePanelFocus } from './use-panel-focus.ts';
+import './kvm-panel.css';
 
 const ServerDesktop = lazyView(async () => (await loadConsoles()).KvmSwitch);
 

@@ -6,6 +6,7 @@ import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import { useWorld } from './use-frame.ts';
+import './objectives.css';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;
 const stateSymbols = { met: '✓', open: '○', later: '·' } as const;

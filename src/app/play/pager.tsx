@@ -15,6 +15,7 @@ import {
 } from '../pager/pager-messages.ts';
 import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
+import './pager.css';
 
 /** The number of pager messages shown. Older ones go into a collapsed section. */
 const MAX_VISIBLE_MESSAGES = 5;

@@ -39,6 +39,8 @@ import { useSlowdownNotice } from './use-run-notices.ts';
 import { useSoundWithCaptions } from './use-sound.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './play.css';
+import './notices.css';
+import './sidebar.css';
 
 interface GameLayoutProps {
   readonly game: Game;

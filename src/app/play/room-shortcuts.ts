@@ -26,9 +26,11 @@ type ShortcutHandler = (
 
 const handlers: Readonly<Record<ShortcutAction, ShortcutHandler>> = {
   pause: ({ game }) => game.pacer.setPace(game.pacer.pace() === 'paused' ? 1 : 'paused'),
+  paceQuarter: ({ game }) => game.pacer.setPace(0.25),
   pace1: ({ game }) => game.pacer.setPace(1),
   pace10: ({ game }) => game.pacer.setPace(10),
   pace60: ({ game }) => game.pacer.setPace(60),
+  step: ({ game }) => game.pacer.setPace('step'),
   nextEvent: ({ game }) => game.pacer.setPace('nextEvent'),
   flip: ({ room }) => room.current?.flip(),
   fit: ({ room }) => room.current?.fit(),

@@ -9,18 +9,17 @@ import {
   lostUserMs,
 } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
-import { SegmentedControl, type StatusTone, ToneIcon } from '#ui';
+import { type StatusTone, ToneIcon } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
-import { useStore } from '../store/external-store.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
 import { GameMenu } from './game-menu.tsx';
 import { RunEndedNotice } from './run-ended-notice.tsx';
+import { SpeedControl } from './speed-control.tsx';
 import { UndoButton } from './undo.tsx';
-import { usePace, useWorld } from './use-frame.ts';
-
-const paces = ['paused', '1', '10', '60'] as const;
+import { useWorld } from './use-frame.ts';
+import './top-bar.css';
 
 /** Shows the clock, speed controls, score and menu. */
 export function TopBar({
@@ -111,61 +110,6 @@ function Availability({ session }: { readonly session: Game['session'] }) {
         <span className="u-hidden"> ({t(`play.bandMeaning.${band}`)})</span>
       </span>
     </Metric>
-  );
-}
-
-/**
- * The speed selector. Next event is a separate button so that arrowing through the speeds cannot trigger it.
- */
-function SpeedControl({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('room');
-  const pace = usePace(game.pacer);
-  if (useStore(game.isLed))
-    return (
-      <p className="top-pace top-led" role="status">
-        {t(pace === 'paused' ? 'play.ledPaused' : 'play.led', { pace: t(`play.paceLabel.${pace}`) })}
-      </p>
-    );
-  return (
-    <div className="top-pace">
-      <SegmentedControl
-        label={t('play.pace')}
-        value={paces.find((id) => id === String(pace)) ?? null}
-        onChange={(id) => game.pacer.setPace(id === 'paused' ? id : (Number(id) as 1 | 10 | 60))}
-        segments={paces.map((id) => ({
-          id,
-          label: t(`play.paceLabel.${id}`),
-          content: id === 'paused' ? <PauseIcon /> : `${id}×`,
-        }))}
-      />
-      <button
-        type="button"
-        className="app-button top-next"
-        aria-label={t('play.paceLabel.nextEvent')}
-        title={t('play.paceLabel.nextEvent')}
-        aria-disabled={pace === 'nextEvent'}
-        onClick={() => game.pacer.setPace('nextEvent')}
-      >
-        <span className="top-word">{t('play.paceShort.nextEvent')}</span>
-        <NextIcon />
-      </button>
-    </div>
-  );
-}
-
-function PauseIcon() {
-  return (
-    <svg width="10" height="12" viewBox="0 0 10 12" aria-hidden="true" fill="currentColor">
-      <path d="M0 0h3.5v12H0zM6.5 0H10v12H6.5z" />
-    </svg>
-  );
-}
-
-function NextIcon() {
-  return (
-    <svg width="11" height="12" viewBox="0 0 11 12" aria-hidden="true" fill="currentColor">
-      <path d="M0 0l7 6-7 6zM8.5 0H11v12H8.5z" />
-    </svg>
   );
 }
 

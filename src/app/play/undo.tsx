@@ -32,7 +32,9 @@ function undo({ undoHistory, session, pacer }: Game): void {
   const action = undoHistory.lastAction();
   if (action === null) return;
   // Drop to normal speed so that the trainee has time to try again.
-  if (pacer.pace() !== 'paused') pacer.setPace(1);
+  const pace = pacer.pace();
+  if (pace === 'step') pacer.setPace('paused');
+  else if (pace !== 'paused' && pace !== 0.25) pacer.setPace(1);
   undoHistory.undo();
   const { world } = session.frame();
   showNotice(

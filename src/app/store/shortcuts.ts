@@ -3,9 +3,11 @@ import { isRecord } from './parse.ts';
 /** The actions that have a single-key shortcut, in the order in which the help dialog lists them. */
 export const shortcutActions = [
   'pause',
+  'paceQuarter',
   'pace1',
   'pace10',
   'pace60',
+  'step',
   'nextEvent',
   'flip',
   'fit',
@@ -21,9 +23,11 @@ export type ShortcutBindings = Readonly<Record<ShortcutAction, string>>;
 
 export const defaultShortcuts: ShortcutBindings = {
   pause: ' ',
+  paceQuarter: 'q',
   pace1: '1',
   pace10: '2',
   pace60: '3',
+  step: 's',
   nextEvent: 'n',
   flip: 'f',
   fit: 'z',
@@ -33,14 +37,23 @@ export const defaultShortcuts: ShortcutBindings = {
   help: '?',
 };
 
-/** Parses stored key bindings, using the default for any missing or invalid key. */
+/** The keys to try, in order, for an action whose default key is already in use. */
+const SPARE_KEYS = [...'4567890abcdeghij'];
+
+/**
+ * Parses stored key bindings. An action with a missing or invalid key gets its default key, or a spare key if
+ * the user has assigned the default to a different action.
+ */
 export function parseShortcuts(value: unknown): ShortcutBindings {
   if (!isRecord(value)) return defaultShortcuts;
-  const keys: Record<string, string> = { ...defaultShortcuts };
-  for (const action of shortcutActions) {
-    const key = value[action];
-    if (typeof key === 'string' && isBindableKey(key)) keys[action] = key;
-  }
+  const keys: Partial<Record<ShortcutAction, string>> = {};
+  const assign = (action: ShortcutAction, key: unknown) => {
+    if (typeof key === 'string' && isBindableKey(key) && !Object.values(keys).includes(key))
+      keys[action] ??= key;
+  };
+  for (const action of shortcutActions) assign(action, value[action]);
+  for (const action of shortcutActions) assign(action, defaultShortcuts[action]);
+  for (const action of shortcutActions) for (const key of SPARE_KEYS) assign(action, key);
   return keys as ShortcutBindings;
 }
 

@@ -40,4 +40,11 @@ describe('single-key shortcuts', () => {
     });
     expect(parseShortcuts(null)).toEqual(defaultShortcuts);
   });
+
+  it('keeps stored keys and gives a new action a spare key if its default is in use', () => {
+    const { paceQuarter, step, ...released } = defaultShortcuts;
+    expect(parseShortcuts(released)).toEqual(defaultShortcuts);
+    const stored = { ...released, wiring: step, kvm: paceQuarter, plan: '4' };
+    expect(parseShortcuts(stored)).toEqual({ ...stored, paceQuarter: '5', step: '6' });
+  });
 });

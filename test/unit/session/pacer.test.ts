@@ -53,6 +53,30 @@ describe('the pacer', () => {
     expect(session.frame().world.now).toBe(7_000);
   });
 
+  it('loses no time to rounding at quarter speed', () => {
+    const { session, frame, pacer } = start();
+    pacer.setPace(0.25);
+    for (let count = 0; count < 400; count++) frame(103);
+    expect(session.frame().world.now).toBe(10_300);
+  });
+
+  it('steps at most 60 seconds if no state changes, and then pauses', () => {
+    const { session, frame, pacer } = start();
+    pacer.setPace(10);
+    pacer.setPace('step');
+    frame(16);
+    expect(session.frame().world.now).toBe(60_000);
+    expect(pacer.pace()).toBe('paused');
+  });
+
+  it('pauses after a skip that interrupts a step', () => {
+    const { frame, pacer } = start();
+    pacer.setPace('step');
+    pacer.setPace('nextEvent');
+    frame(16);
+    expect(pacer.pace()).toBe('paused');
+  });
+
   it('limits how much time it catches up after a stall', () => {
     const { session, frame, pacer } = start();
     pacer.setPace(1);
@@ -142,6 +166,40 @@ describe('the pacer', () => {
       expect(hasFailed(session)).toBe(true);
       expect(pacer.pace()).toBe(1);
       expect(slowdowns).toEqual(['users.lost']);
+    });
+
+    it.each([0.25, 'nextEvent'] as const)('stays at quarter speed after a failure at pace %s', (pace) => {
+      const session = sessionNearEvent('fault.struck', -1_000);
+      const { host, frame } = fakeHost();
+      const pacer = createPacer(session, host);
+      pacer.setPace(0.25);
+      pacer.setPace(pace);
+      for (let count = 0; count < 60; count++) frame(100);
+      expect(session.frame().world.events.some(({ type }) => type === 'computer.died')).toBe(true);
+      expect(pacer.pace()).toBe(0.25);
+    });
+
+    it('steps to exactly the timestamps at which a statechart changes state', () => {
+      const states = (session: Session) =>
+        JSON.stringify(Object.values(session.frame().world.charts).map(({ value }) => value));
+      const reference = sessionNearEvent('fault.struck', -1_000);
+      const expected: number[] = [];
+      while (expected.length < 10) {
+        const before = states(reference);
+        reference.advanceTo(reference.nextEventAt() ?? expect.unreachable());
+        if (states(reference) !== before) expected.push(reference.frame().world.now);
+      }
+      const session = sessionNearEvent('fault.struck', -1_000);
+      const { host, frame } = fakeHost();
+      const pacer = createPacer(session, host);
+      const stops = expected.map(() => {
+        pacer.setPace('step');
+        frame(16);
+        expect(pacer.pace()).toBe('paused');
+        return session.frame().world.now;
+      });
+      expect(stops).toEqual(expected);
+      expect(session.hash()).toBe(reference.hash());
     });
 
     it('slows down only once, so the trainee can speed through the failover', () => {
