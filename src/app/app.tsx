@@ -40,8 +40,12 @@ const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
   'handbook',
 );
-const SandboxScreen = lazyWithTexts(
+const DesignListScreen = lazyWithTexts(
   async () => (await import('./sandbox/design-list-screen.tsx')).DesignListScreen,
+  'sandbox',
+);
+const DesignScreen = lazyWithTexts(
+  async () => (await import('./sandbox/design-screen.tsx')).DesignScreen,
   'sandbox',
 );
 const TryScreen = lazyWithTexts(
@@ -86,7 +90,7 @@ export function App() {
         </Suspense>
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
-      {route.screen !== 'play' && <NewBuildNotice />}
+      {route.screen !== 'play' && (route.screen !== 'sandbox' || route.design === null) && <NewBuildNotice />}
       <Announcer />
     </>
   );
@@ -126,7 +130,7 @@ function Screen({ route }: { readonly route: Route }) {
     case 'handbook':
       return <HandbookScreen page={route.page} />;
     case 'sandbox':
-      return <SandboxScreen />;
+      return route.design === null ? <DesignListScreen /> : <DesignScreen key={route.design} design={route.design} />;
     case 'try':
       return <TryScreen key={route.room} room={route.room} back={route.back} />;
     case 'class':

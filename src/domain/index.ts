@@ -49,7 +49,7 @@ export type { DeviceSetup } from './hardware/device-setup.ts';
 export type * from './hardware/shelf.ts';
 export type * from './hardware/world.ts';
 export { type FailoverTest, listFailoverTests } from './run/failover-tests.ts';
-export { faultSpecs } from './run/faults/fault-specs.ts';
+export { faultSpecs, findAffectedObjectName } from './run/faults/fault-specs.ts';
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';

@@ -184,13 +184,22 @@ class LiveSession implements Session {
 
   takeBack(seq: number): void {
     const envelope = this.entries[seq - 1];
-    if (envelope === undefined || this.world.goal.outcome !== 'running') return;
-    const retained = this.entries.slice(0, seq - 1);
-    const from = this.timeline.before(envelope.at, retained.length, this.world.events);
-    this.world = replayFromCheckpoint(from, retained, envelope.at);
+    if (envelope !== undefined) this.truncate(this.entries.slice(0, seq - 1), envelope.at);
+  }
+
+  rewindTo(at: SimTime): void {
+    const until = ms(Math.max(this.base?.world.now ?? 0, at));
+    if (until < this.world.now) this.truncate([...this.entriesUpTo(until)], until);
+  }
+
+  /** Returns to the world at `at` that results from the retained log entries. */
+  private truncate(retained: CommandLogEntry<Command>[], at: SimTime): void {
+    if (this.world.goal.outcome !== 'running') return;
+    const from = this.timeline.before(at, retained.length, this.world.events);
+    this.world = replayFromCheckpoint(from, retained, at);
     this.entries = retained;
     this.traineeCommands = null;
-    this.timeline = this.timeline.upTo(envelope.at, retained.length);
+    this.timeline = this.timeline.upTo(at, retained.length);
     this.undoCount += 1;
     this.writableTables = new CopyOnWriteTables();
     this.eventCount = this.world.events.length;

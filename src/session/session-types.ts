@@ -37,6 +37,8 @@ export interface Session {
   deeds(): readonly CommandLogEntry<Command>[];
   /** Undoes log entry `seq` and all later entries, including those with the same timestamp. */
   takeBack(seq: number): void;
+  /** Returns to an earlier time and discards all later log entries. Counts as an undo operation. */
+  rewindTo(at: SimTime): void;
   /** Returns the number of undo operations. */
   takenBack(): number;
   hash(): string;

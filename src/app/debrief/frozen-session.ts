@@ -28,6 +28,7 @@ export function createFrozenSession(run: Session, world: World): FrozenSession {
     log: () => run.log(),
     deeds: () => run.deeds(),
     takeBack: () => {},
+    rewindTo: () => {},
     takenBack: () => run.takenBack(),
     hash: () => run.hash(),
     worldAt: (at) => run.worldAt(at),

@@ -1,7 +1,9 @@
+import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { createSession, type SaveError, type Session } from '#session';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { hrefOf, type Route } from '../routes/route.ts';
+import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import { currentRoute } from '../routes/use-route.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore } from '../store/external-store.ts';
@@ -33,7 +35,8 @@ export const tabHandoverCount = createStore(0);
 onRunLockRequested(({ levelId, isUrgent }) => {
   const route = currentRoute();
   const isInExam = current?.isExam === true && hrefOf(getResumeRoute(current.session)) === hrefOf(route);
-  const isShown = isInExam || (route.screen === 'play' && route.levelId === levelId);
+  const isInSandbox = route.screen === 'sandbox' && route.design !== null && route.design === findDesignByLevelId(levelId);
+  const isShown = isInExam || isInSandbox || (route.screen === 'play' && route.levelId === levelId);
   if (isShown && !isUrgent) return;
   openQueue = openQueue.then(async () => {
     if (!holdsRunLock(levelId)) return;
@@ -61,8 +64,21 @@ export function openGame(
   levelId: string,
   seed: number | null,
 ): Promise<OpenGameResult> {
-  // Serialize calls so that concurrent callers receive the same game.
-  const entry = openQueue.then(() => resumeOrStart(services, levelId, seed));
+  return enqueue(async () => resumeOrStart(services, await loadAnyLevel(services.storage, levelId), seed));
+}
+
+/** Resumes the saved run of a sandbox design, or starts a new run with `seed`. */
+export function openSandboxGame(
+  services: AppServices,
+  level: CompiledLevel,
+  seed: number,
+): Promise<OpenGameResult> {
+  return enqueue(() => resumeOrStart(services, level, null, seed));
+}
+
+/** Serializes calls so that concurrent callers never start two games. */
+function enqueue(open: () => Promise<OpenGameResult>): Promise<OpenGameResult> {
+  const entry = openQueue.then(open);
   openQueue = entry.then(
     () => {},
     () => {},
@@ -74,10 +90,11 @@ let openQueue: Promise<void> = Promise.resolve();
 
 async function resumeOrStart(
   services: AppServices,
-  levelId: string,
+  level: CompiledLevel,
   seed: number | null,
+  newSeed = seed ?? createRandomSeed(),
 ): Promise<OpenGameResult> {
-  const level = await loadAnyLevel(services.storage, levelId);
+  const levelId = level.id;
   const known = findActiveSoloGame(levelId, seed);
   if (known !== null) return { kind: 'game', game: known };
   await closeActiveGame();
@@ -93,7 +110,7 @@ async function resumeOrStart(
     return { kind: 'game', game: adopt(services, restored.value, run) };
   }
   // A new game starts paused, so the trainee can look around without accruing downtime.
-  return { kind: 'game', game: adopt(services, createSession({ level, seed: seed ?? createRandomSeed() })) };
+  return { kind: 'game', game: adopt(services, createSession({ level, seed: newSeed })) };
 }
 
 /** Makes an existing session, such as a fork, the active game. Archives the level's previous run. */

@@ -2,12 +2,13 @@ import { type Disclosure, fullDisclosure, getLevelDisclosure } from '#cluster-vi
 import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
 import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
+import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import type { AppServices } from '../services/services.ts';
 import { parseEditorPlayMode } from '../store/custom-level-index.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
-import { createUndoHistory, type UndoHistory } from './undo-history.ts';
+import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
 
 /** A session with its pacer, hints and undo history. It lives outside React, so it survives a view crash. */
 export interface Game {
@@ -49,22 +50,26 @@ export interface GameModeContext {
 
 const alwaysFalse = createStore(false);
 
-const createSoloContext = ({ storage: autosaver }: AppServices): GameModeContext => ({
-  saveRun: (run) => writeCurrentRun(autosaver, run),
-  createPacer,
-  isOwn: true,
-  home: null,
-});
+function createSoloContext({ storage }: AppServices, { level }: Session): GameModeContext {
+  const design = findDesignByLevelId(level.id);
+  return {
+    saveRun: (run) => writeCurrentRun(storage, run),
+    createPacer,
+    isOwn: true,
+    home: design === null ? null : { screen: 'sandbox', design },
+  };
+}
 
 /** Creates a game that paces the session, autosaves it, and records the result in the user's progress. */
 export function startGame(
   services: AppServices,
   session: Session,
   { hints, joined }: Pick<RunRecord, 'hints' | 'joined'>,
-  context = createSoloContext(services),
+  context = createSoloContext(services, session),
 ): Game {
   const director = createObjectiveTracker(session, hints);
-  const undoHistory = createUndoHistory(session, joined);
+  const isSandbox = context.home?.screen === 'sandbox';
+  const undoHistory = createUndoHistory(session, joined, isSandbox ? listSandboxActions : undefined);
   const pacer = context.createPacer(session, {
     now: () => performance.now(),
     schedule(callback) {
@@ -78,7 +83,7 @@ export function startGame(
   const unsubscribeSettings = settings.subscribe(applySpeedSettings);
   const autosaver = startAutosave(context.saveRun, session, { director, undoHistory });
   const isExam = context.tasks !== undefined;
-  const isTrial = context.home?.screen === 'try' || context.home?.screen === 'sandbox';
+  const isTrial = isSandbox || context.home?.screen === 'try';
   const stopRecording =
     context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};
   const onVisibility = () => {

@@ -5,6 +5,7 @@ import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import { mergeProgress } from '../progress/progress.ts';
 import { isProgressFile, parseProgressFile } from '../progress/progress-file.ts';
+import { findDesignByLevelId, isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import type { AppServices } from '../services/services.ts';
 import { getLevelTitleAndSummary } from '../shell/level-title.ts';
 import { isCustomLevelId } from '../store/custom-level-index.ts';
@@ -39,11 +40,12 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
   }
   const session = opened.value;
   const levelId = session.level.id;
-  if (isCustomLevelMissing(services, levelId)) {
+  if (isLevelMissing(services, levelId)) {
     return { kind: 'refused', text: t('app:import.runRefused', { problem: t('app:import.levelMissing') }) };
   }
   const existing = await readCurrentRun(services.storage, levelId);
-  if (existing?.outcome === 'running') {
+  // A sandbox run never ends, so it is archived to make way for the imported one.
+  if (existing?.outcome === 'running' && !isSandboxLevelId(levelId)) {
     const { title } = getLevelTitleAndSummary(levelId, i18n.language, services.ownLevels.get());
     return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
   }
@@ -79,7 +81,7 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
   let count = 0;
   for (const run of file.runs) {
     const opened = await openAnySave(run.save, (id) => levels.get(id) ?? null);
-    if (opened.ok && !isCustomLevelMissing(services, opened.value.level.id)) {
+    if (opened.ok && !isLevelMissing(services, opened.value.level.id)) {
       await storeImportedRun(services, { ...run, levelId: opened.value.level.id });
       count += 1;
     } else {
@@ -104,9 +106,11 @@ async function storeImportedRun({ storage }: AppServices, run: RunRecord): Promi
   else await writeCurrentRun(storage, run);
 }
 
-/** Whether the ID refers to a custom level that is not stored in this browser. */
-const isCustomLevelMissing = ({ ownLevels }: AppServices, levelId: string): boolean =>
-  isCustomLevelId(levelId) && ownLevels.get()[levelId] === undefined;
+/** Whether the ID refers to a custom level or sandbox design that is not available in this browser. */
+const isLevelMissing = ({ ownLevels }: AppServices, levelId: string): boolean =>
+  isSandboxLevelId(levelId)
+    ? findDesignByLevelId(levelId) === null
+    : isCustomLevelId(levelId) && ownLevels.get()[levelId] === undefined;
 
 function parseJson(text: string): unknown {
   try {

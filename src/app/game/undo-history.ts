@@ -16,13 +16,25 @@ export interface UndoHistory {
   stop(): void;
 }
 
+type ListActions = (session: Session) => readonly CommandLogEntry<Command>[];
+
+/** In the sandbox, the user also acts as the instructor, who injects and repairs faults. */
+export const listSandboxActions: ListActions = (session) => {
+  const accepted = new Set(session.deeds().map(({ seq }) => seq));
+  return session.log().filter(({ actor, seq }) => actor === 'instructor' || accepted.has(seq));
+};
+
 /** Tracks a session's undoable actions. `joined` restores the command grouping of a saved run. */
-export function createUndoHistory(session: Session, joined: readonly number[]): UndoHistory {
+export function createUndoHistory(
+  session: Session,
+  joined: readonly number[],
+  listActions: ListActions = () => session.deeds(),
+): UndoHistory {
   const groupedSeqs = new Set(joined);
-  let last = session.deeds().at(-1)?.seq ?? 0;
+  let last = listActions(session).at(-1)?.seq ?? 0;
   let isSamePress = false;
   const stop = session.subscribe(() => {
-    const seq = session.deeds().at(-1)?.seq ?? 0;
+    const seq = listActions(session).at(-1)?.seq ?? 0;
     if (seq > last) {
       if (isSamePress) groupedSeqs.add(seq);
       isSamePress = true;
@@ -30,19 +42,18 @@ export function createUndoHistory(session: Session, joined: readonly number[]): 
         isSamePress = false;
       });
     }
+    if (seq < last) for (const grouped of groupedSeqs) if (grouped > seq) groupedSeqs.delete(grouped);
     last = seq;
   });
   const lastAction = () => {
     if (session.level.isTest === true || session.frame().world.goal.outcome !== 'running') return null;
-    return session.deeds().findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
+    return listActions(session).findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
   };
   return {
     lastAction,
     undo() {
       const action = lastAction();
-      if (action === null) return;
-      for (const seq of groupedSeqs) if (seq >= action.seq) groupedSeqs.delete(seq);
-      session.takeBack(action.seq);
+      if (action !== null) session.takeBack(action.seq);
     },
     groupedCommandSeqs: () => [...groupedSeqs],
     stop,

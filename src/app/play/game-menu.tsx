@@ -75,7 +75,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
           {button(t('room:play.menuHelp'), onHelp)}
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
           {hasDebrief && link(t('room:play.menuDebrief'), hrefOf({ screen: 'debrief', levelId }))}
-          {hasDebrief &&
+          {(hasDebrief || game.home?.screen === 'sandbox') &&
             button(t('room:play.menuExport'), () =>
               downloadJson(`${levelId}-${game.session.seed}.json`, game.session.save()),
             )}

@@ -1,3 +1,5 @@
+import { type DesignId, designIds } from './sandbox-designs.ts';
+
 /** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
   | { readonly screen: 'title' }
@@ -17,7 +19,7 @@ export type Route =
   /** A handbook page, or the table of contents if `page` is null. */
   | { readonly screen: 'handbook'; readonly page: string | null }
   /** Free play in one of the sandbox designs, or the list of designs if `design` is null. */
-  | { readonly screen: 'sandbox'; readonly design: string | null }
+  | { readonly screen: 'sandbox'; readonly design: DesignId | null }
   /** A sandbox for a handbook page or exam question. `back` is the URL to return to. */
   | { readonly screen: 'try'; readonly room: string; readonly back: string | null }
   /** The trainee's class page. Prompts for the PIN if it is null. `path` selects a page of a hosted exam. */
@@ -49,7 +51,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (parts[0] === 'trainer') return parseInstructorRoute(parts.slice(1)) ?? unknown;
   if (parts[0] === 'practice') return { screen: parts[0], path: parts.slice(1) };
   if (parts[0] === 'handbook' && parts.length < 3) return { screen: parts[0], page: parts[1] ?? null };
-  if (parts[0] === 'sandbox' && parts.length < 3) return { screen: parts[0], design: parts[1] ?? null };
+  if (parts[0] === 'sandbox') return parseSandboxRoute(parts.slice(1)) ?? unknown;
   if (parts[0] === 'try') return parseTryRoute(parts.slice(1), query) ?? unknown;
   if (parts[0] === 'class') return parseClassRoute(parts.slice(1)) ?? unknown;
   const [screen, levelId, ...rest] = parts;
@@ -104,6 +106,11 @@ export function hrefOf(route: Route): string {
 }
 
 const ID = /^[\w-]+$/;
+
+function parseSandboxRoute([name, ...rest]: readonly string[]): Route | null {
+  const design = name === undefined ? null : designIds.find((id) => id === name);
+  return design === undefined || rest.length > 0 ? null : { screen: 'sandbox', design };
+}
 
 function parseTryRoute([room = '', ...rest]: readonly string[], query: string): Route | null {
   if (rest.length > 0 || !ID.test(room)) return null;

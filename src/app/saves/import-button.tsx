@@ -1,5 +1,6 @@
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 
@@ -22,7 +23,9 @@ export function ImportButton({ className }: { readonly className: string }) {
     const result = await importFile(text.value, services);
     if (result.kind === 'run') {
       const { levelId } = result;
-      navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
+      const design = findDesignByLevelId(levelId);
+      if (design !== null) navigate({ screen: 'sandbox', design });
+      else navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
       return;
     }
     setMessage({ kind: result.kind === 'progress' ? 'done' : 'error', text: result.text });

@@ -1,15 +1,16 @@
 import { useEffect, useState } from 'react';
+import { isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { useServices } from '../services/services.ts';
 import { type RunRecord, readLatestRuns } from '../store/runs.ts';
 
-/** Returns each level's latest run, newest first, or null while they are loading. */
+/** Returns each level's latest run, newest first, or null while they are loading. Omits sandbox runs. */
 export function useLatestRuns(): readonly RunRecord[] | null {
   const { storage } = useServices();
   const [runs, setRuns] = useState<readonly RunRecord[] | null>(null);
   useEffect(() => {
     let isActive = true;
     readLatestRuns(storage).then(
-      (found) => isActive && setRuns(found),
+      (found) => isActive && setRuns(found.filter(({ levelId }) => !isSandboxLevelId(levelId))),
       () => isActive && setRuns([]),
     );
     return () => {

@@ -1,12 +1,13 @@
 import { useCallback, useEffect, useState } from 'react';
+import { isSandboxLevelId } from '../../routes/sandbox-designs.ts';
 import { useServices } from '../../services/services.ts';
 import { type ArchivedRun, readArchivedRuns } from '../../store/runs.ts';
 
-/** Returns the archived runs and a function that reloads them. */
+/** Returns the archived runs of all levels and a function that reloads them. */
 export function useArchivedRuns(): readonly [readonly ArchivedRun[], () => void] {
   const { storage } = useServices();
   const [runs, setRuns] = useState<readonly ArchivedRun[]>([]);
-  const read = useCallback(() => void readArchivedRuns(storage).then(setRuns), [storage]);
+  const read = useCallback(() => void readArchivedRuns(storage).then((all) => setRuns(all.filter(({ run }) => !isSandboxLevelId(run.levelId)))), [storage]);
   useEffect(read, [read]);
   return [runs, read];
 }

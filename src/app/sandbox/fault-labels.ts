@@ -1,0 +1,24 @@
+import { faultTargetName } from '#content';
+import type { FaultOnTarget, PortId, World } from '#domain';
+import { t } from '#i18n';
+import { formatPortName } from '../rack-room/port-text.ts';
+import type { FaultOffer } from './faults/fault-offers.ts';
+
+/** Names a fault and its target. The target is omitted if its name is `selectedName`. */
+export function formatFault(world: World, { fault, target }: FaultOnTarget, selectedName = ''): string {
+  const kind = t(`events:value.faultKind.${fault}`);
+  const name = faultTargetName(target, (port) => formatPortName(world, port as PortId));
+  return name === null || name === selectedName ? kind : `${kind}: ${name}`;
+}
+
+/** Names a choice in the fault list. Different choices always have different labels. */
+export function formatOffer(world: World, offer: FaultOffer, selectedName: string): string {
+  const [{ target }] = offer;
+  if (target.kind === 'network' && target.between !== undefined) {
+    const sides = target.between.map((side) => side.join(', ')).join(' | ');
+    return t(offer.length > 1 ? 'sandbox:faults.partitionAll' : 'sandbox:faults.partition', { sides });
+  }
+  const label = formatFault(world, offer[0], selectedName);
+  if (target.kind !== 'resource' || target.seenBy === undefined) return label;
+  return `${label} (${target.seenBy === 'isAlive' ? 'IsAlive' : 'LooksAlive'})`;
+}

@@ -1,0 +1,177 @@
+import { type FormEvent, useId, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { isSameSelection, type Selection } from '#cluster-view';
+import { describeReason } from '#content';
+import type { Verdict, World } from '#domain';
+import { translate } from '#i18n';
+import type { Session } from '#session';
+import type { Game } from '../game/game.ts';
+import { getSelectionStore } from '../game/selection.ts';
+import { usePace, useWorld } from '../play/use-frame.ts';
+import { showNotice } from '../rack-room/notices.ts';
+import { useStore } from '../store/external-store.ts';
+import { formatFault, formatOffer } from './fault-labels.ts';
+import { type ActiveFault, listActiveFaults } from './faults/active-faults.ts';
+import { injectFaults, repairFault } from './faults/fault-commands.ts';
+import { listFaultOffers } from './faults/fault-offers.ts';
+import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
+
+/** Injects faults on the selected object, and lists the active faults for repair. */
+export function FaultPanel({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('sandbox');
+  const world = useLastChangedWorld(game.session);
+  const isPaused = usePace(game.pacer) === 'paused';
+  const active = useMemo(() => listActiveFaults(world), [world]);
+  const heading = useRef<HTMLHeadingElement>(null);
+  const repair = (fault: ActiveFault) => {
+    // The button is about to disappear, so keep the keyboard focus in the panel.
+    heading.current?.focus();
+    const done = fault.fault === 'systemDisk' ? 'faults.diskReplaced' : 'faults.repaired';
+    report(repairFault(game.session, fault), t(done, { fault: formatFault(world, fault) }));
+  };
+  return (
+    <section className="side-part" aria-labelledby="sandbox-faults">
+      <h2 className="app-eyebrow" id="sandbox-faults">
+        {t('faults.title')}
+      </h2>
+      <InjectForm session={game.session} world={world} isPaused={isPaused} />
+      <h3 className="app-eyebrow" id="sandbox-active" ref={heading} tabIndex={-1}>
+        {t('faults.active')}
+      </h3>
+      {active.length === 0 ? (
+        <p className="side-quiet">{t('faults.noneActive')}</p>
+      ) : (
+        <ul className="sandbox-list" aria-labelledby="sandbox-active">
+          {active.map((fault) => (
+            <li key={fault.id}>
+              <span>
+                <span className="sandbox-fault-mark" aria-hidden="true">
+                  ▲{' '}
+                </span>
+                {formatFault(world, fault)}
+              </span>
+              <button
+                type="button"
+                className="app-button"
+                data-size="small"
+                aria-label={`${t('faults.repair')}: ${formatFault(world, fault)}`}
+                onClick={() => repair(fault)}
+              >
+                {t('faults.repair')}
+              </button>
+            </li>
+          ))}
+        </ul>
+      )}
+    </section>
+  );
+}
+
+/** Returns the current world, ignoring frames in which only the clock has advanced. */
+function useLastChangedWorld(session: Session): World {
+  const world = useWorld(session);
+  const { entities, charts, surroundings, cluster, nlb } = world;
+  // biome-ignore lint/correctness/useExhaustiveDependencies: these are the parts that faults depend on
+  return useMemo(() => world, [entities, charts, surroundings, cluster, nlb]);
+}
+
+function report(verdict: Verdict, successText: string): void {
+  if (verdict.ok) showNotice('done', successText);
+  else showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
+}
+
+function InjectForm(props: { readonly session: Session; readonly world: World; readonly isPaused: boolean }) {
+  const { t } = useTranslation('sandbox');
+  const { session, world } = props;
+  const id = useId();
+  const store = getSelectionStore(session);
+  const selection = useStore(store);
+  const targets = useMemo(() => listSelectableTargets(world), [world]);
+  const selected = targets.find((target) => isSameSelection(target.selection, selection));
+  const offers = useMemo(
+    () =>
+      listFaultOffers(world, selected?.selection ?? null).map((offer) => ({
+        offer,
+        label: formatOffer(world, offer, selected?.name ?? ''),
+      })),
+    [world, selected],
+  );
+  const [chosenLabel, setChosenLabel] = useState('');
+  const chosen = offers.find(({ label }) => label === chosenLabel) ?? offers[0];
+  const inject = (event: FormEvent) => {
+    event.preventDefault();
+    if (chosen === undefined) return;
+    const done = t('faults.injected', { fault: formatOffer(world, chosen.offer, '') });
+    report(injectFaults(session, chosen.offer), props.isPaused ? `${done} ${t('faults.paused')}` : done);
+  };
+  return (
+    <form className="app-card sandbox-form" onSubmit={inject}>
+      <div className="sandbox-fields">
+        <label htmlFor={`${id}-target`}>{t('faults.target')}</label>
+        <TargetSelect id={`${id}-target`} targets={targets} selected={selected} onSelect={store.set} />
+        <label htmlFor={`${id}-fault`}>{t('faults.fault')}</label>
+        <select
+          id={`${id}-fault`}
+          className="app-select"
+          aria-describedby={`${id}-effect`}
+          disabled={chosen === undefined}
+          value={chosen?.label ?? ''}
+          onChange={(event) => setChosenLabel(event.target.value)}
+        >
+          {offers.map(({ label }) => (
+            <option key={label}>{label}</option>
+          ))}
+        </select>
+      </div>
+      <p className="side-quiet" id={`${id}-effect`}>
+        {chosen === undefined ? t('faults.noneOffered') : t(`effect.${chosen.offer[0].fault}`)}
+      </p>
+      <button type="submit" className="app-button" data-kind="primary" aria-disabled={chosen === undefined}>
+        {t('faults.inject')}
+      </button>
+    </form>
+  );
+}
+
+const keyOf = (target: SelectableTarget | undefined): string =>
+  target === undefined ? '' : `${target.selection.kind}/${target.selection.id}`;
+
+/** A drop-down list that shows and changes the selection that the rack and the cluster view share. */
+function TargetSelect(props: {
+  readonly id: string;
+  readonly targets: readonly SelectableTarget[];
+  readonly selected: SelectableTarget | undefined;
+  readonly onSelect: (selection: Selection | null) => void;
+}) {
+  const { t } = useTranslation('sandbox');
+  const { targets } = props;
+  const kinds = [...new Set(targets.map(({ selection }) => selection.kind))];
+  return (
+    <select
+      id={props.id}
+      className="app-select"
+      value={keyOf(props.selected)}
+      onChange={({ target }) =>
+        props.onSelect(targets.find((one) => keyOf(one) === target.value)?.selection ?? null)
+      }
+    >
+      <option value="">{t('target.environment')}</option>
+      {kinds.map((kind) => {
+        const options = targets
+          .filter(({ selection }) => selection.kind === kind)
+          .map((target) => (
+            <option key={keyOf(target)} value={keyOf(target)}>
+              {target.name || t(`target.${kind}`)}
+            </option>
+          ));
+        return kind === 'quorum' || kind === 'nlb' ? (
+          options
+        ) : (
+          <optgroup key={kind} label={t(`target.${kind}`)}>
+            {options}
+          </optgroup>
+        );
+      })}
+    </select>
+  );
+}

@@ -1,0 +1,64 @@
+import { type FaultKind, type FaultOnTarget, type FaultTarget, faultSpecs, findAffectedObjectName, type World } from '#domain';
+import { chartStatePath, findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '#domain/selectors';
+
+/** An injected fault that is still in effect. */
+export interface ActiveFault extends FaultOnTarget {
+  /** The ID under which the fault appears as the cause of events. */
+  readonly id: string;
+}
+
+/** Resolves a computer name or a device name to its device. */
+export function findTargetDevice(world: World, hit: string) {
+  const node = findNodeByName(world, hit);
+  return node === undefined ? findDeviceByName(world, hit) : world.entities.device[node.device];
+}
+
+type Presence = (world: World, hit: string) => boolean;
+
+const nodeState =
+  (chart: 'computer' | 'clussvc', state: string): Presence =>
+  (world, hit) => {
+    const node = findNodeByName(world, hit);
+    return node !== undefined && chartStatePath(world, `${chart}:${node.id}`) === state;
+  };
+
+/**
+ * The engine counts these faults as repaired only when the target works again. The target can also be down
+ * for an unrelated reason, so the panel checks for the fault's own effect instead.
+ */
+const presenceChecks: Partial<Record<FaultKind, Presence>> = {
+  hang: nodeState('computer', 'hung'),
+  serviceCrash: nodeState('clussvc', 'waitingForRestart'),
+  power(world, hit) {
+    const device = findTargetDevice(world, hit);
+    const ports = device === undefined ? [] : listDevicePorts(world, device);
+    return ports.every(({ id, portKind }) => portKind !== 'inlet' || findCableAtPort(world, id) === undefined);
+  },
+};
+
+/** Whether the named object currently shows the effect of a fault. */
+export function isFaultPresent(world: World, fault: FaultKind, hit: string): boolean {
+  return presenceChecks[fault]?.(world, hit) ?? !faultSpecs[fault].healed(world, hit);
+}
+
+/** Builds a target from the name in a `fault.struck` event. */
+function toTarget(world: World, fault: FaultKind, hit: string): FaultTarget {
+  const [defaultKind] = faultSpecs[fault].hits;
+  const kind = fault === 'power' && findNodeByName(world, hit) === undefined ? 'device' : defaultKind;
+  if (kind === 'cluster') return { kind };
+  return (kind === 'disk' ? { kind, letter: hit } : { kind, [kind]: hit }) as FaultTarget;
+}
+
+/** Lists the faults in effect, oldest first. Reads events, because an upgrade of the rules resets the log. */
+export function listActiveFaults(world: World): readonly ActiveFault[] {
+  const latest = new Map<string, ActiveFault>();
+  for (const event of world.events) {
+    if (event.type !== 'fault.struck') continue;
+    const { fault: id, hit } = event.data;
+    const fault = event.data.faultKind as FaultKind;
+    const target = toTarget(world, fault, hit);
+    if (findAffectedObjectName(world, fault, target) !== null && isFaultPresent(world, fault, hit))
+      latest.set(`${fault}:${hit}`, { id, fault, target });
+  }
+  return [...latest.values()];
+}

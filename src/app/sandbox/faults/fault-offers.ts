@@ -1,0 +1,157 @@
+import type { Selection } from '#cluster-view';
+import {
+  type FaultKind,
+  type FaultOnTarget,
+  type FaultTarget,
+  faultSpecs,
+  findAffectedObjectName,
+  listInjectableFaults,
+  type World,
+} from '#domain';
+import {
+  findComputerByDevice,
+  listClusterNodes,
+  listGroupResources,
+  resourceState,
+  rows,
+} from '#domain/selectors';
+import { isFaultPresent } from './active-faults.ts';
+
+/** One choice in the fault panel. A partition of all networks consists of one fault per network. */
+export type FaultOffer = readonly [FaultOnTarget, ...FaultOnTarget[]];
+
+/** Faults that have an effect only on a cluster member. */
+const clusterServiceFaults: readonly FaultKind[] = ['serviceCrash', 'serviceHang', 'monitorCrash'];
+/** Faults that have an effect only on a resource that is online. */
+const processFaults: readonly FaultKind[] = ['sick', 'crash', 'hangs'];
+
+/** Lists the faults that can be injected on the selection. Null selects the cluster and its environment. */
+export function listFaultOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
+  const isRelated = createTargetFilter(world, selection);
+  const faults = listAllFaults(world).filter((one) => canTakeEffect(world, one));
+  const single = faults
+    .filter(isRelated)
+    .flatMap((one) => expandVariants(world, one))
+    .map((one): FaultOffer => [one]);
+  const affectsQuorum = selection === null || selection.kind === 'quorum';
+  return affectsQuorum ? [...listFullPartitions(world, faults), ...single] : single;
+}
+
+/**
+ * Extends the instructor's list with the remaining targets that the engine supports: computers outside the
+ * cluster, the failure of a whole server, and power loss on other devices.
+ */
+function listAllFaults(world: World): readonly FaultOnTarget[] {
+  const members = listClusterNodes(world);
+  const computerFaults = (Object.keys(faultSpecs) as FaultKind[]).filter(
+    (fault) => faultSpecs[fault].targets === 'computers',
+  );
+  const standalone = rows(world, 'node').filter((node) => members.length > 0 && !members.includes(node));
+  const onStandalone = standalone.flatMap(({ name }) =>
+    computerFaults.map((fault): FaultOnTarget => ({ fault, target: { kind: 'node', node: name } })),
+  );
+  const onDevices = rows(world, 'device').map(
+    ({ name, deviceKind }): FaultOnTarget => ({
+      fault: deviceKind === 'server' ? 'switch' : 'power',
+      target: { kind: 'device', device: name },
+    }),
+  );
+  const all = [...listInjectableFaults(world), ...onStandalone, ...onDevices];
+  const isOnPort = ({ target }: FaultOnTarget) => Number(target.kind === 'port');
+  return all.toSorted((a, b) => isOnPort(a) - isOnPort(b));
+}
+
+function canTakeEffect(world: World, { fault, target }: FaultOnTarget): boolean {
+  const hit = findAffectedObjectName(world, fault, target);
+  if (hit === null || isFaultPresent(world, fault, hit)) return false;
+  if (clusterServiceFaults.includes(fault)) return listClusterNodes(world).some(({ name }) => name === hit);
+  if (!processFaults.includes(fault)) return true;
+  return rows(world, 'resource').some(({ id, name }) => name === hit && resourceState(world, id) === 'Online');
+}
+
+/** Returns a test for whether a fault affects the selected object or one of its parts. */
+function createTargetFilter(world: World, selection: Selection | null): (one: FaultOnTarget) => boolean {
+  if (selection === null) return ({ target }) => target.kind === 'cluster';
+  const keys = new Set(listRelatedTargets(world, selection).map(keyOf));
+  return ({ fault, target }) =>
+    target.kind === 'cluster' ? selection.kind === 'quorum' && fault.startsWith('quorum') : keys.has(keyOf(target));
+}
+
+/** Identifies the object that a target refers to. A port counts as a part of its device. */
+function keyOf(target: FaultTarget): string {
+  if (target.kind === 'port') return `device:${target.port.split('/')[0]}`;
+  const { kind, ...fields } = target;
+  return `${kind}:${Object.values(fields)[0]}`;
+}
+
+function listRelatedTargets(world: World, selection: Selection): readonly FaultTarget[] {
+  const { entities } = world;
+  const related = (next: Selection) => listRelatedTargets(world, next);
+  switch (selection.kind) {
+    case 'node': {
+      const device = entities.node[selection.id]?.device;
+      return device === undefined ? [] : related({ kind: 'device', id: device });
+    }
+    case 'device':
+      return [
+        { kind: 'device', device: entities.device[selection.id]?.name ?? '' },
+        { kind: 'node', node: findComputerByDevice(world, selection.id)?.name ?? '' },
+      ];
+    case 'network':
+      return [{ kind: 'network', network: entities.network[selection.id]?.name ?? '' }];
+    case 'disk':
+      return [{ kind: 'disk', letter: entities.disk[selection.id]?.volume?.letter ?? '' }];
+    case 'resource': {
+      const resource = entities.resource[selection.id];
+      const disk = resource?.parameters.disk;
+      const own: FaultTarget = { kind: 'resource', resource: resource?.name ?? '' };
+      return disk === undefined ? [own] : [own, ...related({ kind: 'disk', id: disk })];
+    }
+    case 'group': {
+      const group = entities.group[selection.id];
+      const evs = rows(world, 'evs').find((row) => row.group === selection.id);
+      const resources = group === undefined ? [] : listGroupResources(world, group);
+      return [
+        { kind: 'evs', evs: evs?.name ?? '' },
+        ...resources.flatMap(({ id }) => related({ kind: 'resource', id })),
+      ];
+    }
+    case 'quorum': {
+      const id = world.cluster?.quorumResource;
+      return id ? related({ kind: 'resource', id }).filter(({ kind }) => kind === 'disk') : [];
+    }
+    case 'nlb':
+      return (world.nlb?.hosts ?? []).map(({ node }) => ({ kind: 'node', node: entities.node[node]?.name ?? '' }));
+  }
+}
+
+/** Offers each way to partition a network, and each health check that can detect a failure. */
+function expandVariants(world: World, { fault, target }: FaultOnTarget): readonly FaultOnTarget[] {
+  if (fault === 'cut' && target.kind === 'network')
+    return listPartitions(world).map((between) => ({ fault, target: { ...target, between } }));
+  if (fault === 'sick' && target.kind === 'resource')
+    return (['looksAlive', 'isAlive'] as const).map((seenBy) => ({ fault, target: { ...target, seenBy } }));
+  return [{ fault, target }];
+}
+
+function listFullPartitions(world: World, faults: readonly FaultOnTarget[]): readonly FaultOffer[] {
+  const cuts = faults.filter(({ fault }) => fault === 'cut');
+  return listPartitions(world).flatMap((between): readonly FaultOffer[] => {
+    const [first, ...others] = cuts.map(({ fault, target }) => ({ fault, target: { ...target, between } }));
+    return first === undefined || others.length === 0 ? [] : [[first, ...others]];
+  });
+}
+
+/** Lists the distinct splits of the cluster: by rack, each node from the rest, and all nodes from each other. */
+function listPartitions(world: World): readonly (readonly (readonly string[])[])[] {
+  const nodes = listClusterNodes(world);
+  const names = nodes.map(({ name }) => name);
+  const racks = nodes.map(({ device }) => world.entities.device[device]?.rack);
+  const splits = [
+    [...new Set(racks)].map((rack) => names.filter((_, index) => racks[index] === rack)),
+    ...names.map((name) => [[name], names.filter((other) => other !== name)]),
+    names.map((name) => [name]),
+  ].filter((sides) => sides.length > 1 && sides.every((side) => side.length > 0));
+  const keys = splits.map((sides) => sides.map(String).toSorted().join('|'));
+  return splits.filter((_, index) => keys.indexOf(keys[index] ?? '') === index);
+}

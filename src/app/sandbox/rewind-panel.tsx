@@ -1,0 +1,138 @@
+import { useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeCommand } from '#content';
+import type { World } from '#domain';
+import { t as anyText, translate } from '#i18n';
+import { ms } from '#kernel';
+import type { Game } from '../game/game.ts';
+import { listSandboxActions } from '../game/undo-history.ts';
+import { formatSimulatedClock, weekdayKey } from '../play/clock-text.ts';
+import { showNotice } from '../rack-room/notices.ts';
+import { ModalDialog } from '../shell/confirm-dialog.tsx';
+
+const SECOND_MS = 1000;
+const STEP_BACK_SECONDS = 10;
+
+const formatTime = (world: World, at: number): string =>
+  `${anyText(`common:weekday.${weekdayKey(world, at)}`)} ${formatSimulatedClock(world, at)}`;
+
+/** Pauses the simulation, so that the user can look around, and announces the new time. */
+function finishRewind({ pacer, session }: Game): void {
+  pacer.setPace('paused');
+  const { world } = session.frame();
+  showNotice('done', anyText('sandbox:rewind.done', { time: formatTime(world, world.now) }));
+}
+
+/** Returns the run to an earlier time, or to just before a command or fault. */
+export function RewindPanel({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('sandbox');
+  const [isOpen, setOpen] = useState(false);
+  const { session } = game;
+  const stepBack = () => {
+    session.rewindTo(ms(Math.max(0, session.frame().world.now - STEP_BACK_SECONDS * SECOND_MS)));
+    finishRewind(game);
+  };
+  const open = () => {
+    game.pacer.setPace('paused');
+    setOpen(true);
+  };
+  return (
+    <section className="side-part" aria-labelledby="sandbox-rewind">
+      <h2 className="app-eyebrow" id="sandbox-rewind">
+        {t('rewind.title')}
+      </h2>
+      <div className="app-row">
+        <button type="button" className="app-button" data-size="small" onClick={stepBack}>
+          {t('rewind.stepBack', { seconds: STEP_BACK_SECONDS })}
+        </button>
+        <button type="button" className="app-button" data-size="small" onClick={open}>
+          {t('rewind.open')}
+        </button>
+      </div>
+      {isOpen && <RewindDialog game={game} onClose={() => setOpen(false)} />}
+    </section>
+  );
+}
+
+function RewindDialog({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
+  const { t } = useTranslation(['sandbox', 'app']);
+  const id = useId();
+  const { session } = game;
+  const { world } = session.frame();
+  const firstSecond = Math.ceil((session.base?.world.now ?? 0) / SECOND_MS);
+  const lastSecond = Math.max(firstSecond, Math.floor(world.now / SECOND_MS));
+  const [second, setSecond] = useState(lastSecond);
+  const time = formatTime(world, second * SECOND_MS);
+  const finish = () => {
+    finishRewind(game);
+    onClose();
+  };
+  const rewind = () => {
+    session.rewindTo(ms(second * SECOND_MS));
+    finish();
+  };
+  return (
+    <ModalDialog title={t('rewind.title')} onClose={onClose}>
+      <div className="sandbox-rewind">
+        <p className="app-text">{t('rewind.lead')}</p>
+        <label htmlFor={id}>{t('rewind.time')}</label>
+        <input
+          id={id}
+          type="range"
+          min={firstSecond}
+          max={lastSecond}
+          value={second}
+          aria-valuetext={time}
+          onChange={(event) => setSecond(Number(event.target.value))}
+        />
+        <div className="app-row">
+          <button type="button" className="app-button" data-kind="primary" onClick={rewind}>
+            {t('rewind.toTime', { time })}
+          </button>
+        </div>
+        <ActionList game={game} onRewound={finish} />
+        <div className="app-row app-dialog-actions">
+          <button type="button" className="app-button" onClick={onClose}>
+            {t('app:shell.cancel')}
+          </button>
+        </div>
+      </div>
+    </ModalDialog>
+  );
+}
+
+/** Lists the commands and faults, newest first. */
+function ActionList({ game: { session }, onRewound }: { readonly game: Game; readonly onRewound: () => void }) {
+  const { t } = useTranslation('sandbox');
+  const { world } = session.frame();
+  const actions = listSandboxActions(session).toReversed();
+  if (actions.length === 0) return null;
+  return (
+    <>
+      <h3>{t('rewind.actions')}</h3>
+      <ul className="sandbox-list">
+        {actions.map(({ seq, at, command }) => {
+          const label = `${formatSimulatedClock(world, at)} ${describeCommand(command, translate)}`;
+          const rewind = () => {
+            session.takeBack(seq);
+            onRewound();
+          };
+          return (
+            <li key={seq}>
+              <span>{label}</span>
+              <button
+                type="button"
+                className="app-button"
+                data-size="small"
+                aria-label={`${t('rewind.before')}: ${label}`}
+                onClick={rewind}
+              >
+                {t('rewind.before')}
+              </button>
+            </li>
+          );
+        })}
+      </ul>
+    </>
+  );
+}
