@@ -130,7 +130,11 @@ function Screen({ route }: { readonly route: Route }) {
     case 'handbook':
       return <HandbookScreen page={route.page} />;
     case 'sandbox':
-      return route.design === null ? <DesignListScreen /> : <DesignScreen key={route.design} design={route.design} />;
+      return route.design === null ? (
+        <DesignListScreen />
+      ) : (
+        <DesignScreen key={route.design} design={route.design} />
+      );
     case 'try':
       return <TryScreen key={route.room} room={route.room} back={route.back} />;
     case 'class':

@@ -35,7 +35,8 @@ export const tabHandoverCount = createStore(0);
 onRunLockRequested(({ levelId, isUrgent }) => {
   const route = currentRoute();
   const isInExam = current?.isExam === true && hrefOf(getResumeRoute(current.session)) === hrefOf(route);
-  const isInSandbox = route.screen === 'sandbox' && route.design !== null && route.design === findDesignByLevelId(levelId);
+  const isInSandbox =
+    route.screen === 'sandbox' && route.design !== null && route.design === findDesignByLevelId(levelId);
   const isShown = isInExam || isInSandbox || (route.screen === 'play' && route.levelId === levelId);
   if (isShown && !isUrgent) return;
   openQueue = openQueue.then(async () => {

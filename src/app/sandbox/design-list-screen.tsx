@@ -75,7 +75,12 @@ function DesignCard(props: {
       <h2>{title}</h2>
       <p>{t(`design.${design}.summary`)}</p>
       <div className="app-row">
-        <a className="app-button" data-kind="primary" aria-label={`${openLabel}: ${title}`} href={hrefOf(route)}>
+        <a
+          className="app-button"
+          data-kind="primary"
+          aria-label={`${openLabel}: ${title}`}
+          href={hrefOf(route)}
+        >
           {openLabel}
         </a>
         {hasSavedRun && button(t('restart'))}

@@ -18,15 +18,16 @@ import './sandbox-panels.css';
 
 /** Opens a design in the rack room, or explains why its saved run cannot be opened. */
 export function DesignScreen({ design }: { readonly design: DesignId }) {
-  const { t, i18n } = useTranslation('sandbox');
+  const { t } = useTranslation('sandbox');
   const services = useServices();
   const levelId = toSandboxLevelId(design);
   const [attempt, setAttempt] = useState(0);
   const handovers = useStore(tabHandoverCount);
   const entry = useResolvedValue(async () => {
-    const level = createDesignLevel(design, { [i18n.language]: createDesignText(design, t) });
+    // Only the current language is loaded, so store its text under the key that every language falls back to.
+    const level = createDesignLevel(design, { en: createDesignText(design, t) });
     return openSandboxGame(services, level, SANDBOX_SEED);
-  }, `${attempt}/${handovers}/${i18n.language}`);
+  }, `${attempt}/${handovers}`);
   const reopen = useCallback(() => setAttempt((count) => count + 1), []);
   const restart = () => void closeAndArchiveRun(services, levelId).then(reopen);
   if (entry?.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;

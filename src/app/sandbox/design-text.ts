@@ -17,7 +17,10 @@ export function createDesignText(id: DesignId, t: TFunction<'sandbox'>): LevelTe
     label,
     value: `Public ${addressOf.public(index)}, Private ${addressOf.private(index)}`,
   }));
-  const servers = planned.evsOwners.map((_, index) => ({ label: evsName(index), value: addressOf.evs(index) }));
+  const servers = planned.evsOwners.map((_, index) => ({
+    label: evsName(index),
+    value: addressOf.evs(index),
+  }));
   return {
     title: t(`design.${id}.title`),
     summary: t(`design.${id}.summary`),

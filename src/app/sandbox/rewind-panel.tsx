@@ -102,7 +102,13 @@ function RewindDialog({ game, onClose }: { readonly game: Game; readonly onClose
 }
 
 /** Lists the commands and faults, newest first. */
-function ActionList({ game: { session }, onRewound }: { readonly game: Game; readonly onRewound: () => void }) {
+function ActionList({
+  game: { session },
+  onRewound,
+}: {
+  readonly game: Game;
+  readonly onRewound: () => void;
+}) {
   const { t } = useTranslation('sandbox');
   const { world } = session.frame();
   const actions = listSandboxActions(session).toReversed();

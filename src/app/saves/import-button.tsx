@@ -25,7 +25,8 @@ export function ImportButton({ className }: { readonly className: string }) {
       const { levelId } = result;
       const design = findDesignByLevelId(levelId);
       if (design !== null) navigate({ screen: 'sandbox', design });
-      else navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
+      else
+        navigate(result.hasEnded ? { screen: 'debrief', levelId } : { screen: 'play', levelId, seed: null });
       return;
     }
     setMessage({ kind: result.kind === 'progress' ? 'done' : 'error', text: result.text });

@@ -16,6 +16,8 @@ describe('routes', () => {
     { screen: 'debrief', levelId: '01-first-cluster' },
     { screen: 'practice', path: [] },
     { screen: 'practice', path: ['short', 'room'] },
+    { screen: 'sandbox', design: null },
+    { screen: 'sandbox', design: 'eight-nodes' },
     { screen: 'try', room: 'order-of-an-upgrade', back: null },
     { screen: 'try', room: 'order-of-an-upgrade', back: '#/practice/short/0f1e-22?x=1&y' },
   ];
@@ -39,6 +41,8 @@ describe('routes', () => {
     '#/play/constructor',
     '#/settings/01-first-cluster',
     '#/exam',
+    '#/sandbox/nine-nodes',
+    '#/sandbox/nlb/1',
     '#/try',
     '#/try/a/b',
     '#/try/<b>',

@@ -60,9 +60,12 @@ function powerCables(names: readonly string[], index: number): readonly Cable[] 
     usedOutlets[feed] += 1;
     return cable('power', `${feed}-${rackName(index)}/out${usedOutlets[feed]}`, inlet);
   };
-  const isRedundant = (name: string) => deviceModels[modelOf(name)].ports.some((port) => port.name === 'psu2');
+  const isRedundant = (name: string) =>
+    deviceModels[modelOf(name)].ports.some((port) => port.name === 'psu2');
   return [
-    ...names.filter(isRedundant).flatMap((name) => [plug('PDU', `${name}/psu1`), plug('UPS', `${name}/psu2`)]),
+    ...names
+      .filter(isRedundant)
+      .flatMap((name) => [plug('PDU', `${name}/psu1`), plug('UPS', `${name}/psu2`)]),
     ...names
       .filter((name) => !isRedundant(name))
       .map((name, position) => {

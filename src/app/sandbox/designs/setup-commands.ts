@@ -176,5 +176,8 @@ function addNlbHost(node: string, index: number): readonly Command[] {
     rules: [80, 443].map((port) => ({ from: port, to: port, ...rule })),
     ...host,
   };
-  return [publicConnection(node, `10.1.0.${51 + index}`), index === 0 ? create : { type: 'addNlbHost', ...host }];
+  return [
+    publicConnection(node, `10.1.0.${51 + index}`),
+    index === 0 ? create : { type: 'addNlbHost', ...host },
+  ];
 }

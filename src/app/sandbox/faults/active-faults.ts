@@ -1,5 +1,18 @@
-import { type FaultKind, type FaultOnTarget, type FaultTarget, faultSpecs, findAffectedObjectName, type World } from '#domain';
-import { chartStatePath, findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '#domain/selectors';
+import {
+  type FaultKind,
+  type FaultOnTarget,
+  type FaultTarget,
+  faultSpecs,
+  findAffectedObjectName,
+  type World,
+} from '#domain';
+import {
+  computerState,
+  findCableAtPort,
+  findDeviceByName,
+  findNodeByName,
+  listDevicePorts,
+} from '#domain/selectors';
 
 /** An injected fault that is still in effect. */
 export interface ActiveFault extends FaultOnTarget {
@@ -15,24 +28,23 @@ export function findTargetDevice(world: World, hit: string) {
 
 type Presence = (world: World, hit: string) => boolean;
 
-const nodeState =
-  (chart: 'computer' | 'clussvc', state: string): Presence =>
-  (world, hit) => {
-    const node = findNodeByName(world, hit);
-    return node !== undefined && chartStatePath(world, `${chart}:${node.id}`) === state;
-  };
-
 /**
  * The engine counts these faults as repaired only when the target works again. The target can also be down
  * for an unrelated reason, so the panel checks for the fault's own effect instead.
  */
 const presenceChecks: Partial<Record<FaultKind, Presence>> = {
-  hang: nodeState('computer', 'hung'),
-  serviceCrash: nodeState('clussvc', 'waitingForRestart'),
+  // Windows restarts the service automatically, so there is nothing to repair.
+  serviceCrash: () => false,
+  hang(world, hit) {
+    const node = findNodeByName(world, hit);
+    return node !== undefined && computerState(world, node.id) === 'hung';
+  },
   power(world, hit) {
     const device = findTargetDevice(world, hit);
     const ports = device === undefined ? [] : listDevicePorts(world, device);
-    return ports.every(({ id, portKind }) => portKind !== 'inlet' || findCableAtPort(world, id) === undefined);
+    return ports.every(
+      ({ id, portKind }) => portKind !== 'inlet' || findCableAtPort(world, id) === undefined,
+    );
   },
 };
 

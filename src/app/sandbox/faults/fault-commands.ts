@@ -1,5 +1,5 @@
-import { type Command, faultSpecs, findAffectedObjectName, type Verdict, type World } from '#domain';
-import { hasPowerButton, isDeviceOn } from '#domain/selectors';
+import { type Command, faultSpecs, findAffectedObjectName, type Verdict } from '#domain';
+import { hasPower, hasPowerButton, isDeviceOn } from '#domain/selectors';
 import type { Session } from '#session';
 import { type ActiveFault, findTargetDevice } from './active-faults.ts';
 import type { FaultOffer } from './fault-offers.ts';
@@ -25,26 +25,34 @@ export function injectFaults(session: Session, offer: FaultOffer): Verdict {
 }
 
 /** Repairs a fault. If the engine has no repair for it, performs the steps that an administrator would. */
-export function repairFault(session: Session, active: ActiveFault): Verdict {
-  const { fault, target } = active;
+export function repairFault(session: Session, { id, fault, target }: ActiveFault): Verdict {
   if (faultSpecs[fault].heal !== undefined) return submitAll(session, [{ type: 'healFault', fault, target }]);
+  if (fault === 'cable') return reconnectCables(session, id);
   const { world } = session.frame();
   const hit = findAffectedObjectName(world, fault, target) ?? '';
   const device = findTargetDevice(world, hit);
-  const verdict = submitAll(session, listManualSteps(world, active, hit));
-  const needsStart = (fault === 'power' || fault === 'hang') && device !== undefined && hasPowerButton(device);
-  if (!verdict.ok || !needsStart || isDeviceOn(session.frame().world, device.id)) return verdict;
-  return submitAll(session, [{ type: 'pressPowerButton', device: device.name }]);
+  if (device === undefined) return accepted;
+  const isOn = () => isDeviceOn(session.frame().world, device.id);
+  const turnOff: readonly Command[] = isOn() ? [{ type: 'holdPowerButton', device: device.name }] : [];
+  const replaceDisk: readonly Command[] =
+    fault === 'systemDisk' ? [{ type: 'replaceSystemDisk', node: hit }] : [];
+  const verdict =
+    fault === 'power' ? reconnectCables(session, id) : submitAll(session, [...turnOff, ...replaceDisk]);
+  const canTurnOn = hasPowerButton(device) && hasPower(session.frame().world, device.id) && !isOn();
+  return verdict.ok && canTurnOn
+    ? submitAll(session, [{ type: 'pressPowerButton', device: device.name }])
+    : verdict;
 }
 
-function listManualSteps(world: World, { id, fault }: ActiveFault, hit: string): readonly Command[] {
-  if (fault === 'hang') return [{ type: 'holdPowerButton', device: findTargetDevice(world, hit)?.name ?? hit }];
-  if (fault === 'serviceCrash') return [{ type: 'startClusterService', node: hit }];
-  if (fault === 'systemDisk') return [{ type: 'replaceSystemDisk', node: hit }];
-  // The remaining faults unplug cables.
-  return world.events.flatMap(({ type, data, cause }) =>
-    type === 'cable.disconnected' && cause.kind === 'fault' && cause.fault === id
-      ? [{ type: 'connectCable', ...data } as Command]
-      : [],
-  );
+/** Reconnects the cables that a fault unplugged. One power cord is enough if the other outlet is now in use. */
+function reconnectCables(session: Session, faultId: string): Verdict {
+  const commands = session
+    .frame()
+    .world.events.flatMap(({ type, data, cause }) =>
+      type === 'cable.disconnected' && cause.kind === 'fault' && cause.fault === faultId
+        ? [{ type: 'connectCable', ...data } as Command]
+        : [],
+    );
+  const possible = commands.filter((command) => session.query(command).ok);
+  return submitAll(session, possible.length > 0 ? possible : commands);
 }

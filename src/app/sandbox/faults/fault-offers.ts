@@ -10,6 +10,9 @@ import {
 } from '#domain';
 import {
   findComputerByDevice,
+  findNodeByName,
+  isRunningAsClusterMember,
+  isWindowsRunning,
   listClusterNodes,
   listGroupResources,
   resourceState,
@@ -20,7 +23,9 @@ import { isFaultPresent } from './active-faults.ts';
 /** One choice in the fault panel. A partition of all networks consists of one fault per network. */
 export type FaultOffer = readonly [FaultOnTarget, ...FaultOnTarget[]];
 
-/** Faults that have an effect only on a cluster member. */
+/** Faults that have an effect only while Windows is running. */
+const windowsFaults: readonly FaultKind[] = ['hang', 'webHang'];
+/** Faults that have an effect only while the Cluster service is running. */
 const clusterServiceFaults: readonly FaultKind[] = ['serviceCrash', 'serviceHang', 'monitorCrash'];
 /** Faults that have an effect only on a resource that is online. */
 const processFaults: readonly FaultKind[] = ['sick', 'crash', 'hangs'];
@@ -64,9 +69,14 @@ function listAllFaults(world: World): readonly FaultOnTarget[] {
 function canTakeEffect(world: World, { fault, target }: FaultOnTarget): boolean {
   const hit = findAffectedObjectName(world, fault, target);
   if (hit === null || isFaultPresent(world, fault, hit)) return false;
-  if (clusterServiceFaults.includes(fault)) return listClusterNodes(world).some(({ name }) => name === hit);
+  const node = findNodeByName(world, hit);
+  if (node !== undefined && clusterServiceFaults.includes(fault))
+    return isRunningAsClusterMember(world, node.id);
+  if (node !== undefined && windowsFaults.includes(fault)) return isWindowsRunning(world, node.id);
   if (!processFaults.includes(fault)) return true;
-  return rows(world, 'resource').some(({ id, name }) => name === hit && resourceState(world, id) === 'Online');
+  return rows(world, 'resource').some(
+    ({ id, name }) => name === hit && resourceState(world, id) === 'Online',
+  );
 }
 
 /** Returns a test for whether a fault affects the selected object or one of its parts. */
@@ -74,7 +84,9 @@ function createTargetFilter(world: World, selection: Selection | null): (one: Fa
   if (selection === null) return ({ target }) => target.kind === 'cluster';
   const keys = new Set(listRelatedTargets(world, selection).map(keyOf));
   return ({ fault, target }) =>
-    target.kind === 'cluster' ? selection.kind === 'quorum' && fault.startsWith('quorum') : keys.has(keyOf(target));
+    target.kind === 'cluster'
+      ? selection.kind === 'quorum' && fault.startsWith('quorum')
+      : keys.has(keyOf(target));
 }
 
 /** Identifies the object that a target refers to. A port counts as a part of its device. */
@@ -121,7 +133,10 @@ function listRelatedTargets(world: World, selection: Selection): readonly FaultT
       return id ? related({ kind: 'resource', id }).filter(({ kind }) => kind === 'disk') : [];
     }
     case 'nlb':
-      return (world.nlb?.hosts ?? []).map(({ node }) => ({ kind: 'node', node: entities.node[node]?.name ?? '' }));
+      return (world.nlb?.hosts ?? []).map(({ node }) => ({
+        kind: 'node',
+        node: entities.node[node]?.name ?? '',
+      }));
   }
 }
 

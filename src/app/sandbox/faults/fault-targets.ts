@@ -10,8 +10,11 @@ export interface SelectableTarget {
 
 /** Lists every selectable object, grouped by kind. */
 export function listSelectableTargets(world: World): readonly SelectableTarget[] {
-  const named = <K extends 'node' | 'group' | 'resource' | 'network' | 'device'>(kind: K) =>
-    rows(world, kind).map(({ id, name }) => ({ selection: { kind, id } as Selection, name }));
+  const named = (kind: 'node' | 'group' | 'resource' | 'network' | 'device'): readonly SelectableTarget[] =>
+    Object.values(world.entities[kind]).map(({ id, name }) => ({
+      selection: { kind, id } as Selection,
+      name,
+    }));
   const disks = rows(world, 'disk').flatMap(({ id, volume }): readonly SelectableTarget[] =>
     volume?.letter ? [{ selection: { kind: 'disk', id }, name: `${volume.letter}: ${volume.label}` }] : [],
   );

@@ -7,7 +7,13 @@ import { type ArchivedRun, readArchivedRuns } from '../../store/runs.ts';
 export function useArchivedRuns(): readonly [readonly ArchivedRun[], () => void] {
   const { storage } = useServices();
   const [runs, setRuns] = useState<readonly ArchivedRun[]>([]);
-  const read = useCallback(() => void readArchivedRuns(storage).then((all) => setRuns(all.filter(({ run }) => !isSandboxLevelId(run.levelId)))), [storage]);
+  const read = useCallback(
+    () =>
+      void readArchivedRuns(storage).then((all) =>
+        setRuns(all.filter(({ run }) => !isSandboxLevelId(run.levelId))),
+      ),
+    [storage],
+  );
   useEffect(read, [read]);
   return [runs, read];
 }

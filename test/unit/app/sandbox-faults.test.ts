@@ -1,0 +1,170 @@
+import { describe, expect, it } from 'vitest';
+import type { Selection } from '#cluster-view';
+import {
+  type FaultKind,
+  faultSpecs,
+  listInjectableFaults,
+  listInvariantViolations,
+  type World,
+} from '#domain';
+import { listClusterNodes, nodeState, resourceState, rows } from '#domain/selectors';
+import { ms } from '#kernel';
+import type { Session } from '#session';
+import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
+import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { type FaultOffer, listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
+import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
+
+const faultKinds = Object.keys(faultSpecs) as FaultKind[];
+const worldOf = (session: Session): World => session.frame().world;
+const wait = (session: Session, seconds: number) =>
+  session.advanceTo(ms(worldOf(session).now + seconds * 1000));
+
+function listAllOffers(world: World): readonly FaultOffer[] {
+  const selections = [null, ...listSelectableTargets(world).map(({ selection }) => selection)];
+  const offers = selections.flatMap((selection) => listFaultOffers(world, selection));
+  return [...new Map(offers.map((offer) => [JSON.stringify(offer), offer])).values()];
+}
+
+const starts = new Map(designIds.map((id) => [id, createDesignSession(id)]));
+const offersByDesign = new Map([...starts].map(([id, session]) => [id, listAllOffers(worldOf(session))]));
+const start = (id: (typeof designIds)[number]): Session => starts.get(id)?.fork(ms(0)) as Session;
+
+function repairAll(session: Session): void {
+  for (const fault of listActiveFaults(worldOf(session)))
+    expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+}
+
+function inject(session: Session, selection: Selection | null, kind: FaultKind): FaultOffer {
+  const offer = listFaultOffers(worldOf(session), selection).find(([{ fault }]) => fault === kind);
+  if (offer === undefined) throw new Error(`${kind} is not offered`);
+  expect(injectFaults(session, offer).ok).toBe(true);
+  return offer;
+}
+
+/** Whether the failed process is already being restarted, so that there is nothing left to repair. */
+function recoversAutomatically(world: World, [{ fault, target }]: FaultOffer): boolean {
+  if (target.kind !== 'resource') return fault === 'monitorCrash' || fault === 'serviceCrash';
+  return rows(world, 'resource').some(
+    ({ id, name }) => name === target.resource && resourceState(world, id) !== 'Online',
+  );
+}
+
+describe.each(designIds)('faults in the %s design', (id) => {
+  const offers = offersByDesign.get(id) ?? [];
+  const offeredKinds = faultKinds.filter((kind) => offers.some(([{ fault }]) => fault === kind));
+
+  it.each(offeredKinds)('accepts, lists and repairs every %s fault', (kind) => {
+    for (const offer of offers.filter(([{ fault }]) => fault === kind)) {
+      const session = start(id);
+      const name = JSON.stringify(offer);
+      expect(injectFaults(session, offer), name).toMatchObject({ ok: true });
+      const expected = recoversAutomatically(worldOf(session), offer) ? [] : offer.map(({ fault }) => fault);
+      kind === 'monitorCrash' || kind === 'serviceCrash' ? [] : offer.map(({ fault }) => fault);
+      expect(
+        listActiveFaults(worldOf(session)).map(({ fault }) => fault),
+        name,
+      ).toEqual(expected);
+      wait(session, 2);
+      repairAll(session);
+      expect(listActiveFaults(worldOf(session)), name).toEqual([]);
+      expect(rows(worldOf(session), 'cable').length, name).toBe(rows(worldOf(start(id)), 'cable').length);
+      expect(listInvariantViolations(worldOf(session)), name).toEqual([]);
+    }
+  });
+
+  it("offers every fault in the instructor's list", () => {
+    const key = ({ fault, target }: FaultOffer[0]) => `${fault} ${Object.values(target).slice(0, 2)}`;
+    const offered = new Set(offers.flat().map(key));
+    const missing = listInjectableFaults(worldOf(start(id)))
+      // This target is only another name for one of the nodes.
+      .filter(({ target }) => target.kind !== 'ownerOfEvs')
+      .filter((one) => !offered.has(key(one)));
+    expect(missing).toEqual([]);
+  });
+});
+
+describe('sandbox faults', () => {
+  const node1: Selection = { kind: 'node', id: 'node:NODE1' };
+
+  it('offers every fault kind in at least one design', () => {
+    const offered = new Set([...offersByDesign.values()].flat(2).map(({ fault }) => fault));
+    expect([...offered].toSorted()).toEqual(faultKinds.toSorted());
+  });
+
+  // After a system disk failure, the user must also restore or reinstall Windows.
+  const repairable = faultKinds.filter(
+    (kind) => faultSpecs[kind].targets === 'computers' && kind !== 'systemDisk',
+  );
+  it.each(repairable)('returns a node to the cluster when a %s fault is repaired later', (kind) => {
+    const session = start('active-passive');
+    inject(session, node1, kind);
+    wait(session, 40);
+    repairAll(session);
+    wait(session, 1800);
+    const world = worldOf(session);
+    expect(listClusterNodes(world).map(({ id }) => nodeState(world, id))).toEqual(['Up', 'Up']);
+    expect(world.ledger.open).toEqual({});
+  });
+
+  it('partitions the two sites, so that the site with the majority takes over', () => {
+    const session = start('majority-node-set');
+    const offer = inject(session, null, 'cut');
+    expect(offer.map(({ target }) => target)).toMatchObject([
+      { between: [['NODE1', 'NODE2'], ['NODE3']] },
+      { between: [['NODE1', 'NODE2'], ['NODE3']] },
+    ]);
+    wait(session, 600);
+    expect(nodeState(worldOf(session), 'node:NODE3')).toBe('Down');
+    expect(worldOf(session).ledger.open).toEqual({});
+    repairAll(session);
+    wait(session, 1800);
+    expect(nodeState(worldOf(session), 'node:NODE3')).toBe('Up');
+  });
+
+  it('offers faults on NLB hosts, except those in the Cluster service', () => {
+    const kinds = listFaultOffers(worldOf(start('nlb')), { kind: 'node', id: 'node:WEB1' }).map(
+      ([{ fault }]) => fault,
+    );
+    expect(kinds).toEqual(expect.arrayContaining(['power', 'hang', 'webHang']));
+    expect(kinds).not.toContain('serviceCrash');
+  });
+
+  it('does not offer an active fault again', () => {
+    const session = start('active-passive');
+    inject(session, node1, 'power');
+    expect(listFaultOffers(worldOf(session), node1).map(([{ fault }]) => fault)).not.toContain('power');
+  });
+
+  it('does not list a repaired fault when the server later goes down for a different reason', () => {
+    const session = start('active-passive');
+    for (const kind of ['hang', 'serviceCrash'] as const) {
+      inject(session, node1, kind);
+      repairAll(session);
+      wait(session, 1800);
+    }
+    inject(session, node1, 'power');
+    wait(session, 60);
+    expect(listActiveFaults(worldOf(session)).map(({ fault }) => fault)).toEqual(['power']);
+  });
+
+  it('does not mistake a partition for an earlier Cluster service crash', () => {
+    const session = start('majority-node-set');
+    inject(session, { kind: 'node', id: 'node:NODE3' }, 'serviceCrash');
+    wait(session, 1800);
+    inject(session, null, 'cut');
+    wait(session, 45);
+    expect(listActiveFaults(worldOf(session)).map(({ fault }) => fault)).toEqual(['cut', 'cut']);
+  });
+
+  it('reconnects the remaining power cord if the other outlet has been taken', () => {
+    const session = start('active-passive');
+    inject(session, node1, 'power');
+    session.submit({ type: 'disconnectCable', port: 'NODE2/psu1' });
+    session.submit({ type: 'connectCable', cableKind: 'power', from: 'PDU-A/out1', to: 'NODE2/psu1' });
+    repairAll(session);
+    expect(listActiveFaults(worldOf(session))).toEqual([]);
+  });
+});
