@@ -11,7 +11,7 @@ import { usePace, useWorld } from '../play/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { useStore } from '../store/external-store.ts';
 import { formatFault, formatOffer } from './fault-labels.ts';
-import { type ActiveFault, listActiveFaults } from './faults/active-faults.ts';
+import { type ActiveFault, isAwaitingWindows, listActiveFaults } from './faults/active-faults.ts';
 import { injectFaults, repairFault } from './faults/fault-commands.ts';
 import { listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
@@ -50,15 +50,19 @@ export function FaultPanel({ game }: { readonly game: Game }) {
                 </span>
                 {formatFault(world, fault)}
               </span>
-              <button
-                type="button"
-                className="app-button"
-                data-size="small"
-                aria-label={`${t('faults.repair')}: ${formatFault(world, fault)}`}
-                onClick={() => repair(fault)}
-              >
-                {t('faults.repair')}
-              </button>
+              {isAwaitingWindows(world, fault) ? (
+                <p className="side-quiet">{t('faults.diskReplaced')}</p>
+              ) : (
+                <button
+                  type="button"
+                  className="app-button"
+                  data-size="small"
+                  aria-label={`${t('faults.repair')}: ${formatFault(world, fault)}`}
+                  onClick={() => repair(fault)}
+                >
+                  {t('faults.repair')}
+                </button>
+              )}
             </li>
           ))}
         </ul>

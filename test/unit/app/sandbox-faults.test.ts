@@ -12,7 +12,7 @@ import { ms } from '#kernel';
 import type { Session } from '#session';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
-import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
+import { isAwaitingWindows, listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
@@ -69,6 +69,14 @@ describe.each(designIds)('faults in the %s design', (id) => {
       ).toEqual(expected);
       wait(session, 2);
       repairAll(session);
+      for (const fault of listActiveFaults(worldOf(session))) {
+        // The panel tells the user to reinstall Windows, so that must clear the fault.
+        expect(isAwaitingWindows(worldOf(session), fault), name).toBe(true);
+        const node = fault.target.kind === 'node' ? fault.target.node : '';
+        wait(session, 600);
+        expect(session.submit({ type: 'reinstallWindows', node }), name).toMatchObject({ ok: true });
+        wait(session, 4 * 3600);
+      }
       expect(listActiveFaults(worldOf(session)), name).toEqual([]);
       expect(rows(worldOf(session), 'cable').length, name).toBe(rows(worldOf(start(id)), 'cable').length);
       expect(listInvariantViolations(worldOf(session)), name).toEqual([]);

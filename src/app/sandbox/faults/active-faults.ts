@@ -74,3 +74,9 @@ export function listActiveFaults(world: World): readonly ActiveFault[] {
   }
   return [...latest.values()];
 }
+
+/** Whether the failed system disk has been replaced. Only the user can then restore or reinstall Windows. */
+export function isAwaitingWindows(world: World, { fault, target }: FaultOnTarget): boolean {
+  const node = target.kind === 'node' ? findNodeByName(world, target.node) : undefined;
+  return fault === 'systemDisk' && node?.systemDisk === 'blank';
+}
