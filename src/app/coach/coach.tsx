@@ -5,9 +5,10 @@ import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { announce } from '../shell/announcements.ts';
+import { measureSurroundings } from './bubble-surroundings.ts';
 import { elementBounds, type Guidance } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
-import { boundingBox, cornerPositions, type PageRect, placeBubble } from './place-bubble.ts';
+import { type PageRect, placeBubble } from './place-bubble.ts';
 import './coach.css';
 
 /** How often the highlighted control is located again, because windows move and wizard pages change. */
@@ -95,17 +96,18 @@ function Bubble({ guidance, children }: { readonly guidance: Guidance; readonly 
   const box = useRef<HTMLElement>(null);
   const [place, setPlace] = useState<PageRect | null>(null);
   useLayoutEffect(() => {
-    if (box.current === null) return;
-    const { width, height } = elementBounds(box.current);
-    const around = guidance.element?.closest('dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .top');
-    const target = guidance.boxes.length === 0 ? [] : [boundingBox(guidance.boxes)];
-    const needed = around ? [...target, elementBounds(around)] : target;
-    const size = { width, height };
-    const next = placeBubble(needed, preferredPositions(guidance, size), size, {
-      width: innerWidth,
-      height: innerHeight,
-    });
-    setPlace((now) => (now !== null && isSame(now, next) ? now : next));
+    const update = () => {
+      if (box.current === null) return;
+      const { width, height } = elementBounds(box.current);
+      const size = { width, height };
+      const view = { width: innerWidth, height: innerHeight };
+      const next = placeBubble(measureSurroundings(guidance, size), size, view);
+      setPlace((now) => (now !== null && isSame(now, next) ? now : next));
+    };
+    update();
+    // Menus and notices can appear while the guidance stays the same.
+    const timer = setInterval(update, POLL_MS);
+    return () => clearInterval(timer);
   }, [guidance]);
   return (
     <section
@@ -121,21 +123,6 @@ function Bubble({ guidance, children }: { readonly guidance: Guidance; readonly 
       <div className="coach-row">{children}</div>
     </section>
   );
-}
-
-/**
- * Returns bubble positions in the rack room's corners, or only the top ones while a panel covers the room.
- * Returns none if a control is highlighted.
- */
-function preferredPositions(
-  { element, boxes }: Guidance,
-  size: { readonly width: number; readonly height: number },
-) {
-  const picture = document.querySelector('.room-canvas');
-  if (picture === null || (element !== null && boxes.length > 0)) return [];
-  const corners = cornerPositions(elementBounds(picture), size);
-  const isCovered = document.querySelector('.play:is([data-view=kvm], [data-view=wiring])') !== null;
-  return isCovered ? corners.slice(2) : corners;
 }
 
 /** Returns the current guidance. Its identity is stable until its content changes. */

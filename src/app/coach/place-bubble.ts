@@ -6,7 +6,7 @@ export interface PageRect {
   readonly height: number;
 }
 
-interface Size {
+export interface Size {
   readonly width: number;
   readonly height: number;
 }
@@ -41,40 +41,50 @@ export function cornerPositions(box: PageRect, bubble: Size): readonly PageRect[
   ];
 }
 
-/**
- * Places the bubble in a preferred position or next to its target. `keepClear` lists the areas to leave
- * uncovered, most important first.
- */
-export function placeBubble(
-  keepClear: readonly PageRect[],
-  preferred: readonly PageRect[],
-  bubble: Size,
-  view: Size,
-): PageRect {
-  const [target] = keepClear;
-  const corner = preferred[0] ?? { left: GAP, top: view.height - bubble.height - GAP, ...bubble };
-  if (target === undefined) return corner;
+/** The areas that determine where the bubble goes. */
+export interface BubbleSurroundings {
+  /** The highlighted area, if any. */
+  readonly target: PageRect | undefined;
+  /** The window or panel that contains the target. The bubble goes beside it if there is space. */
+  readonly container: PageRect | undefined;
+  /** The open menus, which matter as much as the target. */
+  readonly menus: readonly PageRect[];
+  /** Other areas to leave uncovered if possible. */
+  readonly obstacles: readonly PageRect[];
+  /** The positions to try first. */
+  readonly preferred: readonly PageRect[];
+}
+
+/** Returns the position that covers the least, preferring one that is close to the target. */
+export function placeBubble(surroundings: BubbleSurroundings, bubble: Size, view: Size): PageRect {
+  const { target, container, menus, obstacles, preferred } = surroundings;
+  const corners = cornerPositions({ left: 0, top: 0, ...view }, bubble);
   const inView = (left: number, top: number): PageRect => ({
     left: Math.max(GAP, Math.min(left, view.width - bubble.width - GAP)),
     top: Math.max(GAP, Math.min(top, view.height - bubble.height - GAP)),
     ...bubble,
   });
-  const beside = keepClear.toReversed().flatMap((box) => {
-    const middle = {
-      x: target.left + (target.width - bubble.width) / 2,
-      y: target.top + (target.height - bubble.height) / 2,
-    };
+  const beside = (box: PageRect): readonly PageRect[] => {
+    const anchor = target ?? box;
+    const x = anchor.left + (anchor.width - bubble.width) / 2;
+    const y = anchor.top + (anchor.height - bubble.height) / 2;
     return [
-      inView(box.left + box.width + GAP, middle.y),
-      inView(box.left - bubble.width - GAP, middle.y),
-      inView(middle.x, box.top + box.height + GAP),
-      inView(middle.x, box.top - bubble.height - GAP),
+      inView(box.left + box.width + GAP, y),
+      inView(box.left - bubble.width - GAP, y),
+      inView(x, box.top + box.height + GAP),
+      inView(x, box.top - bubble.height - GAP),
     ];
-  });
+  };
+  const present = (...boxes: readonly (PageRect | undefined)[]) => boxes.filter((box) => box !== undefined);
+  const covered = (place: PageRect, boxes: readonly PageRect[]) =>
+    boxes.reduce((sum, box) => sum + overlapArea(place, box), 0);
   const cost = (place: PageRect): number =>
-    keepClear.reduce(
-      (sum, box, index) => sum + overlapArea(place, box) * 1000 ** (keepClear.length - index - 1),
-      0,
-    );
-  return [...preferred, ...beside, corner].reduce((best, place) => (cost(place) < cost(best) ? place : best));
+    covered(place, present(target, ...menus)) * 1e6 +
+    covered(place, present(container)) * 1e3 +
+    covered(place, obstacles);
+  const nearTarget = present(container, target, ...menus).flatMap(beside);
+  const fallbacks = [...obstacles.flatMap(beside), ...corners];
+  // Without a target, a corner is less intrusive than a position beside an obstacle.
+  const candidates = [...preferred, ...(target === undefined ? corners : []), ...nearTarget, ...fallbacks];
+  return candidates.reduce((best, place) => (cost(place) < cost(best) ? place : best));
 }

@@ -87,7 +87,8 @@ function pointAtScreen(node: string): Guidance | null {
     findElementByName(document, '.screens button[aria-pressed=false]', t('room:kvm.open', { node })) ??
     [...document.querySelectorAll<HTMLElement>('.tabs .tab:nth-child(3):not([aria-current])')].find(
       isElementInteractive,
-    );
+    ) ??
+    findElementByName(document, '.wiring-panel button', t('room:wiring.screenNamed', { device: node }));
   return screen ? pointAtControl(screen, t('coach:navigation.screen', { node })) : null;
 }
 

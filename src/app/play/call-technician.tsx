@@ -21,7 +21,7 @@ export function CallTechnicianButton({
   if (world.cluster === null) return null;
   return (
     <>
-      <button type="button" className="app-button" onClick={() => setOpen(true)}>
+      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
         {t('room:call.open')}
       </button>
       {isOpen && <CallDialog session={session} onClose={() => setOpen(false)} />}

@@ -51,7 +51,7 @@ export function CoachOffer({ game }: { readonly game: Game }) {
   };
   if (game.session.level.coach !== 'offered' || settings.coach !== 'level') return null;
   return (
-    <p className="app-notice coach-offer" role="status">
+    <p className="coach-offer" role="status">
       {t('offer')}{' '}
       <button
         type="button"

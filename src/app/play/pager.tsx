@@ -1,4 +1,4 @@
-import { memo, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { memo, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PagerSeverity } from '#content';
 import type { World } from '#domain';
@@ -15,10 +15,11 @@ import {
 } from '../pager/pager-messages.ts';
 import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
+import { useFittingCards } from './use-fitting-cards.ts';
 import './pager.css';
 
-/** The number of pager messages shown. Older ones go into a collapsed section. */
-const MAX_VISIBLE_MESSAGES = 5;
+/** The share of the sidebar's height that the messages can use until the list is expanded. */
+const HEIGHT_SHARE = { normal: 0.3, onCall: 0.45, planOpen: 0.15 };
 const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
   alarm: 'alarm',
   warning: 'warning',
@@ -30,7 +31,7 @@ const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
 export function PagerPanel(props: {
   readonly world: World;
   readonly level: CompiledLevel;
-  /** Actions to show below the messages. */
+  /** Actions to show beside the heading. */
   readonly children?: ReactNode;
 }) {
   const { world, level } = props;
@@ -38,25 +39,31 @@ export function PagerPanel(props: {
   const messages = useMessages(world, level);
   useAnnounceMessages(messages);
   const newest = sortMessagesForDisplay(messages, countAllAffectedUsers(world) > 0);
-  const older = newest.slice(MAX_VISIBLE_MESSAGES);
+  const [{ planOpen }] = useSettings();
   const scroll = useRef<HTMLDivElement>(null);
+  const share = HEIGHT_SHARE[planOpen ? 'planOpen' : isOnCallLevel(level) ? 'onCall' : 'normal'];
+  const { height, overflowCount } = useFittingCards(scroll, share);
+  const [wantsAll, setWantsAll] = useState(false);
+  const isExpanded = wantsAll && overflowCount > 0;
   const latest = messages.at(-1)?.id;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: scroll to the top for each new message
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new message or collapsing resets the scroll
   useEffect(() => {
     if (scroll.current !== null) scroll.current.scrollTop = 0;
-  }, [latest]);
+  }, [latest, isExpanded]);
   return (
-    <section className="side-part side-pager" data-shift={isOnCallLevel(level)} aria-labelledby="pager-title">
+    <section className="side-pager" aria-labelledby="pager-title">
       <div className="pager-head">
         <h2 className="app-eyebrow" id="pager-title">
           {t('pager.title')}
         </h2>
+        {props.children}
+        {newest.length === 0 && <p className="side-quiet">{t('pager.empty')}</p>}
         {isOnCallLevel(level) && <MuteManager />}
       </div>
-      {newest.length === 0 && <p className="side-quiet">{t('pager.empty')}</p>}
       <div
         className="pager-scroll"
         ref={scroll}
+        style={isExpanded ? undefined : { maxHeight: height }}
         // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
         tabIndex={0}
         role="group"
@@ -64,22 +71,21 @@ export function PagerPanel(props: {
         hidden={newest.length === 0}
       >
         <ul className="pager">
-          {newest.slice(0, MAX_VISIBLE_MESSAGES).map((message) => (
+          {newest.map((message) => (
             <Message key={message.id} message={message} startsAtMs={world.startsAtMs} />
           ))}
         </ul>
-        {older.length > 0 && (
-          <details className="pager-older">
-            <summary>{t('pager.older', { count: older.length })}</summary>
-            <ul className="pager">
-              {older.map((message) => (
-                <Message key={message.id} message={message} startsAtMs={world.startsAtMs} />
-              ))}
-            </ul>
-          </details>
-        )}
       </div>
-      {props.children}
+      {overflowCount > 0 && (
+        <button
+          type="button"
+          className="pager-more"
+          aria-expanded={isExpanded}
+          onClick={() => setWantsAll(!isExpanded)}
+        >
+          {isExpanded ? t('pager.fewer') : t('pager.more', { count: overflowCount })}
+        </button>
+      )}
     </section>
   );
 }

@@ -21,6 +21,7 @@ import { CallTechnicianButton } from './call-technician.tsx';
 import { ClientAccessPanel } from './client-access-panel.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
+import { isCompactScreen } from './compact-screen.ts';
 import { HandbookProvider } from './handbook-provider.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
@@ -87,7 +88,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
   };
   const showPort = (port: PortId) => {
     // On a narrow screen, the wiring list covers the rack room.
-    if (matchMedia('(width < 900px)').matches) setView('room');
+    if (isCompactScreen()) setView('room');
     room.current?.showPort(port);
   };
   const onHelp = () => setDialog('help');
@@ -100,6 +101,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
         onBriefing={() => setDialog('briefing')}
         onRestart={() => setDialog('restart')}
       />
+      {view === 'room' && hasRoom && <CoachOffer game={game} />}
       {goal ?? (isRoomUp ? <CurrentObjectiveBar game={game} /> : <div className="goal" />)}
       <main className="play-room" id="main" tabIndex={-1} aria-label={t('play.room')}>
         <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
@@ -120,8 +122,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
             }}
           />
         </ErrorBoundary>
-        <Notices game={game} isInRoom={view === 'room' && hasRoom} />
-        <ActionFeedback session={session} />
+        <Notices game={game} />
         <Overlays
           game={game}
           view={view}
@@ -151,15 +152,15 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
   );
 }
 
-/** Persistent notices and prompts shown over the rack room. */
-function Notices({ game, isInRoom }: { readonly game: Game; readonly isInRoom: boolean }) {
+/** Stacks the notices that float over the rack room, so that none covers another. */
+function Notices({ game }: { readonly game: Game }) {
   return (
     <div className="keeping">
       <StorageWarning />
       <NewBuildNotice />
       <NewerRulesNotice session={game.session} />
       <BackToEditorLink session={game.session} />
-      {isInRoom && <CoachOffer game={game} />}
+      <ActionFeedback session={game.session} />
     </div>
   );
 }

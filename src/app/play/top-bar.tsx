@@ -14,6 +14,7 @@ import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
+import { FullScreenButton } from './full-screen-button.tsx';
 import { GameMenu } from './game-menu.tsx';
 import { RunEndedNotice } from './run-ended-notice.tsx';
 import { SpeedControl } from './speed-control.tsx';
@@ -75,12 +76,15 @@ export function TopBar({
           <span>{riskText}</span>
         </Metric>
       </div>
-      {game.isOwn && <UndoButton game={game} />}
-      <RunEndedNotice game={game} />
-      <div className="top-end">
-        <p className="top-level">{title}</p>
-        <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
+      <p className="top-level" title={title}>
+        {title}
+      </p>
+      <div className="top-actions">
+        {game.isOwn && <UndoButton game={game} />}
+        <RunEndedNotice game={game} />
+        <FullScreenButton />
       </div>
+      <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
     </header>
   );
 }
@@ -125,7 +129,7 @@ function Metric(props: {
   return (
     <dl className={`top-value ${props.className ?? ''}`}>
       <dt>
-        <span className={props.short === undefined ? undefined : 'top-word'}>{props.label}</span>
+        <span className={props.short === undefined ? undefined : 'top-long'}>{props.label}</span>
         {props.short !== undefined && <span className="top-short">{props.short}</span>}
       </dt>
       <dd data-tone={tone}>

@@ -61,7 +61,7 @@ const pager = pageTour('Rack room during an outage', async (page, check) => {
   await importRun(page, outageSession());
   await page.getByRole('button', { name: 'All racks' }).waitFor();
   await check('room, outage');
-  await page.getByText('older message').click();
+  await page.getByRole('button', { name: 'more messages' }).click();
   await page.setViewportSize({ width: 390, height: 844 });
   await page.getByRole('navigation', { name: 'Views' }).getByRole('button', { name: 'Pager' }).click();
   await check('pager, outage');

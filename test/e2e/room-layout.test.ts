@@ -1,0 +1,214 @@
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { hours, ms } from '#kernel';
+import { axeViolations } from '../support/axe.ts';
+import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { layoutProblems } from '../support/layout.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { DEFAULT_LEVEL_ID, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { outageSession, sessionNearEvent } from '../support/screens/session-fixtures.ts';
+
+const LAPTOPS = [{ width: 1366, height: 768 }, VIEWPORTS.laptop];
+/** Moodle's default frame, on a large screen and on a small laptop. */
+const FRAMES = [
+  { width: 768, height: 666 },
+  { width: 714, height: 666 },
+];
+const PLAY_ROUTE = `#/play/${DEFAULT_LEVEL_ID}?seed=7`;
+
+const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+
+/** Runs `check` in English and German at each size. */
+async function forEachView(
+  page: Page,
+  sizes: readonly { width: number; height: number }[],
+  check: (view: string) => Promise<void>,
+): Promise<void> {
+  for (const language of ['de', 'en'] as const) {
+    await switchPageLanguage(page, language);
+    for (const size of sizes) {
+      await page.setViewportSize(size);
+      await check(`${language}, ${size.width} px`);
+    }
+  }
+}
+
+const boxesOf = (page: Page, selector: string) =>
+  page
+    .locator(selector)
+    .filter({ visible: true })
+    .evaluateAll((elements) =>
+      elements.map((element) => element.getBoundingClientRect().toJSON() as DOMRect),
+    );
+
+/** Whether a visible element that matches `first` overlaps one that matches `second`. */
+async function overlaps(page: Page, first: string, second: string): Promise<boolean> {
+  const others = await boxesOf(page, second);
+  return (await boxesOf(page, first)).some((a) =>
+    others.some((b) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom),
+  );
+}
+
+async function expectSpacedTopBar(page: Page, view: string): Promise<void> {
+  const items = await boxesOf(page, '.top-value, .top-pace, .top-actions');
+  const gaps = items.slice(1).map((item, index) => item.left - (items[index]?.right ?? 0));
+  expect(Math.min(...gaps), view).toBeGreaterThanOrEqual(20);
+  expect((await boxesOf(page, '.top'))[0]?.height, view).toBeLessThan(60);
+  expect(await layoutProblems(page), view).toEqual([]);
+}
+
+/** Counts the pager cards that are completely visible, partly visible and scrolled out of view. */
+async function countCards(page: Page) {
+  const [scroller] = await boxesOf(page, '.pager-scroll');
+  const edge = scroller?.bottom ?? 0;
+  const cards = await boxesOf(page, '.pager > li');
+  const whole = cards.filter(({ bottom }) => bottom <= edge + 1).length;
+  const hidden = cards.filter(({ top }) => top >= edge).length;
+  return { whole, hidden, cut: cards.length - whole - hidden };
+}
+
+it('separates the top bar values and shows whole pager cards during an outage', async () => {
+  const page = await open();
+  await importRun(page, outageSession());
+  const more = page.locator('.pager-more');
+  await more.waitFor();
+  await forEachView(page, LAPTOPS, (view) => expectSpacedTopBar(page, view));
+  await forEachView(page, [...FRAMES, VIEWPORTS.small, ...LAPTOPS], async (view) => {
+    await expect
+      .poll(
+        async () => {
+          const { whole, cut, hidden } = await countCards(page);
+          return whole > 0 && cut === 0 && (await more.textContent())?.match(/\d+/)?.[0] === String(hidden);
+        },
+        { message: view },
+      )
+      .toBe(true);
+  });
+  const collapsed = await countCards(page);
+  await more.press('Enter');
+  await expect.poll(async () => (await countCards(page)).whole).toBeGreaterThan(collapsed.whole);
+  await page.getByRole('button', { name: 'Show fewer messages' }).press('Enter');
+  await expect.poll(() => countCards(page)).toEqual(collapsed);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('fits the top bar when a run ends during an outage', async () => {
+  const lost = outageSession();
+  lost.advanceTo(ms(hours(24)));
+  const page = await open();
+  await importRun(page, lost.fork(ms(lost.frame().world.now - 1000)));
+  await page.getByRole('radio', { name: '60×' }).click();
+  await page.getByRole('link', { name: 'View debrief' }).waitFor();
+  await forEachView(page, LAPTOPS, (view) => expectSpacedTopBar(page, view));
+  await forEachView(page, [...FRAMES, VIEWPORTS.phone], async (view) => {
+    await expect.poll(() => layoutProblems(page), { message: view }).toEqual([]);
+  });
+});
+
+it('runs at quarter speed and steps through a failover', async () => {
+  const page = await open();
+  await importRun(page, sessionNearEvent('fault.struck', -5000));
+  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await page.locator('.top-value dd[data-tone=alarm]').getByText('500').waitFor();
+  expect(await page.getByRole('radio', { name: 'Pause' }).isChecked()).toBe(true);
+  const clock = () => page.locator('.top-clock dd').textContent();
+  const failedAt = await clock();
+  await page.keyboard.press('s');
+  await page.keyboard.press('q');
+  await page.getByRole('radio', { name: 'Quarter speed', checked: true }).waitFor();
+  await expect.poll(clock, { timeout: 20_000 }).not.toBe(failedAt);
+  await page.keyboard.press('s');
+  await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+});
+
+it('keeps the coach clear of messages, the racks and open menus', async () => {
+  const page = await open();
+  await importRun(page, outageSession());
+  await page.getByRole('button', { name: 'All racks' }).waitFor();
+  await page.getByRole('button', { name: /^Undo/ }).click();
+  await page.locator('.answer').waitFor();
+  const [[room], [answer]] = [await boxesOf(page, '.play-room'), await boxesOf(page, '.answer')];
+  expect((answer?.top ?? 0) - (room?.top ?? 0)).toBeGreaterThanOrEqual(40);
+  expect(await overlaps(page, '.coach-offer', '.answer, .play-room')).toBe(false);
+
+  await page.getByRole('button', { name: 'Yes, show me' }).click();
+  await page.locator('.coach-bubble').waitFor();
+  await page.getByRole('button', { name: '☰ Menu' }).click();
+  expect(await page.locator('.coach-bubble').isVisible()).toBe(false);
+  await page.keyboard.press('Escape');
+
+  const desk = new DesktopDriver(page);
+  await desk.openScreen('NODE2');
+  await desk.press('Start');
+  await desk.pick('Administrative Tools');
+  await expect.poll(() => page.locator('.c-popover').count()).toBe(2);
+  await expect.poll(() => overlaps(page, '.coach-bubble', '.c-popover')).toBe(false);
+  expect(await page.locator('.coach-bubble').isVisible()).toBe(true);
+});
+
+it('uses the desktop layout in a Moodle frame, with server screens at full width', async () => {
+  const page = await open();
+  await importRun(page, sessionNearEvent('fault.struck', -1000));
+  const expectNoProblems = () =>
+    forEachView(page, FRAMES, async (view) => {
+      await expect.poll(() => layoutProblems(page), { message: view }).toEqual([]);
+      expect(await page.locator('.tabs').isVisible(), view).toBe(false);
+    });
+  await page.getByRole('button', { name: 'All racks' }).waitFor();
+  await expectNoProblems();
+  expect(await axeViolations(page)).toEqual([]);
+  expect(await overlaps(page, '.side', '.play-room')).toBe(false);
+
+  const desk = new DesktopDriver(page);
+  await desk.openScreen('NODE1');
+  await desk.start('Administrative Tools', 'Cluster Administrator');
+  await desk.press('OK');
+  await expectNoProblems();
+  expect((await boxesOf(page, '.kvm-panel'))[0]?.width).toBe(714);
+  await page.getByRole('button', { name: 'Names and addresses' }).click();
+  expect(await axeViolations(page)).toEqual([]);
+  await desk.press('Back to rack room');
+  await page.getByRole('button', { name: 'Names and addresses' }).click();
+  await desk.press('Open wiring list');
+  await expectNoProblems();
+});
+
+it('shows the whole objective on a phone and keeps the empty pager small', async () => {
+  const page = await open(PLAY_ROUTE);
+  await page.getByText('You have no messages.').waitFor();
+  expect((await boxesOf(page, '.side-pager'))[0]?.height).toBeLessThan(45);
+  await forEachView(page, [VIEWPORTS.phone], async (view) => {
+    const isCut = await page
+      .locator('.goal, .goal > p')
+      .evaluateAll((all) =>
+        all.some((one) => one.scrollWidth > one.clientWidth || one.scrollHeight > one.clientHeight + 1),
+      );
+    expect(isCut, view).toBe(false);
+  });
+});
+
+it('enters and exits full screen, and reports when the browser refuses', async () => {
+  const page = await open(PLAY_ROUTE);
+  const enter = page.getByRole('button', { name: 'Full screen', exact: true });
+  await enter.click();
+  await page.getByRole('button', { name: 'Exit full screen' }).click();
+  await enter.waitFor();
+  expect(await page.evaluate(() => document.fullscreenElement)).toBeNull();
+
+  await page.evaluate(() => {
+    document.documentElement.requestFullscreen = () => Promise.reject(new TypeError('Not granted'));
+  });
+  await enter.click();
+  await page.locator('.answer').getByText('The browser blocked full screen').waitFor();
+});
+
+it('hides the full-screen button in a frame that does not allow full screen', async () => {
+  const page = await open();
+  const body = `<iframe src="./${PLAY_ROUTE}" width="768" height="666" allow="fullscreen 'none'"></iframe>`;
+  await page.route('**/lms.html', (route) => route.fulfill({ contentType: 'text/html', body }));
+  await page.goto(`${inject('baseUrl')}lms.html`);
+  const game = page.frameLocator('iframe');
+  await game.getByRole('button', { name: '☰ Menu' }).waitFor();
+  expect(await game.getByRole('button', { name: 'Full screen' }).count()).toBe(0);
+});

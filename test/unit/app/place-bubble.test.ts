@@ -1,0 +1,28 @@
+import { expect, it } from 'vitest';
+import { cornerPositions, overlapArea, placeBubble } from '../../../src/app/coach/place-bubble.ts';
+
+const view = { width: 1366, height: 768 };
+const bubble = { width: 288, height: 120 };
+const nothing = { target: undefined, container: undefined, menus: [], obstacles: [], preferred: [] };
+
+it('moves the bubble away from a menu that opens beneath it', () => {
+  const target = { left: 400, top: 300, width: 80, height: 24 };
+  const menu = placeBubble({ ...nothing, target }, bubble, view);
+  const place = placeBubble({ ...nothing, target, menus: [menu] }, bubble, view);
+  expect(overlapArea(place, menu) + overlapArea(place, target)).toBe(0);
+});
+
+it.each([500, 0])('keeps a bubble without a target off a display that starts at %i px', (left) => {
+  const room = { left: 0, top: 55, width: 1054, height: 713 };
+  const obstacles = [
+    { left: 0, top: 0, width: view.width, height: 95 },
+    { left, top: 95, width: room.width - left, height: 550 },
+    { left: 0, top: 645, width: room.width, height: 123 },
+  ];
+  const place = placeBubble(
+    { ...nothing, obstacles, preferred: cornerPositions(room, bubble) },
+    bubble,
+    view,
+  );
+  expect(obstacles.map((box) => overlapArea(place, box))).toEqual([0, 0, 0]);
+});
