@@ -10,6 +10,7 @@ export function ServerScreenButtons(props: {
   readonly onOpen: (node: string) => void;
 }) {
   const { t } = useTranslation('room');
+  if (rows(props.world, 'node').length === 0) return null;
   return (
     <section className="side-part" aria-labelledby="screens-title">
       <h2 className="app-eyebrow" id="screens-title">

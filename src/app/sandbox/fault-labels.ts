@@ -11,11 +11,21 @@ export function formatFault(world: World, { fault, target }: FaultOnTarget, sele
   return name === null || name === selectedName ? kind : `${kind}: ${name}`;
 }
 
+function formatSides([{ target }]: FaultOffer): string {
+  const sides = target.kind === 'network' ? (target.between ?? []) : [];
+  return sides.map((side) => side.join(', ')).join(' | ');
+}
+
+/** Explains what a fault does. */
+export function describeEffect(offer: FaultOffer): string {
+  return t(`sandbox:effect.${offer[0].fault}`, { sides: formatSides(offer) });
+}
+
 /** Names a choice in the fault list. Different choices always have different labels. */
 export function formatOffer(world: World, offer: FaultOffer, selectedName: string): string {
   const [{ target }] = offer;
   if (target.kind === 'network' && target.between !== undefined) {
-    const sides = target.between.map((side) => side.join(', ')).join(' | ');
+    const sides = formatSides(offer);
     return t(offer.length > 1 ? 'sandbox:faults.partitionAll' : 'sandbox:faults.partition', { sides });
   }
   const label = formatFault(world, offer[0], selectedName);

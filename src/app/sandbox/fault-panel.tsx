@@ -10,7 +10,7 @@ import { getSelectionStore } from '../game/selection.ts';
 import { usePace, useWorld } from '../play/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { useStore } from '../store/external-store.ts';
-import { formatFault, formatOffer } from './fault-labels.ts';
+import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { type ActiveFault, isAwaitingWindows, listActiveFaults } from './faults/active-faults.ts';
 import { injectFaults, repairFault } from './faults/fault-commands.ts';
 import { listFaultOffers } from './faults/fault-offers.ts';
@@ -43,7 +43,7 @@ export function FaultPanel({ game }: { readonly game: Game }) {
       ) : (
         <ul className="sandbox-list" aria-labelledby="sandbox-active">
           {active.map((fault) => (
-            <li key={fault.id}>
+            <li key={formatFault(world, fault)}>
               <span>
                 <span className="sandbox-fault-mark" aria-hidden="true">
                   ▲{' '}
@@ -100,16 +100,20 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
       })),
     [world, selected],
   );
-  const [chosenLabel, setChosenLabel] = useState('');
-  const chosen = offers.find(({ label }) => label === chosenLabel) ?? offers[0];
+  const [choice, setChoice] = useState<{ readonly target: string; readonly label: string } | null>(null);
+  const choose = (label: string) => setChoice({ target: keyOf(selected), label });
+  // An injected fault leaves the list. Do not substitute the next one, which a double-click would inject.
+  const fallback = choice?.target === keyOf(selected) ? undefined : offers[0];
+  const chosen = offers.find(({ label }) => label === choice?.label) ?? fallback;
   const inject = (event: FormEvent) => {
     event.preventDefault();
     if (chosen === undefined) return;
+    choose(chosen.label);
     const done = t('faults.injected', { fault: formatOffer(world, chosen.offer, '') });
     report(injectFaults(session, chosen.offer), props.isPaused ? `${done} ${t('faults.paused')}` : done);
   };
   return (
-    <form className="app-card sandbox-form" onSubmit={inject}>
+    <form className="sandbox-form" onSubmit={inject}>
       <div className="sandbox-fields">
         <label htmlFor={`${id}-target`}>{t('faults.target')}</label>
         <TargetSelect id={`${id}-target`} targets={targets} selected={selected} onSelect={store.set} />
@@ -118,17 +122,19 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
           id={`${id}-fault`}
           className="app-select"
           aria-describedby={`${id}-effect`}
-          disabled={chosen === undefined}
+          disabled={offers.length === 0}
           value={chosen?.label ?? ''}
-          onChange={(event) => setChosenLabel(event.target.value)}
+          onChange={(event) => choose(event.target.value)}
         >
+          {chosen === undefined && <option value="">{t('faults.choose')}</option>}
           {offers.map(({ label }) => (
             <option key={label}>{label}</option>
           ))}
         </select>
       </div>
       <p className="side-quiet" id={`${id}-effect`}>
-        {chosen === undefined ? t('faults.noneOffered') : t(`effect.${chosen.offer[0].fault}`)}
+        {offers.length === 0 && t('faults.noneOffered')}
+        {chosen !== undefined && describeEffect(chosen.offer)}
       </p>
       <button type="submit" className="app-button" data-kind="primary" aria-disabled={chosen === undefined}>
         {t('faults.inject')}

@@ -1,5 +1,6 @@
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ScenarioStep } from '#scenarios';
+import type { Session } from '#session';
 import { handbookDemos, runDemoSteps } from '../handbook/demos/handbook-demos.ts';
 import { HandbookMarkdown } from '../handbook/handbook-markdown.tsx';
 import type { HandbookPageMetadata } from '../handbook/pages.ts';
@@ -18,10 +19,12 @@ export function HandbookSandboxPanel({
 }) {
   const { t } = useTranslation('handbook');
   const lines = t(`room.${page.room}.acts`).split('\n');
-  const act = (steps: readonly ScenarioStep[]) => {
+  const { completed, markCompleted } = useCompletedSteps(trial.game.session);
+  const act = (index: number) => {
     clearNotices();
-    if (runDemoSteps(sandboxToScenarioLab(trial), steps) !== null)
-      showNotice('refused', t('trial.otherwise'));
+    const steps = handbookDemos[page.room].acts[index] ?? [];
+    if (runDemoSteps(sandboxToScenarioLab(trial), steps) === null) markCompleted(index);
+    else showNotice('refused', t('trial.otherwise'));
   };
   return (
     <section className="side-part" aria-labelledby="try-page">
@@ -37,11 +40,38 @@ export function HandbookSandboxPanel({
             <SuggestedAction
               key={line}
               label={`${index + 1}. ${line.replaceAll('`', '')}`}
-              onRun={() => act(handbookDemos[page.room].acts[index] ?? [])}
+              isCompleted={completed.some((step) => step.index === index)}
+              onRun={() => act(index)}
             />
           ))}
         </ol>
       </div>
     </section>
   );
+}
+
+interface CompletedStep {
+  readonly index: number;
+  /** The log length and simulated time after the step. */
+  readonly logLength: number;
+  readonly at: number;
+}
+
+/** Tracks the steps that have run. Undoing a step marks it as incomplete again. */
+function useCompletedSteps(session: Session) {
+  const [completed, setCompleted] = useState<readonly CompletedStep[]>([]);
+  useEffect(
+    () =>
+      session.subscribe(({ jump, world }) => {
+        if (!jump) return;
+        const { length } = session.log();
+        setCompleted((steps) => steps.filter(({ logLength, at }) => logLength <= length && at <= world.now));
+      }),
+    [session],
+  );
+  const markCompleted = (index: number) => {
+    const step = { index, logLength: session.log().length, at: session.frame().world.now };
+    setCompleted((steps) => [...steps, step]);
+  };
+  return { completed, markCompleted };
 }

@@ -3,15 +3,26 @@ import { useTranslation } from 'react-i18next';
 /** A suggested action and a button that performs it. */
 export function SuggestedAction({
   label: words,
+  isCompleted = false,
   onRun: onDo,
 }: {
   readonly label: string;
+  readonly isCompleted?: boolean;
   readonly onRun: () => void;
 }) {
   const { t } = useTranslation('practice');
   return (
     <li>
-      <span>{words}</span>
+      <span>
+        {words}
+        {isCompleted && (
+          <strong className="try-completed">
+            {' '}
+            <span aria-hidden="true">✓ </span>
+            {t('try.completed')}
+          </strong>
+        )}
+      </span>
       <button
         type="button"
         className="app-button"

@@ -33,9 +33,9 @@ const processFaults: readonly FaultKind[] = ['sick', 'crash', 'hangs'];
 /** Lists the faults that can be injected on the selection. Null selects the cluster and its environment. */
 export function listFaultOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
   const isRelated = createTargetFilter(world, selection);
-  const faults = listAllFaults(world).filter((one) => canTakeEffect(world, one));
+  const faults = listAllFaults(world);
   const single = faults
-    .filter(isRelated)
+    .filter((one) => isRelated(one) && canTakeEffect(world, one))
     .flatMap((one) => expandVariants(world, one))
     .map((one): FaultOffer => [one]);
   const affectsQuorum = selection === null || selection.kind === 'quorum';
@@ -150,7 +150,7 @@ function expandVariants(world: World, { fault, target }: FaultOnTarget): readonl
 }
 
 function listFullPartitions(world: World, faults: readonly FaultOnTarget[]): readonly FaultOffer[] {
-  const cuts = faults.filter(({ fault }) => fault === 'cut');
+  const cuts = faults.filter((one) => one.fault === 'cut' && canTakeEffect(world, one));
   return listPartitions(world).flatMap((between): readonly FaultOffer[] => {
     const [first, ...others] = cuts.map(({ fault, target }) => ({ fault, target: { ...target, between } }));
     return first === undefined || others.length === 0 ? [] : [[first, ...others]];

@@ -1,0 +1,107 @@
+import type { Page } from 'playwright-core';
+import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
+import { openSave } from '#session';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import {
+  blockRackScene,
+  exportRun,
+  importText,
+  openGamePage,
+  reloadAtRoute,
+  seedBrowserStore,
+} from '../support/screens/game-page.ts';
+
+const DESIGN = '#/sandbox/active-passive';
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const repairButton = (page: Page) => button(page, 'Repair: Power loss: NODE1');
+const waitForNoFaults = (page: Page) => page.getByText('No faults are active.').waitFor();
+
+async function injectPowerLoss(page: Page): Promise<void> {
+  await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE1' });
+  await page.getByLabel('Fault', { exact: true }).selectOption({ label: 'Power loss' });
+  await button(page, 'Inject fault').dblclick();
+  await repairButton(page).waitFor();
+}
+
+/** Returns to the list of designs, which offers Continue only after the run has been stored. */
+async function leaveDesign(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Change design' }).click();
+  await page.getByRole('link', { name: 'Continue: Active/passive' }).waitFor();
+}
+
+describe('the sandbox', () => {
+  let page: Page;
+  beforeEach(async () => {
+    page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
+    await page.getByRole('link', { name: 'Start: Active/passive' }).click();
+    await injectPowerLoss(page);
+  });
+  afterEach(() => page.context().close());
+
+  it('repairs, undoes and rewinds faults', async () => {
+    expect(await button(page, /^Repair:/).count()).toBe(1);
+    await repairButton(page).click();
+    await waitForNoFaults(page);
+    await page.keyboard.press('Control+z');
+    await repairButton(page).waitFor();
+    await page.getByRole('radio', { name: '1×', exact: true }).click();
+    await page
+      .getByRole('banner')
+      .getByText(/09:00:0[2-9]/)
+      .first()
+      .waitFor();
+    await button(page, 'Choose a time…').click();
+    await page.getByRole('slider', { name: 'Time' }).fill('1');
+    await button(page, 'Rewind to Monday 09:00:01').click();
+    expect(await exportRun(page)).toMatchObject({ at: 1000, log: [{ actor: 'instructor' }] });
+    await button(page, 'Choose a time…').click();
+    await button(page, /^Undo from here: 09:00:00 Inject a fault/).click();
+    await waitForNoFaults(page);
+    expect(pageProblems(page)).toEqual([]);
+  });
+
+  it('keeps the run after a reload, apart from the course', async () => {
+    await leaveDesign(page);
+    await reloadAtRoute(page, inject('baseUrl'), DESIGN);
+    await repairButton(page).waitFor();
+    await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
+    await button(page, 'Restart: Active/passive').click();
+    await waitForNoFaults(page);
+    await page.getByRole('link', { name: 'Change design' }).click();
+    await button(page, 'Restore previous run: Active/passive').click();
+    await repairButton(page).waitFor();
+    for (const hash of ['#/', '#/course']) {
+      await reloadAtRoute(page, inject('baseUrl'), hash);
+      await page.getByRole('heading', { level: 1 }).waitFor();
+      await page.waitForLoadState('networkidle');
+      expect(await page.getByRole('link', { name: 'Continue' }).count()).toBe(0);
+    }
+  });
+
+  it('exports a regular save that replaces the current run when it is imported', async () => {
+    const save = await exportRun(page);
+    expect(openSave(save, () => null).ok).toBe(true);
+    await repairButton(page).click();
+    await leaveDesign(page);
+    await importText(page, JSON.stringify(save));
+    await repairButton(page).waitFor();
+    expect(page.url()).toContain(DESIGN);
+  });
+
+  it('hands the run over to a second tab', async () => {
+    const second = await page.context().newPage();
+    await blockRackScene(second);
+    await second.goto(inject('baseUrl') + DESIGN);
+    await button(second, 'Continue here').click();
+    await repairButton(second).waitFor();
+    await page.getByRole('heading', { name: 'This run is open in another tab' }).waitFor();
+  });
+
+  it('offers to archive a damaged run', async () => {
+    await leaveDesign(page);
+    await seedBrowserStore(page, 'run:sandbox.nlb', '{"cut off');
+    await reloadAtRoute(page, inject('baseUrl'), '#/sandbox/nlb');
+    await button(page, 'Archive and restart').click();
+    await waitForNoFaults(page);
+  });
+});

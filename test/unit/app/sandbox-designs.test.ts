@@ -1,0 +1,129 @@
+import { describe, expect, it } from 'vitest';
+import { type Command, listInvariantViolations } from '#domain';
+import { groupState, listClusterNodes, nodeState, rows } from '#domain/selectors';
+import { ms } from '#kernel';
+import { consoleIds } from '#levels';
+import { openSave, runScript, type Session } from '#session';
+import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
+import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { designs, listDevices } from '../../../src/app/sandbox/designs/catalog.ts';
+import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { createCables } from '../../../src/app/sandbox/designs/hardware.ts';
+import { listSetupCommands, site } from '../../../src/app/sandbox/designs/setup-commands.ts';
+import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
+import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
+
+const YEAR_MS = 365 * 86_400_000;
+const cutPower = (session: Session, device: string) =>
+  injectFaults(session, [{ fault: 'power', target: { kind: 'device', device } }]);
+
+describe.each(designIds)('the %s design', (id) => {
+  const session = createDesignSession(id);
+  const { world } = session.frame();
+
+  it('starts healthy, with every console and no objectives', () => {
+    expect(listInvariantViolations(world)).toEqual([]);
+    expect(listClusterNodes(world).map((node) => nodeState(world, node.id))).toEqual(
+      listDevices(designs[id], 'NODE').map(() => 'Up'),
+    );
+    expect(rows(world, 'group').filter((group) => groupState(world, group) !== 'Online')).toEqual([]);
+    const owners = rows(world, 'evs').map(({ group }) => world.entities.group[group]?.owner);
+    expect(owners).toEqual(designs[id].evsOwners.map((name) => `node:${name}`));
+    expect(world.ledger).toMatchObject({ open: {}, riskReasons: [] });
+    expect(session.level).toMatchObject({ tools: consoleIds, objectives: [] });
+  });
+
+  it.runIf(designs[id].evsOwners.length > 0)('has users who are affected by an outage', () => {
+    const run = session.fork(ms(0));
+    cutPower(run, 'ARRAY1');
+    run.advanceTo(ms(300_000));
+    expect(run.report().lostUserMs).toBeGreaterThan(0);
+  });
+
+  it('is still running after a year', () => {
+    const run = session.fork(ms(0));
+    run.advanceTo(ms(YEAR_MS));
+    expect(run.frame().world.goal.outcome).toBe('running');
+  });
+
+  it('writes a save that replays from the start without the design', () => {
+    const run = session.fork(ms(0));
+    cutPower(run, 'DC1');
+    run.advanceTo(ms(120_000));
+    const opened = openSave(JSON.stringify(run.save()), () => null);
+    expect(opened.ok && [opened.value.base, opened.value.hash()]).toEqual([null, run.hash()]);
+  });
+});
+
+describe('a sandbox run', () => {
+  it('can build a working cluster in the empty racks', () => {
+    const session = createDesignSession('empty-racks');
+    const plan = { ...designs['active-passive'], racks: [[], ['NODE1', 'NODE2', 'ARRAY1']] };
+    const servers = ['NODE1', 'NODE2'];
+    const setup = listSetupCommands(plan);
+    const afterNetworks = setup.findLastIndex(({ type }) => type === 'configureConnection') + 1;
+    const commands: readonly Command[] = [
+      { type: 'placeDevice', model: 'storage-array', name: 'ARRAY1', rack: 'B', unit: 4 },
+      { type: 'placeDevice', model: 'server-2u', name: 'NODE1', rack: 'B', unit: 7 },
+      { type: 'placeDevice', model: 'server-2u', name: 'NODE2', rack: 'B', unit: 9 },
+      ...createCables(plan)
+        .filter(({ from }) => !from.startsWith('DC1'))
+        .map((cable) => ({ type: 'connectCable', ...cable }) as Command),
+      ...['ARRAY1', ...servers].map((device): Command => ({ type: 'pressPowerButton', device })),
+      ...setup.slice(0, afterNetworks),
+      ...servers.flatMap((node): readonly Command[] => [
+        { type: 'joinDomain', node, domain: site.domain },
+        { type: 'restartComputer', node },
+      ]),
+      ...setup.slice(afterNetworks),
+    ];
+    const step = { name: '', waitMs: 0, patienceMs: 7_200_000, untilObjective: null };
+    const script = commands.map((command) => ({ ...step, command }));
+    expect(runScript(session, script, 86_400_000).refused).toEqual([]);
+    const { world } = session.frame();
+    expect(rows(world, 'group').map((group) => groupState(world, group))).toEqual(['Online', 'Online']);
+    cutPower(session, 'ARRAY1');
+    session.advanceTo(ms(world.now + 300_000));
+    expect(session.report().lostUserMs).toBeGreaterThan(0);
+  });
+
+  it('continues with the saved design if the design has since changed', () => {
+    const session = createDesignSession('active-passive');
+    cutPower(session, 'NODE1');
+    const changed = { ...createDesignLevel('active-active'), id: session.level.id };
+    const opened = openSave(session.save(), () => changed);
+    expect(opened.ok && opened.value.hash()).toBe(session.hash());
+  });
+
+  it('undoes an injected fault, and a repair of several steps as one action', async () => {
+    const session = createDesignSession('active-passive');
+    const history = createUndoHistory(session, [], listSandboxActions);
+    const healthy = session.hash();
+    cutPower(session, 'NODE1');
+    await Promise.resolve();
+    session.advanceTo(ms(60_000));
+    const failed = session.hash();
+    for (const fault of listActiveFaults(session.frame().world)) repairFault(session, fault);
+    history.undo();
+    expect(session.hash()).toBe(failed);
+    history.undo();
+    expect(session.hash()).toBe(healthy);
+  });
+
+  it('rewinds to any time and continues exactly as if the later commands had never been issued', () => {
+    const session = createDesignSession('active-passive');
+    cutPower(session, 'NODE1');
+    const expected = session.fork(ms(0));
+    session.advanceTo(ms(400_000));
+    cutPower(session, 'NODE2');
+    session.advanceTo(ms(900_000));
+    session.rewindTo(ms(12_345));
+    expect(session.frame()).toMatchObject({ jump: true, world: { now: 12_345 } });
+    for (const run of [session, expected]) run.advanceTo(ms(900_000));
+    expect([session.hash(), session.worldAt(ms(500_000))]).toEqual([
+      expected.hash(),
+      expected.worldAt(ms(500_000)),
+    ]);
+    expect(openSave(session.save(), () => null).ok).toBe(true);
+  });
+});
