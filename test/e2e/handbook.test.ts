@@ -30,6 +30,10 @@ it('a search result opens a topic whose exercise links back to it', async () => 
   expect(await figures()).toMatch(/Affected users\D*500/i);
   await page.getByRole('button', { name: 'Run: 1.' }).press('Enter');
   await expect.poll(figures).toMatch(/Affected users\D*0/i);
+  await page
+    .getByRole('listitem')
+    .filter({ hasText: /^1\..*Completed/ })
+    .waitFor();
   await page.getByRole('link', { name: 'Back', exact: true }).click();
   await waitForTopic(page, 'IP address and network name');
   expect(pageProblems(page)).toEqual([]);

@@ -44,7 +44,7 @@ describe('the sandbox', () => {
     await waitForNoFaults(page);
     await page.keyboard.press('Control+z');
     await repairButton(page).waitFor();
-    await page.getByRole('radio', { name: '1×', exact: true }).click();
+    await page.getByRole('radio', { name: 'Real time' }).click();
     await page
       .getByRole('banner')
       .getByText(/09:00:0[2-9]/)

@@ -1,4 +1,5 @@
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { sandboxTour } from '../support/screens/tours/sandbox.ts';
 import { shellTours } from '../support/screens/tours/shell.ts';
 
-defineScreenTests(shellTours);
+defineScreenTests([...shellTours, sandboxTour]);

@@ -33,11 +33,11 @@ describe.each(designIds)('the %s design', (id) => {
     expect(session.level).toMatchObject({ tools: consoleIds, objectives: [] });
   });
 
-  it.runIf(designs[id].evsOwners.length > 0)('has users who are affected by an outage', () => {
+  it('has users on its virtual servers, if it has any', () => {
     const run = session.fork(ms(0));
     cutPower(run, 'ARRAY1');
     run.advanceTo(ms(300_000));
-    expect(run.report().lostUserMs).toBeGreaterThan(0);
+    expect(run.report().lostUserMs > 0).toBe(designs[id].evsOwners.length > 0);
   });
 
   it('is still running after a year', () => {
