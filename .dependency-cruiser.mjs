@@ -48,7 +48,7 @@ export const FOLDERS = {
   },
   'cluster-view': { imports: ['domain/selectors'], types: ['domain', 'levels'], npm: [] },
   'rack/model': { imports: ['domain/selectors'], types: ['session', 'domain'], npm: ['xstate'] },
-  'rack/scene': { imports: ['rack/model', 'i18n'], types: ['session', 'cluster-view'], npm: ['phaser'] },
+  'rack/scene': { imports: ['rack/model', 'i18n'], types: ['session'], npm: ['phaser'] },
   audio: { imports: [], types: ['session', 'domain'], npm: ['howler'] },
   app: {
     imports: [

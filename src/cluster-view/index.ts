@@ -1,2 +1,7 @@
+export type { Activity } from './activity.ts';
 export { type Disclosure, fullDisclosure, getLevelDisclosure } from './disclosure.ts';
+export { findRelatedHardware, listObjectsUsingDevice, selectDevice } from './hardware.ts';
+export { findCurrentPhase, type Phase, type PhaseId, type Recovery } from './phases.ts';
 export { isSameSelection, type Selection } from './selection.ts';
+export { type ClusterSnapshot, getClusterSnapshot } from './snapshot.ts';
+export type * from './view-model.ts';

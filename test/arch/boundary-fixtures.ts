@@ -49,7 +49,6 @@ const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
   ['rack/model', 'session'],
   ['rack/model', 'domain'],
   ['rack/scene', 'session'],
-  ['rack/scene', 'cluster-view'],
   ['audio', 'session'],
   ['audio', 'domain'],
 ];

@@ -6,7 +6,7 @@ import { listActiveNlbHostIds } from './hosts.ts';
 import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts';
 
 /** A host is considered failed after it misses five heartbeats, sent one second apart (B-3, B-4). */
-const HEARTBEAT_TIMEOUT_MS = 5_000;
+export const NLB_HEARTBEAT_TIMEOUT_MS = 5_000;
 /** The duration of convergence (B-10) [GK]. */
 const CONVERGENCE_MS = 5_000;
 /** How long existing connections stay open on a draining host [SIM]. */
@@ -69,7 +69,7 @@ export function convergeOnNlbMembershipChange(tx: Tx): void {
   }
   tx.cancel('nlb', 'nlb');
   patchNlb(tx, { phase: 'missing' });
-  tx.schedule('nlb', { type: 'MISSED' }, HEARTBEAT_TIMEOUT_MS, 'nlb');
+  tx.schedule('nlb', { type: 'MISSED' }, NLB_HEARTBEAT_TIMEOUT_MS, 'nlb');
 }
 
 /** Sets a host's state. A draining host stops automatically when the drain period ends (B-24). */

@@ -144,7 +144,7 @@ function isFrontEnd(world: World, { node }: NlbHost): boolean {
 }
 
 /** The port on which front-end servers provide Outlook Web Access (B-30). */
-const OWA_PORT = 443;
+export const OWA_PORT = 443;
 
 /**
  * Returns the fraction of Outlook Web Access connections that fail, as `lost` divided by `of`. All

@@ -33,17 +33,33 @@ function canReachWitness(world: World, from: NodeId): boolean {
   return rows(world, 'nic').some((nic) => nic.node === from && nicReachesDomainController(world, nic));
 }
 
-/**
- * Returns how many votes the partition has beyond the required floor(N/2) + 1. The result is negative if it
- * lacks a majority (Q-31 to Q-33, Q-35, Q-37).
- */
-export function countVotesAboveMajority(world: World, partition: readonly NodeId[]): number {
+/** The votes that a partition of a majority node set can reach. */
+export interface VoteTally {
+  /** The voting nodes whose shares are reachable. */
+  readonly shares: readonly NodeId[];
+  /** Null if there is no file share witness. */
+  readonly reachesWitness: boolean | null;
+  readonly votes: number;
+  /** The majority, which is floor(total / 2) + 1. */
+  readonly needed: number;
+  readonly total: number;
+}
+
+/** Counts the votes that the partition can reach. */
+export function tallyVotes(world: World, partition: readonly NodeId[]): VoteTally {
   const nodes = votingNodes(world);
-  const resource = quorumResource(world);
-  const hasWitness = nodes.length === 2 && (resource?.parameters.mnsFileShare ?? '') !== '';
-  const shares = nodes.filter((of) => partition.some((from) => canReachShare(world, from, of))).length;
-  const votes = shares + (hasWitness && partition.some((from) => canReachWitness(world, from)) ? 1 : 0);
-  return votes - Math.floor((nodes.length + (hasWitness ? 1 : 0)) / 2) - 1;
+  const hasWitness = nodes.length === 2 && (quorumResource(world)?.parameters.mnsFileShare ?? '') !== '';
+  const shares = nodes.filter((of) => partition.some((from) => canReachShare(world, from, of)));
+  const reachesWitness = hasWitness ? partition.some((from) => canReachWitness(world, from)) : null;
+  const total = nodes.length + Number(hasWitness);
+  const votes = shares.length + Number(reachesWitness);
+  return { shares, reachesWitness, votes, needed: Math.floor(total / 2) + 1, total };
+}
+
+/** Returns how many votes the partition has beyond a majority. The result is negative if it lacks one. */
+export function countVotesAboveMajority(world: World, partition: readonly NodeId[]): number {
+  const { votes, needed } = tallyVotes(world, partition);
+  return votes - needed;
 }
 
 /** Whether the partition can reach a majority of the votes. */

@@ -1,0 +1,55 @@
+import type { World } from '#domain';
+import {
+  countAllAffectedUsers,
+  countScoredUsers,
+  isRunningAsClusterMember,
+  isWindowsRunning,
+  listClusterNodes,
+  listClusterPartitions,
+  rows,
+} from '#domain/selectors';
+import type { Disclosure } from './disclosure.ts';
+import { projectGroups } from './project-groups.ts';
+import { projectNlb } from './project-nlb.ts';
+import { projectNetworks, projectNodes } from './project-nodes.ts';
+import { projectDisks, projectQuorum } from './project-storage.ts';
+import type { ClusterViewModel, UsersView } from './view-model.ts';
+
+/** Projects the world onto the cluster view, omitting whatever `disclosure` hides. This function is pure. */
+export function buildClusterViewModel(world: World, disclosure: Disclosure): ClusterViewModel {
+  const status = getStatus(world, disclosure);
+  const common = { status, users: projectUsers(world, disclosure), nlb: projectNlb(world, disclosure) };
+  if (status !== 'shown' && !disclosure.internals)
+    return { ...common, name: null, networks: [], nodes: [], groups: [], disks: [], quorum: null };
+  const quorum = projectQuorum(world, disclosure);
+  const sides =
+    quorum?.kind === 'mns' ? quorum.sides.map(({ nodes }) => nodes) : listClusterPartitions(world);
+  return {
+    ...common,
+    name: world.cluster?.name ?? null,
+    networks: projectNetworks(world, disclosure),
+    nodes: projectNodes(world, disclosure, sides),
+    groups: projectGroups(world, disclosure),
+    disks: projectDisks(world, disclosure),
+    quorum,
+  };
+}
+
+function getStatus(world: World, { clusterStates, internals }: Disclosure): ClusterViewModel['status'] {
+  if (!clusterStates) return 'notMonitored';
+  if (internals) return world.cluster === null ? 'noCluster' : 'shown';
+  // Cluster Administrator can connect only to a running member (C-12).
+  const canConnect = listClusterNodes(world).some(
+    ({ id }) => isWindowsRunning(world, id) && isRunningAsClusterMember(world, id),
+  );
+  return canConnect ? 'shown' : 'notResponding';
+}
+
+function projectUsers(world: World, { internals }: Disclosure): UsersView {
+  const waitingFor = rows(world, 'evs').filter(({ id }) => (world.ledger.open[id]?.users ?? 0) > 0);
+  return {
+    total: countScoredUsers(world),
+    affected: countAllAffectedUsers(world),
+    waitingFor: internals ? waitingFor.map(({ name }) => name) : [],
+  };
+}

@@ -1,0 +1,202 @@
+import type { DomainEvent, GroupId, World } from '#domain';
+import { chartStatePath, NLB_HEARTBEAT_TIMEOUT_MS, quorumKind, rows } from '#domain/selectors';
+import { findDelayEnd, findTimerEnd } from './timers.ts';
+
+export type PhaseId =
+  | 'heartbeats'
+  | 'regroup'
+  | 'arbitration'
+  | 'vote'
+  | 'failure'
+  | 'restart'
+  | 'stop'
+  | 'move'
+  | 'start'
+  | 'reconnect'
+  | 'nlbHeartbeats'
+  | 'convergence'
+  | 'redistribution';
+
+/** One step of a recovery. A phase that has not been reached has no times. */
+export interface Phase {
+  readonly id: PhaseId;
+  readonly startedAt: number | null;
+  readonly endedAt: number | null;
+}
+
+/** The latest recovery or move, which may have finished. */
+export interface Recovery {
+  readonly kind: 'nodeFailure' | 'resourceFailure' | 'move' | 'convergence';
+  /** The group that the phases follow. Null if no group is involved. */
+  readonly group: GroupId | null;
+  readonly phases: readonly Phase[];
+  /** The names of the group's resources, in the order in which they came online. */
+  readonly startOrder: readonly string[];
+}
+
+type Events = readonly DomainEvent[];
+type Time = number | null;
+
+const timeOf = (events: Events, matches: (event: DomainEvent) => boolean): Time =>
+  events.find(matches)?.at ?? null;
+const phase = (id: PhaseId, startedAt: Time, endedAt: Time): Phase => ({
+  id,
+  startedAt,
+  endedAt: startedAt === null ? null : endedAt,
+});
+const isStage = (stage: string) => (event: DomainEvent) =>
+  event.type === 'regroup.stage' && event.data.stage === stage;
+
+/** Whether an event starts a recovery. Nodes and hosts that are missing heartbeats have no event yet. */
+function startsRecovery(event: DomainEvent): boolean {
+  const { type } = event;
+  if (type === 'regroup.stage') return event.data.stage === 'activate';
+  return (
+    type === 'resource.failed' ||
+    type === 'group.moving' ||
+    type === 'group.failingBack' ||
+    type === 'nlb.converging'
+  );
+}
+
+/** Reconstructs the latest recovery from the event history. Returns null if the run has had none. */
+export function findLatestRecovery(world: World): Recovery | null {
+  const regroupAt = findDelayEnd(world, 'membership', 'nodeLostMs');
+  if (regroupAt !== null) return traceNodeFailure(world, regroupAt, []);
+  const convergenceAt = world.nlb?.phase === 'missing' ? findTimerEnd(world, 'nlb', 'nlb') : null;
+  if (convergenceAt !== null) return traceConvergence(convergenceAt - NLB_HEARTBEAT_TIMEOUT_MS, []);
+  const index = findRecoveryStart(world);
+  const first = world.events[index];
+  if (first === undefined || first.at < 0) return null;
+  const events = world.events.slice(index);
+  if (first.type === 'regroup.stage') return traceNodeFailure(world, first.at, events);
+  if (first.type === 'resource.failed') return traceResourceFailure(world, first, events);
+  if (first.type !== 'nlb.converging') return traceMove(world, first, events);
+  const followsFailure = world.events
+    .slice(0, index)
+    .findLast(({ at, type }) => at === first.at - NLB_HEARTBEAT_TIMEOUT_MS && isHostFailure(type));
+  return traceConvergence(followsFailure?.at ?? null, events);
+}
+
+const isHostFailure = (type: DomainEvent['type']): boolean =>
+  type === 'link.down' || type === 'computer.died' || type === 'computer.hung';
+
+/**
+ * Returns the index of the event that started the latest recovery. If several groups are affected at once,
+ * as when a node is stopped or regroups, the recovery follows the regroup or the Exchange Virtual Server.
+ */
+function findRecoveryStart(world: World): number {
+  const { events } = world;
+  const last = events.findLastIndex(startsRecovery);
+  const regroup = events.findLastIndex(isStage('activate'));
+  const isDuringRegroup = regroup >= 0 && !events.slice(regroup, last).some(isStage('stabilized'));
+  if (isDuringRegroup) return regroup;
+  const at = events[last]?.at;
+  for (let index = last; index >= 0 && events[index]?.at === at; index -= 1) {
+    const event = events[index];
+    if (event !== undefined && startsRecovery(event) && isExchangeGroup(world, event.subject)) return index;
+  }
+  return last;
+}
+
+const isExchangeGroup = (world: World, group: string): boolean =>
+  rows(world, 'evs').some((evs) => evs.group === group);
+
+function traceNodeFailure(world: World, regroupAt: number, events: Events): Recovery {
+  const hasRegrouped = events.length > 0 ? regroupAt : null;
+  const decidedAt = timeOf(events, isStage('cleanup1'));
+  const stableAt = timeOf(events, isStage('stabilized'));
+  const moved = events.filter(({ type, at }) => type === 'group.failingOver' && at === stableAt);
+  const followed = moved.find(({ subject }) => isExchangeGroup(world, subject)) ?? moved[0];
+  const group = (followed?.subject ?? null) as GroupId | null;
+  const isContested = events.some(({ type, at }) => type === 'quorum.challenged' && at === regroupAt);
+  const decision = quorumKind(world) === 'mns' ? 'vote' : 'arbitration';
+  const detection = [
+    phase('heartbeats', regroupAt - world.timing.nodeLostMs, hasRegrouped),
+    phase('regroup', hasRegrouped, isContested || decision === 'vote' ? regroupAt : decidedAt),
+    ...(isContested || decision === 'vote' || events.length === 0
+      ? [phase(decision, hasRegrouped, decidedAt)]
+      : []),
+  ];
+  const kind = 'nodeFailure';
+  if (stableAt !== null && group === null) return { kind, group, phases: detection, startOrder: [] };
+  const startup = traceStartup(world, group, stableAt, events);
+  const phases = [...detection, phase('move', decidedAt, stableAt), ...startup.phases];
+  return { kind, group, phases, startOrder: startup.startOrder };
+}
+
+function traceResourceFailure(world: World, failure: DomainEvent, events: Events): Recovery {
+  const group = rows(world, 'resource').find(({ id }) => id === failure.subject)?.group ?? null;
+  const kind = 'resourceFailure';
+  const failed = phase('failure', failure.at, failure.at);
+  const failover = events.find(({ type, subject }) => type === 'group.failingOver' && subject === group);
+  if (failover !== undefined) {
+    const move = traceMove(world, failover, events.slice(events.indexOf(failover)));
+    return { ...move, kind, phases: [failed, ...move.phases] };
+  }
+  const restartedAt = timeOf(events, (event) => event.subject === failure.subject && cameOnline(event));
+  const phases = [
+    failed,
+    phase('restart', failure.at, restartedAt),
+    ...traceUsers(world, group, restartedAt, events),
+  ];
+  return { kind, group, phases, startOrder: [] };
+}
+
+function traceMove(world: World, first: DomainEvent, events: Events): Recovery {
+  const group = first.subject as GroupId;
+  const isStopping = chartStatePath(world, `group:${group}`) === 'movingOff';
+  const arrival = events.find(({ type, subject }) => subject === group && type === 'group.bringingOnline');
+  const movedAt = isStopping ? null : (arrival?.at ?? first.at);
+  const { phases, startOrder } = traceStartup(world, group, movedAt, events);
+  const leaving = [phase('stop', first.at, movedAt), phase('move', movedAt, movedAt)];
+  return { kind: 'move', group, phases: [...leaving, ...phases], startOrder };
+}
+
+const cameOnline = (event: DomainEvent): boolean =>
+  event.type === 'resource.stateChanged' && event.data.to === 'online';
+
+function traceStartup(world: World, group: GroupId | null, startedAt: Time, all: Events) {
+  const events = startedAt === null ? [] : all.filter(({ at }) => at >= startedAt);
+  const end = events.find(
+    ({ type, subject }) => subject === group && (type === 'group.online' || type === 'group.offline'),
+  );
+  const members = new Map(
+    rows(world, 'resource').flatMap((row) => (row.group === group ? [[row.id, row.name] as const] : [])),
+  );
+  const started = events.filter((event) => cameOnline(event) && event.at <= (end?.at ?? world.now));
+  const startOrder = started.flatMap(({ subject }) => members.get(subject as never) ?? []);
+  const users = traceUsers(world, group, startedAt, events);
+  // Users can connect as soon as the Information Store is online, which can be before the last resource.
+  const endedAt = users[0]?.endedAt ?? end?.at ?? null;
+  const reconnect = users.map(({ id, endedAt: at }) => phase(id, endedAt, at));
+  return { phases: [phase('start', startedAt, endedAt), ...reconnect], startOrder };
+}
+
+/** Returns the reconnection phase, or nothing if the group has no users. */
+function traceUsers(world: World, group: GroupId | null, since: Time, events: Events): readonly Phase[] {
+  const evs = rows(world, 'evs').find((row) => row.group === group);
+  if (evs === undefined) return group === null ? [phase('reconnect', null, null)] : [];
+  const restoredAt = timeOf(
+    events,
+    ({ type, subject, at }) => type === 'users.restored' && subject === evs.id && at >= (since ?? at),
+  );
+  const isAffected = (world.ledger.open[evs.id]?.users ?? 0) > 0;
+  return restoredAt === null && !isAffected ? [] : [phase('reconnect', since, restoredAt)];
+}
+
+function traceConvergence(missedAt: Time, events: Events): Recovery {
+  const startedAt = events[0]?.at ?? null;
+  const convergedAt = timeOf(events, ({ type }) => type === 'nlb.converged');
+  const phases = [
+    ...(missedAt === null ? [] : [phase('nlbHeartbeats', missedAt, startedAt)]),
+    phase('convergence', startedAt, convergedAt),
+    phase('redistribution', convergedAt, convergedAt),
+  ];
+  return { kind: 'convergence', group: null, phases, startOrder: [] };
+}
+
+/** Returns the phase that is in progress, or undefined if the recovery has finished. */
+export function findCurrentPhase({ phases }: Recovery): Phase | undefined {
+  return phases.find(({ startedAt, endedAt }) => startedAt !== null && endedAt === null);
+}

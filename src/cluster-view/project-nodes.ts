@@ -1,0 +1,96 @@
+import type { ClusterNetwork, ComputerNode, NodeId, World } from '#domain';
+import {
+  canReachOverNetwork,
+  chartStatePath,
+  deviceOperatingStatus,
+  interfaceState,
+  isDiskVisible,
+  isNodeOperational,
+  listClusterNodes,
+  listOperationalMemberIds,
+  networkState,
+  nodeState,
+  rows,
+  sameName,
+} from '#domain/selectors';
+import type { Disclosure } from './disclosure.ts';
+import type { NetworkView, NodeCondition, NodeView } from './view-model.ts';
+
+const serviceConditions: Readonly<Record<string, NodeCondition>> = {
+  stopped: 'serviceStopped',
+  starting: 'serviceStarting',
+  arbitrating: 'serviceStarting',
+  forming: 'serviceStarting',
+  hung: 'serviceHung',
+  stopping: 'serviceStopping',
+  waitingForRestart: 'serviceRestartPending',
+};
+
+/**
+ * Returns the cluster nodes. If internals are shown, the servers that could still become nodes follow them.
+ * `sides` lists the sides of a partition.
+ */
+export function projectNodes(
+  world: World,
+  disclosure: Disclosure,
+  sides: readonly (readonly NodeId[])[],
+): readonly NodeView[] {
+  const candidates = disclosure.internals ? rows(world, 'node').filter(isCandidate(world)) : [];
+  return [...listClusterNodes(world), ...candidates].map((node) => {
+    const state = node.clusterMember ? nodeState(world, node.id) : 'NotMember';
+    const networks = disclosure.resources && node.clusterMember ? rows(world, 'network') : [];
+    const reported = {
+      id: node.id,
+      name: node.name,
+      state,
+      interfaces: Object.fromEntries(networks.map(({ id }) => [id, interfaceState(world, node.id, id)])),
+    } as const;
+    if (!disclosure.internals)
+      return { ...reported, condition: null, isSilent: false, side: null, hasStorage: null };
+    const side = sides.length > 1 ? sides.findIndex((nodes) => nodes.includes(node.id)) : -1;
+    return {
+      ...reported,
+      condition: getCondition(world, node),
+      isSilent: (state === 'Up' || state === 'Paused') && !isNodeOperational(world, node.id),
+      side: side < 0 ? null : side,
+      hasStorage: rows(world, 'disk').some(({ id }) => isDiskVisible(world, node.id, id)),
+    };
+  });
+}
+
+/** Matches the servers that are neither cluster nodes nor front-end servers. */
+const isCandidate =
+  (world: World) =>
+  ({ id, name, clusterMember }: ComputerNode): boolean =>
+    !clusterMember &&
+    world.nlb?.hosts.some(({ node }) => node === id) !== true &&
+    world.frontEnds?.some((frontEnd) => sameName(frontEnd, name)) !== true;
+
+function getCondition(world: World, node: ComputerNode): NodeCondition | null {
+  const status = deviceOperatingStatus(world, node.device);
+  if (status !== 'on') return status;
+  return node.clusterMember ? (serviceConditions[chartStatePath(world, `clussvc:${node.id}`)] ?? null) : null;
+}
+
+/** Returns the cluster networks, with the client networks first. */
+export function projectNetworks(world: World, disclosure: Disclosure): readonly NetworkView[] {
+  const networks = rows(world, 'network').map((network) => ({
+    id: network.id,
+    name: network.name,
+    role: disclosure.resources ? network.role : null,
+    state: networkState(world, network.id),
+    heartbeats: disclosure.internals ? listHeartbeatPairs(world, network) : [],
+  }));
+  return networks.toSorted((a, b) => Number(a.role === 'internal') - Number(b.role === 'internal'));
+}
+
+/** Pairs each working member with the next one that receives its heartbeats on the network (W-5). */
+function listHeartbeatPairs(world: World, network: ClusterNetwork): NetworkView['heartbeats'] {
+  if (network.role !== 'internal' && network.role !== 'all') return [];
+  const working = listOperationalMemberIds(world);
+  const members = listClusterNodes(world).flatMap(({ id }) => (working.includes(id) ? [id] : []));
+  return members.flatMap((from, index) => {
+    const to = members.slice(index + 1).find((other) => canReachOverNetwork(world, from, other, network));
+    return to === undefined ? [] : [[from, to] as const];
+  });
+}

@@ -1,0 +1,113 @@
+import type { Disk, NodeId, World } from '#domain';
+import {
+  chartStatePath,
+  findDiskResource,
+  hasStoragePath,
+  isQuorumDefended,
+  isWindowsResponsive,
+  listClusterNodes,
+  listClusterPartitions,
+  quorumKind,
+  quorumOwner,
+  quorumResource,
+  resourceState,
+  rows,
+  tallyVotes,
+  volumeAccessPath,
+} from '#domain/selectors';
+import type { Disclosure } from './disclosure.ts';
+import { findDelayEnd } from './timers.ts';
+import type { QuorumView, SharedDiskView, VotingSide } from './view-model.ts';
+
+/** Returns the shared disks other than the quorum disk. Cluster Administrator shows only clustered disks. */
+export function projectDisks(world: World, { resources, internals }: Disclosure): readonly SharedDiskView[] {
+  if (!resources) return [];
+  const quorumDisk = quorumResource(world)?.parameters.disk;
+  return rows(world, 'disk')
+    .filter(({ id }) => id !== quorumDisk && (internals || findDiskResource(world, id) !== undefined))
+    .map((disk) => projectDisk(world, disk, internals));
+}
+
+function projectDisk(world: World, disk: Disk, internals: boolean): SharedDiskView {
+  const resource = findDiskResource(world, disk.id);
+  const state = resource === undefined ? null : resourceState(world, resource.id);
+  const isReserved = resource !== undefined && (state === 'Online' || state === 'Offline Pending');
+  return {
+    id: disk.id,
+    number: disk.number,
+    path: volumeAccessPath(world, disk),
+    label: disk.volume?.label ?? '',
+    state,
+    reservedBy: isReserved ? (world.entities.group[resource.group]?.owner ?? null) : null,
+    isReachable: internals ? rows(world, 'node').some(({ id }) => hasStoragePath(world, id, disk.id)) : null,
+  };
+}
+
+export function projectQuorum(world: World, { resources, internals }: Disclosure): QuorumView | null {
+  const resource = quorumResource(world);
+  if (resource === undefined || !resources) return null;
+  const kind = quorumKind(world);
+  const disk =
+    resource.parameters.disk === undefined ? undefined : world.entities.disk[resource.parameters.disk];
+  const common = {
+    kind,
+    disk: disk?.id ?? null,
+    path: disk === undefined ? '' : volumeAccessPath(world, disk),
+  };
+  if (!internals)
+    return {
+      ...common,
+      owner: world.entities.group[resource.group]?.owner ?? null,
+      challenge: null,
+      sides: [],
+    };
+  return {
+    ...common,
+    owner: quorumOwner(world),
+    challenge: projectChallenge(world),
+    sides: kind === 'mns' ? listVotingSides(world) : [],
+  };
+}
+
+function projectChallenge(world: World): QuorumView['challenge'] {
+  const stage = chartStatePath(world, 'quorum');
+  if (stage !== 'contested' && stage !== 'mounting') return null;
+  const delay = stage === 'contested' ? 'arbitrationWaitMs' : 'quorumMountMs';
+  const endsAt = findDelayEnd(world, 'quorum', delay) ?? world.now;
+  return {
+    challenger: world.charts.quorum?.context.challenger as NodeId,
+    stage,
+    isDefended: isQuorumDefended(world),
+    startedAt: endsAt - world.timing[delay],
+    endsAt,
+  };
+}
+
+/**
+ * Lists the cluster's partitions with their votes. A node whose Cluster service has stopped still has a vote
+ * (Q-35), so it is listed with the side that can reach its share.
+ */
+function listVotingSides(world: World): readonly VotingSide[] {
+  const partitions = listClusterPartitions(world);
+  const others = listClusterNodes(world)
+    .map(({ id }) => id)
+    .filter((id) => isWindowsResponsive(world, id) && !partitions.some((nodes) => nodes.includes(id)));
+  const sides = partitions.map((nodes) => ({ nodes: [...nodes], tally: tallyVotes(world, nodes) }));
+  for (const node of others) {
+    const side = sides.find(({ tally }) => tally.shares.includes(node));
+    if (side === undefined) sides.push({ nodes: [node], tally: tallyVotes(world, [node]) });
+    else side.nodes.push(node);
+  }
+  const order = listClusterNodes(world).map(({ id }) => id);
+  return sides
+    .map(({ nodes, tally: { votes, needed, total, reachesWitness } }) => ({
+      nodes: order.filter((id) => nodes.includes(id)),
+      votes,
+      needed,
+      total,
+      reachesWitness,
+    }))
+    .toSorted(
+      (a, b) => order.findIndex((id) => id === a.nodes[0]) - order.findIndex((id) => id === b.nodes[0]),
+    );
+}

@@ -1,0 +1,33 @@
+import type { World } from '#domain';
+import { type Activity, getActivity } from './activity.ts';
+import { buildClusterViewModel } from './build-view-model.ts';
+import type { Disclosure } from './disclosure.ts';
+import { findLatestRecovery, type Recovery } from './phases.ts';
+import type { ClusterViewModel } from './view-model.ts';
+
+/** The content of the cluster view and its phase strip. The strip's content is null if internals are hidden. */
+export interface ClusterSnapshot {
+  readonly model: ClusterViewModel;
+  readonly recovery: Recovery | null;
+  readonly activity: Activity | null;
+}
+
+const cache = new WeakMap<Disclosure, { readonly world: World; readonly snapshot: ClusterSnapshot }>();
+
+/** Whether two worlds differ in anything other than the time. */
+function differ(a: World, b: World): boolean {
+  return (Object.keys({ ...a, ...b }) as (keyof World)[]).some((key) => key !== 'now' && a[key] !== b[key]);
+}
+
+/** Projects the world. The result keeps its identity for as long as only the clock advances. */
+export function getClusterSnapshot(world: World, disclosure: Disclosure): ClusterSnapshot {
+  const cached = cache.get(disclosure);
+  if (cached !== undefined && (cached.world === world || !differ(cached.world, world)))
+    return cached.snapshot;
+  const model = buildClusterViewModel(world, disclosure);
+  const snapshot = disclosure.internals
+    ? { model, recovery: findLatestRecovery(world), activity: getActivity(world, model) }
+    : { model, recovery: null, activity: null };
+  cache.set(disclosure, { world, snapshot });
+  return snapshot;
+}

@@ -1,0 +1,148 @@
+import type {
+  DeviceOperatingStatus,
+  DiskId,
+  GroupId,
+  GroupState,
+  InterfaceState,
+  NetworkId,
+  NetworkRole,
+  NetworkState,
+  NlbHostStatus,
+  NodeId,
+  NodeState,
+  ResourceId,
+  ResourceState,
+  ResourceTypeName,
+} from '#domain';
+
+/**
+ * Everything that the cluster view displays, as plain data. A value that the level hides is null, and a
+ * hidden list is empty. Times are absolute, so the model does not change while only the clock advances.
+ */
+export interface ClusterViewModel {
+  /** Whether cluster states are shown, or why they are not. */
+  readonly status: 'shown' | 'noCluster' | 'notMonitored' | 'notResponding';
+  readonly name: string | null;
+  readonly users: UsersView;
+  readonly networks: readonly NetworkView[];
+  readonly nodes: readonly NodeView[];
+  readonly groups: readonly GroupView[];
+  readonly disks: readonly SharedDiskView[];
+  readonly quorum: QuorumView | null;
+  readonly nlb: NlbView | null;
+}
+
+export interface UsersView {
+  readonly total: number;
+  readonly affected: number;
+  /** The Exchange Virtual Servers that the affected users are waiting for. */
+  readonly waitingFor: readonly string[];
+}
+
+export interface NetworkView {
+  readonly id: NetworkId;
+  readonly name: string;
+  readonly role: NetworkRole | null;
+  readonly state: NetworkState;
+  /** A chain of node pairs that are exchanging heartbeats on this network. */
+  readonly heartbeats: readonly (readonly [NodeId, NodeId])[];
+}
+
+/** The reason that a server is not working as a cluster member. */
+export type NodeCondition =
+  | Exclude<DeviceOperatingStatus, 'on'>
+  | 'serviceStopped'
+  | 'serviceStarting'
+  | 'serviceStopping'
+  | 'serviceHung'
+  | 'serviceRestartPending';
+
+export interface NodeView {
+  readonly id: NodeId;
+  readonly name: string;
+  /** The state that the cluster reports. */
+  readonly state: NodeState | 'NotMember';
+  readonly condition: NodeCondition | null;
+  /** Whether the node has failed but the cluster has not removed it yet (W-6). */
+  readonly isSilent: boolean;
+  /** The zero-based side of a partition that the node is on. Null if the cluster is not partitioned. */
+  readonly side: number | null;
+  readonly interfaces: Readonly<Partial<Record<NetworkId, InterfaceState>>>;
+  /** Whether the node can access any shared disk. */
+  readonly hasStorage: boolean | null;
+}
+
+export interface GroupView {
+  readonly id: GroupId;
+  readonly name: string;
+  readonly owner: NodeId;
+  readonly state: GroupState;
+  readonly isExchange: boolean;
+  /** The node that the group last moved from, until the group has finished starting. */
+  readonly cameFrom: { readonly node: NodeId; readonly at: number } | null;
+  readonly resources: readonly ResourceView[];
+}
+
+export interface ResourceView {
+  readonly id: ResourceId;
+  readonly name: string;
+  readonly resourceType: ResourceTypeName;
+  readonly state: ResourceState;
+  /** Whether the resource is pending only because it is waiting for other resources. */
+  readonly isWaiting: boolean;
+  readonly dependsOn: readonly ResourceId[];
+}
+
+export interface SharedDiskView {
+  readonly id: DiskId;
+  readonly number: number;
+  /** The drive or mount point. Empty if the disk has no volume. */
+  readonly path: string;
+  readonly label: string;
+  /** The state of the disk's Physical Disk resource, or null if the cluster does not manage the disk. */
+  readonly state: ResourceState | null;
+  readonly reservedBy: NodeId | null;
+  readonly isReachable: boolean | null;
+}
+
+export interface QuorumView {
+  readonly kind: 'disk' | 'local' | 'mns';
+  readonly disk: DiskId | null;
+  readonly path: string;
+  readonly owner: NodeId | null;
+  /** The arbitration in progress. */
+  readonly challenge: {
+    readonly challenger: NodeId;
+    readonly stage: 'contested' | 'mounting';
+    readonly isDefended: boolean;
+    readonly startedAt: number;
+    readonly endsAt: number;
+  } | null;
+  /** The votes that each side of a majority node set can reach. */
+  readonly sides: readonly VotingSide[];
+}
+
+export interface VotingSide {
+  readonly nodes: readonly NodeId[];
+  readonly votes: number;
+  readonly needed: number;
+  readonly total: number;
+  /** Whether the side can reach the file share witness. Null if there is no witness. */
+  readonly reachesWitness: boolean | null;
+}
+
+export interface NlbView {
+  readonly name: string;
+  readonly address: string;
+  readonly phase: 'converged' | 'missing' | 'converging';
+  readonly hosts: readonly NlbHostView[];
+}
+
+export interface NlbHostView {
+  readonly id: NodeId;
+  readonly name: string;
+  readonly status: NlbHostStatus;
+  /** The fraction of new connections that is sent to the host, even if it no longer responds (B-8). */
+  readonly share: number | null;
+  readonly drainsAt: number | null;
+}
