@@ -14,6 +14,8 @@ export interface AudioSettings {
 export interface AudioOptions {
   /** Called for each cue, even if audio is muted or has not loaded. */
   readonly onCaption: (captionKey: CaptionKey) => void;
+  /** Adds cues for the steps of a failover, which troubleshooting levels must not reveal. */
+  readonly showsInternals?: boolean;
   /** The settings saved during the previous visit. */
   readonly settings?: AudioSettings;
   /** Called when the trainee changes a setting, so that the caller can save it. */
@@ -69,7 +71,7 @@ export function createGameAudio(options: AudioOptions): GameAudio {
   return {
     handle: (events) => {
       for (const event of events) {
-        const cue = findSoundCue(event);
+        const cue = findSoundCue(event, options.showsInternals);
         if (cue !== undefined) playCue(cue);
       }
     },

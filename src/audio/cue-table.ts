@@ -23,7 +23,12 @@ type CaptionName =
   | 'goal'
   | 'won'
   | 'restored'
-  | 'connected';
+  | 'connected'
+  | 'regroup'
+  | 'quorumWon'
+  | 'quorumDefended'
+  | 'groupMoves'
+  | 'converged';
 
 type CueTable = { readonly [T in DomainEventType]?: SoundCue };
 
@@ -48,10 +53,25 @@ const CUES: CueTable = {
   'objective.met': { sound: 'ding', captionKey: 'caption.goal' },
 };
 
+const GROUP_MOVE_CUE: SoundCue = { sound: 'unplug', captionKey: 'caption.groupMoves' };
+
+/** The cues that accompany the cluster view in levels that show the cluster's internals. */
+const CLUSTER_VIEW_CUES: CueTable = {
+  'quorum.acquired': { sound: 'ding', captionKey: 'caption.quorumWon' },
+  'quorum.defended': { sound: 'plug', captionKey: 'caption.quorumDefended' },
+  'group.failingOver': GROUP_MOVE_CUE,
+  'group.failingBack': GROUP_MOVE_CUE,
+  'group.moving': GROUP_MOVE_CUE,
+  'nlb.converged': { sound: 'ding', captionKey: 'caption.converged' },
+};
+
+const REGROUP_CUE: SoundCue = { sound: 'key', captionKey: 'caption.regroup' };
 const LEVEL_COMPLETE_CUE: SoundCue = { sound: 'success', captionKey: 'caption.won' };
 
 /** Returns the cue for an event, or undefined if the event is silent. */
-export function findSoundCue(event: DomainEvent): SoundCue | undefined {
+export function findSoundCue(event: DomainEvent, showsInternals = false): SoundCue | undefined {
   if (event.type === 'level.ended') return event.data.outcome === 'won' ? LEVEL_COMPLETE_CUE : undefined;
-  return CUES[event.type];
+  if (!showsInternals) return CUES[event.type];
+  if (event.type === 'regroup.stage') return event.data.stage === 'activate' ? REGROUP_CUE : undefined;
+  return CUES[event.type] ?? CLUSTER_VIEW_CUES[event.type];
 }

@@ -1,4 +1,4 @@
-import type { DomainEvent, GroupId, World } from '#domain';
+import type { DomainEvent, GroupId, ResourceId, World } from '#domain';
 import { chartStatePath, NLB_HEARTBEAT_TIMEOUT_MS, quorumKind, rows } from '#domain/selectors';
 import { findDelayEnd, findTimerEnd } from './timers.ts';
 
@@ -22,6 +22,8 @@ export interface Phase {
   readonly id: PhaseId;
   readonly startedAt: number | null;
   readonly endedAt: number | null;
+  /** Set if the phase ended in failure. */
+  readonly hasFailed?: true;
 }
 
 /** The latest recovery or move, which may have finished. */
@@ -30,8 +32,8 @@ export interface Recovery {
   /** The group that the phases follow. Null if no group is involved. */
   readonly group: GroupId | null;
   readonly phases: readonly Phase[];
-  /** The names of the group's resources, in the order in which they came online. */
-  readonly startOrder: readonly string[];
+  /** The group's resources, in the order in which they came online. */
+  readonly startOrder: readonly ResourceId[];
 }
 
 type Events = readonly DomainEvent[];
@@ -110,13 +112,16 @@ function traceNodeFailure(world: World, regroupAt: number, events: Events): Reco
   const followed = moved.find(({ subject }) => isExchangeGroup(world, subject)) ?? moved[0];
   const group = (followed?.subject ?? null) as GroupId | null;
   const isContested = events.some(({ type, at }) => type === 'quorum.challenged' && at === regroupAt);
-  const decision = quorumKind(world) === 'mns' ? 'vote' : 'arbitration';
+  const hasSurvivors = events.some(({ type, at }) => type === 'node.removed' && at === decidedAt);
+  const hasLostQuorum =
+    decidedAt !== null && !hasSurvivors && events.some(({ type }) => type === 'node.quorumLost');
+  const decision = phase(quorumKind(world) === 'mns' ? 'vote' : 'arbitration', hasRegrouped, decidedAt);
+  // There is no arbitration if the quorum owner is the only partition.
+  const needsDecision = isContested || decision.id === 'vote' || events.length === 0;
   const detection = [
     phase('heartbeats', regroupAt - world.timing.nodeLostMs, hasRegrouped),
-    phase('regroup', hasRegrouped, isContested || decision === 'vote' ? regroupAt : decidedAt),
-    ...(isContested || decision === 'vote' || events.length === 0
-      ? [phase(decision, hasRegrouped, decidedAt)]
-      : []),
+    phase('regroup', hasRegrouped, needsDecision ? regroupAt : decidedAt),
+    ...(needsDecision ? [hasLostQuorum ? { ...decision, hasFailed: true as const } : decision] : []),
   ];
   const kind = 'nodeFailure';
   if (stableAt !== null && group === null) return { kind, group, phases: detection, startOrder: [] };
@@ -128,7 +133,7 @@ function traceNodeFailure(world: World, regroupAt: number, events: Events): Reco
 function traceResourceFailure(world: World, failure: DomainEvent, events: Events): Recovery {
   const group = rows(world, 'resource').find(({ id }) => id === failure.subject)?.group ?? null;
   const kind = 'resourceFailure';
-  const failed = phase('failure', failure.at, failure.at);
+  const failed: Phase = { ...phase('failure', failure.at, failure.at), hasFailed: true };
   const failover = events.find(({ type, subject }) => type === 'group.failingOver' && subject === group);
   if (failover !== undefined) {
     const move = traceMove(world, failover, events.slice(events.indexOf(failover)));
@@ -161,11 +166,10 @@ function traceStartup(world: World, group: GroupId | null, startedAt: Time, all:
   const end = events.find(
     ({ type, subject }) => subject === group && (type === 'group.online' || type === 'group.offline'),
   );
-  const members = new Map(
-    rows(world, 'resource').flatMap((row) => (row.group === group ? [[row.id, row.name] as const] : [])),
-  );
-  const started = events.filter((event) => cameOnline(event) && event.at <= (end?.at ?? world.now));
-  const startOrder = started.flatMap(({ subject }) => members.get(subject as never) ?? []);
+  const members = rows(world, 'resource').filter((resource) => resource.group === group);
+  const startOrder = events
+    .filter((event) => cameOnline(event) && event.at <= (end?.at ?? world.now))
+    .flatMap(({ subject }) => members.find(({ id }) => id === subject)?.id ?? []);
   const users = traceUsers(world, group, startedAt, events);
   // Users can connect as soon as the Information Store is online, which can be before the last resource.
   const endedAt = users[0]?.endedAt ?? end?.at ?? null;

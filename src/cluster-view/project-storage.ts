@@ -99,15 +99,14 @@ function listVotingSides(world: World): readonly VotingSide[] {
     else side.nodes.push(node);
   }
   const order = listClusterNodes(world).map(({ id }) => id);
+  const firstIndex = (nodes: readonly NodeId[]) => order.findIndex((id) => nodes.includes(id));
   return sides
+    .toSorted((a, b) => firstIndex(a.nodes) - firstIndex(b.nodes))
     .map(({ nodes, tally: { votes, needed, total, reachesWitness } }) => ({
       nodes: order.filter((id) => nodes.includes(id)),
       votes,
       needed,
       total,
       reachesWitness,
-    }))
-    .toSorted(
-      (a, b) => order.findIndex((id) => id === a.nodes[0]) - order.findIndex((id) => id === b.nodes[0]),
-    );
+    }));
 }

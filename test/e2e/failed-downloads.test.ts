@@ -102,7 +102,7 @@ describe('after a failed download', () => {
     { kind: 'the file', files: /sprite\.wav$/ },
   ])('$kind for audio loads on the next user gesture', async ({ files }) => {
     await go(`#/play/${DEFAULT_LEVEL_ID}?seed=7`);
-    await page.getByRole('radiogroup').waitFor();
+    await page.getByRole('radiogroup').first().waitFor();
     const blocked = await blockFiles(page, files);
     const failed = page.waitForEvent('requestfailed', (request) => files.test(request.url()));
     const audioLoaded = page.waitForResponse(

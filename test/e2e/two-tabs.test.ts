@@ -7,7 +7,7 @@ import { almostWonSession, sessionBeforeCommand as until } from '../support/scre
 
 const halfWay = () => until(({ type }) => type === 'createCluster');
 const otherTabNotice = (page: Page) => page.getByText('This run is open in another tab');
-const inRoom = (page: Page) => page.getByRole('radiogroup').waitFor();
+const inRoom = (page: Page) => page.getByRole('radiogroup').first().waitFor();
 const unplug = async (page: Page, port: string) => {
   await page.getByRole('button', { name: `Unplug ${port}`, exact: true }).click();
 };

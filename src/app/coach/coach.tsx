@@ -6,6 +6,7 @@ import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { announce } from '../shell/announcements.ts';
 import { measureSurroundings } from './bubble-surroundings.ts';
+import { useWalkthroughPauses } from './failover-walkthrough.ts';
 import { elementBounds, type Guidance } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
 import { type PageRect, placeBubble } from './place-bubble.ts';
@@ -44,9 +45,11 @@ export function Coach(props: {
     }, POLL_MS);
   }, [game, room, onView]);
   useJumpKey(jump);
+  useWalkthroughPauses(game);
   usePreserveFocus();
   useInitialAnnouncement(guidance);
   const show = () => {
+    if (guidance.isContinuation === true) return guidance.perform?.();
     setShowing(true);
     setTimeout(() => {
       setShowing(false);
@@ -66,7 +69,7 @@ export function Coach(props: {
       <Bubble guidance={guidance}>
         {guidance.perform !== undefined && (
           <button type="button" className="app-button" data-size="small" disabled={isShowing} onClick={show}>
-            {t('show')}
+            {t(guidance.isContinuation === true ? 'continue' : 'show')}
           </button>
         )}
         {guidance.boxes.length > 0 && (
@@ -196,7 +199,8 @@ const isSame = (a: PageRect, b: PageRect): boolean =>
   a.left === b.left && a.top === b.top && a.width === b.width && a.height === b.height;
 
 function isSameGuidance(a: Guidance, b: Guidance): boolean {
-  const isSameText = a.what === b.what && a.why === b.why && a.element === b.element;
+  const isSameText =
+    a.what === b.what && a.why === b.why && a.element === b.element && a.isContinuation === b.isContinuation;
   const isSamePlace =
     a.boxes.length === b.boxes.length && a.boxes.every((box, index) => isSame(box, b.boxes[index] ?? box));
   return isSameText && isSamePlace;

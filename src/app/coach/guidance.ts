@@ -15,6 +15,8 @@ export interface Guidance {
   readonly isVague?: true;
   /** Performs the instruction. Absent if there is nothing to do. */
   readonly perform?: () => void;
+  /** Set if `perform` only resumes the simulation after an explanation. */
+  readonly isContinuation?: true;
 }
 
 /** Whether an element is visible and interactive. */

@@ -4,6 +4,7 @@ import { countAllAffectedUsers } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
+import { pointAtFailover } from './failover-walkthrough.ts';
 import { type Guidance, isElementInteractive, pointAtControl, statusGuidance } from './guidance.ts';
 import { getNextSolutionStep } from './next-step.ts';
 import { pointInConsole } from './point-in-console.ts';
@@ -17,7 +18,7 @@ export function nextGuidance(game: Game, room: RoomHandle | null): Guidance {
   const step = getNextSolutionStep(game.session);
   if (step.kind === 'ended')
     return pointAtSelector('.top-ended a', t('coach:why.ended')) ?? statusGuidance('ended');
-  if (step.kind === 'wait') return pointAtTime(game, step.isBusy);
+  if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.isBusy);
   return pointAtCommand({ session: game.session, room }, step.command) ?? textOnlyGuidance(step.command);
 }
 

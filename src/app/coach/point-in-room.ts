@@ -99,7 +99,8 @@ function pointAtRoom(): Guidance | null {
   const tab = document.querySelector('.play[data-view=pager] .tabs .tab');
   if (tab instanceof HTMLElement && isElementInteractive(tab)) return pointAtControl(tab, why);
   const back = findElementByName(document, '.kvm-switch button', t('room:kvm.close'));
-  return back === null ? null : pointAtControl(back, why);
+  const control = back ?? document.querySelector<HTMLElement>('.room[data-layout=cluster] .room-bar button');
+  return control === null ? null : pointAtControl(control, why);
 }
 
 /** Highlights locations on the canvas, or the button that brings them into view. */

@@ -78,7 +78,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
         </section>
         {at >= (session.base?.world.now ?? 0) && (
           <ErrorBoundary name={t('moment.title')}>
-            <WorldSnapshotView session={session} at={at} />
+            <WorldSnapshotView session={session} at={at} onSeek={setAt} />
           </ErrorBoundary>
         )}
         <div className="debrief-columns">

@@ -1,5 +1,6 @@
 import { Suspense, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { fullDisclosure, getLevelDisclosure } from '#cluster-view';
 import type { World } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
@@ -8,33 +9,55 @@ import { formatSimulatedClock } from '../play/clock-text.ts';
 import { loadConsoles } from '../play/load-consoles.ts';
 import { RoomPane } from '../rack-room/room-pane.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import type { RoomLayoutChoice } from '../store/settings.ts';
 import { createFrozenSession } from './frozen-session.ts';
+import { TransitionStepper } from './transition-stepper.tsx';
 
 const ReadOnlyClusterAdministrator = lazyView(
   async () => (await loadConsoles()).ReadOnlyClusterAdministrator,
 );
 
 /** Shows the rack room and the cluster at time `at` by replaying from the nearest checkpoint. */
-export function WorldSnapshotView({ session, at }: { readonly session: Session; readonly at: number }) {
+export function WorldSnapshotView(props: {
+  readonly session: Session;
+  readonly at: number;
+  readonly onSeek: (at: number) => void;
+}) {
   const { t } = useTranslation('debrief');
-  const deferredAt = useDeferredValue(at);
+  const { session } = props;
+  const deferredAt = useDeferredValue(props.at);
   const world = useMemo(() => session.worldAt(ms(deferredAt)), [session, deferredAt]);
   const [snapshot] = useState(() => createFrozenSession(session, world));
   useEffect(() => snapshot.show(world), [snapshot, world]);
+  const [layout, setLayout] = useState<RoomLayoutChoice>('both');
+  // The debrief of an unfinished run must not reveal more than the run itself.
+  const isRunning = session.frame().world.goal.outcome === 'running';
+  const disclosure = useMemo(
+    () => (isRunning ? getLevelDisclosure(session.level, false) : fullDisclosure),
+    [session, isRunning],
+  );
   const time = formatSimulatedClock(world, deferredAt);
   return (
     <div className="moment">
       <section className="app-card moment-room" aria-label={t('moment.room', { time })}>
-        <ErrorBoundary name={t('moment.title')}>
-          <RoomPane
-            session={snapshot.session}
-            onOpenScreen={() => {}}
-            onReady={() => {}}
-            onUnavailable={() => {}}
-            isReadOnly
-          />
-        </ErrorBoundary>
-        <p className="moment-caption">{t('moment.room', { time })}</p>
+        <div className="moment-head">
+          <h2 className="moment-caption">{t('moment.room', { time })}</h2>
+          <TransitionStepper session={session} at={props.at} onSeek={props.onSeek} />
+        </div>
+        <div className="moment-stage">
+          <ErrorBoundary name={t('moment.title')}>
+            <RoomPane
+              session={snapshot.session}
+              disclosure={disclosure}
+              layout={layout}
+              onLayout={setLayout}
+              onOpenScreen={() => {}}
+              onReady={() => {}}
+              onUnavailable={() => {}}
+              isReadOnly
+            />
+          </ErrorBoundary>
+        </div>
       </section>
       <ClusterSnapshotView world={world} title={t('moment.cluster', { time })} />
     </div>

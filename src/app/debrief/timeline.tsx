@@ -12,6 +12,7 @@ import type { World } from '#domain';
 import { listDetectedNodeFailures } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { formatSimulatedClock } from '../play/clock-text.ts';
+import { useElementSize } from '../shell/use-element-size.ts';
 import type { EventFormatter } from './event-formatter.ts';
 import type { ReferenceRun } from './replay-worker.ts';
 import { TimelineChart } from './timeline-chart.tsx';
@@ -28,7 +29,6 @@ import {
   type TimelineMark,
   timelineLaneIds,
 } from './timeline-model.ts';
-import { useElementWidth } from './use-width.ts';
 import './timeline.css';
 
 /** The run's timeline, with a slider that steps from event to event. */
@@ -52,7 +52,7 @@ export function DebriefTimeline(props: {
   const [isZoomed, setIsZoomed] = useState(canZoom);
   const range = isZoomed ? incidentRange : ([0, endMs] as const);
   const track = useRef<HTMLDivElement>(null);
-  const width = useElementWidth(track);
+  const { width } = useElementSize(track);
   const seek = (time: number) => {
     if (time < range[0] || time > range[1]) setIsZoomed(false);
     props.onSeek(time);

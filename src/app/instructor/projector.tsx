@@ -1,11 +1,16 @@
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
 import { ClassHeader } from './class-header.tsx';
+import { ProjectedCluster } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
-/** Shows anonymous class totals for display on a projector. */
+/** Shows anonymous class totals and one desk's cluster for display on a projector. */
 export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
+  const [chosen, setChosen] = useState<string | null>(null);
+  const seats = now.desks.flatMap(({ id, row }) => (row === null ? [] : [id]));
+  const shown = chosen === '' || seats.includes(chosen ?? '') ? (chosen ?? '') : (seats[0] ?? '');
   const rows = now.desks.flatMap(({ row }) => row ?? []);
   const sum = (value: (row: (typeof rows)[number]) => number) =>
     rows.reduce((total, row) => total + value(row), 0);
@@ -31,6 +36,20 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
             </div>
           ))}
         </dl>
+        {seats.length > 0 && (
+          <label className="app-row projector-choice">
+            {t('projector.cluster')}
+            <select value={shown} onChange={(event) => setChosen(event.target.value)}>
+              <option value="">{t('projector.noCluster')}</option>
+              {seats.map((id, index) => (
+                <option key={id} value={id}>
+                  {t('projector.desk', { number: index + 1 })}
+                </option>
+              ))}
+            </select>
+          </label>
+        )}
+        {shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
       </main>
     </div>
   );

@@ -4,6 +4,7 @@ import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
+import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
@@ -17,6 +18,8 @@ export function KvmPanel(props: {
   readonly session: Session;
   readonly world: World;
   readonly node: string | null;
+  /** Whether the room is wide enough to show the cluster view beside the screen. */
+  readonly canDock: boolean;
   readonly onNode: (node: string) => void;
   readonly onClose: () => void;
 }) {
@@ -56,6 +59,7 @@ export function KvmPanel(props: {
           ))}
         </ul>
         <div className="app-row">
+          {props.canDock && <DockButton />}
           <button
             type="button"
             className="app-button kvm-size"
@@ -78,5 +82,21 @@ export function KvmPanel(props: {
         </ErrorBoundary>
       </div>
     </section>
+  );
+}
+
+function DockButton() {
+  const { t } = useTranslation('cluster-view');
+  const [{ consoleDocked }, change] = useSettings();
+  return (
+    <button
+      type="button"
+      className="app-button"
+      data-size="small"
+      aria-pressed={consoleDocked}
+      onClick={() => change({ consoleDocked: !consoleDocked })}
+    >
+      {t('layout.dock')}
+    </button>
   );
 }

@@ -36,6 +36,7 @@ import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useWorld } from './use-frame.ts';
+import { useRoomLayout } from './use-room-layout.ts';
 import { useSlowdownNotice } from './use-run-notices.ts';
 import { useSoundWithCaptions } from './use-sound.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
@@ -74,7 +75,8 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
   const [hasRoom, setHasRoom] = useState(true);
   // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
-  const captions = useSoundWithCaptions(session);
+  const captions = useSoundWithCaptions(game);
+  const { main, canDock, isDocked, layout, setLayout } = useRoomLayout(view);
   useSlowdownNotice(game);
   usePauseOnUnmount(game);
   const title = useCompiledLevelTitle(session.level);
@@ -103,11 +105,21 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
       />
       {view === 'room' && hasRoom && <CoachOffer game={game} />}
       {goal ?? (isRoomUp ? <CurrentObjectiveBar game={game} /> : <div className="goal" />)}
-      <main className="play-room" id="main" tabIndex={-1} aria-label={t('play.room')}>
+      <main
+        ref={main}
+        className="play-room"
+        data-docked={isDocked}
+        id="main"
+        tabIndex={-1}
+        aria-label={t('play.room')}
+      >
         <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
         <ErrorBoundary name={t('play.room')}>
           <RoomPane
             session={session}
+            disclosure={game.disclosure}
+            layout={layout}
+            onLayout={setLayout}
             onOpenScreen={openScreen}
             onParts={() => setDialog('parts')}
             onReady={(handle) => {
@@ -127,6 +139,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
           game={game}
           view={view}
           node={node}
+          canDock={canDock}
           onScreen={openScreen}
           onShowPort={hasRoom ? showPort : undefined}
           onParts={() => setDialog('parts')}
@@ -200,6 +213,7 @@ function Overlays(props: {
   readonly game: Game;
   readonly view: PlayScreenPaneId;
   readonly node: NodeId | null;
+  readonly canDock: boolean;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
   readonly onParts: () => void;
@@ -225,6 +239,7 @@ function Overlays(props: {
         node={
           props.view === 'kvm' && props.node !== null ? (world.entities.node[props.node]?.name ?? null) : null
         }
+        canDock={props.canDock}
         onNode={props.onScreen}
         onClose={props.onClose}
       />

@@ -1,19 +1,20 @@
 import { useEffect, useState } from 'react';
 import { createGameAudio } from '#audio';
 import { t } from '#i18n';
-import type { Session } from '#session';
 import type { SoundCaption } from '#ui';
+import type { Game } from '../game/game.ts';
 import { useSettings } from '../services/services.ts';
 
 const CAPTION_MS = 3500;
 
 /** Plays sounds for the session's events and returns their captions. */
-export function useSoundWithCaptions(session: Session): readonly SoundCaption[] {
+export function useSoundWithCaptions({ session, disclosure }: Game): readonly SoundCaption[] {
   const [settings] = useSettings();
   const [captions, setCaptions] = useState<readonly SoundCaption[]>([]);
   const [audio] = useState(() => {
     let count = 0;
     return createGameAudio({
+      showsInternals: disclosure.internals,
       settings: { volume: settings.volume / 100, muted: settings.muted },
       onCaption: (key) => {
         count += 1;

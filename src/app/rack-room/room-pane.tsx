@@ -1,11 +1,18 @@
-import { useCallback, useEffect, useRef, useState } from 'react';
+import { type Dispatch, type SetStateAction, Suspense, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Disclosure } from '#cluster-view';
 import type { PortId } from '#domain';
 import { rows } from '#domain/selectors';
 import type { RackSide, SelectedCableKind } from '#rack/model';
+import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
+import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
+import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import { useElementSize } from '../shell/use-element-size.ts';
+import type { RoomLayoutChoice } from '../store/settings.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
 import type { PortOrPowerButton } from './port-or-power-button.ts';
+import { RoomLayoutSwitch, SIDE_BY_SIDE_MIN_WIDTH } from './room-layout.tsx';
 import { RoomToolbar } from './room-toolbar.tsx';
 import { type RoomCallbacks, type RoomSceneError, useRoomScene } from './use-room-scene.ts';
 import './room.css';
@@ -20,39 +27,98 @@ export interface RoomHandle {
   screenPositionOf(place: PortOrPowerButton): { readonly x: number; readonly y: number } | null;
 }
 
-/** The rack room canvas with its HTML toolbar. Without WebGL, shows a notice and calls `onUnavailable`. */
-export function RoomPane(
-  props: {
-    readonly session: Session;
-    /** Called with the handle when the scene is ready, and with null when it is destroyed. */
-    readonly onReady: (handle: RoomHandle | null) => void;
-    /** Hides the cable selector, as in the debrief. */
-    readonly isReadOnly?: boolean;
-    /** Opens the parts shelf. */
-    readonly onParts?: () => void;
-  } & RoomCallbacks,
-) {
-  const { session } = props;
-  const { box, scene, trouble } = useRoomScene(session, props);
-  const [side, setSide] = useState<'front' | 'rear'>('rear');
+interface RoomPaneProps extends RoomCallbacks {
+  readonly session: Session;
+  readonly disclosure: Disclosure;
+  readonly layout: RoomLayoutChoice;
+  readonly onLayout: (layout: RoomLayoutChoice) => void;
+  /** Called with the handle when the scene is ready, and with null when it is destroyed. */
+  readonly onReady: (handle: RoomHandle | null) => void;
+  /** Hides the cable selector, as in the debrief. */
+  readonly isReadOnly?: boolean;
+  /** Opens the parts shelf. */
+  readonly onParts?: () => void;
+}
+
+/**
+ * The racks with their toolbar, and the cluster view. Without WebGL, a notice replaces the racks and
+ * `onUnavailable` is called.
+ */
+export function RoomPane(props: RoomPaneProps) {
+  const { t } = useTranslation('cluster-view');
+  const { session, disclosure } = props;
+  const { box, scene, trouble } = useRoomScene(session, disclosure, props);
+  const [side, setSide] = useState<RackSide>('rear');
   const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [hasNames, setHasNames] = useState(false);
-
+  const room = useRef<HTMLDivElement>(null);
+  const { width } = useElementSize(room);
+  const isWide = width >= SIDE_BY_SIDE_MIN_WIDTH;
+  const layout = props.layout === 'both' && !isWide ? 'rack' : props.layout;
   useEffect(() => scene?.setView(side), [scene, side]);
   useEffect(() => scene?.setCable(cable), [scene, cable]);
+  useRoomHandle(scene, setSide, props);
+  // A lost WebGL context may be restored, so keep the canvas mounted in that case.
+  const hasCanvas = trouble === null || trouble === 'lostContext';
+  return (
+    <div className="room" data-layout={layout} ref={room}>
+      <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={props.onLayout} />
+      <div className="room-racks">
+        {trouble !== null && <RoomUnavailable error={trouble} />}
+        {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}
+        {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
+        {hasCanvas && layout !== 'cluster' && (
+          <RoomToolbar
+            side={side}
+            hasShelf={props.isReadOnly !== true}
+            hasScsi={usesScsi(session)}
+            cable={cable}
+            showsLabels={hasNames}
+            onFlip={() => setSide(otherSide)}
+            onCable={setCable}
+            onToggleLabels={() => setHasNames(!hasNames)}
+            onZoom={(factor) => scene?.zoomBy(factor)}
+            devices={rows(session.frame().world, 'device')}
+            onFit={() => {
+              scene?.focusDevice(null);
+              scene?.fit();
+            }}
+            onZoomToDevice={(device) => scene?.focusDevice(device)}
+            onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
+          />
+        )}
+      </div>
+      {layout !== 'rack' && trouble !== 'noCode' && (scene !== null || trouble !== null) && (
+        <ErrorBoundary name={t('title')}>
+          <Suspense>
+            <LazyClusterDisplay session={session} disclosure={disclosure} scene={scene} />
+          </Suspense>
+        </ErrorBoundary>
+      )}
+    </div>
+  );
+}
 
-  const flip = useCallback(() => setSide((current) => (current === 'rear' ? 'front' : 'rear')), []);
+const otherSide = (side: RackSide): RackSide => (side === 'rear' ? 'front' : 'rear');
+
+/** Passes a handle for the scene to `onReady`. */
+function useRoomHandle(
+  scene: RackScene | null,
+  setSide: Dispatch<SetStateAction<RackSide>>,
+  props: RoomPaneProps,
+): void {
   const latest = useRef(props);
   latest.current = props;
   useEffect(() => {
     if (scene === null) return;
     latest.current.onReady({
       showPort: (port) => {
+        if (latest.current.layout === 'cluster') latest.current.onLayout('both');
         setSide('rear');
         scene.setView('rear');
         scene.zoomToPort(port);
       },
-      flip,
+      flip: () => setSide(otherSide),
       fit: () => scene.fit(),
       side: () => scene.view(),
       screenPositionOf: (place) =>
@@ -61,35 +127,7 @@ export function RoomPane(
           : scene.hitScreenPosition(place.power, 'power'),
     });
     return () => latest.current.onReady(null);
-  }, [scene, flip]);
-
-  // A lost WebGL context may be restored, so keep the canvas mounted in that case.
-  if (trouble !== null && trouble !== 'lostContext') return <RoomUnavailable error={trouble} />;
-  return (
-    <div className="room">
-      {trouble !== null && <RoomUnavailable error={trouble} />}
-      <div className="room-canvas" ref={box} aria-hidden="true" />
-      {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
-      <RoomToolbar
-        side={side}
-        hasShelf={props.isReadOnly !== true}
-        hasScsi={usesScsi(session)}
-        cable={cable}
-        showsLabels={hasNames}
-        onFlip={flip}
-        onCable={setCable}
-        onToggleLabels={() => setHasNames(!hasNames)}
-        onZoom={(factor) => scene?.zoomBy(factor)}
-        devices={rows(session.frame().world, 'device')}
-        onFit={() => {
-          scene?.focusDevice(null);
-          scene?.fit();
-        }}
-        onZoomToDevice={(device) => scene?.focusDevice(device)}
-        onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
-      />
-    </div>
-  );
+  }, [scene, setSide]);
 }
 
 /**

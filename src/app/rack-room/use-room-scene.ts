@@ -1,11 +1,26 @@
 import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import {
+  type ClusterSnapshot,
+  type Disclosure,
+  findRelatedHardware,
+  getClusterSnapshot,
+  selectDevice,
+} from '#cluster-view';
 import { describeReason } from '#content';
+import type { World } from '#domain';
 import { evaluatePlugCandidates, findComputerByDevice, type PlugCandidate } from '#domain/selectors';
 import { onLanguageChange, translate } from '#i18n';
-import { buildRackViewModel, type CableTargetVerdict, type RackIntent } from '#rack/model';
+import {
+  buildRackViewModel,
+  type CableTargetVerdict,
+  type RackIntent,
+  type RackViewModel,
+} from '#rack/model';
 import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
+import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
+import { getSelectionStore } from '../game/selection.ts';
 import {
   plugInCable,
   submitPowerButtonHold,
@@ -28,6 +43,7 @@ export type RoomSceneError = 'noWebgl' | 'noCode' | 'lostContext';
 /** Creates the rack scene and syncs it with the session. `scene` is null while loading or after an error. */
 export function useRoomScene(
   session: Session,
+  disclosure: Disclosure,
   callbacks: RoomCallbacks,
 ): {
   /** Attach this ref to the element that the scene should fill. */
@@ -74,7 +90,7 @@ export function useRoomScene(
     const build = (code: SceneModule) => {
       const onUnavailable = (isAway: boolean) => (isAway ? show(null, 'lostContext') : show(built, null));
       const options = {
-        ...optionsFor(session, parent),
+        ...optionsFor(session, disclosure, parent),
         onIntent,
         onUnavailable,
         onPixelRatioChange: () => build(code),
@@ -87,38 +103,61 @@ export function useRoomScene(
       setScene(null);
       built?.destroy();
     };
-  }, [session]);
+  }, [session, disclosure]);
 
-  useSceneSync(scene, session);
+  useSceneSync(scene, session, disclosure);
   return { box, scene, trouble };
 }
 
-/** Updates the scene when the world or the language changes. */
-function useSceneSync(scene: RackScene | null, session: Session): void {
+function buildAnnotatedRack(world: World, disclosure: Disclosure): RackViewModel {
+  return buildRackViewModel(world, getRackAnnotations(world, getClusterSnapshot(world, disclosure).model));
+}
+
+/** Updates the scene when the world, the selection or the language changes. */
+function useSceneSync(scene: RackScene | null, session: Session, disclosure: Disclosure): void {
   useEffect(() => {
     if (scene === null) return;
-    scene.update(buildRackViewModel(session.frame().world));
+    const selection = getSelectionStore(session);
+    let shown: ClusterSnapshot | null = null;
+    const highlight = () => {
+      const [{ world }, selected] = [session.frame(), selection.get()];
+      const { model } = getClusterSnapshot(world, disclosure);
+      scene.setHighlight(
+        selected === null ? { devices: [], cables: [] } : findRelatedHardware(world, model, selected),
+      );
+    };
+    const show = (world: World, isJump: boolean) => {
+      // The snapshot is unchanged if only the clock has advanced.
+      const snapshot = getClusterSnapshot(world, disclosure);
+      if (snapshot === shown) return;
+      shown = snapshot;
+      if (isJump) scene.rebuild(buildAnnotatedRack(world, disclosure));
+      else scene.update(buildAnnotatedRack(world, disclosure));
+      highlight();
+    };
+    show(session.frame().world, false);
     const unsubscribers = [
-      session.subscribe((frame) => {
-        const viewModel = buildRackViewModel(frame.world);
-        if (frame.jump) scene.rebuild(viewModel);
-        else scene.update(viewModel);
-      }),
+      session.subscribe(({ world, jump }) => show(world, jump)),
+      selection.subscribe(highlight),
       onLanguageChange(() => scene.setText(rackText)),
     ];
     return () => {
       for (const stop of unsubscribers) stop();
     };
-  }, [scene, session]);
+  }, [scene, session, disclosure]);
 }
 
 const rackText = (key: string, values: Readonly<Record<string, string | number>> = {}): string =>
   translate(`rack:${key}`, values);
 
-function optionsFor(session: Session, parent: HTMLElement): Omit<RackSceneOptions, 'onIntent'> {
+function optionsFor(
+  session: Session,
+  disclosure: Disclosure,
+  parent: HTMLElement,
+): Omit<RackSceneOptions, 'onIntent'> {
   return {
     parent,
-    viewModel: buildRackViewModel(session.frame().world),
+    viewModel: buildAnnotatedRack(session.frame().world, disclosure),
     text: rackText,
     reducedMotion: () => isMotionReduced(),
     onRejected: (_port, note) => {
@@ -164,6 +203,9 @@ function handleIntent(session: Session, intent: RackIntent, openScreen: (node: s
       return;
     }
     case 'select':
+      getSelectionStore(session).set(
+        intent.device === null ? null : selectDevice(session.frame().world, intent.device),
+      );
       return;
   }
 }

@@ -7,6 +7,9 @@ export type ThemeChoice = 'system' | 'dark' | 'light' | 'contrast';
 /** The animation setting. `system` uses the browser's preference. */
 export type MotionChoice = 'system' | 'reduced';
 
+/** The parts of the rack room that are shown: the racks, the cluster view or both. */
+export type RoomLayoutChoice = (typeof roomLayoutChoices)[number];
+
 /** User preferences that apply to all runs. */
 export interface Settings {
   readonly version: 1;
@@ -26,6 +29,9 @@ export interface Settings {
   readonly coach: 'level' | 'on' | 'off';
   /** Whether the Names and addresses panel is expanded. */
   readonly planOpen: boolean;
+  readonly roomLayout: RoomLayoutChoice;
+  /** Whether a server screen leaves space for the cluster view beside it. */
+  readonly consoleDocked: boolean;
   /** Whether the manager's calls are hidden in on-call levels. */
   readonly managerMuted: boolean;
   /** Whether single-key shortcuts are enabled. Speech input or a hand tremor can trigger them by accident. */
@@ -36,6 +42,7 @@ export interface Settings {
 /** The available text sizes, as percentages. */
 export const textSizes = [90, 100, 115, 130, 150] as const;
 export const themeChoices = ['system', 'dark', 'light', 'contrast'] as const;
+export const roomLayoutChoices = ['both', 'rack', 'cluster'] as const;
 export const motionChoices = ['system', 'reduced'] as const;
 
 export const defaultSettings: Settings = {
@@ -50,6 +57,8 @@ export const defaultSettings: Settings = {
   slowsDown: true,
   coach: 'level',
   planOpen: false,
+  roomLayout: 'both',
+  consoleDocked: false,
   managerMuted: false,
   shortcutsOn: true,
   shortcuts: defaultShortcuts,
@@ -82,6 +91,8 @@ export function parseSettings(value: unknown): Settings {
     slowsDown: flag('slowsDown'),
     coach: pick<Settings['coach']>('coach', ['level', 'on', 'off'], 'level'),
     planOpen: flag('planOpen'),
+    roomLayout: pick('roomLayout', roomLayoutChoices, defaultSettings.roomLayout),
+    consoleDocked: flag('consoleDocked'),
     managerMuted: flag('managerMuted'),
     shortcutsOn: flag('shortcutsOn'),
     shortcuts: parseShortcuts(value['shortcuts']),

@@ -1,4 +1,4 @@
-import type { Cable, ComputerNode, Device, Disk, Port, World } from '#domain';
+import type { Cable, ComputerNode, Device, DeviceId, Disk, Port, World } from '#domain';
 import {
   cableStatusAtPort,
   deviceOperatingStatus as engineStatus,
@@ -15,6 +15,7 @@ import {
 } from '#domain/selectors';
 import type {
   CableView,
+  ClusterAnnotation,
   DeviceDisplayStatus,
   DeviceView,
   DiskView,
@@ -29,9 +30,17 @@ const MIN_RACK_UNITS = 8;
 /** The UPS load shown for each connected device. It is an estimate that does not affect the simulation. */
 const LOAD_PER_DEVICE_PERCENT = 14;
 
-/** Builds the rack room's view model from the world. This function is pure. */
-export function buildRackViewModel(world: World): RackViewModel {
-  const devices = rows(world, 'device').map((device) => deviceView(world, device));
+/**
+ * Builds the rack room's view model from the world. This function is pure. `annotations` holds the cluster
+ * states that the level allows the rack to show.
+ */
+export function buildRackViewModel(
+  world: World,
+  annotations: ReadonlyMap<DeviceId, ClusterAnnotation> = new Map(),
+): RackViewModel {
+  const devices = rows(world, 'device').map((device) =>
+    deviceView(world, device, annotations.get(device.id)),
+  );
   return {
     racks: buildRacks(devices, world.shelf?.units ?? 0),
     devices,
@@ -54,8 +63,8 @@ function cableView(cable: Cable): CableView {
   return { id: cable.id, cableKind: cable.cableKind, from: cable.from, to: cable.to };
 }
 
-function deviceView(world: World, device: Device): DeviceView {
-  const status = statusOf(world, device);
+function deviceView(world: World, device: Device, annotation: ClusterAnnotation | undefined): DeviceView {
+  const status = statusOf(world, device, annotation);
   const powered = hasPower(world, device.id);
   return {
     id: device.id,
@@ -77,6 +86,7 @@ function deviceView(world: World, device: Device): DeviceView {
       .map((disk) => diskView(world, disk, device)),
     systemDisk: systemDiskOf(world, device),
     loadPercent: device.deviceKind === 'ups' ? getUpsLoad(world, device) : null,
+    groups: annotation?.groups ?? [],
   };
 }
 
@@ -92,17 +102,23 @@ function slotsOf({ slots = 0, cards = [] }: Device): readonly string[] {
   });
 }
 
-/** Maps the engine's status to the name plate status. A running server is UP, and any other device is ON. */
-function statusOf(world: World, device: Device): DeviceDisplayStatus {
+/** Maps the engine's status to the name plate status. A running node shows its cluster state. */
+function statusOf(
+  world: World,
+  device: Device,
+  annotation: ClusterAnnotation | undefined,
+): DeviceDisplayStatus {
   const status = engineStatus(world, device.id);
   if (status === 'broken') return 'fault';
   if (status === 'shuttingDown') return 'stopping';
-  if (status === 'on' && findComputerByDevice(world, device.id) !== undefined) return 'up';
-  return status;
+  return status === 'on' ? (annotation?.status ?? status) : status;
 }
 
 const STATUS_LEDS: Readonly<Record<DeviceDisplayStatus, LedState>> = {
   up: 'good',
+  down: 'warning',
+  paused: 'good',
+  joining: 'activity',
   on: 'good',
   setup: 'activity',
   starting: 'activity',

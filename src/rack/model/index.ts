@@ -40,12 +40,14 @@ export { BLINK_STEP_MS, hasBlinkingLeds, isLitAtBlinkStep, type Led, listActiveL
 export type {
   CableTargetVerdict,
   CableView,
+  ClusterAnnotation,
   DeviceDisplayStatus,
   DeviceView,
   DiskView,
   LedState,
   PortLinkState,
   PortView,
+  RackHighlight,
   RackIntent,
   RackSide,
   RackViewModel,
@@ -64,3 +66,15 @@ export {
   type Viewport,
   zoomAtPoint,
 } from './viewport.ts';
+export {
+  pointAlongPath,
+  type WallBox,
+  type WallColor,
+  type WallDrawing,
+  type WallFigure,
+  type WallPhrase,
+  type WallRect,
+  type WallText,
+  type WallTone,
+  type WallWire,
+} from './wall-drawing.ts';

@@ -1,4 +1,5 @@
 import type { CableId, CableKind, DeviceId, DeviceKind, PortId, PortKind } from '#domain';
+import type { WallTone } from './wall-drawing.ts';
 
 /** The visible side of the racks. Ports are at the rear, and power buttons and disks are at the front. */
 export type RackSide = 'front' | 'rear';
@@ -9,6 +10,9 @@ export type PortLinkState = 'empty' | 'down' | 'up' | 'off' | 'noPower';
 /** The status shown next to a device's status LED. Each value has a translation in the `rack` namespace. */
 export type DeviceDisplayStatus =
   | 'up'
+  | 'down'
+  | 'paused'
+  | 'joining'
   | 'starting'
   | 'stopping'
   | 'hung'
@@ -45,6 +49,18 @@ export interface DiskView {
   readonly led: LedState;
 }
 
+/** The cluster's report on a server. */
+export interface ClusterAnnotation {
+  readonly status: Extract<DeviceDisplayStatus, 'up' | 'down' | 'paused' | 'joining'>;
+  readonly groups: readonly { readonly name: string; readonly tone: WallTone }[];
+}
+
+/** The devices and cables that belong to the current selection. */
+export interface RackHighlight {
+  readonly devices: readonly DeviceId[];
+  readonly cables: readonly CableId[];
+}
+
 export interface DeviceView {
   readonly id: DeviceId;
   readonly name: string;
@@ -67,6 +83,8 @@ export interface DeviceView {
   readonly systemDisk: 'none' | 'good' | 'dead';
   /** The load as a percentage of capacity, or null if the device is not a UPS. */
   readonly loadPercent: number | null;
+  /** The cluster groups that the server hosts. */
+  readonly groups: ClusterAnnotation['groups'];
 }
 
 export interface CableView {

@@ -1,4 +1,4 @@
-import type { CableKind, DeviceDisplayStatus, LedState } from '#rack/model';
+import type { CableKind, DeviceDisplayStatus, LedState, WallColor } from '#rack/model';
 
 /** The base, highlight and shadow colors of a cable jacket. */
 export interface CableColors {
@@ -27,6 +27,9 @@ export const ledColors: Readonly<Record<Exclude<LedState, 'off'>, { core: string
 /** Status text colors. The text conveys the status without relying on color. */
 export const statusColors: Readonly<Record<DeviceDisplayStatus, string>> = {
   up: '#57e389',
+  down: '#ff8080',
+  paused: '#ffc866',
+  joining: '#ffc866',
   on: '#57e389',
   setup: '#ffc866',
   starting: '#ffc866',
@@ -43,3 +46,19 @@ export const ringColors = { legal: '#3fb6ff', illegal: '#ff8080', hover: '#fffff
 
 /** The font for device labels. The application shell loads it. */
 export const MONO_FONT = '"IBM Plex Mono", "DejaVu Sans Mono", monospace';
+export const SANS_FONT = '"IBM Plex Sans", "DejaVu Sans", sans-serif';
+
+export const WALL_BACKGROUND = '#0a0e12';
+
+/** The colors on the wall display. Every text color has a contrast of at least 4.5:1 on every fill. */
+export const wallColors: Readonly<Record<WallColor, { line: string; fill: string; text: string }>> = {
+  good: { line: '#3fae6a', fill: '#10241a', text: '#57e389' },
+  warning: { line: '#ffc866', fill: '#2a2210', text: '#ffc866' },
+  alarm: { line: '#ff8080', fill: '#2a1418', text: '#ff9494' },
+  idle: { line: '#6b7f8f', fill: '#161e25', text: '#a8bac7' },
+  plain: { line: '#3b4955', fill: '#11181f', text: '#e8f0f5' },
+  dim: { line: '#3b4955', fill: '#11181f', text: '#a8bac7' },
+  client: { line: '#2d7fd1', fill: '#0f1c2a', text: '#8cc4f7' },
+  heartbeat: { line: '#e8742a', fill: '#2a1a10', text: '#ffbd8c' },
+  storage: { line: '#7d5bd6', fill: '#171229', text: '#c0abff' },
+};

@@ -5,6 +5,7 @@ import type {
   DeviceId,
   Point,
   PortId,
+  RackHighlight,
   RackIntent,
   RackSide,
   RackViewModel,
@@ -21,9 +22,13 @@ import {
   type PhaserInstance,
   startPhaserEarly,
 } from './start-phaser.ts';
+import { WallSprites } from './wall/wall-sprites.ts';
 
 export interface RackSceneOptions {
-  /** The element that the canvas fills. Its size must not depend on its content. */
+  /**
+   * The element that the racks fill. Its size must not depend on its content. The Phaser canvas extends beyond
+   * it to cover the wall display, so an ancestor must clip its overflow.
+   */
   readonly parent: HTMLElement;
   /** The initial view model. */
   readonly viewModel: RackViewModel;
@@ -56,6 +61,8 @@ export interface RackSceneOptions {
 
 /** The interface through which the application controls the rack room. */
 export interface RackScene {
+  /** The layer that animates a `WallDisplay`. */
+  readonly wallSprites: WallSprites;
   /** Displays a new view model, redrawing only the layers that changed. */
   update(viewModel: RackViewModel): void;
   /** Redraws everything. The result is identical to that of `update`. */
@@ -66,6 +73,8 @@ export interface RackScene {
   setCable(cable: SelectedCableKind): void;
   /** Outlines a device and moves the camera to it. Pass null to remove the outline. */
   focusDevice(device: DeviceId | null): void;
+  /** Outlines devices and cables without moving the camera. */
+  setHighlight(highlight: RackHighlight): void;
   zoomToPort(port: PortId): void;
   zoomBy(factor: number): void;
   fit(): void;
@@ -100,8 +109,9 @@ const CONTEXT_RESTORE_TIMEOUT_MS = 5000;
 
 /** Owns the Phaser instance and its canvas, and schedules frames. */
 class PhaserRackScene implements RackScene {
+  readonly wallSprites: WallSprites;
   readonly #game: Game;
-  /** Contains the static layers and, above them, the Phaser canvas with the animated content. */
+  /** Contains the static layers and, above them, the Phaser canvas. It receives the pointer events. */
   readonly #container = document.createElement('div');
   readonly #options: RackSceneOptions;
   readonly #pixelRatio = getClampedPixelRatio();
@@ -122,12 +132,15 @@ class PhaserRackScene implements RackScene {
     });
     const { canvas } = game;
     let pointer = '';
-    this.#container.style.cssText = 'position:relative;width:100%;height:100%;overflow:hidden';
+    this.#container.style.cssText = 'position:relative;width:100%;height:100%';
+    const backstage = this.#container.appendChild(document.createElement('div'));
+    backstage.style.cssText = 'position:absolute;inset:0;overflow:hidden';
+    this.wallSprites = new WallSprites(scene, this.#pixelRatio, () => this.redraw());
     options.parent.append(this.#container);
     this.#room = new RackRoomRenderer(
       scene,
       {
-        backstage: this.#container,
+        backstage,
         pixelRatio: this.#pixelRatio,
         reducedMotion: options.reducedMotion,
         onIntent: options.onIntent,
@@ -137,15 +150,15 @@ class PhaserRackScene implements RackScene {
         setCursor: (cursor) => {
           if (cursor === pointer) return;
           pointer = cursor;
-          canvas.style.cursor = cursor;
+          this.#container.style.cursor = cursor;
         },
       },
       options.text,
     );
-    canvas.style.position = 'absolute';
+    canvas.style.cssText = 'position:absolute;z-index:1;pointer-events:none';
     this.#container.append(canvas);
     this.#watchSize();
-    this.#watchPointers(canvas);
+    this.#watchPointers();
     this.#watchContext(canvas);
     this.#watchVisibility();
     this.#watchPixelRatio();
@@ -180,6 +193,10 @@ class PhaserRackScene implements RackScene {
 
   focusDevice(device: DeviceId | null): void {
     this.#room.focusDevice(device, performance.now());
+  }
+
+  setHighlight(highlight: RackHighlight): void {
+    this.#room.setHighlight(highlight);
   }
 
   zoomToPort(port: PortId): void {
@@ -245,10 +262,11 @@ class PhaserRackScene implements RackScene {
     this.#frameRequest = null;
     const now = performance.now();
     const isAnimating = this.#room.frame(now);
+    const isSliding = this.wallSprites.frame(now);
     activateCompiledShaders(this.#game);
     this.#game.step(now, Math.min(100, now - this.#lastFrameAt));
     this.#lastFrameAt = now;
-    if (isAnimating || hasPendingShaders(this.#game)) this.redraw();
+    if (isAnimating || isSliding || hasPendingShaders(this.#game)) this.redraw();
   }
 
   #watchSize(): void {
@@ -260,7 +278,10 @@ class PhaserRackScene implements RackScene {
       // ResizeObserver also fires for the initial size.
       if (lastSize === `${width} ${height}`) return;
       lastSize = `${width} ${height}`;
-      this.#growCanvas(width, height);
+      const [fullWidth, fullHeight] = [innerWidth, innerHeight].map((size) =>
+        Math.round(size * this.#pixelRatio),
+      );
+      this.#growCanvas(Math.max(width, fullWidth ?? 0), Math.max(height, fullHeight ?? 0));
       this.#room.resize({ width, height });
     };
     const observer = new ResizeObserver(apply);
@@ -269,9 +290,7 @@ class PhaserRackScene implements RackScene {
     apply();
   }
 
-  /**
-   * Grows the canvas but never shrinks it, because resizing blocks the page. The container clips the excess.
-   */
+  /** Grows the canvas but never shrinks it, because resizing blocks the page. */
   #growCanvas(width: number, height: number): void {
     const { canvas, scale } = this.#game;
     if (width > canvas.width || height > canvas.height)
@@ -280,10 +299,10 @@ class PhaserRackScene implements RackScene {
     canvas.style.height = `${canvas.height / this.#pixelRatio}px`;
   }
 
-  #watchPointers(canvas: HTMLCanvasElement): void {
+  #watchPointers(): void {
     const ratio = this.#pixelRatio;
     const scaled = (at: { x: number; y: number }) => ({ x: at.x * ratio, y: at.y * ratio });
-    const stop = listenToPointers(canvas, {
+    const stop = listenToPointers(this.#container, {
       down: (at, coarse) => this.#room.down(scaled(at), coarse, performance.now()),
       move: (at) => this.#room.move(scaled(at), performance.now()),
       up: (at) => this.#room.up(scaled(at)),

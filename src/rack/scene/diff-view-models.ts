@@ -44,13 +44,14 @@ function layoutSignature(viewModel: RackViewModel): unknown {
 }
 
 function labelSignature(device: DeviceView): string {
-  const { name, status, led, powered, loadPercent, disks, ports } = device;
+  const { name, status, led, powered, loadPercent, disks, ports, groups } = device;
   return JSON.stringify([
     name,
     status,
     led === 'fault',
     powered,
     loadPercent,
+    groups,
     disks.map((disk) => disk.letter),
     ports.map((port) => port.label),
   ]);

@@ -5,3 +5,4 @@ export {
   type RackSceneOptions,
 } from './create-rack-scene.ts';
 export type { RackTextKey, RackTranslator } from './rack-text.ts';
+export { WallDisplay } from './wall/wall-display.ts';

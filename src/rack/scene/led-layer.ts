@@ -62,11 +62,15 @@ export class LedLayer {
       bob.x = x;
       bob.y = y;
       if (led.state !== 'off') bob.setFrame(frameName(led.state, picked));
-      const onCanvas = x > -size && y > -size && x < canvas.width && y < canvas.height;
+      const onCanvas = x > -size && y > -size && x + size / 2 < canvas.width && y < canvas.height;
       bob.setVisible(onCanvas && (reducedMotion || isLitAtBlinkStep(led, step)));
     });
     for (let index = this.#leds.length; index < this.#bobs.length; index += 1)
       this.#bobs[index]?.setVisible(false);
+  }
+
+  setVisible(isVisible: boolean): void {
+    this.#blitter.setVisible(isVisible);
   }
 
   /** Switches to the full sprite sheet if the initial one has no sprite of the required width. */

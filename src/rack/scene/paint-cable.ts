@@ -21,6 +21,14 @@ export function paintCable(context: Context, route: CableRoute): void {
   context.globalAlpha = 1;
 }
 
+/** Paints the outline that marks a cable as selected. Call it before `paintCable`. */
+export function paintCableGlow(context: Context, route: CableRoute): void {
+  context.lineCap = 'round';
+  context.lineJoin = 'round';
+  stroke(context, route, 'rgba(63,182,255,0.4)', cableThickness[route.cableKind] + 11, 0, 0);
+  stroke(context, route, '#ffffff', cableThickness[route.cableKind] + 5, 0, 0);
+}
+
 /** Paints a plug in a port. Its shape depends on the cable type. */
 export function paintPlug(context: Context, port: PortBounds, kind: CableKind): void {
   const colors = cableColors[kind];

@@ -1,20 +1,23 @@
 import {
   type DeviceId,
   type DeviceView,
+  type RackHighlight,
   type RectMm,
   routeCables,
   type Size,
   type Viewport,
 } from '#rack/model';
 import type { BackdropInput } from './paint-backdrop.ts';
-import { paintCable, paintPlug } from './paint-cable.ts';
+import { paintCable, paintCableGlow, paintPlug } from './paint-cable.ts';
 import { paintDeviceLabels, paintDeviceOverlay } from './paint-device.ts';
+import { paintGroupBadges } from './paint-group-badges.ts';
 
 type Context = CanvasRenderingContext2D;
 
 export interface RoomPaintInput extends BackdropInput {
   /** The device to outline, if any. */
   readonly focused: DeviceId | null;
+  readonly highlight: RackHighlight;
 }
 
 /** Paints the static content above the backdrop: device states, cables, labels and the focus outline. */
@@ -37,12 +40,12 @@ export function paintRoomForeground(
   for (const [device, box] of visible) paintDeviceOverlay(context, device, box, side);
   if (side === 'rear') paintCables(context, input);
   for (const [device, box] of visible) paintDeviceLabels(context, device, box, side, view.zoom, input.text);
-  paintFocus(context, input);
+  for (const [device, box] of visible) paintGroupBadges(context, device, box, view.zoom);
+  for (const [{ id }, box] of visible)
+    if (id === input.focused || input.highlight.devices.includes(id)) paintFocus(context, box);
 }
 
-function paintFocus(context: Context, input: RoomPaintInput): void {
-  const box = input.focused === null ? undefined : input.layout.devices.get(input.focused);
-  if (box === undefined) return;
+function paintFocus(context: Context, box: RectMm): void {
   for (const [width, alpha] of [
     [12, 0.14],
     [7, 0.22],
@@ -60,7 +63,11 @@ function paintFocus(context: Context, input: RoomPaintInput): void {
 
 function paintCables(context: Context, input: RoomPaintInput): void {
   const { layout, viewModel } = input;
-  for (const route of routeCables(viewModel, layout)) paintCable(context, route);
+  const routes = routeCables(viewModel, layout);
+  const highlighted = routes.filter(({ cable }) => input.highlight.cables.includes(cable));
+  for (const route of routes) if (!highlighted.includes(route)) paintCable(context, route);
+  for (const route of highlighted) paintCableGlow(context, route);
+  for (const route of highlighted) paintCable(context, route);
   for (const cable of viewModel.cables) {
     for (const end of [cable.from, cable.to]) {
       const port = layout.ports.get(end);

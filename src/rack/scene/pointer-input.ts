@@ -1,6 +1,6 @@
 import type { Point } from '#rack/model';
 
-/** Pointer event handlers. Points are in CSS pixels relative to the canvas. */
+/** Pointer event handlers. Points are in CSS pixels relative to the surface. */
 export interface PointerHandlers {
   /** Handles a press. `coarse` is true for touch input. */
   down(at: Point, coarse: boolean): void;
@@ -17,19 +17,19 @@ export interface PointerHandlers {
  * Handles mouse, pen and touch input. A single pointer connects cables and pans, a pinch or the wheel zooms,
  * and Escape cancels. Returns a function that removes the listeners.
  */
-export function listenToPointers(canvas: HTMLCanvasElement, handlers: PointerHandlers): () => void {
+export function listenToPointers(surface: HTMLElement, handlers: PointerHandlers): () => void {
   const fingers = new Map<number, Point>();
   const stop = new AbortController();
   const options = { signal: stop.signal } as const;
   const getPosition = (event: MouseEvent): Point => {
-    const box = canvas.getBoundingClientRect();
+    const box = surface.getBoundingClientRect();
     return { x: event.clientX - box.left, y: event.clientY - box.top };
   };
   let pinching = false;
 
   const onDown = (event: PointerEvent): void => {
     if (event.pointerType === 'mouse' && event.button !== 0) return;
-    canvas.setPointerCapture(event.pointerId);
+    surface.setPointerCapture(event.pointerId);
     fingers.set(event.pointerId, getPosition(event));
     if (fingers.size === 1) handlers.down(getPosition(event), event.pointerType === 'touch');
     else if (!pinching) {
@@ -58,11 +58,11 @@ export function listenToPointers(canvas: HTMLCanvasElement, handlers: PointerHan
     const lines = event.deltaMode === WheelEvent.DOM_DELTA_LINE ? event.deltaY * 24 : event.deltaY;
     handlers.wheel(getPosition(event), 2 ** (-Math.max(-240, Math.min(240, lines)) / 260));
   };
-  canvas.style.touchAction = 'none';
-  canvas.addEventListener('pointerdown', onDown, options);
-  canvas.addEventListener('pointermove', onMove, options);
-  canvas.addEventListener('pointerup', onUp, options);
-  canvas.addEventListener(
+  surface.style.touchAction = 'none';
+  surface.addEventListener('pointerdown', onDown, options);
+  surface.addEventListener('pointermove', onMove, options);
+  surface.addEventListener('pointerup', onUp, options);
+  surface.addEventListener(
     'pointercancel',
     (event) => {
       fingers.delete(event.pointerId);
@@ -71,9 +71,9 @@ export function listenToPointers(canvas: HTMLCanvasElement, handlers: PointerHan
     },
     options,
   );
-  canvas.addEventListener('pointerleave', () => handlers.leave(), options);
-  canvas.addEventListener('dblclick', (event) => handlers.doubleClick(getPosition(event)), options);
-  canvas.addEventListener('wheel', onWheel, { ...options, passive: false });
+  surface.addEventListener('pointerleave', () => handlers.leave(), options);
+  surface.addEventListener('dblclick', (event) => handlers.doubleClick(getPosition(event)), options);
+  surface.addEventListener('wheel', onWheel, { ...options, passive: false });
   window.addEventListener(
     'keydown',
     (event) => {

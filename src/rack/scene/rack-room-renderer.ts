@@ -9,6 +9,7 @@ import {
   listActiveLeds,
   type Point,
   type PortId,
+  type RackHighlight,
   type RackSide,
   type RackViewModel,
   type RectMm,
@@ -52,10 +53,12 @@ export class RackRoomRenderer {
   #layout: RoomLayout = layoutRoom(emptyRoom, 'rear');
   #leds: readonly Led[] = [];
   #focused: DeviceId | null = null;
+  #highlight: RackHighlight = { devices: [], cables: [] };
   #lifted: string | null = null;
   #blinkStep = 0;
   #blinkTimer: ReturnType<typeof setInterval> | null = null;
   #settleTimer: ReturnType<typeof setTimeout> | null = null;
+  #isHidden = false;
   #ready = false;
   #busy = true;
   #idleWaiters: (() => void)[] = [];
@@ -117,6 +120,13 @@ export class RackRoomRenderer {
     this.#requestFrame();
   }
 
+  setHighlight(highlight: RackHighlight): void {
+    if (JSON.stringify(highlight) === JSON.stringify(this.#highlight)) return;
+    this.#highlight = highlight;
+    this.#staticLayers.invalidate();
+    this.#requestFrame();
+  }
+
   fit(now: number): void {
     this.#camera.fit(now);
     this.#requestFrame();
@@ -141,9 +151,12 @@ export class RackRoomRenderer {
   }
 
   resize(canvas: Size): void {
+    // While the racks are hidden, keep the camera where it is.
+    this.#isHidden = canvas.width <= 1;
+    this.#requestFrame();
+    if (this.#isHidden) return;
     this.#camera.resize(this.#layout, canvas);
     this.#staticLayers.resize(canvas);
-    this.#requestFrame();
   }
 
   down(at: Point, coarse: boolean, now: number): void {
@@ -205,7 +218,8 @@ export class RackRoomRenderer {
       this.#staticLayers.invalidate();
     }
     const settlesIn = this.#camera.settlesIn(now);
-    this.#staticLayers.show(view, this.#paintInput(), settlesIn === 0);
+    if (!this.#isHidden) this.#staticLayers.show(view, this.#paintInput(), settlesIn === 0);
+    this.#ledLayer.setVisible(!this.#isHidden);
     this.#ledLayer.place(view, canvas, this.#blinkStep, this.#host.reducedMotion());
     this.#pointer.render(view, canvas, now);
     this.#host.setCursor(this.#pointer.cursor());
@@ -234,7 +248,13 @@ export class RackRoomRenderer {
       lifted === null
         ? this.#viewModel
         : { ...this.#viewModel, cables: this.#viewModel.cables.filter((cable) => cable.id !== lifted) };
-    return { viewModel, layout: this.#layout, text: this.#text, focused: this.#focused };
+    return {
+      viewModel,
+      layout: this.#layout,
+      text: this.#text,
+      focused: this.#focused,
+      highlight: this.#highlight,
+    };
   }
 
   #apply(changes: SceneDirtyFlags): void {
@@ -261,7 +281,7 @@ export class RackRoomRenderer {
     if (shouldBlink && this.#blinkTimer === null) {
       this.#blinkTimer = setInterval(() => {
         this.#blinkStep += 1;
-        if (!document.hidden) this.#host.requestFrame();
+        if (!document.hidden && !this.#isHidden) this.#host.requestFrame();
       }, BLINK_STEP_MS);
     }
     if (!shouldBlink && this.#blinkTimer !== null) {

@@ -1,4 +1,5 @@
 import type { GameObjects, Scene } from 'phaser';
+import { SANS_FONT } from './colors.ts';
 import { PaintedTexture } from './painted-texture.ts';
 
 export interface TooltipLine {
@@ -8,7 +9,6 @@ export interface TooltipLine {
 
 const WIDTH = 460;
 const HEIGHT = 116;
-const SANS = '"IBM Plex Sans", "DejaVu Sans", sans-serif';
 
 /** Draws a tooltip on the canvas next to the pointer. */
 export class TooltipLayer {
@@ -51,7 +51,7 @@ export class TooltipLayer {
     if (context === null) return;
     context.setTransform(ratio, 0, 0, ratio, 0, 0);
     context.clearRect(0, 0, WIDTH, HEIGHT);
-    const font = (index: number) => `${index === 0 ? 600 : 400} 13px ${SANS}`;
+    const font = (index: number) => `${index === 0 ? 600 : 400} 13px ${SANS_FONT}`;
     const widths = lines.map((line, index) => {
       context.font = font(index);
       return context.measureText(line.text).width;

@@ -43,6 +43,7 @@ export function createDeviceView(
     slots: [],
     disks: [],
     systemDisk: server ? 'good' : 'none',
+    groups: [],
     loadPercent: deviceKind === 'ups' ? 62 : null,
     ...overrides,
   };

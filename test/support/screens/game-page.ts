@@ -29,7 +29,7 @@ export async function importRun(page: Page, session: Session): Promise<void> {
   const ended = session.frame().world.goal.outcome !== 'running';
   await page.waitForURL(ended ? /#\/debrief\// : /#\/play\//);
   if (ended) await page.getByRole('slider', { name: 'Timeline' }).waitFor();
-  else await page.getByRole('radiogroup').waitFor();
+  else await page.getByRole('radiogroup').first().waitFor();
 }
 
 /**

@@ -1,0 +1,217 @@
+import type {
+  ClusterViewModel,
+  GroupView,
+  NetworkView,
+  NlbHostView,
+  NodeView,
+  QuorumView,
+  ResourceView,
+  SharedDiskView,
+  UsersView,
+  VotingSide,
+} from '#cluster-view';
+import type { NodeId, ResourceTypeName } from '#domain';
+import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
+import type { WallTone } from '#rack/model';
+import { getGroupTone, hostTones, type ObjectState, stateTones } from './tones.ts';
+
+/** The text and status of one object in the cluster view. */
+export interface Card {
+  readonly title: string;
+  readonly status: string;
+  readonly tone: WallTone;
+  readonly detail: string;
+  /** Everything that the picture conveys about the object, for screen readers and the tooltip. */
+  readonly description: string;
+}
+
+const sentences = (...parts: readonly (string | false)[]): string =>
+  parts.flatMap((part) => (part === false || part === '' ? [] : [`${part}.`])).join(' ');
+const stateText = (state: ObjectState): string => t(`cluster-view:state.${state}`);
+const nodeName = ({ nodes }: ClusterViewModel, id: NodeId | null): string =>
+  nodes.find((node) => node.id === id)?.name ?? '';
+const sideName = (side: number): string =>
+  t('cluster-view:node.side', { side: String.fromCharCode(65 + side) });
+
+/** Formats the time until a deadline, rounded up to whole seconds. */
+export const formatCountdown = (endsAt: number, now: number): string =>
+  formatDuration(Math.max(1, Math.ceil((endsAt - now) / 1000)) * 1000);
+
+export function describeUsers({ total, affected, waitingFor }: UsersView): Pick<Card, 'title' | 'tone'> {
+  if (total === 0 && affected === 0) return { title: t('cluster-view:users.none'), tone: 'idle' };
+  if (affected === 0)
+    return {
+      title: t('cluster-view:users.connected', { count: total, users: formatNumber(total) }),
+      tone: 'good',
+    };
+  const params = { count: affected, users: formatNumber(affected), servers: waitingFor.join(', ') };
+  const isNamed = waitingFor.length > 0 && waitingFor.length <= 2;
+  return {
+    title: t(isNamed ? 'cluster-view:users.waiting' : 'cluster-view:users.affected', params),
+    tone: 'alarm',
+  };
+}
+
+export function describeNetwork(model: ClusterViewModel, network: NetworkView): Card {
+  const status = stateText(network.state);
+  const beating = [...new Set(network.heartbeats.flat())].map((id) => nodeName(model, id));
+  const description = sentences(
+    t('cluster-view:network.name', { name: network.name, state: status }),
+    network.role !== null && t(`cluster-view:network.role.${network.role}`),
+    beating.length > 0 && t('cluster-view:network.heartbeats', { nodes: beating.join(', ') }),
+  );
+  return { title: network.name, status, tone: stateTones[network.state], detail: '', description };
+}
+
+export function describeNode(model: ClusterViewModel, node: NodeView): Card {
+  const { name, state, condition, side, isSilent } = node;
+  const status = state === 'NotMember' ? '' : stateText(state);
+  const details = [
+    side !== null && sideName(side),
+    condition !== null && t(`cluster-view:condition.${condition}`),
+    isSilent && t('cluster-view:node.silent'),
+    state === 'NotMember' && t('cluster-view:node.notMember'),
+  ].filter((detail) => detail !== false);
+  const interfaces = model.networks.flatMap(({ id, name: network }) => {
+    const found = node.interfaces[id];
+    return found === undefined || found === 'Up'
+      ? []
+      : [t('cluster-view:node.interface', { network, state: stateText(found) })];
+  });
+  const hasDisks = model.disks.length > 0 || model.quorum?.kind === 'disk';
+  const description = sentences(
+    state === 'NotMember' ? name : t('cluster-view:node.name', { name, state: status }),
+    ...details,
+    ...interfaces,
+    hasDisks && node.hasStorage === false && t('cluster-view:node.noStorage'),
+  );
+  const tone = state === 'NotMember' ? 'idle' : isSilent ? 'warning' : stateTones[state];
+  return { title: name, status, tone, detail: details.join(' · '), description };
+}
+
+export function describeGroup(model: ClusterViewModel, group: GroupView): Card {
+  const owner = model.nodes.find(({ id }) => id === group.owner);
+  const status = owner?.isSilent === true ? t('cluster-view:group.notResponding') : stateText(group.state);
+  const online = group.resources.filter(({ state }) => state === 'Online').length;
+  const total = group.resources.length;
+  const detail = online > 0 && online < total ? t('cluster-view:group.progress', { online, total }) : '';
+  const description = sentences(
+    t('cluster-view:group.name', { name: group.name, node: owner?.name ?? '', state: status }),
+    detail,
+    group.cameFrom !== null &&
+      t('cluster-view:group.cameFrom', { node: nodeName(model, group.cameFrom.node) }),
+  );
+  return { title: group.name, status, tone: getGroupTone(group, owner), detail, description };
+}
+
+/** Short names for resources whose full names would not fit in a dependency tree. */
+const shortNames = {
+  'IP Address': 'address',
+  'Network Name': 'name',
+  'Microsoft Exchange System Attendant': 'attendant',
+  'Microsoft Exchange Information Store': 'store',
+  'Microsoft Exchange Message Transfer Agent': 'mta',
+  'Microsoft Exchange Routing Service': 'routing',
+  'Microsoft Search Service Instance': 'search',
+  'Microsoft Exchange SMTP Server Instance': 'smtp',
+  'Microsoft Exchange HTTP Server Instance': 'http',
+  'Microsoft Exchange POP3 Server Instance': 'pop3',
+  'Microsoft Exchange IMAP4 Server Instance': 'imap4',
+} as const satisfies Partial<Record<ResourceTypeName, string>>;
+
+/** Returns the resource's short name, or its own name if the group has several resources of its type. */
+export function getResourceLabel({ resources }: GroupView, { name, resourceType }: ResourceView): string {
+  const isOnlyOne = resources.filter((other) => other.resourceType === resourceType).length === 1;
+  return isOnlyOne && resourceType in shortNames
+    ? t(`cluster-view:resource.short.${shortNames[resourceType as keyof typeof shortNames]}`)
+    : name;
+}
+
+export function describeResource(group: GroupView, resource: ResourceView, isOwnerSilent: boolean): Card {
+  const status = stateText(resource.state);
+  const dependencies = group.resources
+    .filter(({ id }) => resource.dependsOn.includes(id))
+    .map(({ name }) => name);
+  const description = sentences(
+    t('cluster-view:resource.name', { name: resource.name, state: status }),
+    resource.isWaiting && t('cluster-view:resource.waiting'),
+    dependencies.length > 0 && t('cluster-view:resource.dependsOn', { resources: dependencies.join(', ') }),
+  );
+  // A resource that is waiting to start is not running yet, and one that is waiting to stop still is.
+  const waitingTone = resource.state === 'Offline Pending' ? 'good' : 'idle';
+  const tone = isOwnerSilent ? 'idle' : resource.isWaiting ? waitingTone : stateTones[resource.state];
+  return { title: getResourceLabel(group, resource), status, tone, detail: '', description };
+}
+
+export function describeDisk(model: ClusterViewModel, disk: SharedDiskView): Card {
+  const { path, label, number, state, reservedBy } = disk;
+  const title = path === '' ? t('cluster-view:disk.number', { number }) : `${path} ${label}`.trim();
+  const clustered = state === null ? t('cluster-view:disk.notClustered') : stateText(state);
+  const reserved =
+    reservedBy === null ? clustered : t('cluster-view:disk.reserved', { node: nodeName(model, reservedBy) });
+  const detail = disk.isReachable === false ? t('cluster-view:disk.unreachable') : reserved;
+  const tone = state === null ? 'idle' : disk.isReachable === false ? 'alarm' : stateTones[state];
+  return {
+    title,
+    status: '',
+    tone,
+    detail,
+    description: sentences(t('cluster-view:disk.name', { name: title }), detail),
+  };
+}
+
+export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now: number): Card {
+  const title = t(`cluster-view:quorum.kind.${quorum.kind}`, { path: quorum.path }).trim();
+  const owner = model.nodes.find(({ id }) => id === quorum.owner);
+  const challenge = quorum.kind === 'disk' ? quorum.challenge : null;
+  if (challenge !== null) {
+    const params = { challenger: nodeName(model, challenge.challenger), owner: owner?.name ?? '' };
+    const contest = challenge.isDefended ? 'defended' : 'challenged';
+    const detail = t(`cluster-view:quorum.${challenge.stage === 'mounting' ? 'mounting' : contest}`, params);
+    const status = formatCountdown(challenge.endsAt, now);
+    return { title, status, tone: 'warning', detail, description: sentences(title, detail) };
+  }
+  const isHeld = owner !== undefined && owner.state !== 'Down';
+  const held = quorum.kind === 'disk' ? 'cluster-view:disk.reserved' : 'cluster-view:quorum.owned';
+  const detail = isHeld ? t(held, { node: owner.name }) : t('cluster-view:quorum.noOwner');
+  const sides = quorum.sides.map((side, index) =>
+    describeSide(model, side, quorum.sides.length > 1 ? index : null),
+  );
+  const description = sentences(title, detail, ...sides.map((side) => side.description));
+  return {
+    title,
+    status: '',
+    tone: !isHeld ? 'alarm' : owner.isSilent ? 'warning' : 'good',
+    detail,
+    description,
+  };
+}
+
+/** Describes one side of a majority node set. `index` is null if the cluster is not partitioned. */
+export function describeSide(model: ClusterViewModel, side: VotingSide, index: number | null): Card {
+  const voters = side.nodes.map((id) => nodeName(model, id));
+  if (side.reachesWitness === true) voters.push(t('cluster-view:quorum.witness'));
+  const title = `${index === null ? '' : `${sideName(index)}: `}${voters.join(', ')}`;
+  const hasMajority = side.votes >= side.needed;
+  const status = t(hasMajority ? 'cluster-view:quorum.majority' : 'cluster-view:quorum.minority');
+  const votes = t('cluster-view:quorum.votes', { votes: side.votes, total: side.total, needed: side.needed });
+  const detail = side.reachesWitness === false ? `${votes} · ${t('cluster-view:quorum.noWitness')}` : votes;
+  return {
+    title,
+    status,
+    tone: hasMajority ? 'good' : 'alarm',
+    detail,
+    description: `${title}. ${status}, ${detail}`,
+  };
+}
+
+export function describeHost({ name, status, share, drainsAt }: NlbHostView, now: number): Card {
+  const state = t(`cluster-view:nlb.status.${status}`);
+  const percent = share === null || share === 0 ? '' : formatPercent(share, 0);
+  const description = sentences(
+    t('cluster-view:nlb.host', { name, state }),
+    percent !== '' && t('cluster-view:nlb.share', { percent }),
+  );
+  const trailing = drainsAt === null ? percent : formatCountdown(drainsAt, now);
+  return { title: name, status: trailing, tone: hostTones[status], detail: state, description };
+}

@@ -1,0 +1,229 @@
+import {
+  type ClusterSnapshot,
+  type ClusterViewModel,
+  findCurrentPhase,
+  type GroupView,
+  type Selection,
+} from '#cluster-view';
+import { t } from '#i18n';
+import type { Size, WallDrawing } from '#rack/model';
+import { describeUsers } from './cards.ts';
+import { drawExpandedGroup } from './layout-group.ts';
+import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
+import { drawNlb } from './layout-nlb.ts';
+import { arrangeNodes, drawMoveArrows, drawNodeRow } from './layout-nodes.ts';
+import {
+  drawDisklessQuorum,
+  drawDisks,
+  drawStoragePaths,
+  hasSharedDisks,
+  STORAGE_LANE_HEIGHT,
+} from './layout-storage.ts';
+import { GAP, type Hotspot, type Sketch, wireFigure } from './sketch.ts';
+
+const MARGIN = 12;
+const USERS = { y: 36, height: 28, width: 270 };
+/** The drawing is enlarged on displays that are bigger than this, and reduced on smaller ones. */
+const DESIGN_SIZE = { width: 600, height: 580 };
+const LAYER_GAP = { min: 14, max: 30 };
+const SCALE_RANGE = { min: 0.92, max: 1.6 };
+
+export interface WallLayoutInput {
+  readonly snapshot: ClusterSnapshot;
+  readonly selection: Selection | null;
+  /** The visible size in CSS pixels. A taller drawing scrolls. */
+  readonly size: Size;
+  /** The user's text size, as a multiple of the default. */
+  readonly textScale: number;
+  readonly now: number;
+  readonly formatTime: (at: number) => string;
+}
+
+export interface WallLayout {
+  readonly drawing: WallDrawing;
+  readonly hotspots: readonly Hotspot[];
+  /** The heading and the users, which cannot be selected, as text. */
+  readonly summary: string;
+}
+
+/** Lays out the cluster view along the path of a mail request: users, networks, nodes, resources and disks. */
+export function layoutWall({
+  snapshot,
+  selection,
+  size,
+  textScale,
+  now,
+  formatTime,
+}: WallLayoutInput): WallLayout {
+  const fit = Math.min(size.width / DESIGN_SIZE.width, size.height / DESIGN_SIZE.height);
+  const scale = Math.max(SCALE_RANGE.min * textScale, Math.min(fit, SCALE_RANGE.max));
+  const width = Math.floor(size.width / scale);
+  const { model } = snapshot;
+  const sketch: Sketch = {
+    model,
+    now,
+    formatTime,
+    left: MARGIN,
+    width: width - 2 * MARGIN,
+    layerGap: getLayerGap(model, size.height / scale),
+    figures: [],
+    hotspots: [],
+    pulsePaths: [],
+  };
+  const summary = drawHeader(sketch);
+  let y = USERS.y + USERS.height;
+  if (model.nlb !== null) {
+    drawClientPath(sketch, y, y + GAP + 4);
+    y += GAP + 4 + drawNlb(sketch, model.nlb, y + GAP + 4);
+  }
+  // The first network's label fits beside the users.
+  const overlap = model.nlb === null && model.networks.length > 0 && sketch.width > 440 ? 14 : 0;
+  if (model.networks.length > 0) drawClientPath(sketch, y, y - overlap + LANE_PITCH);
+  const bottom = drawCluster(
+    sketch,
+    model.networks.length > 0 ? y - overlap : y + GAP + 4,
+    chooseExpandedGroup(snapshot, selection),
+  );
+  const { figures, pulsePaths, hotspots } = sketch;
+  return {
+    drawing: { width, height: Math.ceil(bottom + MARGIN), scale, figures, pulsePaths },
+    hotspots,
+    summary,
+  };
+}
+
+/** Spreads a dependency tree out if the display has height to spare. */
+function getLayerGap({ nodes, nlb, quorum }: ClusterViewModel, height: number): number {
+  const isCrowded = nodes.length > 4 || nlb !== null || quorum?.kind === 'mns';
+  return isCrowded
+    ? LAYER_GAP.min
+    : Math.max(LAYER_GAP.min, Math.min(LAYER_GAP.max, Math.floor((height - 500) / 4)));
+}
+
+/** Selects the group whose dependency tree is shown: the selected one, or else the most relevant one. */
+function chooseExpandedGroup(
+  { model, recovery }: ClusterSnapshot,
+  selection: Selection | null,
+): GroupView | undefined {
+  const groups = model.groups.filter(({ resources }) => resources.length > 0);
+  const followed = groups.find(({ id }) => id === recovery?.group);
+  const isRecovering = recovery !== null && findCurrentPhase(recovery) !== undefined;
+  const servers = groups.filter(({ isExchange }) => isExchange);
+  const isSilent = ({ owner }: GroupView) => model.nodes.some((node) => node.id === owner && node.isSilent);
+  return (
+    groups.find(
+      ({ id, resources }) =>
+        id === selection?.id || resources.some((resource) => resource.id === selection?.id),
+    ) ??
+    (isRecovering ? followed : undefined) ??
+    servers.find((group) => group.state !== 'Online' || isSilent(group)) ??
+    (followed?.isExchange === true ? followed : servers[0]) ??
+    groups.findLast(({ resources }) => resources.length > 1) ??
+    groups.at(-1)
+  );
+}
+
+function describeStatus({ status, nodes }: ClusterViewModel): string {
+  if (status !== 'shown') return t(`cluster-view:status.${status}`);
+  const members = nodes.filter(({ state }) => state !== 'NotMember');
+  const up = members.filter(({ state }) => state === 'Up' || state === 'Paused').length;
+  return t('cluster-view:status.nodesUp', { up, count: members.length });
+}
+
+/** Draws the cluster's name and status and the users. Returns the same information as text. */
+function drawHeader(sketch: Sketch): string {
+  const { model, left, width } = sketch;
+  const [name, status] = [model.name ?? t('cluster-view:cluster'), describeStatus(model)];
+  const users = describeUsers(model.users);
+  const pillWidth = Math.min(width, USERS.width);
+  const pill = {
+    x: left + Math.round((width - pillWidth) * 0.8),
+    y: USERS.y,
+    width: pillWidth,
+    height: USERS.height,
+  };
+  const label = {
+    x: pill.x + 4,
+    y: pill.y + pill.height / 2,
+    width: pill.width - 8,
+    text: users.title,
+    isCentered: true,
+  };
+  sketch.figures.push({
+    key: 'header',
+    bounds: { x: left, y: 0, width, height: USERS.y + USERS.height },
+    boxes: [{ ...pill, color: users.tone, style: 'tinted' }],
+    wires: [],
+    texts: [
+      {
+        x: left,
+        y: 19,
+        width,
+        text: name,
+        style: 'name',
+        color: 'plain',
+        trailing: { text: status, color: 'dim' },
+      },
+      { ...label, style: 'title', color: users.tone, icon: users.tone },
+    ],
+  });
+  return `${name}: ${status}. ${users.title}.`;
+}
+
+/** Draws one section of the line from the users to the client network. */
+function drawClientPath(sketch: Sketch, from: number, to: number): void {
+  const pillWidth = Math.min(sketch.width, USERS.width);
+  const x = sketch.left + Math.round((sketch.width - pillWidth) * 0.8 + pillWidth / 2);
+  const { total, affected } = sketch.model.users;
+  const line =
+    affected > 0
+      ? ({ color: 'alarm', style: 'dashed' } as const)
+      : ({ color: 'client', style: 'solid' } as const);
+  if (total > 0)
+    sketch.figures.push(
+      wireFigure(`clients:${from}`, [
+        {
+          ...line,
+          points: [
+            { x, y: from },
+            { x, y: to },
+          ],
+        },
+      ]),
+    );
+}
+
+/** Draws the networks, nodes, quorum and disks. Returns the bottom edge. */
+function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefined): number {
+  const { model } = sketch;
+  const hasDisks = hasSharedDisks(sketch);
+  const nodes: Sketch = { ...sketch, figures: [], hotspots: [] };
+  const arrangement =
+    model.nodes.length === 0 ? null : arrangeNodes(sketch, expanded, model.networks.length * TRUNK_PITCH);
+  const inline = arrangement?.hasInlineTree === true ? expanded : undefined;
+  let y = top;
+  const rows = (arrangement?.rows ?? []).map((columns, index): PlacedRow => {
+    const rowTop = y + getLanesHeight(sketch, index);
+    const bottom = drawNodeRow(nodes, columns, rowTop, inline);
+    y = bottom + (hasDisks ? STORAGE_LANE_HEIGHT : 0) + (model.networks.length === 0 ? GAP : 0);
+    return { columns, top: rowTop, bottom };
+  });
+  drawNetworks(sketch, rows);
+  sketch.figures.push(...nodes.figures);
+  sketch.hotspots.push(...nodes.hotspots);
+  drawMoveArrows(sketch);
+  if (model.quorum !== null && model.quorum.kind !== 'disk')
+    y += GAP + drawDisklessQuorum(sketch, model.quorum, y + GAP);
+  if (expanded !== undefined && inline === undefined) {
+    const node = model.nodes.find(({ id }) => id === expanded.owner)?.name ?? '';
+    const heading = t('cluster-view:group.on', { name: expanded.name, node });
+    y +=
+      GAP +
+      drawExpandedGroup(sketch, expanded, { x: sketch.left, y: y + GAP, width: sketch.width }, heading)
+        .height;
+  }
+  if (!hasDisks) return y;
+  const panel = drawDisks(sketch, model.networks.length === 0 ? y : y + GAP);
+  drawStoragePaths(sketch, rows, panel);
+  return panel.y + panel.height;
+}

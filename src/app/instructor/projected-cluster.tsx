@@ -1,0 +1,82 @@
+import { useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getLevelDisclosure } from '#cluster-view';
+import { rejectedVerdict } from '#domain';
+import type { Session } from '#session';
+import type { ApiError } from '../api/api-request.ts';
+import { formatApiError } from '../api/error-text.ts';
+import { RoomPane } from '../rack-room/room-pane.tsx';
+import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import type { RoomLayoutChoice } from '../store/settings.ts';
+import { followDesk } from './follow-desk.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { replaySeatAttempt } from './seat-runs.ts';
+
+const RETRY_MS = 2000;
+
+/** Shows one desk's cluster live and without its name. It reveals no more than the trainee can see. */
+export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
+  const { t } = useTranslation('class');
+  const { session, problem } = useFollowedSession(seatId);
+  const [layout, setLayout] = useState<RoomLayoutChoice>('cluster');
+  const disclosure = useMemo(
+    () => (session === null ? null : getLevelDisclosure(session.level, false)),
+    [session],
+  );
+  return (
+    <>
+      {problem !== null && (
+        <p className="app-notice" data-kind="error" role="alert">
+          {formatApiError(problem, t)}
+        </p>
+      )}
+      {session !== null && disclosure !== null && (
+        <div className="app-card projector-room">
+          <ErrorBoundary name={t('projector.cluster')}>
+            <RoomPane
+              session={session}
+              disclosure={disclosure}
+              layout={layout}
+              onLayout={setLayout}
+              onOpenScreen={() => {}}
+              onReady={() => {}}
+              onUnavailable={() => {}}
+              isReadOnly
+            />
+          </ErrorBoundary>
+        </div>
+      )}
+    </>
+  );
+}
+
+/** Replays a desk's run and keeps it current. The session rejects commands. */
+function useFollowedSession(seatId: string) {
+  const api = useInstructorApi();
+  const [session, setSession] = useState<Session | null>(null);
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  useEffect(() => {
+    let isActive = true;
+    let stop = () => {};
+    const connect = async () => {
+      const replayed = await replaySeatAttempt(api, seatId);
+      if (!isActive) return;
+      setProblem(replayed.ok ? null : replayed.error);
+      if (!replayed.ok) {
+        const timer = setTimeout(() => void connect(), RETRY_MS);
+        stop = () => clearTimeout(timer);
+        return;
+      }
+      stop = followDesk(api, replayed.value, { onProblem: setProblem, onDiverged: () => void connect() });
+      replayed.value.session.submit = ({ type }) =>
+        rejectedVerdict('command.notAllowed', { actor: 'instructor', command: type });
+      setSession(replayed.value.session);
+    };
+    void connect();
+    return () => {
+      isActive = false;
+      stop();
+    };
+  }, [api, seatId]);
+  return { session, problem };
+}
