@@ -327,7 +327,7 @@ const generalRules = [
     'not-to-unresolvable',
     'This import cannot be resolved, so it cannot be checked.',
     { path: '^src/' },
-    { couldNotResolve: true, pathNot: '^virtual:(?:items|levels|level-files|rooms|texts)$' },
+    { couldNotResolve: true, pathNot: '^virtual:(?:items|levels|level-files|rooms|statecharts|texts)$' },
   ),
 ];
 

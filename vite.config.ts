@@ -9,6 +9,7 @@ import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserSlimPlugin } from './scripts/vite/phaser-slim.ts';
 import { preloadRackRoomPlugin } from './scripts/vite/preload-rack-room.ts';
 import { questionsPlugin } from './scripts/vite/questions-plugin.ts';
+import { statechartsPlugin } from './scripts/vite/statecharts-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 
@@ -39,6 +40,7 @@ export default defineConfig({
     questionsPlugin({ root }),
     levelsPlugin({ root }),
     levelFilesPlugin({ root }),
+    statechartsPlugin({ root }),
     translationsPlugin(),
     preloadRackRoomPlugin(),
     licenses.emit,

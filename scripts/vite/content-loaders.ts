@@ -1,4 +1,5 @@
-/** Loaders for the content that the build embeds as JSON: levels, the question bank and question labs. */
+/** Loaders for the content that the build embeds as JSON: levels, questions, labs and state machines. */
 export { compileLevelToJson } from '../../src/cli/level-json.ts';
 export { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
 export { readQuestionSetups } from '../../src/cli/questions/read-question-setups.ts';
+export { machineSpecs } from '../../src/domain/engine/machine-specs.ts';

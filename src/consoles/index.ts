@@ -2,4 +2,5 @@ export { ReadOnlyClusterAdministrator } from './cluster-administrator/read-only-
 export { preloadConsoles } from './consoles.ts';
 export { setInitialConsole } from './desktop/desktop-store.ts';
 export { KvmSwitch, type KvmSwitchProps } from './desktop/server-desktop.tsx';
+export { requestConsole } from './shared/console-requests.ts';
 export type { HelpTopicRef } from './shared/help.ts';

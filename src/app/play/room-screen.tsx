@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, use, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type NodeId, type PortId, simVersion } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
@@ -6,6 +6,7 @@ import type { Session } from '#session';
 import { SoundCaptions } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
+import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { currentNoticeStore } from '../rack-room/notices.ts';
 import { type RoomHandle, RoomPane } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
@@ -22,7 +23,7 @@ import { ClientAccessPanel } from './client-access-panel.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
 import { isCompactScreen } from './compact-screen.ts';
-import { HandbookProvider } from './handbook-provider.tsx';
+import { HandbookProvider, OpenHandbookContext } from './handbook-provider.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel } from './kvm-panel.tsx';
@@ -258,6 +259,7 @@ function Sidebar(props: {
   const { t } = useTranslation('room');
   const { game } = props;
   const world = useWorld(game.session);
+  const onHandbook = use(OpenHandbookContext);
   return (
     <aside className="side" aria-label={t('play.viewPager')}>
       <ErrorBoundary name={t('pager.title')}>
@@ -266,6 +268,12 @@ function Sidebar(props: {
         </PagerPanel>
         <RunningJobsPanel game={game} world={world} />
         <div className="side-rest">
+          <InspectorPanel
+            session={game.session}
+            disclosure={game.disclosure}
+            onOpenScreen={props.onScreen}
+            onHandbook={onHandbook}
+          />
           {props.aside}
           {!game.isTrial && <ObjectivesPanel game={game} />}
           <ClientAccessPanel world={world} />

@@ -12,6 +12,7 @@ import {
   useSetWindowTitle,
 } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { useConsoleRequests } from '../shared/console-requests.ts';
 import { useRegisterHelpTopic } from '../shared/help.ts';
 import { warningTexts } from '../shared/reason-text.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
@@ -43,6 +44,7 @@ import {
   findContainingPane,
   initialSelection,
   selectedObject,
+  selectionShowing,
 } from './views/cluster-panes.tsx';
 import { toMenuEntries } from './views/menu-entries.tsx';
 import { useRowDragAndDrop } from './views/use-group-drag.tsx';
@@ -57,6 +59,15 @@ export function ClusterAdministrator({ session, node, world }: ConsoleProps): Re
   const [selection, setSelection] = useState(initialSelection);
   const [shown, setShown] = useState<BarVisibility>({ toolBar: true, statusBar: true });
   useClusterTitle(world, isConnected);
+  useConsoleRequests(session, node, 'cluster-administrator', ({ object }) => {
+    const local = findNodeByName(world, node);
+    // Leave an unfinished wizard or property sheet alone.
+    if (object === undefined || local === undefined || (dialog !== null && dialog.kind !== 'openConnection'))
+      return;
+    if (!isConnected) setConnection({ kind: 'node', node: local.id });
+    setSelection(selectionShowing(world, object.id));
+    setDialog(null);
+  });
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
   const itemsIn = (pane: ClusterPaneId) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);

@@ -17,6 +17,7 @@ import {
   type WindowDefinition,
 } from '#ui';
 import { consoleRegistry, type StartMenuFolder } from '../consoles.ts';
+import { useConsoleRequests } from '../shared/console-requests.ts';
 import { ActiveHelpTopicsContext, type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
 import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
@@ -52,6 +53,7 @@ export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): R
     },
     [actions],
   );
+  useConsoleRequests(session, node, 'desktop', ({ id }) => openConsole(id));
   const startMenu = useStartMenu(ids, user, openConsole, setExitAction);
   const icons: readonly DesktopIcon[] = ids
     .filter((id) => consoleRegistry[id].onDesktop)

@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
+import type { ResourceId, World } from '#domain';
 import { type ListColumn, ListView, type MenuEntry, SplitPane, type TreeNode, TreeView } from '#ui';
 import type { ClusterObject } from '../model/cluster-object.ts';
 import { buildDetailsList, type ColumnId, type DetailsList, type ListRow } from '../model/list.ts';
@@ -32,6 +32,17 @@ export const initialSelection: ClusterSelection = {
   expanded: null,
   pane: 'tree',
 };
+
+/** Returns the selection that shows the node, group, resource or network with this ID. */
+export function selectionShowing(world: World, id: string): ClusterSelection {
+  const resource = world.entities.resource[id as ResourceId];
+  if (resource !== undefined)
+    return { ...initialSelection, treeKey: resource.group, listKey: id, pane: 'list' };
+  const root = buildClusterTree(world);
+  const isNetwork = root !== null && id in world.entities.network;
+  const expanded = isNetwork ? [...defaultExpandedKeys(root), 'configuration', 'networks'] : null;
+  return { ...initialSelection, treeKey: id, expanded };
+}
 
 export interface ClusterPanesProps {
   readonly world: World;

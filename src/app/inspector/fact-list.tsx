@@ -1,0 +1,18 @@
+import { ToneIcon } from '#ui';
+import type { Fact } from './inspection.ts';
+
+export function FactList({ facts }: { readonly facts: readonly Fact[] }) {
+  if (facts.length === 0) return null;
+  return (
+    <dl className="inspector-facts">
+      {facts.map(({ id, label, value, tone = 'neutral' }) => (
+        <div key={id} data-fact={id}>
+          <dt>{label}</dt>
+          <dd>
+            <ToneIcon tone={tone} /> {value}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}

@@ -1,0 +1,193 @@
+import { describeResourceFailure } from '#content';
+import type { FailbackPolicy, GroupId, NetworkId, NodeId, Resource, ResourceId, World } from '#domain';
+import {
+  countRecentFailovers,
+  countRecentFailures,
+  groupState,
+  interfaceChartId,
+  interfaceState,
+  isWindowsRunning,
+  listAgreedMemberIds,
+  listClusterNodes,
+  listClusterPartitions,
+  networkState,
+  quorumKind,
+  quorumOwner,
+  quorumResource,
+  resourceChartId,
+  resourceState,
+  tallyVotes,
+} from '#domain/selectors';
+import { t, translate } from '#i18n';
+import {
+  describeStatus,
+  type Fact,
+  fact,
+  formatNames,
+  formatNodeNames,
+  formatSeconds,
+  type Inspection,
+  type InspectionContext,
+  when,
+} from './inspection.ts';
+
+function describeFailback(policy: FailbackPolicy): string {
+  return policy.kind === 'window'
+    ? t('inspector:failback.window', { from: policy.from, to: policy.to })
+    : t(`inspector:failback.${policy.kind}`);
+}
+
+export function inspectGroup({ world, shows }: InspectionContext, id: GroupId): Inspection | null {
+  const group = world.entities.group[id];
+  if (group === undefined) return null;
+  const chart = `group:${id}`;
+  const target = world.charts[chart]?.context.target ?? null;
+  const limit = {
+    threshold: group.failoverThreshold,
+    period: t('inspector:value.hours', { hours: group.failoverPeriodHours }),
+  };
+  const used = countRecentFailovers(world, group);
+  const failovers = shows.internals
+    ? fact(
+        'failovers',
+        t('inspector:value.counter', { used, ...limit }),
+        used >= limit.threshold ? 'warning' : 'neutral',
+      )
+    : fact('failoverThreshold', t('inspector:value.threshold', limit));
+  return {
+    name: group.name,
+    status: shows.clusterStates ? groupState(world, group) : null,
+    charts: when(shows.internals, chart),
+    facts: [
+      ...when(shows.clusterStates, fact('owner', formatNodeNames(world, [group.owner]))),
+      ...when(shows.internals && target !== null, fact('moveTarget', formatNodeNames(world, [target]))),
+      ...when(
+        shows.resources,
+        fact('preferredOwners', formatNodeNames(world, group.preferredOwners)),
+        failovers,
+        fact('failback', describeFailback(group.failback)),
+      ),
+    ],
+    console: { id: 'cluster-administrator', object: { kind: 'group', id } },
+    page: 'group',
+  };
+}
+
+function describeRestarts({ world, shows }: InspectionContext, resource: Resource): Fact {
+  if (resource.restartAction === 'doNotRestart') return fact('restarts', t('inspector:value.noRestart'));
+  const limit = { threshold: resource.restartThreshold, period: formatSeconds(resource.restartPeriodMs) };
+  if (!shows.internals) return fact('restartThreshold', t('inspector:value.threshold', limit));
+  const used = countRecentFailures(world, resource);
+  return used > limit.threshold
+    ? fact('restarts', t('inspector:value.exceeded', limit), 'alarm')
+    : fact('restarts', t('inspector:value.counter', { used, ...limit }), used > 0 ? 'warning' : 'neutral');
+}
+
+/** Explains a failure for as long as the resource is failed or the failure counts toward its threshold. */
+function describeFailure(world: World, resource: Resource): readonly Fact[] {
+  const isFailed = resourceState(world, resource.id) === 'Failed';
+  if (!isFailed && countRecentFailures(world, resource) === 0) return [];
+  const event = world.events.findLast(
+    ({ type, subject }) => type === 'resource.failed' && subject === resource.id,
+  );
+  if (event?.type !== 'resource.failed') return [];
+  const reason = describeResourceFailure(event.data.reason, translate);
+  return [isFailed ? fact('failure', reason, 'alarm') : fact('lastFailure', reason)];
+}
+
+export function inspectResource(context: InspectionContext, id: ResourceId): Inspection | null {
+  const { world, shows } = context;
+  const resource = world.entities.resource[id];
+  if (resource === undefined) return null;
+  const group = world.entities.group[resource.group];
+  return {
+    name: resource.name,
+    typeName: resource.resourceType,
+    status: shows.resources ? resourceState(world, id) : null,
+    charts: when(shows.resources, resourceChartId(id)),
+    facts: [
+      ...(shows.internals ? describeFailure(world, resource) : []),
+      ...when(
+        shows.resources,
+        describeRestarts(context, resource),
+        fact('dependsOn', formatNames(resource.dependsOn.map((other) => world.entities.resource[other]))),
+        fact('possibleOwners', formatNodeNames(world, resource.possibleOwners)),
+        fact('group', formatNames([group])),
+        fact('owner', formatNodeNames(world, [group?.owner])),
+      ),
+    ],
+    console: { id: 'cluster-administrator', object: { kind: 'resource', id } },
+    page: 'resource-states',
+  };
+}
+
+/** Counts the votes of each partition or, if the cluster is down, of each node that is running Windows. */
+function describeVotes(world: World): readonly Fact[] {
+  const partitions = listClusterPartitions(world);
+  const running = listClusterNodes(world).flatMap(({ id }): NodeId[][] =>
+    isWindowsRunning(world, id) ? [[id]] : [],
+  );
+  return (partitions.length > 0 ? partitions : running).map((nodes) => {
+    const { votes, total, needed } = tallyVotes(world, nodes);
+    return {
+      id: `votes:${nodes[0]}`,
+      label: t('inspector:fact.votes', { nodes: formatNodeNames(world, nodes) }),
+      value: t('inspector:value.votes', { votes, total, required: needed }),
+      tone: votes >= needed ? 'good' : 'alarm',
+    };
+  });
+}
+
+export function inspectQuorum({ world, shows }: InspectionContext): Inspection | null {
+  if (world.cluster === null) return null;
+  const kind = quorumKind(world);
+  const resource = quorumResource(world);
+  const arbitration = [
+    fact('owner', formatNodeNames(world, [quorumOwner(world)])),
+    fact('challenger', formatNodeNames(world, [world.charts.quorum?.context.challenger])),
+  ];
+  return {
+    name: t('inspector:kind.quorum'),
+    typeName: world.cluster.name,
+    status: shows.resources && resource !== undefined ? resourceState(world, resource.id) : null,
+    // A majority node set counts votes instead of arbitrating for a disk.
+    charts: when(shows.internals, ...when(kind !== 'mns', 'quorum'), 'membership'),
+    facts: [
+      ...(shows.internals ? (kind === 'mns' ? describeVotes(world) : arbitration) : []),
+      ...when(shows.internals, fact('members', formatNodeNames(world, listAgreedMemberIds(world)))),
+      ...when(
+        shows.resources,
+        fact('quorumModel', t(`inspector:quorumModel.${kind}`)),
+        fact('quorumResource', formatNames([resource])),
+      ),
+    ],
+    console:
+      resource === undefined
+        ? null
+        : { id: 'cluster-administrator', object: { kind: 'resource', id: resource.id } },
+    page: kind === 'mns' ? 'majority' : 'arbitration',
+  };
+}
+
+export function inspectNetwork({ world, shows }: InspectionContext, id: NetworkId): Inspection | null {
+  const network = world.entities.network[id];
+  if (network === undefined) return null;
+  const nodes = listClusterNodes(world);
+  return {
+    name: network.name,
+    status: shows.clusterStates ? networkState(world, id) : null,
+    charts: when(shows.internals, ...nodes.map((node) => interfaceChartId(node.id, id))),
+    facts: when(
+      shows.resources,
+      fact('role', t(`inspector:role.${network.role}`)),
+      fact('subnet', `${network.subnet} / ${network.mask}`),
+      ...nodes.map((node) => ({
+        id: node.id,
+        label: node.name,
+        ...describeStatus(interfaceState(world, node.id, id)),
+      })),
+    ),
+    console: { id: 'cluster-administrator', object: { kind: 'network', id } },
+    page: 'networks',
+  };
+}

@@ -1,0 +1,110 @@
+import type { ComputerNode, DeviceId, DiskId, NodeId } from '#domain';
+import {
+  diskLetterOrMountPath,
+  findDiskResource,
+  groupState,
+  hasPower,
+  interfaceState,
+  listClusterNodes,
+  listLiveFeedsForDevice,
+  listNodesWithDiskMounted,
+  nodeState,
+  resourceState,
+  rows,
+  storagePathCount,
+} from '#domain/selectors';
+import { formatNumber, t } from '#i18n';
+import { describeNlbHost } from './inspect-nlb.ts';
+import {
+  describeStatus,
+  type Fact,
+  fact,
+  formatNames,
+  formatNodeNames,
+  type Inspection,
+  type InspectionContext,
+  when,
+} from './inspection.ts';
+
+function describeMember({ world, shows }: InspectionContext, node: ComputerNode): readonly Fact[] {
+  const groups = rows(world, 'group')
+    .filter(({ owner }) => owner === node.id)
+    .map((group) => ({ name: `${group.name} (${describeStatus(groupState(world, group)).value})` }));
+  const interfaces = rows(world, 'network').map(({ id, name }) => ({
+    id,
+    label: t('inspector:fact.interface', { network: name }),
+    ...describeStatus(interfaceState(world, node.id, id)),
+  }));
+  return [
+    ...when(shows.clusterStates, fact('groups', formatNames(groups))),
+    ...when(shows.resources, ...interfaces),
+  ];
+}
+
+export function inspectNode(context: InspectionContext, id: NodeId): Inspection | null {
+  const { world, shows } = context;
+  const node = world.entities.node[id];
+  if (node === undefined) return null;
+  const isMember = listClusterNodes(world).includes(node);
+  const isHost = world.nlb?.hosts.some((host) => host.node === id) === true;
+  const computer = `computer:${id}`;
+  const hostLink = isHost ? ({ id: 'nlb-manager' } as const) : null;
+  return {
+    name: node.name,
+    status: isMember && shows.clusterStates ? nodeState(world, id) : null,
+    charts: when(shows.internals, ...(isMember ? [`clussvc:${id}`, computer, 'membership'] : [computer])),
+    facts: [...(isMember ? describeMember(context, node) : []), ...describeNlbHost(context, id)],
+    console: isMember ? { id: 'cluster-administrator', object: { kind: 'node', id } } : hostLink,
+    page: isHost ? 'convergence' : 'node-states',
+  };
+}
+
+export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): Inspection | null {
+  const disk = world.entities.disk[id];
+  if (disk === undefined) return null;
+  const resource = findDiskResource(world, id);
+  const owner = resource === undefined ? undefined : world.entities.group[resource.group]?.owner;
+  const members = listClusterNodes(world);
+  const paths = (members.length > 0 ? members : rows(world, 'node')).map((node): Fact => {
+    const count = storagePathCount(world, node.id, id);
+    const label = t('inspector:fact.paths', { node: node.name });
+    return { id: node.id, label, value: formatNumber(count), tone: count === 0 ? 'alarm' : 'neutral' };
+  });
+  const state = shows.resources && resource !== undefined ? resourceState(world, resource.id) : null;
+  return {
+    name: resource?.name ?? t('inspector:value.disk', { name: disk.number }),
+    status: shows.internals && disk.broken ? 'broken' : state,
+    charts: when(shows.resources && resource !== undefined, `resource:${resource?.id}`),
+    facts: [
+      ...when(shows.resources && resource !== undefined, fact('owner', formatNodeNames(world, [owner]))),
+      ...when(
+        shows.internals,
+        fact('volume', diskLetterOrMountPath(world, id) || t('inspector:none')),
+        fact('mountedOn', formatNodeNames(world, listNodesWithDiskMounted(world, id))),
+        fact('array', formatNames([world.entities.device[disk.array]])),
+        ...paths,
+      ),
+    ],
+    console:
+      resource === undefined
+        ? null
+        : { id: 'cluster-administrator', object: { kind: 'resource', id: resource.id } },
+    page: 'requirements-storage',
+  };
+}
+
+export function inspectDevice({ world, shows }: InspectionContext, id: DeviceId): Inspection | null {
+  const device = world.entities.device[id];
+  if (device === undefined) return null;
+  const feeds = listLiveFeedsForDevice(world, id).map((feed) => world.entities.device[feed]);
+  const powerProblem = hasPower(world, id) ? null : 'noPower';
+  const problem = device.broken ? 'broken' : powerProblem;
+  return {
+    name: device.name,
+    status: shows.internals ? problem : null,
+    charts: when(shows.internals, `device:${id}`),
+    facts: when(shows.internals && feeds.length > 0, fact('feeds', formatNames(feeds))),
+    console: null,
+    page: 'hardware',
+  };
+}

@@ -1,0 +1,151 @@
+import { useCallback, useEffect, useId, useRef, useSyncExternalStore } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Disclosure, Selection } from '#cluster-view';
+import type { World } from '#domain';
+import type { Session } from '#session';
+import { ToneIcon } from '#ui';
+import { getSelectionStore } from '../game/selection.ts';
+import type { PageId } from '../handbook/pages.ts';
+import { ChartSection } from './chart-section.tsx';
+import { FactList } from './fact-list.tsx';
+import { findConsoleServer, hasRunningMember, inspect } from './inspect.ts';
+import { type ConsoleLink, describeStatus, type Inspection } from './inspection.ts';
+import './inspector.css';
+import './statechart.css';
+
+export interface InspectorPanelProps {
+  readonly session: Session;
+  readonly disclosure: Disclosure;
+  /** Shows the screen of the server with this name. If omitted, the inspector does not link to consoles. */
+  readonly onOpenScreen?: ((node: string) => void) | undefined;
+  /** Opens a handbook page. If omitted, the inspector does not link to the handbook. */
+  readonly onHandbook?: ((page: PageId) => void) | undefined;
+}
+
+/** Shows the statechart and the properties of the selected object. */
+export function Inspector(props: InspectorPanelProps & { readonly selection: Selection }) {
+  const { t } = useTranslation('inspector');
+  const { session, disclosure, selection } = props;
+  const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
+  const world = useSyncExternalStore(subscribe, () => session.frame().world);
+  const inspection = inspect(world, selection, disclosure);
+  const titleId = useId();
+  const panel = useRef<HTMLElement>(null);
+  useEffect(() => {
+    panel.current?.scrollIntoView({ block: 'nearest' });
+    // If the panel is taller than the sidebar, its top matters most.
+    panel.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
+  }, []);
+  const close = () => {
+    // The focused button is about to be removed, so return focus to the selected object.
+    const selected = document.querySelector(
+      `[data-selection="${CSS.escape(`${selection.kind}:${selection.id}`)}"]`,
+    );
+    (selected instanceof HTMLElement ? selected : document.getElementById('main'))?.focus();
+    getSelectionStore(session).set(null);
+  };
+  return (
+    <section ref={panel} className="inspector" aria-labelledby={titleId}>
+      <div className="inspector-head">
+        <h2 className="app-eyebrow" id={titleId}>
+          {t('title')}
+        </h2>
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          data-kind="quiet"
+          aria-label={t('close')}
+          onClick={close}
+        >
+          <span aria-hidden="true">×</span>
+        </button>
+      </div>
+      {inspection === null ? (
+        <p className="inspector-note">{t('missing')}</p>
+      ) : (
+        <>
+          <Summary inspection={inspection} kind={selection.kind} />
+          <ChartSection
+            session={session}
+            world={world}
+            inspection={inspection}
+            showsInternals={disclosure.internals}
+          />
+          <FactList facts={inspection.facts} />
+          {disclosure.clusterStates &&
+            inspection.console?.id === 'cluster-administrator' &&
+            !hasRunningMember(world) && <p className="inspector-note">{t('unreachable')}</p>}
+          {!disclosure.internals && <p className="inspector-note">{t('restricted')}</p>}
+          <Links {...props} world={world} inspection={inspection} />
+        </>
+      )}
+    </section>
+  );
+}
+
+function Summary({
+  inspection,
+  kind,
+}: {
+  readonly inspection: Inspection;
+  readonly kind: Selection['kind'];
+}) {
+  const { t } = useTranslation('inspector');
+  const status = inspection.status === null ? null : describeStatus(inspection.status);
+  return (
+    <div className="inspector-summary">
+      <h3>{inspection.name}</h3>
+      <p>
+        <span className="inspector-note">{inspection.typeName ?? t(`kind.${kind}`)}</span>
+        {status !== null && (
+          <span className="inspector-status">
+            <ToneIcon tone={status.tone} /> {status.value}
+          </span>
+        )}
+      </p>
+    </div>
+  );
+}
+
+function Links(props: InspectorPanelProps & { readonly world: World; readonly inspection: Inspection }) {
+  const { t } = useTranslation('inspector');
+  const { session, onOpenScreen, onHandbook, inspection } = props;
+  const link = inspection.console;
+  const server =
+    link !== null && session.level.tools.includes(link.id)
+      ? findConsoleServer(props.world, link.id)
+      : undefined;
+  const open = (target: ConsoleLink, node: string) => {
+    onOpenScreen?.(node);
+    // If the download fails, the server screen reports it and offers a retry.
+    import('#consoles').then(
+      ({ requestConsole }) => requestConsole(session, node, target),
+      () => {},
+    );
+  };
+  return (
+    <>
+      {link !== null && server !== undefined && onOpenScreen !== undefined && (
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          onClick={() => open(link, server.name)}
+        >
+          {t(`open.${link.id}`)}
+        </button>
+      )}
+      {onHandbook !== undefined && (
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          onClick={() => onHandbook(inspection.page)}
+        >
+          {t('open.handbook')}
+        </button>
+      )}
+    </>
+  );
+}
