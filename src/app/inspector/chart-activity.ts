@@ -62,16 +62,9 @@ export function describeTimers(
   });
 }
 
-/** Returns the definition that was taken. Its guard is null if it is unknown or adds no information. */
-function identify(chart: Statechart, last: ChartTransition) {
-  const [definition, ...others] = findDefinitions(chart, last);
-  if (definition === undefined) return undefined;
-  const guard = others.length > 0 || definition.guard === 'otherwise' ? null : definition.guard;
-  return { definition, guard };
-}
-
-/** Guards that only permit a request. The request explains the transition better than the guard does. */
-const PERMISSION_GUARDS: readonly string[] = [
+/** Guards that merely permit a transition. The event explains it better. */
+const UNINFORMATIVE_GUARDS: readonly string[] = [
+  'otherwise',
   'mayStart',
   'canStart',
   'startsByItself',
@@ -79,13 +72,15 @@ const PERMISSION_GUARDS: readonly string[] = [
   'quorumSettled',
 ];
 
+/** Finds a transition's definition and names its trigger: the guard if that explains it, or else the event. */
 export function getHighlight(chart: Statechart, last: ChartTransition | undefined): Highlight | null {
-  const taken = last && identify(chart, last);
-  if (last === undefined || taken === undefined) return null;
-  const { definition, guard } = taken;
+  const [definition, ...others] = last === undefined ? [] : findDefinitions(chart, last);
+  if (last === undefined || definition === undefined) return null;
   const labels = getChartLabels(chart.machine);
+  // If several guards lead to the same state, the trace does not say which one passed.
+  const guard = others.length > 0 ? null : definition.guard;
   const text =
-    guard === null || PERMISSION_GUARDS.includes(guard) ? labels.event(definition) : labels.guard(guard);
+    guard === null || UNINFORMATIVE_GUARDS.includes(guard) ? labels.event(definition) : labels.guard(guard);
   return { definition, from: last.from, text };
 }
 
@@ -108,21 +103,22 @@ export function describeLastTransition(
   chart: Statechart,
   last: ChartTransition | undefined,
 ): readonly Fact[] {
-  const label = t('inspector:last.title');
-  if (last === undefined) return [{ id: 'transition', label, value: t('inspector:last.none') }];
+  if (last === undefined)
+    return [{ id: 'transition', label: t('inspector:last.title'), value: t('inspector:last.none') }];
   const labels = getChartLabels(chart.machine);
   const time = formatClock(session.frame().world.startsAtMs + last.at);
-  const value = t('inspector:last.value', {
-    from: labels.statePath(last.from),
-    to: labels.statePath(last.to),
-    time,
-  });
-  const taken = identify(chart, last);
-  const trigger =
-    taken === undefined ? last.event : labels.transition({ ...taken.definition, guard: taken.guard });
+  const nameOf = last.from.split('.')[0] === last.to.split('.')[0] ? labels.state : labels.statePath;
   return [
-    { id: 'transition', label, value },
-    { id: 'trigger', label: t('inspector:last.trigger'), value: trigger },
+    {
+      id: 'transition',
+      label: t('inspector:last.at', { time }),
+      value: `${nameOf(last.from)} → ${nameOf(last.to)}`,
+    },
+    {
+      id: 'trigger',
+      label: t('inspector:last.trigger'),
+      value: getHighlight(chart, last)?.text ?? last.event,
+    },
     { id: 'cause', label: t('inspector:last.cause'), value: describeCause(session, last.cause) },
   ];
 }

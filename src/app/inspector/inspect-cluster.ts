@@ -74,7 +74,7 @@ export function inspectGroup({ world, shows }: InspectionContext, id: GroupId): 
 }
 
 function describeRestarts({ world, shows }: InspectionContext, resource: Resource): Fact {
-  if (resource.restartAction === 'doNotRestart') return fact('restarts', t('inspector:value.noRestart'));
+  if (resource.restartAction === 'doNotRestart') return fact('restartAction', t('inspector:value.noRestart'));
   const limit = { threshold: resource.restartThreshold, period: formatSeconds(resource.restartPeriodMs) };
   if (!shows.internals) return fact('restartThreshold', t('inspector:value.threshold', limit));
   const used = countRecentFailures(world, resource);

@@ -1,6 +1,5 @@
 import type { ComputerNode, DeviceId, DiskId, NodeId } from '#domain';
 import {
-  diskLetterOrMountPath,
   findDiskResource,
   groupState,
   hasPower,
@@ -12,6 +11,7 @@ import {
   resourceState,
   rows,
   storagePathCount,
+  volumeAccessPath,
 } from '#domain/selectors';
 import { formatNumber, t } from '#i18n';
 import { describeNlbHost } from './inspect-nlb.ts';
@@ -68,7 +68,12 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
   const paths = (members.length > 0 ? members : rows(world, 'node')).map((node): Fact => {
     const count = storagePathCount(world, node.id, id);
     const label = t('inspector:fact.paths', { node: node.name });
-    return { id: node.id, label, value: formatNumber(count), tone: count === 0 ? 'alarm' : 'neutral' };
+    return {
+      id: `paths:${node.id}`,
+      label,
+      value: formatNumber(count),
+      tone: count === 0 ? 'alarm' : 'neutral',
+    };
   });
   const state = shows.resources && resource !== undefined ? resourceState(world, resource.id) : null;
   return {
@@ -79,7 +84,7 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
       ...when(shows.resources && resource !== undefined, fact('owner', formatNodeNames(world, [owner]))),
       ...when(
         shows.internals,
-        fact('volume', diskLetterOrMountPath(world, id) || t('inspector:none')),
+        fact('volume', volumeAccessPath(world, disk) || t('inspector:none')),
         fact('mountedOn', formatNodeNames(world, listNodesWithDiskMounted(world, id))),
         fact('array', formatNames([world.entities.device[disk.array]])),
         ...paths,

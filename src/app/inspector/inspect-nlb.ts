@@ -1,5 +1,5 @@
 import type { NodeId, World } from '#domain';
-import { hostTrafficShare, nlbHostStatus } from '#domain/selectors';
+import { hostTrafficShare, nlbHostStatus, OWA_PORT } from '#domain/selectors';
 import { formatNumber, formatPercent, t } from '#i18n';
 import {
   describeStatus,
@@ -11,8 +11,6 @@ import {
   type InspectionContext,
   when,
 } from './inspection.ts';
-
-const HTTPS_PORT = 443;
 
 function describeTimer(
   world: World,
@@ -30,7 +28,7 @@ export function describeNlbHost({ world, shows }: InspectionContext, node: NodeI
   const host = nlb?.hosts.find((one) => one.node === node);
   if (nlb === undefined || host === undefined || !shows.nlbStates) return [];
   const { value, tone } = describeStatus(nlbHostStatus(world, nlb, host));
-  const share = fact('share', formatPercent(hostTrafficShare(world, nlb, host, HTTPS_PORT), 0));
+  const share = fact('share', formatPercent(hostTrafficShare(world, nlb, host, OWA_PORT), 0));
   return [
     fact('nlbStatus', value, tone),
     fact('priority', formatNumber(host.priority)),

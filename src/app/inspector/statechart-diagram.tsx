@@ -94,12 +94,7 @@ export const StatechartDiagram = memo(function StatechartDiagram(props: Statecha
         <BoxLabel key={box.path} box={box} text={labels.state(box.path)} current={current} />
       ))}
       {taken !== undefined && highlight !== null && view === 'compact' && (
-        <g className="statechart-arrow" data-emphasis="taken">
-          <ArrowLabel
-            center={placeLabel(diagram, taken, highlight.text, [left, left + width])}
-            lines={[highlight.text]}
-          />
-        </g>
+        <TakenLabel diagram={diagram} arrow={taken} text={highlight.text} />
       )}
     </svg>
   );
@@ -171,25 +166,31 @@ function ArrowLabel({
 
 const labelWidth = (lines: readonly string[]): number => Math.max(...lines.map(estimateTextWidth)) + 6;
 
-/** Places the last transition's label near its arrowhead, in the gap between two rows of states. */
-function placeLabel(
-  { boxes }: Diagram,
-  { points, target }: Arrow,
-  text: string,
-  [left, right]: Point,
-): Point {
+/** Labels the last transition near its arrowhead, between two rows of states, unless that would hide it. */
+function TakenLabel(props: { readonly diagram: Diagram; readonly arrow: Arrow; readonly text: string }) {
+  const { diagram, text } = props;
+  const { points, target } = props.arrow;
   const [[startX] = [0], [, bendY] = [0, 0], [x, y] = [0, 0]] = [
     points.at(-3) ?? points[0],
     ...points.slice(-2),
   ];
   const half = labelWidth([text]) / 2;
-  const clamp = (center: number) => Math.min(right - half, Math.max(left + half, center));
-  const parent = boxes.findLast(({ path }) => target.startsWith(`${path}.`));
-  if (parent !== undefined) return [clamp(x), parent.y + parent.height + 9];
+  const fits = ([center]: Point) => Math.abs(center - diagram.width / 2) + half <= SIDEBAR_WIDTH / 2 + 8;
+  const parent = diagram.boxes.findLast(({ path }) => target.startsWith(`${path}.`));
   // Prefer the side that the arrow does not come from.
-  const sides = (startX > x ? [-1, 1] : [1, -1]).map((side) => x + side * (half + 6));
-  const [preferred = x] = [...sides.filter((center) => clamp(center) === center), ...sides];
-  return [clamp(preferred), bendY < y ? y - 10 : y + 10];
+  const beside = (startX > x ? [-1, 1] : [1, -1]).map(
+    (side): Point => [x + side * (half + 6), bendY < y ? y - 10 : y + 10],
+  );
+  const center =
+    parent === undefined
+      ? beside.find(fits)
+      : ([parent.x + parent.width / 2, parent.y + parent.height + 9] as const);
+  if (center === undefined) return null;
+  return (
+    <g className="statechart-arrow" data-emphasis="taken">
+      <ArrowLabel center={center} lines={[text]} />
+    </g>
+  );
 }
 
 /** Returns the corners of the arrowhead at the end of a line whose segments are horizontal or vertical. */

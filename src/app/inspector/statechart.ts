@@ -73,7 +73,7 @@ export function parseDelayName(eventType: string): string | null {
 
 /** Returns the definitions that match an observed transition. If there are several, their guards differ. */
 export function findDefinitions(
-  { transitions }: Statechart,
+  { transitions }: Pick<Statechart, 'transitions'>,
   taken: { readonly from: string; readonly to: string; readonly event: string },
 ): readonly TransitionDefinition[] {
   const event = parseDelayName(taken.event) ?? taken.event;
