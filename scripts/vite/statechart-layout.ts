@@ -59,7 +59,7 @@ const DETAILED: Style = {
 };
 
 /** Node placement strategies for small diagrams, starting with the one that draws the straightest arrows. */
-const PLACEMENTS = ['NETWORK_SIMPLEX', 'LINEAR_SEGMENTS', 'BRANDES_KOEPF', 'SIMPLE'];
+const PLACEMENTS = ['NETWORK_SIMPLEX', 'SIMPLE'];
 
 const topLevel = (path: string): string => path.split('.')[0] ?? '';
 const listPaths = ({ children }: StateTree): readonly string[] =>

@@ -19,7 +19,7 @@ import { useFittingCards } from './use-fitting-cards.ts';
 import './pager.css';
 
 /** The share of the sidebar's height that the messages can use until the list is expanded. */
-const HEIGHT_SHARE = { normal: 0.3, onCall: 0.45, planOpen: 0.15 };
+const HEIGHT_SHARE = { normal: 0.3, onCall: 0.45, compact: 0.15 };
 const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
   alarm: 'alarm',
   warning: 'warning',
@@ -31,6 +31,8 @@ const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
 export function PagerPanel(props: {
   readonly world: World;
   readonly level: CompiledLevel;
+  /** Shows fewer messages, to leave room for the inspector. */
+  readonly isCompact: boolean;
   /** Actions to show beside the heading. */
   readonly children?: ReactNode;
 }) {
@@ -41,7 +43,8 @@ export function PagerPanel(props: {
   const newest = sortMessagesForDisplay(messages, countAllAffectedUsers(world) > 0);
   const [{ planOpen }] = useSettings();
   const scroll = useRef<HTMLDivElement>(null);
-  const share = HEIGHT_SHARE[planOpen ? 'planOpen' : isOnCallLevel(level) ? 'onCall' : 'normal'];
+  const share =
+    HEIGHT_SHARE[planOpen || props.isCompact ? 'compact' : isOnCallLevel(level) ? 'onCall' : 'normal'];
   const { height, overflowCount } = useFittingCards(scroll, share);
   const [wantsAll, setWantsAll] = useState(false);
   const isExpanded = wantsAll && overflowCount > 0;

@@ -6,6 +6,7 @@ import type { Session } from '#session';
 import { SoundCaptions } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
+import { getSelectionStore } from '../game/selection.ts';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { currentNoticeStore } from '../rack-room/notices.ts';
 import { type RoomHandle, RoomPane } from '../rack-room/room-pane.tsx';
@@ -260,10 +261,11 @@ function Sidebar(props: {
   const { game } = props;
   const world = useWorld(game.session);
   const onHandbook = use(OpenHandbookContext);
+  const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   return (
     <aside className="side" aria-label={t('play.viewPager')}>
       <ErrorBoundary name={t('pager.title')}>
-        <PagerPanel world={world} level={game.session.level}>
+        <PagerPanel world={world} level={game.session.level} isCompact={hasSelection}>
           {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
         </PagerPanel>
         <RunningJobsPanel game={game} world={world} />

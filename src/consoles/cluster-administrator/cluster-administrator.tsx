@@ -51,23 +51,14 @@ import { useRowDragAndDrop } from './views/use-group-drag.tsx';
 import './cluster-administrator.css';
 
 /** Cluster Administrator on one server's desktop (U-1 to U-34). */
-export function ClusterAdministrator({ session, node, world }: ConsoleProps): ReactNode {
+export function ClusterAdministrator(props: ConsoleProps): ReactNode {
+  const { session, node, world } = props;
   const { t } = useTranslation('consoles-cluadmin');
   const commands = useCommands(session, node);
   const { connection, setConnection, problem, isConnected } = useConnection(node, world);
-  const [dialog, setDialog] = useState<DialogRequest | null>({ kind: 'openConnection' });
-  const [selection, setSelection] = useState(initialSelection);
+  const { dialog, setDialog, selection, setSelection } = useNavigation(props, isConnected, setConnection);
   const [shown, setShown] = useState<BarVisibility>({ toolBar: true, statusBar: true });
   useClusterTitle(world, isConnected);
-  useConsoleRequests(session, node, 'cluster-administrator', ({ object }) => {
-    const local = findNodeByName(world, node);
-    // Leave an unfinished wizard or property sheet alone.
-    if (object === undefined || local === undefined || (dialog !== null && dialog.kind !== 'openConnection'))
-      return;
-    if (!isConnected) setConnection({ kind: 'node', node: local.id });
-    setSelection(selectionShowing(world, object.id));
-    setDialog(null);
-  });
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
   const itemsIn = (pane: ClusterPaneId) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);
@@ -182,6 +173,26 @@ function useConnection(node: string, world: World) {
     connection === null || from === undefined ? null : findConnectionProblem(world, from, connection);
   const isConnected = connection !== null && problem === null && world.cluster !== null;
   return { connection, setConnection, problem, isConnected };
+}
+
+/** Tracks the open dialog and the selection, and shows the objects that the inspector requests. */
+function useNavigation(
+  { session, node, world }: ConsoleProps,
+  isConnected: boolean,
+  setConnection: (connection: ClusterConnectionTarget) => void,
+) {
+  const [dialog, setDialog] = useState<DialogRequest | null>({ kind: 'openConnection' });
+  const [selection, setSelection] = useState(initialSelection);
+  useConsoleRequests(session, node, 'cluster-administrator', ({ object }) => {
+    const local = findNodeByName(world, node);
+    // Leave an unfinished wizard or property sheet alone.
+    if (object === undefined || local === undefined || (dialog !== null && dialog.kind !== 'openConnection'))
+      return;
+    if (!isConnected) setConnection({ kind: 'node', node: local.id });
+    setSelection(selectionShowing(world, object.id));
+    setDialog(null);
+  });
+  return { dialog, setDialog, selection, setSelection };
 }
 
 interface CommandPanesProps {

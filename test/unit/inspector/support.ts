@@ -1,6 +1,5 @@
 import type { Selection } from '#cluster-view';
 import type { World } from '#domain';
-import { rows } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 
 export async function loadEnglish(): Promise<void> {
@@ -12,7 +11,7 @@ export async function loadEnglish(): Promise<void> {
 export function listSelections(world: World): readonly Selection[] {
   const kinds = ['node', 'group', 'resource', 'network', 'disk', 'device'] as const;
   return [
-    ...kinds.flatMap((kind) => rows(world, kind).map(({ id }) => ({ kind, id }) as Selection)),
+    ...kinds.flatMap((kind) => Object.keys(world.entities[kind]).map((id) => ({ kind, id }) as Selection)),
     ...(world.cluster === null ? [] : [{ kind: 'quorum', id: 'quorum' } as const]),
     ...(world.nlb === undefined ? [] : [{ kind: 'nlb', id: 'nlb' } as const]),
   ];
