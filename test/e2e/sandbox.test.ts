@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import {
   blockRackScene,
   exportRun,
@@ -51,7 +51,9 @@ describe('the sandbox', () => {
       .first()
       .waitFor();
     await button(page, 'Choose a time…').click();
+    await page.setViewportSize(VIEWPORTS.phone);
     await page.getByRole('slider', { name: 'Time' }).fill('1');
+    await page.setViewportSize(VIEWPORTS.laptop);
     await button(page, 'Rewind to Monday 09:00:01').click();
     expect(await exportRun(page)).toMatchObject({ at: 1000, log: [{ actor: 'instructor' }] });
     await button(page, 'Choose a time…').click();
@@ -64,8 +66,9 @@ describe('the sandbox', () => {
     await leaveDesign(page);
     await reloadAtRoute(page, inject('baseUrl'), DESIGN);
     await repairButton(page).waitFor();
-    await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
-    await button(page, 'Restart: Active/passive').click();
+    await button(page, '☰ Menu').click();
+    await button(page, /^Restart$/).click();
+    await page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
     await waitForNoFaults(page);
     await page.getByRole('link', { name: 'Change design' }).click();
     await button(page, 'Restore previous run: Active/passive').click();
@@ -76,6 +79,9 @@ describe('the sandbox', () => {
       await page.waitForLoadState('networkidle');
       expect(await page.getByRole('link', { name: 'Continue' }).count()).toBe(0);
     }
+    await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
+    await button(page, 'Restart: Active/passive').click();
+    await waitForNoFaults(page);
   });
 
   it('exports a regular save that replaces the current run when it is imported', async () => {

@@ -22,6 +22,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
   const root = useRef<HTMLDivElement>(null);
   const levelId = game.session.level.id;
   const hasDebrief = !game.isExam && !game.isTrial;
+  const isSandbox = game.home?.screen === 'sandbox';
   const close = () => setIsOpen(false);
   useCloseOnOutsideClick(root, isOpen, setIsOpen);
   const button = (text: string, run: () => void) => (
@@ -75,11 +76,13 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
           {button(t('room:play.menuHelp'), onHelp)}
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
           {hasDebrief && link(t('room:play.menuDebrief'), hrefOf({ screen: 'debrief', levelId }))}
-          {(hasDebrief || game.home?.screen === 'sandbox') &&
+          {(hasDebrief || isSandbox) &&
             button(t('room:play.menuExport'), () =>
               downloadJson(`${levelId}-${game.session.seed}.json`, game.session.save()),
             )}
-          {game.isOwn && !game.isExam && button(t('room:play.menuRestart'), onRestart)}
+          {game.isOwn &&
+            !game.isExam &&
+            button(t(isSandbox ? 'room:play.restartConfirm' : 'room:play.menuRestart'), onRestart)}
           {openHandbook && button(t('course.handbook'), () => openHandbook(null))}
           {link(t('room:play.menuSettings'), hrefOf({ screen: 'settings' }))}
           {link(t('room:play.menuCourse'), hrefOf({ screen: 'course', unknown: null }))}

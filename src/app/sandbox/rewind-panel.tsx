@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import type { World } from '#domain';
@@ -49,7 +50,12 @@ export function RewindPanel({ game }: { readonly game: Game }) {
           {t('rewind.open')}
         </button>
       </div>
-      {isOpen && <RewindDialog game={game} onClose={() => setOpen(false)} />}
+      {/* A narrow window hides the sidebar, and an invisible modal dialog would block the page. */}
+      {isOpen &&
+        createPortal(
+          <RewindDialog game={game} onClose={() => setOpen(false)} />,
+          document.querySelector('.play') ?? document.body,
+        )}
     </section>
   );
 }

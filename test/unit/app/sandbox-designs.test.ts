@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, listInvariantViolations } from '#domain';
+import { type Command, listInvariantViolations, simVersion } from '#domain';
 import { groupState, listClusterNodes, nodeState, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { consoleIds } from '#levels';
+import { openAnySave } from '#released';
 import { openSave, runScript, type Session } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
@@ -93,6 +94,21 @@ describe('a sandbox run', () => {
     const changed = { ...createDesignLevel('active-active'), id: session.level.id };
     const opened = openSave(session.save(), () => changed);
     expect(opened.ok && opened.value.hash()).toBe(session.hash());
+  });
+
+  it('can repair earlier faults after a rules upgrade, but cannot rewind past it', async () => {
+    const before = createDesignSession('active-passive');
+    cutPower(before, 'NODE1');
+    before.advanceTo(ms(60_000));
+    const rules = { version: simVersion + 1, migrations: { [simVersion]: structuredClone } };
+    const opened = await openAnySave(before.save(), () => before.level, rules);
+    const session = opened.ok ? opened.value : expect.fail(opened.error.code);
+    session.advanceTo(ms(90_000));
+    session.rewindTo(ms(0));
+    expect(session.frame().world.now).toBe(60_000);
+    const faults = listActiveFaults(session.frame().world);
+    expect(faults.map((fault) => repairFault(session, fault).ok)).toEqual([true]);
+    expect(listActiveFaults(session.frame().world)).toEqual([]);
   });
 
   it('undoes an injected fault, and a repair of several steps as one action', async () => {
