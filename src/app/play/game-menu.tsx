@@ -13,6 +13,14 @@ interface GameMenuProps {
   readonly onRestart: () => void;
 }
 
+const link = (text: string, href: string) => (
+  <li>
+    <a className="app-button" data-kind="quiet" href={href}>
+      {text}
+    </a>
+  </li>
+);
+
 /** The in-game menu, with navigation links and actions such as export and restart. */
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
   const { t } = useTranslation(['app', 'room', 'coach']);
@@ -40,13 +48,6 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
       >
         {text}
       </button>
-    </li>
-  );
-  const link = (text: string, href: string) => (
-    <li>
-      <a className="app-button" data-kind="quiet" href={href}>
-        {text}
-      </a>
     </li>
   );
   return (
