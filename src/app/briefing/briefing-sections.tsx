@@ -2,7 +2,6 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { getSetupWithSolutionHardware } from './target-setup.ts';
 import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
 
@@ -43,7 +42,7 @@ export function BriefingTopologyAndObjectives({ level }: { readonly level: Compi
   return (
     <>
       <BriefingCard area="picture" title={t('brief.picture')}>
-        <TopologyDiagram setup={getSetupWithSolutionHardware(level)} />
+        <TopologyDiagram level={level} />
       </BriefingCard>
       <BriefingCard area="objectives" title={t('brief.objectives')}>
         <ol className="briefing-objectives">

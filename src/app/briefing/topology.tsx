@@ -1,6 +1,9 @@
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { WorldSetup } from '#domain';
 import { formatNumber } from '#i18n';
+import type { CompiledLevel } from '#levels';
+import { countLevelUsers } from './level-users.ts';
+import { getSetupWithSolutionHardware } from './target-setup.ts';
 import { layOutTopology, TOPOLOGY_DIMENSIONS } from './topology-layout.ts';
 import './topology.css';
 
@@ -9,12 +12,12 @@ const NODE_BOTTOM = NODE.y + NODE.height;
 const MB_PER_GB = 1024;
 
 /** A diagram of the topology that the trainee must build, generated from the level's setup. */
-export function TopologyDiagram({ setup }: { readonly setup: WorldSetup }) {
+export function TopologyDiagram({ level }: { readonly level: CompiledLevel }) {
   const { t } = useTranslation(['app', 'common']);
-  const plan = layOutTopology(setup);
+  const plan = layOutTopology(getSetupWithSolutionHardware(level));
   const { width, names } = plan;
-  const mailboxUsers = Object.values(setup.mailboxes ?? {}).reduce((sum, one) => sum + one.users, 0);
-  const users = t('app:brief.users', { users: formatNumber(Math.max(setup.mailUsers, mailboxUsers)) });
+  const userCount = useMemo(() => countLevelUsers(level), [level]);
+  const users = t('app:brief.users', { users: formatNumber(userCount) });
   const description = t('app:brief.pictureLabel', {
     users,
     switches: names.switches.join(', '),
