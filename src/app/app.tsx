@@ -15,6 +15,7 @@ import { Announcer } from './shell/announcer.tsx';
 import { ErrorBoundary } from './shell/error-boundary.tsx';
 import { useLevelTitle } from './shell/level-title.ts';
 import { LoadingScreen } from './shell/loading-screen.tsx';
+import { NavigationBar } from './shell/navigation-bar.tsx';
 import { NewBuildNotice } from './shell/new-build-notice.tsx';
 import { isCustomLevelId, parseEditorPlayMode, stripEditorPlaySuffix } from './store/custom-level-index.ts';
 import { useStore } from './store/external-store.ts';
@@ -30,6 +31,10 @@ const DebriefScreen = lazyWithTexts(async () => (await import('./debrief/debrief
 
 const PracticeScreen = lazyWithTexts(
   async () => (await import('./practice/practice-screen.tsx')).PracticeScreen,
+  'practice',
+);
+const ExamsScreen = lazyWithTexts(
+  async () => (await import('./exam/exams-screen.tsx')).ExamsScreen,
   'practice',
 );
 const SkillsScreen = lazyWithTexts(
@@ -84,6 +89,7 @@ export function App() {
       <a className="app-skip" href="#main" onClick={focusMain}>
         {t('shell.skip')}
       </a>
+      <NavigationBar route={route} />
       <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
         <Suspense fallback={<LoadingScreen />}>
           <Screen route={route} />
@@ -125,6 +131,8 @@ function Screen({ route }: { readonly route: Route }) {
       return <SettingsScreen />;
     case 'practice':
       return <PracticeScreen path={route.path ?? []} />;
+    case 'exams':
+      return <ExamsScreen />;
     case 'skills':
       return <SkillsScreen />;
     case 'handbook':

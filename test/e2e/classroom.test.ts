@@ -114,6 +114,7 @@ async function listInjectedFaults(instructor: InstructorClient, desks: readonly 
 /** Checks that a trainee gets their seat back after opening the debrief or leaving the class. */
 async function leaveAndRejoin(desk: Page, joinUrl: string, name: string): Promise<void> {
   await button(desk, /Menu/).click();
+  expect(await desk.getByRole('navigation', { name: 'Main navigation' }).count()).toBe(0);
   await desk.getByRole('link', { name: 'Interim debrief' }).click();
   await desk.getByRole('link', { name: 'Continue' }).click();
   await desk.getByText('Progress synced').waitFor();

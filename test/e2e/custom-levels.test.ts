@@ -52,7 +52,7 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
   await card.getByText('Custom level 00').waitFor();
   expect(await axeViolations(page)).toEqual([]);
 
-  await card.getByRole('link', { name: 'Briefing' }).click();
+  await card.getByRole('link', { name: title }).click();
   await page.getByRole('heading', { name: title }).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForURL(/#\/play\/own\.00-first-five-minutes/);

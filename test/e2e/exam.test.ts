@@ -37,7 +37,7 @@ async function endExam(page: Page): Promise<void> {
 
 it('passing an exam by keyboard earns a certificate', async () => {
   const page = await newPage(await workerBrowser());
-  await page.goto(`${inject('baseUrl')}#/practice`);
+  await page.goto(`${inject('baseUrl')}#/exams`);
   await page.getByRole('link', { name: 'Open: Cluster fundamentals' }).press('Enter');
   await page.getByRole('button', { name: 'Start exam' }).press('Enter');
   for (let task = 1; task <= 16; task++) {

@@ -48,6 +48,7 @@ async function joinAndStartExam(pin: string, name: string): Promise<Page> {
   await page.keyboard.press('Enter');
   await button(page, 'Start exam').press('Enter');
   await page.getByText('Task 1 of 27').waitFor();
+  expect(await page.getByRole('navigation', { name: 'Main navigation' }).count()).toBe(0);
   return page;
 }
 

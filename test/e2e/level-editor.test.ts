@@ -112,7 +112,7 @@ test('a new level is created, validated, exported and completed in another brows
   const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
   await other.getByLabel('Import ZIP file').last().setInputFiles(file);
   const card = other.getByRole('article', { name: 'The sleeping node' });
-  await card.getByRole('link', { name: 'Briefing' }).click();
+  await card.getByRole('link', { name: 'The sleeping node' }).click();
   await press(other, 'Enter the rack room');
   await win(other);
   await other.goto(`${baseUrl}#/course`);

@@ -62,3 +62,19 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await page.context().close();
   lms.close();
 });
+
+it.each([
+  ['level', '00-first-five-minutes', 'Briefing', 'Enter the rack room'],
+  ['exam', 'clusters-in-brief', 'Exam', 'Start exam'],
+])('a single %s package links only to pages that it includes', async (_kind, id, home, start) => {
+  const lms = new LmsServer(await buildScormZip(id), '1.2');
+  const { page, game } = await openLms(await lms.open());
+  await game.getByRole('button', { name: start }).waitFor();
+  expect(await game.getByRole('link').allTextContents()).toEqual(['Skip to content', home, 'Settings']);
+  await game.getByRole('link', { name: 'Settings' }).click();
+  await game.getByRole('heading', { name: 'Settings' }).waitFor();
+  await game.getByRole('link', { name: home }).click();
+  await game.getByRole('button', { name: start }).waitFor();
+  await page.context().close();
+  lms.close();
+});

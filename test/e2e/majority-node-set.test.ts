@@ -35,7 +35,7 @@ describe('a majority node set', () => {
     expect(await row.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
     expect((await row.boundingBox())?.y).toBeLessThan(100);
     await page.setViewportSize(VIEWPORTS.laptop);
-    await driver.press(page.getByRole('link', { name: /^Level 13: Majority node set across two sites/ }));
+    await driver.press(page.getByRole('link', { name: 'Majority node set across two sites' }));
     await driver.press(
       page.getByRole('link', { name: 'Enter the rack room' }).or(button(page, 'Enter the rack room')),
     );

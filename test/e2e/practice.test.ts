@@ -7,7 +7,8 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 it('practice questions are answered by keyboard, explained and scheduled for review', async () => {
   const page = await newPage(await workerBrowser());
   await page.goto(`${inject('baseUrl')}#/course`);
-  await page.getByRole('link', { name: 'Exam practice' }).click();
+  await page.getByRole('link', { name: 'Practice', exact: true }).click();
+  await page.getByRole('heading', { name: 'Practice questions' }).waitFor();
   expect(await findScreenProblems(page, 'practice')).toEqual([]);
   const all = page.getByRole('listitem').filter({ hasText: 'All topics' });
   await all.getByText('0 due').waitFor();

@@ -58,7 +58,7 @@ describe.each([
       await page.getByRole('radio', { name: '10×' }).click();
       await page.getByRole('link', { name: 'View debrief' }).waitFor();
     }
-    const mastered = '.course-card[data-mastered=true]';
+    const mastered = '.course-card[data-state=mastered]';
     for (const page of [one, other, await openTab('#/course')]) {
       await page.evaluate('location.hash = "#/course"');
       for (const level of levels)

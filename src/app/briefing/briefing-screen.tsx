@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { hrefOf, MAX_SEED } from '../routes/route.ts';
+import { MAX_SEED } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -12,7 +12,7 @@ import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-secti
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId }: { readonly levelId: string }) {
-  const { t, i18n } = useTranslation('app');
+  const { i18n } = useTranslation('app');
   const { storage } = useServices();
   const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
   if (level === null) return <LoadingScreen />;
@@ -22,9 +22,6 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
       <main className="app-page briefing-page" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{text?.title ?? levelId}</h1>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('course.title')}
-          </a>
         </header>
         <BriefingContent level={level} />
         <div className="briefing-column">

@@ -6,6 +6,7 @@ import { lazyView } from '#ui';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
+import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
@@ -65,6 +66,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
     const timer = setInterval(enterAgain, RETRY_MS);
     return () => clearInterval(timer);
   }, [isWaiting, enterAgain]);
+  useHiddenNavigation(entry === null ? pin !== null : entry.kind === 'seat');
 
   switch (entry?.kind) {
     case undefined:
@@ -156,9 +158,6 @@ function DisconnectedPage({ why, onHere }: { readonly why: DisconnectReason; rea
               {t('over.reloadNow')}
             </button>
           )}
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('over.course')}
-          </a>
         </>
       }
     >

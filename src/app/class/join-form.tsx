@@ -2,6 +2,8 @@ import { type FormEvent, type RefObject, useEffect, useId, useRef, useState } fr
 import { useTranslation } from 'react-i18next';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
+import { isFromClassServer } from '../routes/page-host.ts';
+import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { joinClass } from './join-class.ts';
@@ -40,7 +42,7 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     <div className="app-screen">
       <main className="class-join app-card" id="main" tabIndex={-1}>
         <h1>{t('join.title')}</h1>
-        <p>{t('join.body')}</p>
+        <Introduction />
         <form onSubmit={(event) => void submit(event)}>
           <label htmlFor={`${id}-pin`}>{t('join.pin')}</label>
           <input
@@ -59,14 +61,43 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
           {needsPassword && <PasswordField />}
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
-              {formatApiError(problem, t)}
+              {problem.code === 'noServer' && !isFromClassServer()
+                ? t('join.wrongAddress')
+                : formatApiError(problem, t)}
             </p>
           )}
           <button type="submit" className="app-button" data-kind="primary" disabled={isSubmitting}>
             {t('join.go')}
           </button>
         </form>
+        <InstructorLink />
       </main>
+    </div>
+  );
+}
+
+function Introduction() {
+  const { t } = useTranslation('class');
+  if (isFromClassServer()) return <p>{t('join.body')}</p>;
+  return (
+    <div className="app-notice class-form">
+      <p>
+        <strong>{t('join.notHostedTitle')}</strong>
+      </p>
+      <p>{t('join.notHosted')}</p>
+    </div>
+  );
+}
+
+function InstructorLink() {
+  const { t } = useTranslation('class');
+  return (
+    <div className="class-form class-instructor">
+      <p className="class-quiet">{t(isFromClassServer() ? 'join.instructor' : 'join.instructorNotHosted')}</p>
+      {!isFromClassServer() && <code>npx cluster-room class</code>}
+      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
+        {t('join.signIn')}
+      </a>
     </div>
   );
 }

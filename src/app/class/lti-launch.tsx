@@ -44,15 +44,7 @@ function LaunchErrorPage({ problem }: { readonly problem: string }) {
   const { t } = useTranslation('lms');
   const known = problems.find((one) => one === problem) ?? 'malformed';
   return (
-    <NoticePage
-      tone="warning"
-      title={t('launch.title')}
-      actions={
-        <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-          {t('launch.course')}
-        </a>
-      }
-    >
+    <NoticePage tone="warning" title={t('launch.title')}>
       <p>{t(`launch.${known}`)}</p>
     </NoticePage>
   );

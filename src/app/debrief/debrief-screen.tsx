@@ -31,14 +31,9 @@ export function DebriefScreen({ levelId }: { readonly levelId: string }) {
       tone="neutral"
       title={t('none.title')}
       actions={
-        <>
-          <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
-            {t('none.briefing')}
-          </a>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('actions.course')}
-          </a>
-        </>
+        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId })}>
+          {t('none.briefing')}
+        </a>
       }
     >
       <p>{t('none.body')}</p>

@@ -334,11 +334,6 @@ function Actions(props: {
       >
         {t('actions.export')}
       </button>
-      {back === undefined && (
-        <a className="app-button" href={hrefOf({ screen: 'course', unknown: null })}>
-          {t('actions.course')}
-        </a>
-      )}
     </nav>
   );
 }

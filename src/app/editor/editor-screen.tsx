@@ -94,9 +94,6 @@ function Toolbar({ levelId }: { readonly levelId: string }) {
           {t('play')}
         </a>
       )}
-      <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-        {t('toCourse')}
-      </a>
     </div>
   );
 }

@@ -13,7 +13,7 @@ export interface ExamPageContext {
   readonly items: readonly ExamQuestion[];
   /** Returns the route to the exam or one of its subpages, such as `room` or a result. */
   readonly pageOf: (...page: readonly string[]) => Route;
-  /** The route for leaving the exam to resume it later. Null if the timer cannot be paused. */
+  /** The route for leaving the exam to resume it later. Null if the candidate cannot leave. */
   readonly wayOut: Route | null;
   readonly textOf: (levelId: string) => LevelTitleAndSummary & { readonly minutes?: number };
   readonly rooms: LabStorage;

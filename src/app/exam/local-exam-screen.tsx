@@ -3,7 +3,8 @@ import { loadLevel } from 'virtual:levels';
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Exam, QuestionBank } from '#exam';
-import { hrefOf } from '../routes/route.ts';
+import { canOpenRoute } from '../routes/page-host.ts';
+import type { Route } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -20,6 +21,8 @@ import { loadBankForGradedExam, loadBankForRunningExam } from './question-bank.t
 import { RunningExamPage } from './running-page.tsx';
 import { StartPage } from './start-page.tsx';
 import './exam.css';
+
+const EXAM_LIST: Route = { screen: 'exams' };
 
 /** Shows a self-administered exam's start page, the attempt in progress, or an earlier result. */
 export function LocalExamScreen(props: { readonly examId: string; readonly page: readonly string[] }) {
@@ -91,7 +94,7 @@ function LocalExamProvider(props: {
       objectives: bank.objectives,
       items: bank.items,
       pageOf: (...page) => examRoute(exam.id, ...page),
-      wayOut: exam.saveAndReturn ? { screen: 'practice' } : null,
+      wayOut: exam.saveAndReturn && canOpenRoute(EXAM_LIST) ? EXAM_LIST : null,
       rooms: { load: loadLevel, keyOf: (levelId) => `exam-room:${exam.id}:${seed}:${levelId}` },
     }),
     [exam, bank, seed],
@@ -106,15 +109,7 @@ function LocalExamProvider(props: {
 function Missing() {
   const { t } = useTranslation('exam');
   return (
-    <NoticePage
-      tone="neutral"
-      title={t('missing.title')}
-      actions={
-        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'practice' })}>
-          {t('start.back')}
-        </a>
-      }
-    >
+    <NoticePage tone="neutral" title={t('missing.title')}>
       <p>{t('missing.body')}</p>
     </NoticePage>
   );

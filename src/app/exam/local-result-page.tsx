@@ -21,13 +21,6 @@ export function LocalResultPage({ evidence, number, part, missing }: ResultProps
   if (part === 'certificate' && evidence.result.isPassed)
     return <SelfIssuedCertificate evidence={evidence} back={partOf()} />;
   return (
-    <ResultView
-      evidence={evidence}
-      part={part}
-      missing={missing}
-      partOf={partOf}
-      back={{ page: { screen: 'practice' }, text: t('start.back') }}
-      note={t('result.again')}
-    />
+    <ResultView evidence={evidence} part={part} missing={missing} partOf={partOf} note={t('result.again')} />
   );
 }

@@ -24,7 +24,6 @@ interface ResultViewProps {
   readonly part: string | null;
   /** Returns the route to the result or one of its subpages. */
   readonly partOf: (...parts: readonly string[]) => Route;
-  readonly back: { readonly page: Route; readonly text: string };
   /** A note that is shown unless the score is perfect. */
   readonly note?: string;
   /** Content to show above the result. */
@@ -50,7 +49,7 @@ export function ResultView(props: ResultViewProps & { readonly missing: ReactNod
 function Result(props: ResultViewProps) {
   const { t, i18n } = useTranslation('exam');
   const { exam } = useExamPageContext();
-  const { evidence, partOf, back, note, lead } = props;
+  const { evidence, partOf, note, lead } = props;
   const { result } = evidence;
   const formatTime = useDateTimeFormatter();
   return (
@@ -63,9 +62,6 @@ function Result(props: ResultViewProps) {
             </p>
             <h1>{t(result.isPassed ? 'result.passed' : 'result.failed')}</h1>
           </div>
-          <a className="app-button" data-kind="quiet" href={hrefOf(back.page)}>
-            {back.text}
-          </a>
         </header>
         {lead}
         <section className="app-card exam-result" data-passed={result.isPassed}>

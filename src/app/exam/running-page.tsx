@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type Exam, type ExamAction, getTimeLimitMs } from '#exam';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
+import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import type { CrossTabStore } from '../store/cross-tab-store.ts';
 import { useExamPageContext } from './exam-page-context.ts';
@@ -26,6 +27,7 @@ export function RunningExamPage(props: RunningProps & { readonly isInRoom: boole
   const { exam, running, isInRoom } = props;
   const { sitting } = running;
   const act = useExam(exam, props.record, running);
+  useHiddenNavigation();
   if (sitting.finishedAt !== null) return <Grading {...props} />;
   const leftMs = Math.max(0, getTimeLimitMs(exam) - running.usedMs);
   return <ExamAttemptView attempt={sitting} remainingMs={leftMs} isInLab={isInRoom} act={act} />;

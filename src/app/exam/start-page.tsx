@@ -43,9 +43,6 @@ export function StartPage({
       <main className="app-page" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{text?.title}</h1>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'practice' })}>
-            {t('start.back')}
-          </a>
         </header>
         <p className="app-text">{text?.lead}</p>
         <section className="app-card exam-rules" aria-labelledby="exam-rules">

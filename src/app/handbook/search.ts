@@ -1,3 +1,4 @@
+import { normalizeText } from '../shell/normalize-text.ts';
 import { listWindowsEventsForPage } from './links.ts';
 import { handbookPages, type PageId } from './pages.ts';
 
@@ -9,15 +10,6 @@ export interface SearchHit {
   readonly id: PageId;
   readonly sentence: string;
 }
-
-/** Lowercases text and removes accents, soft hyphens and punctuation. */
-const normalizeText = (text: string): string =>
-  text
-    .toLowerCase()
-    .normalize('NFD')
-    .replace(/\p{M}|\u00ad/gu, '')
-    .replace(/[^\p{L}\p{N}]+/gu, ' ')
-    .trim();
 
 /**
  * Returns the pages that contain every search term. Title matches rank first, followed by pages that define

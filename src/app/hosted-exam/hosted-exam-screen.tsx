@@ -2,6 +2,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ExamAttemptView } from '../exam/exam-tasks.tsx';
 import { useServices } from '../services/services.ts';
+import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useStore } from '../store/external-store.ts';
 import { type HostedExamClient, openHostedExamClient } from './hosted-exam-client.ts';
@@ -46,6 +47,7 @@ export function HostedExamScreen({
       close();
     };
   }, [services, pin, token]);
+  useHiddenNavigation(held === null);
   return held === null ? <LoadingScreen /> : <CurrentPage client={held} pin={pin} path={path} />;
 }
 
@@ -62,8 +64,9 @@ function CurrentPage(props: {
   useEffect(() => {
     if (paper !== null) preloadTaskModules(paper).catch(() => {});
   }, [paper]);
-  if (now.isOver && now.begunAt !== null)
-    return <HostedResultPage client={held} pin={pin} part={path[0] ?? null} />;
+  const hasResult = now.isOver && now.begunAt !== null;
+  useHiddenNavigation(!hasResult);
+  if (hasResult) return <HostedResultPage client={held} pin={pin} part={path[0] ?? null} />;
   if (attempt === null || paper === null || now.endsAt === null) return <Lobby client={held} />;
   if (attempt.finishedAt !== null) return <SubmittingPage client={held} />;
   return (

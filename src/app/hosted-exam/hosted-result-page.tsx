@@ -26,7 +26,6 @@ interface HostedResultProps {
 
 /** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
 export function HostedResultPage({ client: held, pin, part }: HostedResultProps) {
-  const { t } = useTranslation('exam');
   const { known, pending, look } = useResult(held);
   if (known === null) return <PendingResultPage client={held} pending={pending} />;
   const { result, news } = known;
@@ -56,7 +55,6 @@ export function HostedResultPage({ client: held, pin, part }: HostedResultProps)
           partOf={partOf}
           part={part !== null && part in evidence.rooms ? part : null}
           missing={null}
-          back={{ page: { screen: 'course', unknown: null }, text: t('held.course') }}
           lead={<ResultNotices client={held} result={result} />}
           below={(task) => (
             <TaskAppealPanel

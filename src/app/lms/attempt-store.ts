@@ -1,9 +1,9 @@
 import { hashOf } from '#kernel';
 import { type CompactRun, type LmsPackageConfig, parseSuspendData, type ScormConnection } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
+import { getPackageHomeHref } from '../routes/lms-package.ts';
 import { createInMemoryStore, type KeyValueStore } from '../store/key-value-store.ts';
 import { getRunSeed, type RunRecord } from '../store/runs.ts';
-import { getPackageHomeHref } from './lms-package.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
 import {

@@ -3,7 +3,6 @@ import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isCorrectAnswer } from '#exam';
 import { selectTranslation } from '#i18n';
-import { ExamList } from '../exam/exam-list.tsx';
 import { LocalExamScreen } from '../exam/local-exam-screen.tsx';
 import { createRandomSeed } from '../game/random-seed.ts';
 import {
@@ -13,7 +12,6 @@ import {
   type ReviewSchedule,
   recordReview,
 } from '../progress/review-schedule.ts';
-import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -94,7 +92,7 @@ function Practice({
   return <PracticeOverview schedule={schedule} onStart={(objective) => next(objective, 'push')} />;
 }
 
-/** Lists the exams and the practice questions for each exam objective. */
+/** Lists the practice questions for each exam objective. */
 function PracticeOverview(props: {
   readonly schedule: ReviewSchedule;
   readonly onStart: (objective: string | null) => void;
@@ -117,12 +115,7 @@ function PracticeOverview(props: {
       <main className="app-page practice" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{t('title')}</h1>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('course')}
-          </a>
         </header>
-        <ExamList />
-        <h2>{t('questions')}</h2>
         <p className="app-text">{t('lead')}</p>
         <ul className="practice-list">
           {row(null, t('all'), '')}

@@ -1,6 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { hrefOf } from '../routes/route.ts';
+import { canOpenRoute } from '../routes/page-host.ts';
+import { hrefOf, type Route } from '../routes/route.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 
 /** The ID of the question whose sandbox was opened last, so that focus can return to its link. */
@@ -20,14 +21,15 @@ export function TryItLink({ id }: { readonly id: string }) {
     // On a single-question page, leave focus on the button that continues to the next question.
     if (document.activeElement?.matches('[type=submit]') !== true) link.current?.focus();
   }, [hasSandbox, id]);
-  if (hasSandbox !== true) return null;
+  const sandbox: Route = { screen: 'try', room: id, back: location.hash };
+  if (hasSandbox !== true || !canOpenRoute(sandbox)) return null;
   return (
     <p>
       <a
         ref={link}
         className="app-button"
         data-size="small"
-        href={hrefOf({ screen: 'try', room: id, back: location.hash })}
+        href={hrefOf(sandbox)}
         onClick={() => {
           lastOpenedId = id;
         }}

@@ -16,6 +16,8 @@ export type Route =
   | { readonly screen: 'skills' }
   /** Practice questions. `path` selects a subpage, such as an exam. */
   | { readonly screen: 'practice'; readonly path?: readonly string[] }
+  /** The list of exams. Each exam's own pages are `practice` routes. */
+  | { readonly screen: 'exams' }
   /** A handbook page, or the table of contents if `page` is null. */
   | { readonly screen: 'handbook'; readonly page: string | null }
   /** Free play in one of the sandbox designs, or the list of designs if `design` is null. */
@@ -43,6 +45,9 @@ export const MAX_SEED = 0xffff_ffff;
 /** Custom level IDs are matched by pattern because routes are parsed before browser storage is read. */
 const CUSTOM_LEVEL_ID = /^own\.\d{2}-[a-z0-9-]+(?:\.(?:build|start|solve))?$/;
 
+/** The screens that have no parameters. */
+const PLAIN_SCREENS = ['settings', 'skills', 'exams'] as const;
+
 /** Parses a URL fragment. An unrecognized fragment yields the course map with `unknown` set. */
 export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   const [path = '', query = ''] = hash.replace(/^#/, '').split('?', 2);
@@ -60,7 +65,8 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
     if (screen === undefined) return { screen: 'title' };
     if (screen === 'course') return { screen: 'course', unknown: null };
     if (screen === 'certificate') return { screen, code: null };
-    return screen === 'settings' || screen === 'skills' ? { screen } : unknown;
+    const plain = PLAIN_SCREENS.find((one) => one === screen);
+    return plain === undefined ? unknown : { screen: plain };
   }
   if (screen === 'certificate') return { screen, code: levelId };
   if (!levelIds.includes(levelId) && !CUSTOM_LEVEL_ID.test(levelId)) return unknown;
@@ -80,6 +86,7 @@ export function hrefOf(route: Route): string {
     case 'course':
     case 'settings':
     case 'skills':
+    case 'exams':
       return `#/${route.screen}`;
     case 'practice':
       return ['#/practice', ...(route.path ?? [])].join('/');

@@ -3,8 +3,8 @@ import { describeSaveFileError } from '#content';
 import { translate } from '#i18n';
 import type { SaveError } from '#session';
 import { closeAndArchiveRun } from '../game/active-game.ts';
-import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
+import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { downloadJson } from '../shell/download.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 
@@ -38,9 +38,7 @@ export function SaveErrorPage(props: {
           >
             {t('problem.startAnew')}
           </button>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('problem.toCourse')}
-          </a>
+          <CourseMapLink />
         </>
       }
     >

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { hrefOf } from '../routes/route.ts';
+import { CourseMapLink } from './course-map-link.tsx';
 import { NoticePage } from './notice-page.tsx';
 
 interface CrashProps {
@@ -47,9 +47,7 @@ export function CrashPage(props: CrashProps) {
           <button type="button" className="app-button" onClick={props.onRetry}>
             {t('crash.rebuild')}
           </button>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('problem.toCourse')}
-          </a>
+          <CourseMapLink />
         </>
       }
     >

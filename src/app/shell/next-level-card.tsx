@@ -1,8 +1,9 @@
-import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport } from '#domain';
+import { levelsInTeachingOrder } from '../progress/course-order.ts';
 import { type LevelRecommendation, recommendNextLevel } from '../progress/next-level.ts';
 import { addRunToProgress, getLevelProgress, type Progress } from '../progress/progress.ts';
+import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
@@ -17,12 +18,15 @@ interface EndedRun {
 }
 
 function nextAfter(progress: Progress, after: EndedRun | null): LevelRecommendation | null {
-  if (after === null) return recommendNextLevel(levelIndex, progress);
+  if (after === null) return recommendNextLevel(levelsInTeachingOrder, progress);
   const { levelId, report } = after;
   if (report.outcome === 'lost') return { id: levelId, why: { kind: 'lost' } };
   // An imported run is not recorded in the progress, but a win still counts for this recommendation.
   const isCounted = getLevelProgress(progress, levelId).wins > 0;
-  return recommendNextLevel(levelIndex, isCounted ? progress : addRunToProgress(progress, levelId, report));
+  return recommendNextLevel(
+    levelsInTeachingOrder,
+    isCounted ? progress : addRunToProgress(progress, levelId, report),
+  );
 }
 
 /** Links to the recommended next level and explains the recommendation. */
@@ -32,7 +36,7 @@ export function NextLevelCard({ after = null }: { readonly after?: EndedRun | nu
   const progress = useStore(useServices().progress);
   const next = nextAfter(progress, after);
   const why = useReasonFormatter();
-  if (next === null) return null;
+  if (next === null || !canOpenRoute({ screen: 'briefing', levelId: next.id })) return null;
   const { title } = textsOf(next.id);
   return (
     <section className="app-card next-card" aria-labelledby="next-level">

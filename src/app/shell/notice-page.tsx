@@ -6,7 +6,7 @@ export function NoticePage(props: {
   readonly tone: 'alarm' | 'warning' | 'neutral';
   readonly title: string;
   readonly children: ReactNode;
-  readonly actions: ReactNode;
+  readonly actions?: ReactNode;
 }) {
   return (
     <div className="app-screen">
@@ -14,7 +14,7 @@ export function NoticePage(props: {
         <RackUnit />
         <h1>{props.title}</h1>
         {props.children}
-        <div className="app-row notice-actions">{props.actions}</div>
+        {props.actions !== undefined && <div className="app-row notice-actions">{props.actions}</div>}
       </main>
     </div>
   );

@@ -1,5 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
+import { levelsInTeachingOrder } from '../../../src/app/progress/course-order.ts';
 import { groupByChapter } from '../../../src/app/screens/course/chapters.ts';
 import { compileWithFile, readLevelFile } from '../../levels/support.ts';
 
@@ -12,6 +13,13 @@ describe('course chapters', () => {
     expect(chapters.flatMap(({ levels }) => levels)).toHaveLength(levelIndex.length);
     expect(chapters.length).toBeLessThanOrEqual(PLAN.rows);
     for (const { id, levels } of chapters) expect(levels.length, id).toBeLessThanOrEqual(PLAN.places);
+  });
+
+  it('list every level after its prerequisites', () => {
+    const ids = levelsInTeachingOrder.map(({ id }) => id);
+    expect(groupByChapter(levelIndex).flatMap(({ levels }) => levels.map(({ id }) => id))).toEqual(ids);
+    for (const [index, { id, course }] of levelsInTeachingOrder.entries())
+      expect(ids.slice(0, index), id).toEqual(expect.arrayContaining([...(course?.buildsOn ?? [])]));
   });
 
   it.each(levelIndex)('$id declares its chapter', ({ id }) => {

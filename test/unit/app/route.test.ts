@@ -9,6 +9,8 @@ describe('routes', () => {
     { screen: 'title' },
     { screen: 'course', unknown: null },
     { screen: 'settings' },
+    { screen: 'exams' },
+    { screen: 'sandbox', design: null },
     { screen: 'briefing', levelId: '01-first-cluster' },
     { screen: 'play', levelId: '02-next', seed: null },
     { screen: 'play', levelId: '01-first-cluster', seed: 7 },

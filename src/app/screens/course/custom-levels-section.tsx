@@ -1,46 +1,34 @@
 import { useTranslation } from 'react-i18next';
-import { getLevelProgress } from '../../progress/progress.ts';
-import { useServices } from '../../services/services.ts';
-import { useStore } from '../../store/external-store.ts';
-import type { ArchivedRun, RunRecord } from '../../store/runs.ts';
-import { ArchivedRunList } from './archived-run-list.tsx';
 import { CreateLevelForm } from './create-level-form.tsx';
 import { CustomLevelActions } from './custom-level-actions.tsx';
 import { LevelImportPanel } from './import-levels.tsx';
 import { LevelCard } from './level-card.tsx';
+import type { CourseLevel } from './use-course-levels.ts';
 import './custom-levels.css';
+
+export const CUSTOM_LEVELS_HEADING_ID = 'own-levels';
 
 /** Lists the custom levels, with controls to import or create more. */
 export function CustomLevelsSection(props: {
-  readonly runs: readonly RunRecord[] | null;
-  readonly archivedRuns: readonly ArchivedRun[];
+  readonly levels: readonly CourseLevel[];
   readonly onArchiveChange: () => void;
 }) {
   const { t } = useTranslation('app');
-  const services = useServices();
-  const progress = useStore(services.progress);
-  const levelIds = Object.keys(useStore(services.ownLevels)).sort();
   return (
-    <section className="course-chapter" aria-labelledby="own-levels">
-      <h2 id="own-levels" tabIndex={-1}>
-        {t('own.title')}
-      </h2>
+    <section className="course-chapter" aria-labelledby={CUSTOM_LEVELS_HEADING_ID}>
+      <div className="course-chapter-head">
+        <h2 id={CUSTOM_LEVELS_HEADING_ID} tabIndex={-1}>
+          {t('own.title')}
+        </h2>
+      </div>
       <LevelImportPanel />
       <CreateLevelForm />
-      {levelIds.length > 0 && (
-        <ol className="course-levels">
-          {levelIds.map((levelId) => (
-            <li key={levelId}>
-              <LevelCard
-                levelId={levelId}
-                progress={getLevelProgress(progress, levelId)}
-                run={props.runs?.find((run) => run.levelId === levelId) ?? null}
-              >
-                <ArchivedRunList
-                  runs={props.archivedRuns.filter(({ run }) => run.levelId === levelId)}
-                  onChange={props.onArchiveChange}
-                />
-                <CustomLevelActions levelId={levelId} />
+      {props.levels.length > 0 && (
+        <ol className="course-levels own-levels">
+          {props.levels.map((level) => (
+            <li key={level.id}>
+              <LevelCard level={level} onArchiveChange={props.onArchiveChange}>
+                <CustomLevelActions levelId={level.id} />
               </LevelCard>
             </li>
           ))}

@@ -1,7 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import type { LevelProgress } from '../../progress/progress.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
@@ -10,90 +9,87 @@ import { MedalBadge } from '../../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { useStore } from '../../store/external-store.ts';
 import { getRunSeed, type RunRecord } from '../../store/runs.ts';
+import { ArchivedRunList } from './archived-run-list.tsx';
+import type { CourseLevel } from './use-course-levels.ts';
+import './level-card.css';
 
-/** A course map card with a level's summary, best result and links. */
+/** A course map tile with a level's summary and best result. Its title links to the briefing. */
 export function LevelCard(props: {
-  readonly levelId: string;
-  readonly progress: LevelProgress;
-  readonly run: RunRecord | null;
+  readonly level: CourseLevel;
+  /** The level's place in the teaching order, such as `B5`. Custom levels have none. */
+  readonly position?: string;
+  readonly onArchiveChange: () => void;
   /** Extra content, shown below the links. */
-  readonly children: ReactNode;
+  readonly children?: ReactNode;
 }) {
   const { t } = useTranslation('app');
-  const { title, summary } = useLevelTitleLookup()(props.levelId);
-  const { medal, bestLostUserMs, wins } = props.progress;
-  const number = formatLevelNumber(props.levelId);
-  const titleId = `level-${props.levelId}`;
-  const custom = useStore(useServices().ownLevels)[props.levelId];
+  const { id, run, state, archivedRuns } = props.level;
+  const { title, summary } = useLevelTitleLookup()(id);
+  const titleId = `level-${id}`;
+  const custom = useStore(useServices().ownLevels)[id];
+  const isBroken = custom?.isReady === false;
   return (
-    <article className="app-card course-card" aria-labelledby={titleId} data-mastered={wins > 0}>
-      <div className="course-card-head">
-        <p className="app-eyebrow">{t(custom === undefined ? 'course.level' : 'own.number', { number })}</p>
-        {wins === 0 && <p className="course-count">{t('course.notYet')}</p>}
+    <article className="app-card course-card" aria-labelledby={titleId} data-state={state}>
+      <div className="course-card-main">
+        <span className="course-card-rack" aria-hidden="true">
+          {props.position}
+        </span>
+        <h3 id={titleId}>
+          {isBroken ? title : <a href={hrefOf({ screen: 'briefing', levelId: id })}>{title}</a>}
+        </h3>
+        <p className="course-summary">{summary}</p>
+        <LevelMetadataLine levelId={id} />
+        <div className="course-card-result">
+          <BestResult level={props.level} />
+          <p>{t(custom === undefined ? 'course.level' : 'own.number', { number: formatLevelNumber(id) })}</p>
+        </div>
       </div>
-      <h3 id={titleId}>{title}</h3>
-      <p className="course-summary">{summary}</p>
-      <LevelMetadataLine levelId={props.levelId} />
-      {bestLostUserMs !== null && (
-        <dl className="course-facts">
-          <div>
-            <dt>{t('course.bestMedal')}</dt>
-            <dd>
-              <MedalBadge medal={medal} />
-            </dd>
-          </div>
-          <div>
-            <dt>{t('course.bestLoss')}</dt>
-            <dd>{t('shell.userMinutes', { value: formatNumber(bestLostUserMs / USER_MS_PER_MINUTE) })}</dd>
-          </div>
-        </dl>
-      )}
-      {custom?.isReady === false && <p className="course-summary">{t('own.broken')}</p>}
-      {custom?.isReady !== false && <LevelLinks levelId={props.levelId} run={props.run} titleId={titleId} />}
-      {props.children}
+      <div className="course-card-actions">
+        {isBroken && <p>{t('own.broken')}</p>}
+        {!isBroken && run !== null && <LatestRunLink run={run} titleId={titleId} />}
+        <ArchivedRunList runs={archivedRuns} onChange={props.onArchiveChange} />
+        {props.children}
+      </div>
     </article>
   );
 }
 
-/** Links to resume the run, read the briefing, or open the latest debrief. */
-function LevelLinks(props: {
-  readonly levelId: string;
-  readonly run: RunRecord | null;
-  readonly titleId: string;
-}) {
+function BestResult({ level }: { readonly level: CourseLevel }) {
   const { t } = useTranslation('app');
-  const { titleId } = props;
-  const isRunning = props.run?.outcome === 'running';
-  const seed = props.run === null ? null : getRunSeed(props.run);
+  const { medal, bestLostUserMs } = level.progress;
+  if (level.state !== 'mastered')
+    return <p>{t(level.state === 'running' ? 'course.running' : 'course.notYet')}</p>;
   return (
-    <div className="app-row">
-      {isRunning && (
-        <a
-          className="app-button"
-          data-kind="primary"
-          aria-describedby={titleId}
-          href={hrefOf({ screen: 'play', levelId: props.levelId, seed: null })}
-        >
-          {seed === null ? t('course.resume') : t('course.resumeSeed', { seed })}
-        </a>
+    <p>
+      <span className="u-hidden">{t('course.bestMedal')}: </span>
+      <MedalBadge medal={medal} />
+      {bestLostUserMs !== null && (
+        <>
+          {' · '}
+          <span className="u-hidden">{t('course.bestLoss')}: </span>
+          {t('shell.userMinutes', { value: formatNumber(bestLostUserMs / USER_MS_PER_MINUTE) })}
+        </>
       )}
-      <a
-        className="app-button"
-        data-kind={isRunning ? undefined : 'primary'}
-        aria-describedby={titleId}
-        href={hrefOf({ screen: 'briefing', levelId: props.levelId })}
-      >
-        {t('course.briefing')}
-      </a>
-      {props.run !== null && !isRunning && (
-        <a
-          className="app-button"
-          aria-describedby={titleId}
-          href={hrefOf({ screen: 'debrief', levelId: props.levelId })}
-        >
-          {t('course.lastDebrief')}
-        </a>
-      )}
-    </div>
+    </p>
+  );
+}
+
+/** Links to the run in progress, or to the debrief if the run has ended. */
+function LatestRunLink({ run, titleId }: { readonly run: RunRecord; readonly titleId: string }) {
+  const { t } = useTranslation('app');
+  const { levelId } = run;
+  const isRunning = run.outcome === 'running';
+  const seed = getRunSeed(run);
+  const resume = seed === null ? t('course.resume') : t('course.resumeSeed', { seed });
+  return (
+    <a
+      className="app-button course-card-run"
+      data-size="small"
+      data-kind={isRunning ? 'primary' : undefined}
+      aria-describedby={titleId}
+      href={hrefOf(isRunning ? { screen: 'play', levelId, seed: null } : { screen: 'debrief', levelId })}
+    >
+      {isRunning ? resume : t('course.lastDebrief')}
+    </a>
   );
 }

@@ -1,7 +1,6 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
 import { deleteAllData, exportAllData } from '../../saves/user-data.ts';
 import { useServices, useSettings } from '../../services/services.ts';
@@ -22,14 +21,9 @@ export function SettingsScreen() {
       <main className="app-page settings" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{t('settings.title')}</h1>
-          <nav className="app-row" aria-label={t('shell.pages')}>
-            <button type="button" className="app-button" onClick={() => history.back()}>
-              {t('settings.back')}
-            </button>
-            <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-              {t('course.title')}
-            </a>
-          </nav>
+          <button type="button" className="app-button" onClick={() => history.back()}>
+            {t('settings.back')}
+          </button>
         </header>
         <AppearanceSettings />
         <TimeSettings />

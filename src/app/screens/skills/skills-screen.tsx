@@ -1,6 +1,6 @@
-import { levelIndex } from 'virtual:levels';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { levelsInTeachingOrder } from '../../progress/course-order.ts';
 import { parseReviewSchedule, type ReviewSchedule } from '../../progress/review-schedule.ts';
 import { listSkillProgress, recommendLevelForToday, type SkillProgress } from '../../progress/skills.ts';
 import { hrefOf } from '../../routes/route.ts';
@@ -28,15 +28,12 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
   const practice = useStore(store);
   const now = useMemo(() => new Date(), []);
   const textsOf = useLevelTitleLookup();
-  const today = recommendLevelForToday(levelIndex, progress, practice, now);
+  const today = recommendLevelForToday(levelsInTeachingOrder, progress, practice, now);
   return (
     <div className="app-screen">
       <main className="app-page" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>{t('skills.title')}</h1>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('course')}
-          </a>
         </header>
         <p className="app-text">{t('skills.lead')}</p>
         <div className="app-row skills-today">
@@ -49,12 +46,9 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
               {t('skills.today', { level: textsOf(today).title })}
             </a>
           )}
-          <a className="app-button" href={hrefOf({ screen: 'practice' })}>
-            {t('skills.questions')}
-          </a>
         </div>
         <ul className="skills">
-          {listSkillProgress(levelIndex, progress, practice, now).map((standing) => (
+          {listSkillProgress(levelsInTeachingOrder, progress, practice, now).map((standing) => (
             <Row key={standing.skill} progress={standing} nameOf={(id) => textsOf(id).title} />
           ))}
         </ul>

@@ -1,5 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
+import { isFromClassServer } from '../../routes/page-host.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
 import { StorageWarning } from '../../saves/storage-warning.tsx';
@@ -51,6 +52,15 @@ export function TitleScreen() {
             {isNew && <StartHere />}
             <li>
               <a
+                className="app-button title-choice title-sandbox"
+                href={hrefOf({ screen: 'sandbox', design: null })}
+              >
+                {t('navigation.sandbox')}
+                <small>{t('title.sandboxHint')}</small>
+              </a>
+            </li>
+            <li>
+              <a
                 className="app-button title-choice"
                 data-kind={running === undefined && !isNew ? 'primary' : undefined}
                 href={hrefOf({ screen: 'course', unknown: null })}
@@ -66,11 +76,6 @@ export function TitleScreen() {
               </li>
             )}
             <li>
-              <a className="app-button title-choice" href={hrefOf({ screen: 'settings' })}>
-                {t('title.settings')}
-              </a>
-            </li>
-            <li>
               <ImportButton className="app-button title-choice" />
             </li>
           </ul>
@@ -82,9 +87,6 @@ export function TitleScreen() {
     </div>
   );
 }
-
-/** Whether the class server served this page. That server adds a `data-class` attribute to it. */
-const isFromClassServer = (): boolean => document.documentElement.dataset['class'] !== undefined;
 
 /** Takes a new player directly to the first level, skipping the briefing. */
 function StartHere() {

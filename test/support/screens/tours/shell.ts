@@ -29,6 +29,12 @@ const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
   await check('title, truncated file');
   await openRoute(page, baseUrl, '#/course');
   await check('course, fresh');
+  await page.getByRole('searchbox').fill('no such level');
+  await check('course, no matches');
+  await openRoute(page, baseUrl, '#/exams');
+  await check('exams');
+  await openRoute(page, baseUrl, '#/class');
+  await check('class, no class server');
   await openRoute(page, baseUrl, '#/nowhere/at-all/?x=1');
   await check('course, unknown route');
   await openRoute(page, baseUrl, '#/handbook/quorum');

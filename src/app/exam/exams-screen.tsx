@@ -8,12 +8,13 @@ import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { useExamLengthAndAttemptsText } from './exam-summary.ts';
+import './exams-screen.css';
 
 /** The exams, sorted by duration. The shortest is first, because it serves as a quick self-assessment. */
 const exams = stock.exams.toSorted((a, b) => a.minutes - b.minutes);
 
 /** Lists the available exams and the attempts remaining for each. */
-export function ExamList() {
+export function ExamsScreen() {
   const { t } = useTranslation('exam');
   const { storage } = useServices();
   const records = useResolvedValue(
@@ -21,26 +22,33 @@ export function ExamList() {
     'exams',
   );
   return (
-    <section aria-labelledby="exams">
-      <h2 id="exams">{t('list.title')}</h2>
-      <ul className="practice-list">
-        {exams.map((exam, index) => (
-          <Row key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
-        ))}
-      </ul>
-    </section>
+    <div className="app-screen">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <header className="app-page-header">
+          <h1>{t('list.title')}</h1>
+        </header>
+        <p className="app-text">{t('list.lead')}</p>
+        <ul className="exam-list">
+          {exams.map((exam, index) => (
+            <Row key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />
+          ))}
+        </ul>
+      </main>
+    </div>
   );
 }
 
 function Row({ exam, record }: { readonly exam: Exam; readonly record: ExamRecord }) {
   const { t, i18n } = useTranslation('exam');
   const { facts, attempts } = useExamLengthAndAttemptsText(exam, record.begun);
-  const title = selectTranslation(exam.text, i18n.language)?.title ?? exam.id;
+  const text = selectTranslation(exam.text, i18n.language);
+  const title = text?.title ?? exam.id;
   return (
-    <li className="app-card practice-row">
+    <li className="app-card">
       <div>
-        <strong>{title}</strong>
-        <p>
+        <h2>{title}</h2>
+        <p>{text?.lead}</p>
+        <p className="exam-list-facts">
           {facts} · {record.running === null ? attempts : t('list.running')}
         </p>
       </div>

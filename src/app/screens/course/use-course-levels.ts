@@ -1,0 +1,57 @@
+import { useTranslation } from 'react-i18next';
+import type { ChapterId, Skill } from '#levels';
+import { levelsInTeachingOrder } from '../../progress/course-order.ts';
+import { getLevelProgress, type LevelProgress } from '../../progress/progress.ts';
+import { useServices } from '../../services/services.ts';
+import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
+import { useLatestRuns } from '../../shell/use-latest-runs.ts';
+import { useStore } from '../../store/external-store.ts';
+import type { ArchivedRun, RunRecord } from '../../store/runs.ts';
+import type { SearchableLevel } from './level-filter.ts';
+
+/** A level with its saved runs and progress. */
+export interface CourseLevel extends SearchableLevel {
+  readonly id: string;
+  readonly run: RunRecord | null;
+  readonly archivedRuns: readonly ArchivedRun[];
+  readonly progress: LevelProgress;
+  readonly state: 'mastered' | 'running' | 'open';
+}
+
+/** Returns the built-in levels in teaching order, and the custom levels sorted by ID. */
+export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
+  readonly builtIn: readonly (CourseLevel & { readonly chapter: ChapterId })[];
+  readonly custom: readonly CourseLevel[];
+} {
+  const { t } = useTranslation('app');
+  const textsOf = useLevelTitleLookup();
+  const services = useServices();
+  const allProgress = useStore(services.progress);
+  const customLevels = useStore(services.ownLevels);
+  const runs = useLatestRuns();
+  const describe = (id: string, chapterName: string, skills: readonly Skill[] = []): CourseLevel => {
+    const progress = getLevelProgress(allProgress, id);
+    const run = runs?.find(({ levelId }) => levelId === id) ?? null;
+    const { title, summary } = textsOf(id);
+    const number = t('course.level', { number: formatLevelNumber(id) });
+    const skillNames = skills.map((skill) => t(`course.skill.${skill}`));
+    return {
+      id,
+      run,
+      archivedRuns: archivedRuns.filter((archived) => archived.run.levelId === id),
+      progress,
+      state: progress.wins > 0 ? 'mastered' : run?.outcome === 'running' ? 'running' : 'open',
+      skills,
+      searchText: [number, title, summary, chapterName, ...skillNames].join(' '),
+    };
+  };
+  return {
+    builtIn: levelsInTeachingOrder.map(({ id, chapter, course }) => ({
+      ...describe(id, t(`course.chapter.${chapter}`), course?.skills),
+      chapter,
+    })),
+    custom: Object.keys(customLevels)
+      .sort()
+      .map((id) => describe(id, t('own.title'), customLevels[id]?.course?.skills)),
+  };
+}

@@ -1,0 +1,16 @@
+import { useTranslation } from 'react-i18next';
+import { canOpenRoute } from '../routes/page-host.ts';
+import { hrefOf, type Route } from '../routes/route.ts';
+
+const COURSE: Route = { screen: 'course', unknown: null };
+
+/** Links to the course map from an error page. Renders nothing in a SCORM package that has no course map. */
+export function CourseMapLink() {
+  const { t } = useTranslation('app');
+  if (!canOpenRoute(COURSE)) return null;
+  return (
+    <a className="app-button" data-kind="quiet" href={hrefOf(COURSE)}>
+      {t('problem.toCourse')}
+    </a>
+  );
+}

@@ -1,0 +1,27 @@
+import { describe, expect, it } from 'vitest';
+import {
+  type LevelFilter,
+  matchesFilter,
+  type SearchableLevel,
+} from '../../../src/app/screens/course/level-filter.ts';
+
+const level: SearchableLevel = {
+  skills: ['quorum', 'diagnosis'],
+  searchText: 'Level 05 Quorumdatenträger prüfen Reihe A: Grundlagen',
+};
+
+describe('the level filter', () => {
+  it.each<[LevelFilter, boolean]>([
+    [{ query: '', skill: null }, true],
+    [{ query: '  GRUNDLAGEN   quorum ', skill: null }, true],
+    [{ query: 'datentrager', skill: null }, true],
+    [{ query: 'quorum exchange', skill: null }, false],
+    [{ query: 'level 5', skill: null }, true],
+    [{ query: '0', skill: null }, false],
+    [{ query: '(quorum*', skill: null }, true],
+    [{ query: '', skill: 'quorum' }, true],
+    [{ query: 'quorum', skill: 'backup' }, false],
+  ])('evaluates %j as %s', (filter, expected) => {
+    expect(matchesFilter(level, filter)).toBe(expected);
+  });
+});
