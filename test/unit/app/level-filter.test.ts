@@ -7,7 +7,7 @@ import {
 
 const level: SearchableLevel = {
   skills: ['quorum', 'diagnosis'],
-  searchText: 'Level 05 Quorumdatenträger prüfen Reihe A: Grundlagen',
+  searchText: 'Level 05 Quorumdatenträger prüfen A6 Reihe A: Grundlagen',
 };
 
 describe('the level filter', () => {
@@ -17,6 +17,8 @@ describe('the level filter', () => {
     [{ query: 'datentrager', skill: null }, true],
     [{ query: 'quorum exchange', skill: null }, false],
     [{ query: 'level 5', skill: null }, true],
+    [{ query: 'a6', skill: null }, true],
+    [{ query: '6', skill: null }, false],
     [{ query: '0', skill: null }, false],
     [{ query: '(quorum*', skill: null }, true],
     [{ query: '', skill: 'quorum' }, true],

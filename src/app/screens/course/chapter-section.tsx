@@ -1,6 +1,5 @@
 import { useTranslation } from 'react-i18next';
 import type { ChapterId } from '#levels';
-import { getRackPosition } from './chapters.ts';
 import { LevelCard } from './level-card.tsx';
 import type { CourseLevel } from './use-course-levels.ts';
 
@@ -39,11 +38,7 @@ export function ChapterSection(props: {
       <ol className="course-levels">
         {matches.map((level) => (
           <li key={level.id}>
-            <LevelCard
-              level={level}
-              position={getRackPosition(id, levels.indexOf(level))}
-              onArchiveChange={props.onArchiveChange}
-            />
+            <LevelCard level={level} onArchiveChange={props.onArchiveChange} />
           </li>
         ))}
       </ol>

@@ -16,8 +16,6 @@ import './level-card.css';
 /** A course map tile with a level's summary and best result. Its title links to the briefing. */
 export function LevelCard(props: {
   readonly level: CourseLevel;
-  /** The level's place in the teaching order, such as `B5`. Custom levels have none. */
-  readonly position?: string;
   readonly onArchiveChange: () => void;
   /** Extra content, shown below the links. */
   readonly children?: ReactNode;
@@ -32,7 +30,7 @@ export function LevelCard(props: {
     <article className="app-card course-card" aria-labelledby={titleId} data-state={state}>
       <div className="course-card-main">
         <span className="course-card-rack" aria-hidden="true">
-          {props.position}
+          {props.level.position}
         </span>
         <h3 id={titleId}>
           {isBroken ? title : <a href={hrefOf({ screen: 'briefing', levelId: id })}>{title}</a>}

@@ -12,7 +12,7 @@ export const NO_FILTER: LevelFilter = { query: '', skill: null };
 /** The properties of a level that a filter examines. */
 export interface SearchableLevel {
   readonly skills: readonly Skill[];
-  /** The level's number, title, summary, chapter and skill names, in the current language. */
+  /** The level's number, position, title, summary, chapter and skill names, in the current language. */
   readonly searchText: string;
 }
 
@@ -23,7 +23,7 @@ export function matchesFilter(
 ): boolean {
   if (skill !== null && !skills.includes(skill)) return false;
   const text = normalizeText(searchText);
-  const numbers = text.match(/\d+/g)?.map(Number) ?? [];
+  const numbers = text.match(/\b\d+\b/g)?.map(Number) ?? [];
   // Compare numbers by value, so that "5" finds level 05 but not level 15.
   return normalizeText(query)
     .split(' ')
