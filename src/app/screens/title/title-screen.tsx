@@ -50,15 +50,7 @@ export function TitleScreen() {
               </li>
             )}
             {isNew && <StartHere />}
-            <li>
-              <a
-                className="app-button title-choice title-sandbox"
-                href={hrefOf({ screen: 'sandbox', design: null })}
-              >
-                {t('navigation.sandbox')}
-                <small>{t('title.sandboxHint')}</small>
-              </a>
-            </li>
+            <SandboxChoice />
             <li>
               <a
                 className="app-button title-choice"
@@ -103,6 +95,18 @@ function StartHere() {
       >
         {t('title.start')}
         <small>{textsOf(first.id).title}</small>
+      </a>
+    </li>
+  );
+}
+
+function SandboxChoice() {
+  const { t } = useTranslation('app');
+  return (
+    <li>
+      <a className="app-button title-choice title-sandbox" href={hrefOf({ screen: 'sandbox', design: null })}>
+        {t('navigation.sandbox')}
+        <small>{t('title.sandboxHint')}</small>
       </a>
     </li>
   );
