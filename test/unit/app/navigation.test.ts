@@ -30,7 +30,7 @@ describe('the navigation bar', () => {
   it.each([
     '#/play/01-first',
     '#/try/quorum',
-    '#/sandbox/two-nodes',
+    '#/sandbox/active-passive',
     '#/trainer/c1/projector',
     '#/trainer/c1/seat1',
   ])('is absent at %s', (hash) => expect(hasNavigationBar(routeOf(hash))).toBe(false));
