@@ -159,6 +159,9 @@ it('uses the desktop layout in a Moodle frame, with server screens at full width
   await expectNoProblems();
   expect(await axeViolations(page)).toEqual([]);
   expect(await overlaps(page, '.side', '.play-room')).toBe(false);
+  await forEachView(page, FRAMES, async (view) => {
+    expect((await boxesOf(page, '.room-tools'))[0]?.height, view).toBeLessThan(80);
+  });
 
   const desk = new DesktopDriver(page);
   await desk.openScreen('NODE1');
