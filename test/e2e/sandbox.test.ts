@@ -62,6 +62,16 @@ describe('the sandbox', () => {
     expect(pageProblems(page)).toEqual([]);
   });
 
+  it('keeps the fault controls in view when the inspector opens', async () => {
+    await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
+    await button(page, 'Enlarge statechart').waitFor();
+    const isInView = await button(page, 'Inject fault').evaluate((element) => {
+      const { x, y, width, height } = element.getBoundingClientRect();
+      return element.ownerDocument.elementFromPoint(x + width / 2, y + height / 2) === element;
+    });
+    expect(isInView).toBe(true);
+  });
+
   it('keeps the run after a reload, apart from the course', async () => {
     await leaveDesign(page);
     await reloadAtRoute(page, inject('baseUrl'), DESIGN);

@@ -6,6 +6,7 @@ import type { Session } from '#session';
 import { ToneIcon } from '#ui';
 import { getSelectionStore } from '../game/selection.ts';
 import type { PageId } from '../handbook/pages.ts';
+import { isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { ChartSection } from './chart-section.tsx';
 import { FactList } from './fact-list.tsx';
 import { findConsoleServer, hasRunningMember, inspect } from './inspect.ts';
@@ -32,10 +33,12 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
   const titleId = useId();
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
+    // In the sandbox, the fault panel above the inspector acts on the selection and must stay in view.
+    if (isSandboxLevelId(session.level.id)) return;
     panel.current?.scrollIntoView({ block: 'nearest' });
     // If the panel is taller than the sidebar, its top matters most.
     panel.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
-  }, []);
+  }, [session]);
   const close = () => {
     // The focused button is about to be removed, so return focus to the selected object.
     const selected = document.querySelector(

@@ -270,13 +270,13 @@ function Sidebar(props: {
         </PagerPanel>
         <RunningJobsPanel game={game} world={world} />
         <div className="side-rest">
+          {props.aside}
           <InspectorPanel
             session={game.session}
             disclosure={game.disclosure}
             onOpenScreen={props.onScreen}
             onHandbook={onHandbook}
           />
-          {props.aside}
           {!game.isTrial && <ObjectivesPanel game={game} />}
           <ClientAccessPanel world={world} />
           <ServerScreenButtons
