@@ -7,7 +7,7 @@ import {
   type Size,
 } from './place-bubble.ts';
 
-const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .top';
+const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .cluster-view, .top';
 const MENUS = '.c-popover, [role=menu]';
 const OBSTACLES = '.top, .keeping > *';
 /** The trainee watches these areas while the coach has no target. */
