@@ -6,6 +6,7 @@ import {
   isWindowsRunning,
   listClusterNodes,
   listClusterPartitions,
+  mailServiceState,
   rows,
 } from '#domain/selectors';
 import type { Disclosure } from './disclosure.ts';
@@ -46,10 +47,11 @@ function getStatus(world: World, { clusterStates, internals }: Disclosure): Clus
 }
 
 function projectUsers(world: World, { internals }: Disclosure): UsersView {
-  const waitingFor = rows(world, 'evs').filter(({ id }) => (world.ledger.open[id]?.users ?? 0) > 0);
+  const affected = rows(world, 'evs').filter(({ id }) => (world.ledger.open[id]?.users ?? 0) > 0);
+  const areAllDown = affected.every(({ id }) => mailServiceState(world, id) === 'down');
   return {
     total: countScoredUsers(world),
     affected: countAllAffectedUsers(world),
-    waitingFor: internals ? waitingFor.map(({ name }) => name) : [],
+    waitingFor: internals && areAllDown ? affected.map(({ name }) => name) : [],
   };
 }

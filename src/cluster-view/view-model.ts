@@ -35,7 +35,7 @@ export interface ClusterViewModel {
 export interface UsersView {
   readonly total: number;
   readonly affected: number;
-  /** The Exchange Virtual Servers that the affected users are waiting for. */
+  /** The Exchange Virtual Servers that the affected users are waiting for. Empty if any of them is up. */
   readonly waitingFor: readonly string[];
 }
 

@@ -150,7 +150,9 @@ export function describeDisk(model: ClusterViewModel, disk: SharedDiskView): Car
   const reserved =
     reservedBy === null ? clustered : t('cluster-view:disk.reserved', { node: nodeName(model, reservedBy) });
   const detail = disk.isReachable === false ? t('cluster-view:disk.unreachable') : reserved;
-  const tone = state === null ? 'idle' : disk.isReachable === false ? 'alarm' : stateTones[state];
+  const isHolderSilent = model.nodes.some(({ id, isSilent }) => id === reservedBy && isSilent);
+  const problem = disk.isReachable === false ? 'alarm' : isHolderSilent ? 'warning' : null;
+  const tone = state === null ? 'idle' : (problem ?? stateTones[state]);
   return {
     title,
     status: '',

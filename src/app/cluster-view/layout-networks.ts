@@ -78,7 +78,7 @@ export function drawNetworks(sketch: Sketch, rows: readonly PlacedRow[]): void {
         from.rowIndex === to.rowIndex
           ? []
           : [from, to].map(({ rowIndex }) => ({ x: trunkX, y: laneY(rowIndex) }));
-      sketch.pulsePaths.push([...from.points, ...trunk, ...to.points.toReversed()]);
+      sketch.pulsePaths.push([...from.points.slice(1), ...trunk, ...to.points.slice(1)]);
     }
     return { network, y: laneY(0) };
   });

@@ -50,7 +50,7 @@ export function titleLine({ title, status, tone }: Card, box: WallRect, style: W
 export function detailLine(text: string, box: WallRect): WallText {
   return {
     x: box.x + PADDING,
-    y: box.y + 30,
+    y: box.y + 29,
     width: box.width - 2 * PADDING,
     text,
     style: 'detail',
@@ -69,8 +69,8 @@ export function cardFigure(
   const title = { ...titleLine(card, bounds, 'label'), icon: tone };
   const bar = {
     x: bounds.x + PADDING,
-    y: bounds.y + bounds.height - 5,
-    height: 4,
+    y: bounds.y + bounds.height - 4,
+    height: 3,
     color: tone,
     style: 'solid',
   } as const;

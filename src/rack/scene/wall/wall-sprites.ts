@@ -2,7 +2,7 @@ import type { GameObjects, Scene } from 'phaser';
 import type { Point } from '#rack/model';
 import { type CpuCanvas, PaintedTexture } from '../painted-texture.ts';
 
-const PULSE_SIZE = 18;
+const PULSE_SIZE = 14;
 const SLIDE_MS = 700;
 
 /** A picture that moves between two points on the page, in CSS pixels. */

@@ -1,0 +1,80 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
+import { listInjectableFaults, type World } from '#domain';
+import { rows } from '#domain/selectors';
+import { initI18n, loadTranslations } from '#i18n';
+import { ms } from '#kernel';
+import { consoleIds } from '#levels';
+import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { type DesignId, designIds } from '../../src/app/routes/sandbox-designs.ts';
+import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
+import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { createSeededRandomInt } from '../support/seeded-random.ts';
+import {
+  expectAgreementWithMachines,
+  expectNothingRevealed,
+  expectReadableLayout,
+  listWorlds,
+} from './cluster-view-checks.ts';
+
+const restrictions = (['full', 'alarms', 'none'] as const).map((monitoring) =>
+  getLevelDisclosure({ monitoring, tools: consoleIds }, true),
+);
+const WIDTHS = [350, 420, 600, 1100];
+const RANDOM_SEEDS = [1, 2, 3, 4];
+const RANDOM_STEPS = 10;
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game');
+});
+
+function checkRun(run: Session): void {
+  const inExam = getLevelDisclosure(run.level, true);
+  let step = 0;
+  for (const world of listWorlds(run)) {
+    expectAgreementWithMachines(world);
+    for (const disclosure of [inExam, ...restrictions]) expectNothingRevealed(world, disclosure);
+    expectReadableLayout(getClusterSnapshot(world, fullDisclosure), WIDTHS[step % WIDTHS.length] ?? 0);
+    step += 1;
+  }
+  expect(step).toBeGreaterThan(run.log().length);
+}
+
+/** Injects faults, moves groups and presses power buttons, often while the cluster is still recovering. */
+function playRandomly(design: DesignId, seed: number): Session {
+  const session = createDesignSession(design);
+  const random = createSeededRandomInt(seed);
+  const pick = <T>(items: readonly T[]): T | undefined => items[random(Math.max(1, items.length))];
+  for (let step = 0; step < RANDOM_STEPS; step += 1) {
+    const world: World = session.frame().world;
+    const faults = listInjectableFaults(world);
+    const kind = pick([...new Set(faults.map(({ fault }) => fault))]);
+    const [fault, group, node] = [
+      pick(faults.filter((one) => one.fault === kind)),
+      pick(rows(world, 'group')),
+      pick(rows(world, 'node')),
+    ];
+    const choice = random(5);
+    if (choice === 0 && group !== undefined) session.submit({ type: 'moveGroup', group: group.name });
+    else if (choice === 1 && node !== undefined)
+      session.submit({ type: 'pressPowerButton', device: node.name });
+    else if (fault !== undefined) session.submit({ type: 'injectFault', ...fault }, 'instructor');
+    session.advanceTo(ms(world.now + (pick([1000, 5000, 12_000, 40_000, 240_000]) ?? 0)));
+  }
+  return session;
+}
+
+describe('the cluster view agrees with the machines and reveals nothing that is hidden', () => {
+  it.each(listBuiltInLevelIds())('in the solution for level %s', (id) => {
+    const level = getBuiltInLevel(id);
+    const run = createSession({ level, seed: 3 });
+    runScript(run, instantiateLevel(level, run.seed).reference, level.setup.deadlineMs + 1);
+    checkRun(run);
+  });
+
+  it.each(designIds)('in random runs of the %s design', (design) => {
+    for (const seed of RANDOM_SEEDS) checkRun(playRandomly(design, seed * 100 + designIds.indexOf(design)));
+  });
+});

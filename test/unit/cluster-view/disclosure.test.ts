@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
+import { buildRackViewModel } from '#rack/model';
+import { createSession } from '#session';
+import { getRackAnnotations } from '../../../src/app/cluster-view/rack-annotations.ts';
+import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+
+const hidesInternals = (isExam: boolean) =>
+  listBuiltInLevelIds()
+    .filter((id) => !getLevelDisclosure(getBuiltInLevel(id), isExam).internals)
+    .map((id) => Number.parseInt(id, 10));
+
+describe('disclosure', () => {
+  it('hides the internals in troubleshooting and on-call levels', () => {
+    expect(hidesInternals(false)).toEqual([5, 6, 26, 27, 28, 29, 30, 31, 32, 33, 34, 35, 36, 37, 38, 40, 41]);
+  });
+
+  it('hides the internals of every level in an exam', () => {
+    expect(hidesInternals(true)).toHaveLength(listBuiltInLevelIds().length);
+  });
+
+  it('hides the internals of a level that an earlier release stored in a save', () => {
+    const { showsInternals: _, ...stored } = getBuiltInLevel('28-the-red-light');
+    expect(getLevelDisclosure({ ...stored, monitoring: 'full' }, false).internals).toBe(false);
+  });
+
+  it('shows no states that the level has no console for', () => {
+    expect(Object.values(getLevelDisclosure({ tools: ['event-viewer'] }, false))).not.toContain(true);
+  });
+});
+
+describe('the rack', () => {
+  const level = getBuiltInLevel('28-the-red-light');
+  const session = createSession({ level, seed: 1 });
+  const servers = (disclosure = fullDisclosure) => {
+    const { world } = session.frame();
+    const { devices } = buildRackViewModel(
+      world,
+      getRackAnnotations(world, getClusterSnapshot(world, disclosure).model),
+    );
+    return devices
+      .filter(({ name }) => name.startsWith('NODE'))
+      .map(({ name, status, groups }) => `${name} ${status} ${groups[0]?.name ?? ''}`.trim());
+  };
+
+  it('shows a running server whose Cluster service has stopped as down', () => {
+    expect(servers(getLevelDisclosure(level, false))).toEqual(['NODE1 up EVS1', 'NODE2 down']);
+  });
+
+  it('shows only that the servers are on if the cluster is not monitored', () => {
+    expect(servers(getLevelDisclosure({ ...level, monitoring: 'none' }, false))).toEqual([
+      'NODE1 on',
+      'NODE2 on',
+    ]);
+  });
+});
