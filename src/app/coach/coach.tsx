@@ -34,7 +34,8 @@ export function Coach(props: {
   const [isShowing, setShowing] = useState(false);
   const jump = useCallback(() => {
     const target = nextGuidance(game, room.current);
-    if (target.element !== null) return focusOn(target.element);
+    const control = document.querySelector<HTMLElement>('.coach-continue') ?? target.element;
+    if (control !== null) return focusOn(control);
     if (target.boxes.length === 0) return;
     // The wiring list makes every port and button accessible by keyboard.
     onView('wiring');
@@ -49,7 +50,6 @@ export function Coach(props: {
   usePreserveFocus();
   useInitialAnnouncement(guidance);
   const show = () => {
-    if (guidance.isContinuation === true) return guidance.perform?.();
     setShowing(true);
     setTimeout(() => {
       setShowing(false);
@@ -67,11 +67,7 @@ export function Coach(props: {
         <span key={index} className="coach-mark" style={boxStyle(box)} aria-hidden="true" />
       ))}
       <Bubble guidance={guidance}>
-        {guidance.perform !== undefined && (
-          <button type="button" className="app-button" data-size="small" disabled={isShowing} onClick={show}>
-            {t(guidance.isContinuation === true ? 'continue' : 'show')}
-          </button>
-        )}
+        <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
         {guidance.boxes.length > 0 && (
           <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={jump}>
             {t('jump')} <kbd>{JUMP_KEY}</kbd>
@@ -91,6 +87,22 @@ export function Coach(props: {
       </Bubble>
     </div>,
     host,
+  );
+}
+
+/** Performs the instruction for the trainee, or resumes the simulation after an explanation. */
+function PerformButton(props: { readonly guidance: Guidance; readonly isShowing: boolean; readonly onShow: () => void }) {
+  const { t } = useTranslation('coach');
+  const { perform, isContinuation } = props.guidance;
+  if (perform === undefined) return null;
+  return isContinuation === true ? (
+    <button type="button" className="app-button coach-continue" data-size="small" data-kind="primary" onClick={perform}>
+      {t('continue')}
+    </button>
+  ) : (
+    <button type="button" className="app-button" data-size="small" disabled={props.isShowing} onClick={props.onShow}>
+      {t('show')}
+    </button>
   );
 }
 

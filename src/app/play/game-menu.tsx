@@ -1,6 +1,7 @@
 import { type RefObject, use, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
+import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { downloadJson } from '../shell/download.ts';
 import { useCoachToggle } from './coach-switch.tsx';
@@ -20,6 +21,8 @@ const link = (text: string, href: string) => (
     </a>
   </li>
 );
+
+const COURSE = { screen: 'course', unknown: null } as const;
 
 /** The in-game menu, with navigation links and actions such as export and restart. */
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
@@ -86,7 +89,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
             button(t(isSandbox ? 'room:play.restartConfirm' : 'room:play.menuRestart'), onRestart)}
           {openHandbook && button(t('course.handbook'), () => openHandbook(null))}
           {link(t('room:play.menuSettings'), hrefOf({ screen: 'settings' }))}
-          {link(t('room:play.menuCourse'), hrefOf({ screen: 'course', unknown: null }))}
+          {canOpenRoute(COURSE) && link(t('room:play.menuCourse'), hrefOf(COURSE))}
         </ul>
       )}
     </div>

@@ -18,8 +18,6 @@ export function KvmPanel(props: {
   readonly session: Session;
   readonly world: World;
   readonly node: string | null;
-  /** Whether the room is wide enough to show the cluster view beside the screen. */
-  readonly canDock: boolean;
   readonly onNode: (node: string) => void;
   readonly onClose: () => void;
 }) {
@@ -59,7 +57,7 @@ export function KvmPanel(props: {
           ))}
         </ul>
         <div className="app-row">
-          {props.canDock && <DockButton />}
+          <DockButton />
           <button
             type="button"
             className="app-button kvm-size"
@@ -91,7 +89,7 @@ function DockButton() {
   return (
     <button
       type="button"
-      className="app-button"
+      className="app-button kvm-dock"
       data-size="small"
       aria-pressed={consoleDocked}
       onClick={() => change({ consoleDocked: !consoleDocked })}

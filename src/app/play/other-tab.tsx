@@ -1,9 +1,9 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { forceAcquireRunLock, waitForRunLock } from '../game/run-lock.ts';
-import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
+import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { readCurrentRun } from '../store/runs.ts';
 
@@ -46,9 +46,7 @@ export function OpenInOtherTabNotice({
           >
             {t('otherTab.take')}
           </button>
-          <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
-            {t('problem.toCourse')}
-          </a>
+          <CourseMapLink />
         </>
       }
     >

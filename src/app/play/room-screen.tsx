@@ -3,13 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { type NodeId, type PortId, simVersion } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
 import type { Session } from '#session';
-import { SoundCaptions } from '#ui';
+import { useNarrowScreen } from '#ui';
 import type { Game } from '../game/game.ts';
-import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { getSelectionStore } from '../game/selection.ts';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { currentNoticeStore } from '../rack-room/notices.ts';
-import { type RoomHandle, RoomPane } from '../rack-room/room-pane.tsx';
+import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
@@ -35,12 +34,11 @@ import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
+import { RoomStage } from './room-stage.tsx';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TopBar } from './top-bar.tsx';
 import { useWorld } from './use-frame.ts';
-import { useRoomLayout } from './use-room-layout.ts';
 import { useSlowdownNotice } from './use-run-notices.ts';
-import { useSoundWithCaptions } from './use-sound.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './play.css';
 import './notices.css';
@@ -67,7 +65,6 @@ export function GameLayout(props: GameLayoutProps) {
 }
 
 function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayoutProps) {
-  const { t } = useTranslation('room');
   const { session } = game;
   const [view, setView] = useState<PlayScreenPaneId>('room');
   // Store the ID because Windows Setup can rename the server while its screen is open.
@@ -77,11 +74,8 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
   const [hasRoom, setHasRoom] = useState(true);
   // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
-  const captions = useSoundWithCaptions(game);
-  const { main, canDock, isDocked, layout, setLayout } = useRoomLayout(view);
   useSlowdownNotice(game);
   usePauseOnUnmount(game);
-  const title = useCompiledLevelTitle(session.level);
   const openScreen = (name: string) => {
     setNode(findNodeByName(session.frame().world, name)?.id ?? null);
     setView('kvm');
@@ -107,50 +101,33 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
       />
       {view === 'room' && hasRoom && <CoachOffer game={game} />}
       {goal ?? (isRoomUp ? <CurrentObjectiveBar game={game} /> : <div className="goal" />)}
-      <main
-        ref={main}
-        className="play-room"
-        data-docked={isDocked}
-        id="main"
-        tabIndex={-1}
-        aria-label={t('play.room')}
+      <RoomStage
+        game={game}
+        hasOpenScreen={view === 'kvm'}
+        onOpenScreen={openScreen}
+        onParts={() => setDialog('parts')}
+        onReady={(handle) => {
+          room.current = handle;
+          setRoomUp(true);
+          if (handle !== null) setHasRoom(true);
+        }}
+        onUnavailable={() => {
+          setHasRoom(false);
+          setRoomUp(true);
+          setView('wiring');
+        }}
       >
-        <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
-        <ErrorBoundary name={t('play.room')}>
-          <RoomPane
-            session={session}
-            disclosure={game.disclosure}
-            layout={layout}
-            onLayout={setLayout}
-            onOpenScreen={openScreen}
-            onParts={() => setDialog('parts')}
-            onReady={(handle) => {
-              room.current = handle;
-              setRoomUp(true);
-              if (handle !== null) setHasRoom(true);
-            }}
-            onUnavailable={() => {
-              setHasRoom(false);
-              setRoomUp(true);
-              setView('wiring');
-            }}
-          />
-        </ErrorBoundary>
         <Notices game={game} />
         <Overlays
           game={game}
           view={view}
           node={node}
-          canDock={canDock}
           onScreen={openScreen}
           onShowPort={hasRoom ? showPort : undefined}
           onParts={() => setDialog('parts')}
           onClose={() => setView('room')}
         />
-        <div className="play-captions">
-          <SoundCaptions captions={captions} />
-        </div>
-      </main>
+      </RoomStage>
       {isRoomUp && (
         <Sidebar
           game={game}
@@ -210,12 +187,16 @@ function Parts({ session, onClose }: { readonly session: Session; readonly onClo
   return <PartsShelfDialog session={session} world={useWorld(session)} onClose={onClose} />;
 }
 
-/** Renders the wiring list, server screen and milestone card over the rack room. */
+function GameInspector({ game, onScreen }: { readonly game: Game; readonly onScreen: (node: string) => void }) {
+  const onHandbook = use(OpenHandbookContext);
+  return <InspectorPanel session={game.session} disclosure={game.disclosure} onOpenScreen={onScreen} onHandbook={onHandbook} />;
+}
+
+/** Renders the wiring list, server screen, milestone card and, on a phone, the inspector over the room. */
 function Overlays(props: {
   readonly game: Game;
   readonly view: PlayScreenPaneId;
   readonly node: NodeId | null;
-  readonly canDock: boolean;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
   readonly onParts: () => void;
@@ -223,8 +204,14 @@ function Overlays(props: {
 }) {
   const { session } = props.game;
   const world = useWorld(session);
+  const isNarrow = useNarrowScreen();
   return (
     <>
+      {isNarrow && props.view === 'room' && (
+        <div className="inspector-sheet">
+          <GameInspector game={props.game} onScreen={props.onScreen} />
+        </div>
+      )}
       {props.view === 'wiring' && (
         <WiringPanel
           session={session}
@@ -241,7 +228,6 @@ function Overlays(props: {
         node={
           props.view === 'kvm' && props.node !== null ? (world.entities.node[props.node]?.name ?? null) : null
         }
-        canDock={props.canDock}
         onNode={props.onScreen}
         onClose={props.onClose}
       />
@@ -260,7 +246,7 @@ function Sidebar(props: {
   const { t } = useTranslation('room');
   const { game } = props;
   const world = useWorld(game.session);
-  const onHandbook = use(OpenHandbookContext);
+  const isNarrow = useNarrowScreen();
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   return (
     <aside className="side" aria-label={t('play.viewPager')}>
@@ -271,12 +257,7 @@ function Sidebar(props: {
         <RunningJobsPanel game={game} world={world} />
         <div className="side-rest">
           {props.aside}
-          <InspectorPanel
-            session={game.session}
-            disclosure={game.disclosure}
-            onOpenScreen={props.onScreen}
-            onHandbook={onHandbook}
-          />
+          {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {!game.isTrial && <ObjectivesPanel game={game} />}
           <ClientAccessPanel world={world} />
           <ServerScreenButtons

@@ -53,6 +53,7 @@ export type {
   RackViewModel,
   SelectedCableKind,
   SingleRackView,
+  WallTone,
 } from './view-model.ts';
 export {
   canvasToRoom,
@@ -75,6 +76,5 @@ export {
   type WallPhrase,
   type WallRect,
   type WallText,
-  type WallTone,
   type WallWire,
 } from './wall-drawing.ts';

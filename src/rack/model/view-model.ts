@@ -1,5 +1,4 @@
 import type { CableId, CableKind, DeviceId, DeviceKind, PortId, PortKind } from '#domain';
-import type { WallTone } from './wall-drawing.ts';
 
 /** The visible side of the racks. Ports are at the rear, and power buttons and disks are at the front. */
 export type RackSide = 'front' | 'rear';
@@ -48,6 +47,9 @@ export interface DiskView {
   readonly letter: string;
   readonly led: LedState;
 }
+
+/** A status. Each has its own icon as well as its own color. */
+export type WallTone = 'good' | 'warning' | 'alarm' | 'idle';
 
 /** The cluster's report on a server. */
 export interface ClusterAnnotation {

@@ -1,7 +1,5 @@
 import type { Point } from './cable-routes.ts';
-
-/** A status. Each has its own icon as well as its own color. */
-export type WallTone = 'good' | 'warning' | 'alarm' | 'idle';
+import type { WallTone } from './view-model.ts';
 
 export type WallColor = WallTone | 'plain' | 'dim' | 'client' | 'heartbeat' | 'storage';
 

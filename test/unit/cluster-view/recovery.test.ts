@@ -132,7 +132,7 @@ describe('a cluster that is stuck', () => {
   ])('reports the reason %s', (code, commands) => {
     const session = createDesignSession('active-passive');
     for (const command of commands) {
-      expect(session.submit(command, 'instructor')).toMatchObject({ ok: true });
+      expect(session.submit(command, 'script')).toMatchObject({ ok: true });
       session.advanceTo(ms(session.frame().world.now + 120_000));
     }
     expect(view(session.frame().world).activity).toMatchObject({ code, isStuck: true });
