@@ -90,3 +90,4 @@ export {
   type WindowManagerState,
   windowReducer,
 } from './window/window-reducer.ts';
+export { useNarrowScreen } from './use-narrow-screen.ts';

@@ -91,16 +91,32 @@ export function Coach(props: {
 }
 
 /** Performs the instruction for the trainee, or resumes the simulation after an explanation. */
-function PerformButton(props: { readonly guidance: Guidance; readonly isShowing: boolean; readonly onShow: () => void }) {
+function PerformButton(props: {
+  readonly guidance: Guidance;
+  readonly isShowing: boolean;
+  readonly onShow: () => void;
+}) {
   const { t } = useTranslation('coach');
   const { perform, isContinuation } = props.guidance;
   if (perform === undefined) return null;
   return isContinuation === true ? (
-    <button type="button" className="app-button coach-continue" data-size="small" data-kind="primary" onClick={perform}>
+    <button
+      type="button"
+      className="app-button coach-continue"
+      data-size="small"
+      data-kind="primary"
+      onClick={perform}
+    >
       {t('continue')}
     </button>
   ) : (
-    <button type="button" className="app-button" data-size="small" disabled={props.isShowing} onClick={props.onShow}>
+    <button
+      type="button"
+      className="app-button"
+      data-size="small"
+      disabled={props.isShowing}
+      onClick={props.onShow}
+    >
       {t('show')}
     </button>
   );

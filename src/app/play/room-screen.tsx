@@ -187,9 +187,22 @@ function Parts({ session, onClose }: { readonly session: Session; readonly onClo
   return <PartsShelfDialog session={session} world={useWorld(session)} onClose={onClose} />;
 }
 
-function GameInspector({ game, onScreen }: { readonly game: Game; readonly onScreen: (node: string) => void }) {
+function GameInspector({
+  game,
+  onScreen,
+}: {
+  readonly game: Game;
+  readonly onScreen: (node: string) => void;
+}) {
   const onHandbook = use(OpenHandbookContext);
-  return <InspectorPanel session={game.session} disclosure={game.disclosure} onOpenScreen={onScreen} onHandbook={onHandbook} />;
+  return (
+    <InspectorPanel
+      session={game.session}
+      disclosure={game.disclosure}
+      onOpenScreen={onScreen}
+      onHandbook={onHandbook}
+    />
+  );
 }
 
 /** Renders the wiring list, server screen, milestone card and, on a phone, the inspector over the room. */

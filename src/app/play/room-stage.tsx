@@ -12,7 +12,8 @@ import { useSoundWithCaptions } from './use-sound.ts';
 /** The narrowest room, in CSS pixels, that fits a server screen beside the cluster view. */
 const DOCK_MIN_WIDTH = 1000;
 
-interface RoomStageProps extends Pick<ComponentProps<typeof RoomPane>, 'onOpenScreen' | 'onReady' | 'onUnavailable'> {
+interface RoomStageProps
+  extends Pick<ComponentProps<typeof RoomPane>, 'onOpenScreen' | 'onReady' | 'onUnavailable'> {
   readonly game: Game;
   readonly hasOpenScreen: boolean;
   readonly onParts: () => void;
@@ -30,7 +31,15 @@ export function RoomStage({ game, hasOpenScreen, children, ...callbacks }: RoomS
   const canDock = useElementSize(main).width >= DOCK_MIN_WIDTH;
   const isDocked = canDock && consoleDocked && hasOpenScreen;
   return (
-    <main ref={main} className="play-room" data-can-dock={canDock} data-docked={isDocked} id="main" tabIndex={-1} aria-label={t('play.room')}>
+    <main
+      ref={main}
+      className="play-room"
+      data-can-dock={canDock}
+      data-docked={isDocked}
+      id="main"
+      tabIndex={-1}
+      aria-label={t('play.room')}
+    >
       <h1 className="u-hidden">{t('play.heading', { level: title })}</h1>
       <ErrorBoundary name={t('play.room')}>
         <RoomPane

@@ -100,7 +100,7 @@ describe('the phases of a recovery', () => {
 });
 
 describe('a cluster that is stuck', () => {
-  const store = 'Exchange Information Store Instance (EVS1)';
+  const store = 'Exchange Information Store Instance - (EVS1)';
   const crash: Command = {
     type: 'injectFault',
     fault: 'crash',
