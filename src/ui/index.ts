@@ -66,6 +66,7 @@ export {
   isMotionReduced,
   type ThemeChoice,
 } from './theme/apply-theme.ts';
+export { useNarrowScreen } from './use-narrow-screen.ts';
 export { useTranslator } from './use-text.ts';
 export {
   COMPACT_WIDTH_PX,
@@ -90,4 +91,3 @@ export {
   type WindowManagerState,
   windowReducer,
 } from './window/window-reducer.ts';
-export { useNarrowScreen } from './use-narrow-screen.ts';

@@ -5,6 +5,7 @@ import type { World } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
+import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { loadConsoles } from '../play/load-consoles.ts';
 import { RoomPane } from '../rack-room/room-pane.tsx';
@@ -44,19 +45,25 @@ export function WorldSnapshotView(props: {
           <h2 className="moment-caption">{t('moment.room', { time })}</h2>
           <TransitionStepper session={session} at={props.at} onSeek={props.onSeek} />
         </div>
-        <div className="moment-stage">
-          <ErrorBoundary name={t('moment.title')}>
-            <RoomPane
-              session={snapshot.session}
-              disclosure={disclosure}
-              layout={layout}
-              onLayout={setLayout}
-              onOpenScreen={() => {}}
-              onReady={() => {}}
-              onUnavailable={() => {}}
-              isReadOnly
-            />
-          </ErrorBoundary>
+        <div className="moment-body">
+          <div className="moment-stage">
+            <ErrorBoundary name={t('moment.title')}>
+              <RoomPane
+                session={snapshot.session}
+                disclosure={disclosure}
+                layout={layout}
+                narrowLayout="cluster"
+                onLayout={setLayout}
+                onOpenScreen={() => {}}
+                onReady={() => {}}
+                onUnavailable={() => {}}
+                isReadOnly
+              />
+            </ErrorBoundary>
+          </div>
+          <div className="moment-inspector">
+            <InspectorPanel session={snapshot.session} disclosure={disclosure} />
+          </div>
         </div>
       </section>
       <ClusterSnapshotView world={world} title={t('moment.cluster', { time })} />

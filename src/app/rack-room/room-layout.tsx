@@ -18,8 +18,7 @@ export function RoomLayoutSwitch(props: {
       <SegmentedControl
         label={t('layout.label')}
         value={props.layout}
-        // In a narrow room, `both` shows only the racks, and it remains the choice for a wider window.
-        onChange={(layout) => onLayout(layout === 'rack' && !isWide ? 'both' : layout)}
+        onChange={onLayout}
         segments={roomLayoutChoices
           .filter((id) => isWide || id !== 'both')
           .map((id) => ({ id, label: t(`layout.${id}`) }))}

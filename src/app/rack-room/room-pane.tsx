@@ -31,6 +31,8 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly session: Session;
   readonly disclosure: Disclosure;
   readonly layout: RoomLayoutChoice;
+  /** The part to show if `both` does not fit. Defaults to the racks. */
+  readonly narrowLayout?: 'cluster';
   readonly onLayout: (layout: RoomLayoutChoice) => void;
   /** Called with the handle when the scene is ready, and with null when it is destroyed. */
   readonly onReady: (handle: RoomHandle | null) => void;
@@ -54,7 +56,11 @@ export function RoomPane(props: RoomPaneProps) {
   const room = useRef<HTMLDivElement>(null);
   const { width } = useElementSize(room);
   const isWide = width >= SIDE_BY_SIDE_MIN_WIDTH;
-  const layout = props.layout === 'both' && !isWide ? 'rack' : props.layout;
+  const fallback = props.narrowLayout ?? 'rack';
+  const layout = props.layout === 'both' && !isWide ? fallback : props.layout;
+  // Choosing the part that replaces `both` in a narrow room keeps `both` as the choice for a wider one.
+  const chooseLayout = (next: RoomLayoutChoice) =>
+    props.onLayout(!isWide && next === fallback ? 'both' : next);
   useEffect(() => scene?.setView(side), [scene, side]);
   useEffect(() => scene?.setCable(cable), [scene, cable]);
   useRoomHandle(scene, setSide, props);
@@ -62,7 +68,7 @@ export function RoomPane(props: RoomPaneProps) {
   const hasCanvas = trouble === null || trouble === 'lostContext';
   return (
     <div className="room" data-layout={layout} ref={room}>
-      <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={props.onLayout} />
+      <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />
       <div className="room-racks">
         {trouble !== null && <RoomUnavailable error={trouble} />}
         {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}

@@ -252,6 +252,7 @@ class PhaserRackScene implements RackScene {
     if (this.#frameRequest !== null) cancelAnimationFrame(this.#frameRequest);
     for (const stop of this.#cleanups) stop();
     this.#room.destroy();
+    this.wallSprites.destroy();
     this.#game.destroy(true, false);
     // Phaser defers destruction until the next step, and its loop is stopped.
     this.#game.step(performance.now(), 0);

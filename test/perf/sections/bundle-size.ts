@@ -7,7 +7,7 @@ import type { BenchSection, Measurement } from '../measure.ts';
 import { type Site, serveApp } from '../sites.ts';
 
 const COURSE_LIMIT_KB = 150;
-const ROOM_LIMIT_KB = 650;
+const ROOM_LIMIT_KB = 520;
 
 /** Measures the gzipped size of the scripts that the browser actually requests, so no chunk can be missed. */
 export const bundleSizeBenchmark: BenchSection = {
@@ -37,7 +37,7 @@ export async function measureBundleSize(browser: Browser, site: Build): Promise<
   await page.waitForLoadState('networkidle');
   const course = measureGzipSize(scripts, site);
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
-  await page.locator('canvas').first().waitFor();
+  await page.locator('.cluster-display canvas').waitFor();
   await page.waitForLoadState('networkidle');
   const room = measureGzipSize(scripts, site);
   await page.context().close();

@@ -93,14 +93,16 @@ async function findPersistentProblems(
 }
 
 /**
- * Changes the language without a reload, as another tab would. The "Names and addresses" panel keeps its open
- * state.
+ * Changes the language without a reload, as another tab would. The "Names and addresses" panel and the
+ * cluster view stay open.
  */
 export async function switchPageLanguage(page: Page, language: LanguageId): Promise<void> {
   const settings = JSON.stringify({ version: 1, language });
   await page.evaluate(`(async () => {
     const planOpen = document.querySelector('.side-plan[data-open=true]') !== null;
-    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, planOpen });
+    const consoleDocked = document.querySelector('.kvm-dock[aria-pressed=true]') !== null;
+    const roomLayout = !consoleDocked && document.querySelector('.room[data-layout=cluster]') ? 'cluster' : 'both';
+    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, planOpen, consoleDocked, roomLayout });
     while (document.documentElement.lang !== '${getLanguageById(language).tag}') await new Promise((done) => setTimeout(done, 5));
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   })()`);

@@ -31,6 +31,7 @@ export class WallSprites {
   readonly #bobs: GameObjects.Bob[] = [];
   #slides: readonly ActiveSlide[] = [];
   #textureCount = 0;
+  #isDestroyed = false;
 
   constructor(scene: Scene, pixelRatio: number, requestFrame: () => void) {
     this.#scene = scene;
@@ -44,6 +45,7 @@ export class WallSprites {
   }
 
   showPulses(points: readonly Point[]): void {
+    if (this.#isDestroyed) return;
     if (points.length === 0 && !this.#bobs.some(({ visible }) => visible)) return;
     const size = PULSE_SIZE * this.#pixelRatio;
     this.#pulses ??= this.#scene.add.blitter(
@@ -62,6 +64,7 @@ export class WallSprites {
   }
 
   slide(slide: Slide): void {
+    if (this.#isDestroyed) return slide.onArrived();
     const ratio = this.#pixelRatio;
     this.#textureCount += 1;
     const key = `slide${this.#textureCount}`;
@@ -78,6 +81,12 @@ export class WallSprites {
     const image = this.#scene.add.image(0, 0, key).setOrigin(0, 0).setDepth(30);
     this.#slides = [...this.#slides, { ...slide, image, texture, startedAt: performance.now() }];
     this.#requestFrame();
+  }
+
+  /** Call this before Phaser is destroyed. A display that outlives the scene then stays still. */
+  destroy(): void {
+    this.frame(Number.POSITIVE_INFINITY);
+    this.#isDestroyed = true;
   }
 
   /** Ends all slides immediately. */

@@ -1,0 +1,156 @@
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { ms } from '#kernel';
+import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { axeViolations } from '../support/axe.ts';
+import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { clusterStories, playStory, type StoryName } from '../support/cluster-stories.ts';
+import { layoutProblems } from '../support/layout.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+
+const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+const view = (page: Page) => page.getByRole('region', { name: 'Cluster view' });
+const object = (page: Page, name: string | RegExp) => view(page).getByRole('button', { name });
+const readObjects = (page: Page) =>
+  page
+    .locator('.cluster-hotspots button')
+    .evaluateAll((buttons) => buttons.map(({ ariaLabel }) => ariaLabel).join('\n'));
+
+function sceneOf(name: StoryName, scene: number): Session {
+  const story = playStory(name);
+  for (let skipped = 0; skipped < scene; skipped += 1) story.next();
+  return story.next().value as Session;
+}
+
+async function openRun(session: Session): Promise<Page> {
+  const page = await open();
+  await importRun(page, session);
+  await view(page).waitFor();
+  return page;
+}
+
+it.each(Object.keys(clusterStories) as StoryName[])(
+  'shows the story %s at every size and in both languages',
+  async (name) => {
+    const page = await openRun(sceneOf(name, 1));
+    await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    const problems = [...(await findScreenProblems(page, `cluster view, ${name}`, '.room'))];
+    await switchPageLanguage(page, 'de');
+    for (const size of Object.values(VIEWPORTS)) {
+      await page.setViewportSize(size);
+      await page.locator('.cluster-hotspots').waitFor();
+      await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
+      problems.push(...(await layoutProblems(page)));
+    }
+    expect([...problems, ...pageProblems(page)]).toEqual([]);
+    await page.context().close();
+  },
+);
+
+it('gives a keyboard user the same information, and follows a failover step by step', async () => {
+  const page = await openRun(sceneOf('power-loss', 1));
+  await view(page).getByRole('status').getByText('No heartbeats are arriving from NODE1').waitFor();
+  await page.getByRole('radio', { name: 'Side by side' }).focus();
+  while (!(await page.evaluate(() => document.activeElement?.matches('[data-selection]'))))
+    await page.keyboard.press('Tab');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('ArrowRight');
+  await page.keyboard.press('Enter');
+  await view(page)
+    .getByRole('button', { name: /^Node NODE1: Up\. No power\. No heartbeat/, pressed: true })
+    .waitFor();
+  await page.getByRole('complementary').getByRole('heading', { name: /NODE1/ }).waitFor();
+  await page.keyboard.press('Escape');
+  const step = page.getByRole('button', { name: /^Step/ });
+  await step.click();
+  await object(page, /NODE2 challenges NODE1/).waitFor();
+  while (!(await readObjects(page)).includes('Group EVS1 on NODE2')) await step.click();
+  expect(await readObjects(page)).toMatch(
+    /Resource EVS1 Network Name: Online Pending\. Waiting for other resources\. Depends on EVS1 IP Address/,
+  );
+  await object(page, /^Quorum arbitration/).click();
+  await view(page).getByRole('status').getByText('waits 7 seconds').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('paints the same picture after an animated failover as after a reload with reduced motion', async () => {
+  const readPixels = (page: Page) =>
+    page.locator('.cluster-display canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const page = await newPage(await workerBrowser());
+  await page.goto(inject('baseUrl'));
+  await importRun(page, sceneOf('power-loss', 2));
+  await view(page).waitFor();
+  while (!(await readObjects(page)).includes('Group EVS1 on NODE2'))
+    await page.getByRole('button', { name: /^Step/ }).click();
+  const objects = await readObjects(page);
+  // Wait for the slide to end and the run to be saved.
+  await page.waitForTimeout(2500);
+  const animated = await readPixels(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.reload();
+  await expect.poll(() => readObjects(page), { timeout: 20_000 }).toBe(objects);
+  await expect.poll(async () => (await readPixels(page)) === animated).toBe(true);
+  await page.context().close();
+});
+
+it('shows a group move beside the console that started it, and remembers the layout', async () => {
+  const page = await openRun(sceneOf('power-loss', 0));
+  const desktop = new DesktopDriver(page);
+  await desktop.openScreen('NODE1');
+  await page.getByRole('button', { name: 'Show cluster view' }).click();
+  await desktop.start('Administrative Tools', 'Cluster Administrator');
+  await desktop.press('OK');
+  await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Move Group/ }).click();
+  await view(page).getByRole('heading', { name: 'Move of EVS1' }).waitFor();
+  const [screen, display] = [await page.locator('.kvm-panel').boundingBox(), await view(page).boundingBox()];
+  expect((screen?.x ?? 0) + (screen?.width ?? Number.NaN)).toBeLessThanOrEqual((display?.x ?? 0) + 1);
+  expect(await findScreenProblems(page, 'console beside the cluster view', '.room')).toEqual([]);
+  await page.getByRole('button', { name: 'Back to rack room' }).click();
+  await page.getByRole('radio', { name: 'Rack', exact: true }).click();
+  await page.reload();
+  await page.getByRole('radio', { name: 'Rack', exact: true, checked: true }).waitFor();
+  await page.context().close();
+});
+
+it('hides the cause during a troubleshooting level, and steps back through it in the debrief', async () => {
+  const level = getBuiltInLevel('28-the-red-light');
+  const run = createSession({ level, seed: 1 });
+  run.advanceTo(ms(1000));
+  const page = await openRun(run);
+  await object(page, /^Node NODE2: Down\.$/).waitFor();
+  expect(await view(page).ariaSnapshot()).not.toMatch(/Resource|Service|heartbeat|Quorum/);
+  runScript(run, instantiateLevel(level, 1).reference, level.setup.deadlineMs + 1);
+  await page.context().close();
+
+  const debrief = await openRun(run);
+  await debrief.getByRole('slider', { name: 'Timeline' }).press('End');
+  await object(debrief, /^Resource .*Information Store.*: Online\./).waitFor();
+  while (!(await readObjects(debrief)).match(/Information Store.*: Online Pending/))
+    await debrief.getByRole('button', { name: 'Step back' }).click();
+  await object(debrief, /^Resource .*Information Store/).click();
+  await debrief.locator('.moment-inspector').getByText('Last transition').waitFor();
+  expect(await findScreenProblems(debrief, 'debrief, cluster view and inspector', '.moment')).toEqual([]);
+  await debrief.context().close();
+});
+
+it('pauses at each step of the first failover and explains it', async () => {
+  const level = getBuiltInLevel('00-first-five-minutes');
+  const run = createSession({ level, seed: 1 });
+  runScript(run, level.reference, level.setup.deadlineMs);
+  const failedAt = run.frame().world.events.findLast(({ type }) => type === 'fault.struck')?.at ?? Number.NaN;
+  const page = await openRun(run.fork(ms(failedAt - 500)));
+  const coach = page.getByRole('region', { name: 'Coach' });
+  await page.getByRole('radio', { name: 'Real time' }).click();
+  for (const explanation of [/heartbeat every 1\.2 seconds/, /breaks its reservation/, /starts only after/]) {
+    await coach.getByText(explanation).waitFor();
+    await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
+    await coach.getByRole('button', { name: 'Continue' }).click();
+  }
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
