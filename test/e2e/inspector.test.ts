@@ -1,0 +1,90 @@
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { chartStatePath, rows } from '#domain';
+import { ms } from '#kernel';
+import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const inspectorOf = (page: Page) => page.getByRole('region', { name: 'Inspector' });
+const objectIn = (page: Page, key: string) => page.locator(`[data-selection^="${key}"]`).first();
+
+async function openRun(session: Session): Promise<Page> {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
+  return page;
+}
+
+/** Plays the first level until the System Attendant has been starting on NODE2 for two seconds. */
+function failoverSession() {
+  const level = getBuiltInLevel('00-first-five-minutes');
+  const run = createSession({ level, seed: 1 });
+  runScript(run, instantiateLevel(level, 1).reference, level.setup.deadlineMs + 1);
+  const session = run.fork(run.log().at(-1)?.at ?? ms(0));
+  const id = rows(session.frame().world, 'resource').find(({ name }) => name.endsWith('Attendant'))?.id;
+  while (chartStatePath(session.frame().world, `resource:${id}`) !== 'onlinePending.starting')
+    session.advanceTo(session.nextEventAt() ?? expect.unreachable());
+  session.advanceTo(ms(session.frame().world.now + 2000));
+  return { session, attendant: `resource:${id}` };
+}
+
+it('explains a starting resource, loads on first use and links to the console and the handbook', async () => {
+  const { session, attendant } = failoverSession();
+  const page = await openRun(session);
+  const inspector = inspectorOf(page);
+  await objectIn(page, attendant).waitFor();
+  const downloads = await page.evaluate(() =>
+    performance.getEntriesByType('resource').map(({ name }) => name),
+  );
+  expect(downloads.filter((url) => /\/(?:en-)?inspector-/.test(url))).toEqual([]);
+
+  await objectIn(page, attendant).press('Enter');
+  await inspector.getByRole('img', { name: 'Current state: Online Pending › Starting' }).waitFor();
+  expect(await inspector.innerText()).toMatch(
+    /Pending timeout\s+2 s of 180 s.*Trigger\s+Dependencies online\s+Root cause\s+Fault: Power loss on NODE1/s,
+  );
+  expect(
+    await inspector.getByRole('list', { name: 'Transitions from the current state' }).textContent(),
+  ).toContain('to Failed: Pending timeout expired');
+  expect(await findScreenProblems(page, 'inspector')).toEqual([]);
+
+  await inspector.getByRole('button', { name: 'Enlarge statechart' }).press('Enter');
+  await page.getByRole('dialog').getByRole('img').getByText('[Restart allowed]').waitFor();
+  await page.keyboard.press('Escape');
+
+  await inspector.getByRole('button', { name: 'Open handbook page' }).press('Enter');
+  await page.getByRole('dialog').getByRole('heading', { name: 'Resource states' }).first().waitFor();
+  await page.keyboard.press('Escape');
+
+  await inspector.getByRole('button', { name: 'Open in Cluster Administrator' }).press('Enter');
+  await page.getByRole('row', { name: /EVS1 System Attendant/, selected: true }).waitFor();
+
+  await inspector.getByRole('button', { name: 'Close inspector' }).press('Enter');
+  await inspector.waitFor({ state: 'detached' });
+  expect(await page.evaluate(() => document.activeElement?.getAttribute('data-selection'))).toBe(attendant);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it("switches between a node's statecharts", async () => {
+  const page = await openRun(failoverSession().session);
+  await objectIn(page, 'node:').press('Enter');
+  const inspector = inspectorOf(page);
+  await inspector.getByRole('img', { name: 'Cluster service statechart' }).waitFor();
+  await inspector.getByRole('radio', { name: 'Cluster service' }).press('ArrowRight');
+  await inspector.getByRole('img', { name: 'Windows statechart. Current state: Off' }).waitFor();
+  expect(await findScreenProblems(page, 'inspector of a node', '.inspector')).toEqual([]);
+  await page.context().close();
+});
+
+it('shows no causes or nested states in a troubleshooting level', async () => {
+  const page = await openRun(createSession({ level: getBuiltInLevel('28-the-red-light'), seed: 1 }));
+  await objectIn(page, 'resource:').press('Enter');
+  const inspector = inspectorOf(page);
+  await inspector.getByText('available in the debrief').waitFor();
+  expect(await inspector.locator('[data-state]').count()).toBe(5);
+  expect(await inspector.textContent()).not.toMatch(/Trigger|Root cause|Transition|Enlarge|Restarts/);
+  await page.context().close();
+});
