@@ -4,7 +4,7 @@ import { chartStatePath, rows } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -42,8 +42,8 @@ it('explains a starting resource, loads on first use and links to the console an
 
   await objectIn(page, attendant).press('Enter');
   await inspector.getByRole('img', { name: 'Current state: Online Pending › Starting' }).waitFor();
-  expect(await inspector.innerText()).toMatch(
-    /Pending timeout\s+2 s of 180 s.*Trigger\s+Dependencies online\s+Root cause\s+Fault: Power loss on NODE1/s,
+  expect(await inspector.textContent()).toMatch(
+    /Pending timeout\s+2 s of 180 s.*Trigger\s+Dependencies online\s*Root cause\s+Fault: Power loss on NODE1/s,
   );
   expect(
     await inspector.getByRole('list', { name: 'Transitions from the current state' }).textContent(),
@@ -69,22 +69,39 @@ it('explains a starting resource, loads on first use and links to the console an
 });
 
 it("switches between a node's statecharts", async () => {
-  const page = await openRun(failoverSession().session);
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
   await objectIn(page, 'node:').press('Enter');
   const inspector = inspectorOf(page);
   await inspector.getByRole('img', { name: 'Cluster service statechart' }).waitFor();
   await inspector.getByRole('radio', { name: 'Cluster service' }).press('ArrowRight');
-  await inspector.getByRole('img', { name: 'Windows statechart. Current state: Off' }).waitFor();
+  await inspector.getByRole('img', { name: 'Windows statechart. Current state: Running' }).waitFor();
   expect(await findScreenProblems(page, 'inspector of a node', '.inspector')).toEqual([]);
+
+  await page.setViewportSize(VIEWPORTS.phone);
+  await page.getByRole('button', { name: 'Pager' }).click();
+  await inspector.getByRole('radio', { name: 'Cluster service' }).click();
+  expect(await findScreenProblems(page, 'inspector in the pager pane')).toEqual([]);
+  await inspector.getByRole('button', { name: 'Enlarge statechart' }).click();
+  expect(await findScreenProblems(page, 'enlarged statechart', 'dialog')).toEqual([]);
   await page.context().close();
 });
 
 it('shows no causes or nested states in a troubleshooting level', async () => {
-  const page = await openRun(createSession({ level: getBuiltInLevel('28-the-red-light'), seed: 1 }));
+  const page = await openRun(createSession({ level: getBuiltInLevel('06-somebody-elses-cluster'), seed: 1 }));
   await objectIn(page, 'resource:').press('Enter');
   const inspector = inspectorOf(page);
   await inspector.getByText('available in the debrief').waitFor();
   expect(await inspector.locator('[data-state]').count()).toBe(5);
   expect(await inspector.textContent()).not.toMatch(/Trigger|Root cause|Transition|Enlarge|Restarts/);
+  await page.context().close();
+});
+
+it('opens NLB Manager from the NLB cluster', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/nlb');
+  await objectIn(page, 'nlb:').press('Enter');
+  await inspectorOf(page).getByText('Converged').first().waitFor();
+  await inspectorOf(page).getByRole('button', { name: 'Open in NLB Manager' }).click();
+  await page.getByRole('dialog', { name: 'Network Load Balancing Manager' }).waitFor();
+  expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
