@@ -4,7 +4,9 @@ import { chartStatePath, rows } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { axeViolations } from '../support/axe.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { layoutProblems } from '../support/layout.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -48,7 +50,6 @@ it('explains a starting resource, loads on first use and links to the console an
   expect(
     await inspector.getByRole('list', { name: 'Transitions from the current state' }).textContent(),
   ).toContain('to Failed: Pending timeout expired');
-  expect(await findScreenProblems(page, 'inspector')).toEqual([]);
 
   await inspector.getByRole('button', { name: 'Enlarge statechart' }).press('Enter');
   await page.getByRole('dialog').getByRole('img').getByText('[Restart allowed]').waitFor();
@@ -58,17 +59,19 @@ it('explains a starting resource, loads on first use and links to the console an
   await page.getByRole('dialog').getByRole('heading', { name: 'Resource states' }).first().waitFor();
   await page.keyboard.press('Escape');
 
+  await inspector.getByRole('button', { name: 'Close inspector' }).press('Enter');
+  await inspector.waitFor({ state: 'detached' });
+  await objectIn(page, attendant).and(page.locator(':focus')).waitFor();
+
+  await page.keyboard.press('Enter');
   await inspector.getByRole('button', { name: 'Open in Cluster Administrator' }).press('Enter');
   await page.getByRole('row', { name: /EVS1 System Attendant/, selected: true }).waitFor();
 
-  await inspector.getByRole('button', { name: 'Close inspector' }).press('Enter');
-  await inspector.waitFor({ state: 'detached' });
-  expect(await page.evaluate(() => document.activeElement?.getAttribute('data-selection'))).toBe(attendant);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });
 
-it("switches between a node's statecharts", async () => {
+it("switches between a node's statecharts and fits every screen size", async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
   await objectIn(page, 'node:').press('Enter');
   const inspector = inspectorOf(page);
@@ -77,12 +80,12 @@ it("switches between a node's statecharts", async () => {
   await inspector.getByRole('img', { name: 'Windows statechart. Current state: Running' }).waitFor();
   expect(await findScreenProblems(page, 'inspector of a node', '.inspector')).toEqual([]);
 
-  await page.setViewportSize(VIEWPORTS.phone);
-  await page.getByRole('button', { name: 'Pager' }).click();
-  await inspector.getByRole('radio', { name: 'Cluster service' }).click();
-  expect(await findScreenProblems(page, 'inspector in the pager pane')).toEqual([]);
+  await objectIn(page, 'resource:').press('Enter');
+  await inspector.getByRole('img', { name: 'Resource statechart' }).waitFor();
+  expect(await findScreenProblems(page, 'inspector of a resource')).toEqual([]);
   await inspector.getByRole('button', { name: 'Enlarge statechart' }).click();
-  expect(await findScreenProblems(page, 'enlarged statechart', 'dialog')).toEqual([]);
+  await page.getByRole('dialog').waitFor();
+  expect([...(await layoutProblems(page)), ...(await axeViolations(page, 'dialog'))]).toEqual([]);
   await page.context().close();
 });
 

@@ -40,12 +40,8 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
     panel.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }, [session]);
   const close = () => {
-    // The focused button is about to be removed, so return focus to the selected object.
-    const selected = document.querySelector(
-      `[data-selection="${CSS.escape(`${selection.kind}:${selection.id}`)}"]`,
-    );
-    (selected instanceof HTMLElement ? selected : document.getElementById('main'))?.focus();
     getSelectionStore(session).set(null);
+    requestAnimationFrame(() => restoreFocus(selection));
   };
   return (
     <section ref={panel} className="inspector" aria-labelledby={titleId}>
@@ -85,6 +81,13 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
       )}
     </section>
   );
+}
+
+/** Moves focus to the object that was selected or, if it is no longer displayed, to the main content. */
+function restoreFocus({ kind, id }: Selection): void {
+  const object = document.querySelector<HTMLElement>(`[data-selection="${CSS.escape(`${kind}:${id}`)}"]`);
+  object?.focus();
+  if (document.activeElement !== object) document.getElementById('main')?.focus();
 }
 
 function Summary({
