@@ -1,6 +1,7 @@
 import { type BenchSection, formatResultsTable, meetsLimit } from './measure.ts';
 import { bundleSizeBenchmark } from './sections/bundle-size.ts';
 import { classroomBenchmark } from './sections/classroom.ts';
+import { clusterViewBenchmark } from './sections/cluster-view-frames.ts';
 import { largeClassBenchmark } from './sections/crowd.ts';
 import { idleEngineBenchmark } from './sections/engine-idle.ts';
 import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-load.ts';
@@ -22,6 +23,7 @@ const SECTIONS: readonly BenchSection[] = [
   verificationBenchmark,
   roomStartupBenchmark,
   roomRenderingBenchmark,
+  clusterViewBenchmark,
 ];
 
 /** Runs the named sections, or all of them if none are named. Returns exit code 1 if a limit is not met. */

@@ -57,8 +57,8 @@ function playRandomly(design: DesignId, seed: number): Session {
       pick(rows(world, 'node')),
     ];
     const choice = random(5);
-    if (choice === 0 && group !== undefined)
-      session.submit({ type: 'moveGroup', group: group.name, to: null });
+    if (choice === 0 && group !== undefined && node !== undefined)
+      session.submit({ type: 'moveGroup', group: group.name, to: node.name });
     else if (choice === 1 && node !== undefined)
       session.submit({ type: 'pressPowerButton', device: node.name });
     else if (fault !== undefined) session.submit({ type: 'injectFault', ...fault }, 'instructor');

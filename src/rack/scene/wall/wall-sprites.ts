@@ -64,7 +64,10 @@ export class WallSprites {
   }
 
   slide(slide: Slide): void {
-    if (this.#isDestroyed) return slide.onArrived();
+    if (this.#isDestroyed) {
+      slide.onArrived();
+      return;
+    }
     const ratio = this.#pixelRatio;
     this.#textureCount += 1;
     const key = `slide${this.#textureCount}`;

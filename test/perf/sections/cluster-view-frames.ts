@@ -1,0 +1,134 @@
+import type { Browser, Page } from 'playwright-core';
+import { ms } from '#kernel';
+import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { launchWithGpuCompositing, newPage } from '../../support/browser.ts';
+import { importRun } from '../../support/screens/game-page.ts';
+import { loopProbe } from '../bench-page.ts';
+import { type BenchSection, type Measurement, median } from '../measure.ts';
+import { serveApp, servePages } from '../sites.ts';
+
+const ROUNDS = 3;
+const THROTTLE = 4;
+/** The measured period starts shortly before the regroup and covers the move and the first resources. */
+const FAILOVER = { fromMs: 6000, lengthMs: 12_000 };
+const BASELINE_MS = 4000;
+const SETTLING_MS = 2500;
+const IDLE_MS = 6000;
+
+/** Counts the browser's animation frames and the frames that are drawn with WebGL. */
+const FRAME_COUNTER = `(() => {
+  window.frameCounts = { displayed: 0, drawn: 0 };
+  let hasDrawn = false;
+  const { clear } = WebGLRenderingContext.prototype;
+  WebGLRenderingContext.prototype.clear = function (mask) { hasDrawn = true; clear.call(this, mask); };
+  const count = () => {
+    window.frameCounts.displayed += 1;
+    window.frameCounts.drawn += Number(hasDrawn);
+    hasDrawn = false;
+    requestAnimationFrame(count);
+  };
+  requestAnimationFrame(count);
+})()`;
+
+/** Measures the whole game, including the engine and the panels, with the cluster view beside the racks. */
+export const clusterViewBenchmark: BenchSection = {
+  name: 'failover',
+  run: async () => {
+    const app = await serveApp();
+    const others = await servePages('pages', 'whole');
+    const browser = await launchWithGpuCompositing();
+    try {
+      const failover: number[] = [];
+      const empty: number[] = [];
+      for (let round = 0; round < ROUNDS; round += 1) {
+        const game = await openEightNodes(browser, app.url, { hasFailure: true });
+        failover.push(await scriptMsPerFrame(game, FAILOVER.lengthMs, () => play(game)));
+        empty.push(await scriptMsPerFrame(await openEmptyScene(browser, others.url), BASELINE_MS));
+      }
+      return [
+        {
+          name: 'Script time per frame: eight-node failover vs. empty scene, CPU throttled 4x',
+          value: median(failover) / median(empty),
+          unit: 'x',
+          limit: 3,
+          sense: 'at most',
+          detail: `${median(failover).toFixed(2)} ms vs. ${median(empty).toFixed(2)} ms`,
+        },
+        await idleFrames(await openEightNodes(browser, app.url, {}), 'Frames drawn with heartbeats', 10),
+        await idleFrames(
+          await openEightNodes(browser, app.url, { reducedMotion: true }),
+          'Frames drawn with heartbeats, reduced motion',
+          0,
+        ),
+      ];
+    } finally {
+      await browser.close();
+      await app.close();
+      await others.close();
+    }
+  },
+};
+
+async function openEightNodes(
+  browser: Browser,
+  url: string,
+  { hasFailure = false, reducedMotion = false },
+): Promise<Page> {
+  const session = createDesignSession('eight-nodes');
+  if (hasFailure) {
+    session.submit(
+      { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE3' } },
+      'instructor',
+    );
+    session.advanceTo(ms(FAILOVER.fromMs));
+  }
+  const page = await newPage(browser, { reducedMotion });
+  await page.goto(url);
+  await importRun(page, session);
+  await page.locator('.cluster-hotspots').waitFor();
+  // The first key press loads the sounds.
+  await page.keyboard.press('Shift');
+  await page.waitForTimeout(SETTLING_MS);
+  return page;
+}
+
+async function openEmptyScene(browser: Browser, url: string): Promise<Page> {
+  const page = await newPage(browser);
+  await page.goto(`${url}empty.html`);
+  await page.waitForFunction(loopProbe.isReady);
+  await page.waitForTimeout(SETTLING_MS);
+  return page;
+}
+
+/** Presses the shortcut for real-time speed. */
+const play = (page: Page) => page.keyboard.press('1');
+
+async function countFrames(page: Page, durationMs: number): Promise<{ displayed: number; drawn: number }> {
+  await page.evaluate(FRAME_COUNTER);
+  await page.waitForTimeout(durationMs);
+  return page.evaluate('window.frameCounts');
+}
+
+async function scriptMsPerFrame(page: Page, durationMs: number, start = async () => {}): Promise<number> {
+  const cdp = await page.context().newCDPSession(page);
+  const scriptMs = async () => {
+    const { metrics } = await cdp.send('Performance.getMetrics');
+    return (metrics.find(({ name }) => name === 'ScriptDuration')?.value ?? Number.NaN) * 1000;
+  };
+  await cdp.send('Performance.enable');
+  await cdp.send('Emulation.setCPUThrottlingRate', { rate: THROTTLE });
+  await start();
+  const before = await scriptMs();
+  const { displayed } = await countFrames(page, durationMs);
+  const script = (await scriptMs()) - before;
+  await page.context().close();
+  return script / displayed;
+}
+
+async function idleFrames(page: Page, name: string, limit: number): Promise<Measurement> {
+  await play(page);
+  const { drawn } = await countFrames(page, IDLE_MS);
+  await page.context().close();
+  const detail = `${drawn} in ${IDLE_MS / 1000} s`;
+  return { name, value: drawn / (IDLE_MS / 1000), unit: 'per second', limit, sense: 'at most', detail };
+}
