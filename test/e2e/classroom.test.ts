@@ -142,6 +142,18 @@ async function transferSeat(page: Page, first: Page, joinUrl: string): Promise<P
   return replacement;
 }
 
+/** Checks that the projector shows the first desk's cluster without its name or the cause of its outage. */
+async function checkProjector(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Projector view' }).click();
+  const view = page.getByRole('region', { name: 'Cluster view' });
+  await view.getByText(/users affected/).waitFor({ state: 'attached' });
+  expect(await page.getByRole('main').ariaSnapshot()).not.toMatch(/Anna|No power|heartbeat/);
+  expect(await findScreenProblems(page, 'projector')).toEqual([]);
+  await page.getByLabel('Live cluster view').selectOption({ label: 'None' });
+  await view.waitFor({ state: 'detached' });
+  await page.goBack();
+}
+
 /** Checks that the CSV export and the class debrief include every desk. */
 async function checkClassResults(page: Page, all: number): Promise<void> {
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export CSV').click()]);
@@ -221,6 +233,7 @@ it('a class loses no data when the server is killed or a seat moves to another c
   expect(await listInjectedFaults(instructor, rows)).toEqual(expected);
   expect(rows.find(({ name }) => name === '=Anna')?.row?.withoutMail).toBeGreaterThan(0);
 
+  await checkProjector(page);
   await checkClassResults(page, all);
   expect(pageProblems(replacement)).toEqual([]);
   for (const client of clients) client.close();
