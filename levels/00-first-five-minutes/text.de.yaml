@@ -44,6 +44,9 @@ lessons:
     Ein Cluster verhindert keine Serverausfälle. Er begrenzt die Ausfallzeit, indem er die Dienste auf einem
     anderen Server neu startet. Dieser Vorgang heißt Failover.
   - >-
+    Der Standbyknoten bemerkt die fehlenden Taktsignale, gewinnt den Quorumdatenträger und startet dann die
+    Ressourcen des Mailservers EVS1 in der Reihenfolge ihrer Abhängigkeiten.
+  - >-
     Ein Failover gelingt nur, wenn der Standbyserver läuft, mit dem Netzwerk verbunden ist und auf die
     gemeinsamen Datenträger zugreifen kann. In den folgenden Leveln erfahren Sie mehr über diese
     Voraussetzungen.

@@ -40,5 +40,8 @@ lessons:
     A cluster does not prevent server failures. It limits downtime by restarting the workload on another
     server. This process is called failover.
   - >-
+    The standby node notices that heartbeats have stopped, wins the quorum disk, and then starts the resources
+    of the mail server, EVS1, in dependency order.
+  - >-
     Failover works only if the standby server has power, a network connection, and access to the shared disks.
     Later levels cover these requirements in detail.

@@ -45,6 +45,11 @@ const UNUSED: readonly RegExp[] = [
 /** The stub for unused modules. It can be constructed, called, updated and destroyed, and does nothing. */
 const STUB_MODULE =
   'module.exports = function () {}; module.exports.prototype = { update() {}, destroy() {} };';
+/** Components are mixed into game objects, so their stub must not override a method such as `destroy`. */
+const STUB_COMPONENT = 'module.exports = {};';
+
+const stubFor = (path: string): string =>
+  path.startsWith('gameobjects/components/') ? STUB_COMPONENT : STUB_MODULE;
 
 /** A source code fragment and its replacement. */
 type Patch = readonly [found: string, instead: string];
@@ -154,7 +159,7 @@ function phaserSources(source: string): Plugin {
     name: 'phaser-sources',
     enforce: 'pre',
     resolveId: (id) => (id.startsWith('phaser/src/') ? join(source, id.slice('phaser/src/'.length)) : null),
-    load: (id) => (isUnused(moduleName(source, id)) ? STUB_MODULE : null),
+    load: (id) => (isUnused(moduleName(source, id)) ? stubFor(moduleName(source, id)) : null),
     transform: (code, id) => {
       if (!id.startsWith(source)) return null;
       return applyPatches(moduleName(source, id), code).replace(

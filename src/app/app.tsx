@@ -191,12 +191,15 @@ function useDocumentTitle(route: Route): void {
 /** Focuses the new screen's heading after navigation, so keyboard and screen reader users start there. */
 function useFocusOnNavigation(route: Route): void {
   const before = useRef<Route | null>(null);
+  // A screen can change its own URL before its heading has been found, so only a new screen cancels the wait.
+  const cancel = useRef(() => {});
   useEffect(() => {
     const last = before.current;
     before.current = route;
     if (last === null || isSameScreen(last, route)) return;
     window.scrollTo(0, 0);
-    return waitForElement('main h1', (heading) => {
+    cancel.current();
+    cancel.current = waitForElement('main h1', (heading) => {
       heading.tabIndex = -1;
       heading.focus({ preventScroll: true });
     });

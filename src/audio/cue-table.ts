@@ -73,5 +73,6 @@ export function findSoundCue(event: DomainEvent, showsInternals = false): SoundC
   if (event.type === 'level.ended') return event.data.outcome === 'won' ? LEVEL_COMPLETE_CUE : undefined;
   if (!showsInternals) return CUES[event.type];
   if (event.type === 'regroup.stage') return event.data.stage === 'activate' ? REGROUP_CUE : undefined;
+  if (event.type === 'nlb.converged' && event.data.hosts === 0) return undefined;
   return CUES[event.type] ?? CLUSTER_VIEW_CUES[event.type];
 }

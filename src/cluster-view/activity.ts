@@ -7,6 +7,7 @@ import {
   groupState,
   isInformationStore,
   listGroupResources,
+  networkState,
   resourceChartId,
   resourceState,
   rows,
@@ -25,7 +26,9 @@ const stuckCodes = [
   'ownerDown',
   'groupOffline',
   'undetectable',
+  'clientNetworkDown',
   'nlbMismatch',
+  'nlbNoHosts',
 ] as const;
 
 export type ActivityCode =
@@ -79,7 +82,8 @@ export function getActivity(world: World, model: ClusterViewModel): Activity {
     ({ state, condition }) => state === 'Joining' || condition === 'serviceStarting',
   );
   const members = model.nodes.filter(({ state }) => state === 'Up' || state === 'Paused');
-  if (urgent !== null && !urgent.isStuck) return urgent;
+  // A problem that the server cluster cannot detect may be caused by the NLB cluster in front of it.
+  if (urgent !== null && urgent.code !== 'undetectable') return urgent;
   const waiting = getNlbActivity(model) ?? urgent;
   if (waiting !== null) return waiting;
   if (model.status === 'noCluster') return activity('noCluster');
@@ -151,7 +155,14 @@ function describeGroup(world: World, group: Group, hasOutage: boolean): Activity
     return activity('ownerDown', names);
   if (groupState(world, group) !== 'Online') return activity('groupOffline', names);
   const isCheckDue = resources.some(({ id }) => findTimerEnd(world, resourceChartId(id), 'health') !== null);
-  return activity(isCheckDue ? 'awaitingHealthCheck' : 'undetectable', names);
+  if (isCheckDue) return activity('awaitingHealthCheck', names);
+  const network = rows(world, 'network').find(
+    ({ id }) =>
+      networkState(world, id) === 'Down' && resources.some(({ parameters }) => parameters.network === id),
+  );
+  return network === undefined
+    ? activity('undetectable', names)
+    : activity('clientNetworkDown', { ...names, network: network.name });
 }
 
 /** Describes the cluster's response to a resource failure (R-30, R-39, P-7, P-22), if it is still relevant. */
@@ -190,6 +201,12 @@ function describeFailure(world: World, group: Group, resource: Resource): Activi
 function getNlbActivity({ nlb }: ClusterViewModel): Activity | null {
   if (nlb === null) return null;
   const withStatus = (wanted: string) => listNames(nlb.hosts.filter(({ status }) => status === wanted));
+  if (
+    nlb.hosts.every(
+      ({ status }) => status === 'unreachable' || status === 'stopped' || status === 'suspended',
+    )
+  )
+    return activity('nlbNoHosts');
   if (nlb.phase === 'missing') return activity('nlbMissing', { hosts: withStatus('unreachable') });
   if (withStatus('misconfigured') !== '')
     return activity('nlbMismatch', { hosts: withStatus('misconfigured') });

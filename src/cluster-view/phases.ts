@@ -191,11 +191,16 @@ function traceUsers(world: World, group: GroupId | null, since: Time, events: Ev
 
 function traceConvergence(missedAt: Time, events: Events): Recovery {
   const startedAt = events[0]?.at ?? null;
-  const convergedAt = timeOf(events, ({ type }) => type === 'nlb.converged');
+  const converged = events.find(({ type }) => type === 'nlb.converged');
+  const convergedAt = converged?.at ?? null;
+  const hasNoHosts = converged?.type === 'nlb.converged' && converged.data.hosts === 0;
   const phases = [
     ...(missedAt === null ? [] : [phase('nlbHeartbeats', missedAt, startedAt)]),
     phase('convergence', startedAt, convergedAt),
-    phase('redistribution', convergedAt, convergedAt),
+    {
+      ...phase('redistribution', convergedAt, convergedAt),
+      ...(hasNoHosts ? { hasFailed: true as const } : {}),
+    },
   ];
   return { kind: 'convergence', group: null, phases, startOrder: [] };
 }

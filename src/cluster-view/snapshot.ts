@@ -26,8 +26,19 @@ export function getClusterSnapshot(world: World, disclosure: Disclosure): Cluste
     return cached.snapshot;
   const model = buildClusterViewModel(world, disclosure);
   const snapshot = disclosure.internals
-    ? { model, recovery: findLatestRecovery(world), activity: getActivity(world, model) }
+    ? withPhases(world, model)
     : { model, recovery: null, activity: null };
   cache.set(disclosure, { world, snapshot });
   return snapshot;
+}
+
+function withPhases(world: World, model: ClusterViewModel): ClusterSnapshot {
+  const [recovery, activity] = [findLatestRecovery(world), getActivity(world, model)];
+  const hasSucceeded = recovery?.phases.at(-1)?.endedAt != null && recovery.phases.at(-1)?.hasFailed !== true;
+  // A recovery that succeeded earlier must not appear to describe the current outage.
+  return {
+    model,
+    activity,
+    recovery: hasSucceeded && activity.isStuck && model.users.affected > 0 ? null : recovery,
+  };
 }

@@ -90,6 +90,7 @@ it('paints the same picture after an animated failover as after a reload with re
   // Wait for the slide to end and the run to be saved.
   await page.waitForTimeout(2500);
   const animated = await readPixels(page);
+  expect(pageProblems(page)).toEqual([]);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.reload();
   await expect.poll(() => readObjects(page), { timeout: 20_000 }).toBe(objects);
@@ -106,7 +107,9 @@ it('shows a group move beside the console that started it, and remembers the lay
   await desktop.press('OK');
   await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().click({ button: 'right' });
   await page.getByRole('menuitem', { name: /^Move Group/ }).click();
-  await view(page).getByRole('heading', { name: 'Move of EVS1' }).waitFor();
+  await view(page)
+    .getByRole('heading', { name: /^Move of EVS1/ })
+    .waitFor();
   const [screen, display] = [await page.locator('.kvm-panel').boundingBox(), await view(page).boundingBox()];
   expect((screen?.x ?? 0) + (screen?.width ?? Number.NaN)).toBeLessThanOrEqual((display?.x ?? 0) + 1);
   expect(await findScreenProblems(page, 'console beside the cluster view', '.room')).toEqual([]);
@@ -129,10 +132,11 @@ it('hides the cause during a troubleshooting level, and steps back through it in
 
   const debrief = await openRun(run);
   await debrief.getByRole('slider', { name: 'Timeline' }).press('End');
-  await object(debrief, /^Resource .*Information Store.*: Online\./).waitFor();
+  const store = object(debrief, /^Resource Exchange Information Store/);
+  await store.waitFor();
   while (!(await readObjects(debrief)).match(/Information Store.*: Online Pending/))
     await debrief.getByRole('button', { name: 'Step back' }).click();
-  await object(debrief, /^Resource .*Information Store/).click();
+  await store.click();
   await debrief.locator('.moment-inspector').getByText('Last transition').waitFor();
   expect(await findScreenProblems(debrief, 'debrief, cluster view and inspector', '.moment')).toEqual([]);
   await debrief.context().close();
@@ -146,7 +150,11 @@ it('pauses at each step of the first failover and explains it', async () => {
   const page = await openRun(run.fork(ms(failedAt - 500)));
   const coach = page.getByRole('region', { name: 'Coach' });
   await page.getByRole('radio', { name: 'Real time' }).click();
-  for (const explanation of [/heartbeat every 1\.2 seconds/, /breaks its reservation/, /starts only after/]) {
+  for (const explanation of [
+    /heartbeat every 1\.2 seconds/,
+    /breaks the owner's reservation/,
+    /starts only after/,
+  ]) {
     await coach.getByText(explanation).waitFor();
     await page.getByRole('radio', { name: 'Pause', checked: true }).waitFor();
     await coach.getByRole('button', { name: 'Continue' }).click();

@@ -65,6 +65,8 @@ describe('the rack room in the game', () => {
     };
     const isPortHidden = (): Promise<boolean> =>
       page.locator('[data-port="NODE1/nic1"]').evaluate((label: HTMLElement) => label.hidden === true);
+    await page.getByRole('radio', { name: 'Side by side' }).press('ArrowRight');
+    await page.locator('.cluster-view').waitFor({ state: 'detached' });
     await press('Port names');
     await waitForLabels(page);
     const whole = await width();

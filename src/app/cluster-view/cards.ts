@@ -13,7 +13,7 @@ import type {
 import type { NodeId, ResourceTypeName } from '#domain';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
 import type { WallTone } from '#rack/model';
-import { getGroupTone, hostTones, type ObjectState, stateTones } from './tones.ts';
+import { getGroupTone, hostTones, isGroupUnresponsive, type ObjectState, stateTones } from './tones.ts';
 
 /** The text and status of one object in the cluster view. */
 export interface Card {
@@ -91,7 +91,9 @@ export function describeNode(model: ClusterViewModel, node: NodeView): Card {
 
 export function describeGroup(model: ClusterViewModel, group: GroupView): Card {
   const owner = model.nodes.find(({ id }) => id === group.owner);
-  const status = owner?.isSilent === true ? t('cluster-view:group.notResponding') : stateText(group.state);
+  const status = isGroupUnresponsive(group, owner)
+    ? t('cluster-view:group.notResponding')
+    : stateText(group.state);
   const online = group.resources.filter(({ state }) => state === 'Online').length;
   const total = group.resources.length;
   const detail = online > 0 && online < total ? t('cluster-view:group.progress', { online, total }) : '';

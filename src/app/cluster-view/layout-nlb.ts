@@ -13,8 +13,9 @@ export function drawNlb(sketch: Sketch, nlb: NlbView, y: number): number {
   const grid = gridCells(area, nlb.hosts.length, { minWidth: 108, maxWidth: 220, gap: INSET });
   const bounds = { x: left, y, width, height: HEADER_HEIGHT + grid.height + INSET };
   const title = t('cluster-view:nlb.name', { name: nlb.name });
-  const status = t(`cluster-view:nlb.phase.${nlb.phase}`);
-  const tone = nlb.phase === 'converged' ? 'good' : 'warning';
+  const isDown = nlb.phase === 'converged' && nlb.hosts.every((host) => host.status !== 'converged');
+  const status = t(isDown ? 'cluster-view:nlb.noHosts' : `cluster-view:nlb.phase.${nlb.phase}`);
+  const tone = isDown ? 'alarm' : nlb.phase === 'converged' ? 'good' : 'warning';
   const description = `${title}, ${nlb.address}: ${status}.`;
   const heading = titleLine({ title, status, tone, detail: '', description }, bounds, 'title');
   sketch.figures.push({

@@ -127,7 +127,9 @@ function describeStatus({ status, nodes }: ClusterViewModel): string {
   if (status !== 'shown') return t(`cluster-view:status.${status}`);
   const members = nodes.filter(({ state }) => state !== 'NotMember');
   const up = members.filter(({ state }) => state === 'Up' || state === 'Paused').length;
-  return t('cluster-view:status.nodesUp', { up, count: members.length });
+  const silent = members.filter(({ isSilent }) => isSilent).length;
+  const text = t('cluster-view:status.nodesUp', { up, count: members.length });
+  return silent === 0 ? text : t('cluster-view:status.silent', { text, silent });
 }
 
 /** Draws the cluster's name and status and the users. Returns the same information as text. */

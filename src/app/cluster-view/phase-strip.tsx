@@ -35,17 +35,17 @@ export function PhaseStrip({
       </div>
     );
   const current = recovery === null ? undefined : findCurrentPhase(recovery);
+  const began = formatClock(world.startsAtMs + (recovery?.phases[0]?.startedAt ?? 0));
   const open = recovery?.phases.find(({ id }) => id === explained);
   return (
     <div className="phase-strip">
       <h3 className="app-eyebrow">
-        {recovery === null ? t('recovery.none') : describeRecovery(snapshot, recovery)}
+        {recovery === null ? t('recovery.none') : `${describeRecovery(snapshot, recovery)} · ${began}`}
       </h3>
       {recovery !== null && (
         <ol className="phase-list">
           {recovery.phases.map((phase) => {
             const state = getPhaseState(phase, current, activity.isStuck);
-            const start = phase.startedAt === null ? '' : formatClock(world.startsAtMs + phase.startedAt);
             return (
               <li
                 key={phase.id}
@@ -63,7 +63,7 @@ export function PhaseStrip({
                   <span className="u-hidden">, {t(`phaseState.${state}`)}, </span>
                   <span className="phase-time">
                     <span aria-hidden="true">{signs[state]} </span>
-                    {describePhaseDuration(phase, world.now) || start}
+                    {describePhaseDuration(phase, world.now)}
                   </span>
                 </button>
               </li>

@@ -10,6 +10,7 @@ function getTimingParams({ timing }: World) {
   return {
     timeout: seconds(timing.nodeLostMs),
     wait: seconds(timing.arbitrationWaitMs),
+    mount: seconds(timing.quorumMountMs),
     renewal: seconds(timing.reservationMs),
   };
 }

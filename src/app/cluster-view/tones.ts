@@ -39,7 +39,10 @@ export const hostTones: Readonly<Record<NlbHostStatus, WallTone>> = {
   unreachable: 'alarm',
 };
 
-/** A group on a failed node is still reported as online, but it is not working. */
+/** Whether the group is still reported as running although its node has failed. */
+export const isGroupUnresponsive = ({ state }: GroupView, owner: NodeView | undefined): boolean =>
+  owner?.isSilent === true && state !== 'Offline';
+
 export function getGroupTone(group: GroupView, owner: NodeView | undefined): WallTone {
-  return owner?.isSilent === true ? 'alarm' : stateTones[group.state];
+  return isGroupUnresponsive(group, owner) ? 'alarm' : stateTones[group.state];
 }

@@ -49,7 +49,10 @@ export function pointAtFailover(game: Game): Guidance | null {
   const canContinue = isPaused && !game.isLed.get();
   return {
     what: t(`coach:walkthrough.${step.id}`),
-    why: explainPhase(world, getClusterSnapshot(world, game.disclosure), step.phase),
+    why:
+      step.id === 'replay'
+        ? t('coach:why.replay')
+        : explainPhase(world, getClusterSnapshot(world, game.disclosure), step.phase),
     boxes: element === undefined ? [] : [elementBounds(element)],
     element: element ?? null,
     ...(canContinue ? { perform: () => game.pacer.setPace(1), isContinuation: true } : {}),

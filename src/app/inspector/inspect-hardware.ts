@@ -4,6 +4,7 @@ import {
   groupState,
   hasPower,
   interfaceState,
+  isNodeOperational,
   listClusterNodes,
   listLiveFeedsForDevice,
   listNodesWithDiskMounted,
@@ -48,10 +49,11 @@ export function inspectNode(context: InspectionContext, id: NodeId): Inspection 
   const isMember = listClusterNodes(world).includes(node);
   const isHost = world.nlb?.hosts.some((host) => host.node === id) === true;
   const computer = `computer:${id}`;
+  const isSilent = shows.internals && nodeState(world, id) === 'Up' && !isNodeOperational(world, id);
   const hostLink = isHost ? ({ id: 'nlb-manager' } as const) : null;
   return {
     name: node.name,
-    status: isMember && shows.clusterStates ? nodeState(world, id) : null,
+    status: isMember && shows.clusterStates ? (isSilent ? 'silent' : nodeState(world, id)) : null,
     charts: when(shows.internals, ...(isMember ? [`clussvc:${id}`, computer, 'membership'] : [computer])),
     facts: [...(isMember ? describeMember(context, node) : []), ...describeNlbHost(context, id)],
     console: isMember ? { id: 'cluster-administrator', object: { kind: 'node', id } } : hostLink,

@@ -49,6 +49,8 @@ interface GameLayoutProps {
   readonly onRestart: () => void;
   /** Extra sidebar content, shown above the objectives. */
   readonly aside?: ReactNode;
+  /** Extra sidebar content, shown below the inspector. */
+  readonly afterInspector?: ReactNode;
   /** Content that replaces the current objective bar. */
   readonly goal?: ReactNode;
   /** Opens the briefing on mount, for users who did not come through the briefing screen. */
@@ -64,7 +66,7 @@ export function GameLayout(props: GameLayoutProps) {
   );
 }
 
-function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayoutProps) {
+function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = false }: GameLayoutProps) {
   const { session } = game;
   const [view, setView] = useState<PlayScreenPaneId>('room');
   // Store the ID because Windows Setup can rename the server while its screen is open.
@@ -135,6 +137,7 @@ function Room({ game, onRestart, aside, goal, showsBriefing = false }: GameLayou
           onScreen={openScreen}
           onWiring={() => setView('wiring')}
           aside={aside}
+          afterInspector={afterInspector}
         />
       )}
       <MobileTabBar view={view} onView={show} />
@@ -255,6 +258,7 @@ function Sidebar(props: {
   readonly onScreen: (node: string) => void;
   readonly onWiring: () => void;
   readonly aside: ReactNode;
+  readonly afterInspector: ReactNode;
 }) {
   const { t } = useTranslation('room');
   const { game } = props;
@@ -271,6 +275,7 @@ function Sidebar(props: {
         <div className="side-rest">
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
+          {props.afterInspector}
           {!game.isTrial && <ObjectivesPanel game={game} />}
           <ClientAccessPanel world={world} />
           <ServerScreenButtons

@@ -67,7 +67,12 @@ export function RoomPane(props: RoomPaneProps) {
   // A lost WebGL context may be restored, so keep the canvas mounted in that case.
   const hasCanvas = trouble === null || trouble === 'lostContext';
   return (
-    <div className="room" data-layout={layout} ref={room}>
+    <div
+      className="room"
+      data-layout={layout}
+      data-monitored={disclosure.clusterStates || disclosure.nlbStates}
+      ref={room}
+    >
       <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />
       <div className="room-racks">
         {trouble !== null && <RoomUnavailable error={trouble} />}

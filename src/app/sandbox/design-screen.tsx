@@ -48,12 +48,8 @@ export function DesignScreen({ design }: { readonly design: DesignId }) {
           <p className="goal-next">{t(`design.${design}.suggestion`)}</p>
         </section>
       }
-      aside={
-        <>
-          <FaultPanel game={game} />
-          <RewindPanel game={game} />
-        </>
-      }
+      aside={<FaultPanel game={game} />}
+      afterInspector={<RewindPanel game={game} />}
     />
   );
 }

@@ -27,7 +27,7 @@ export async function reloadAtRoute(page: Page, baseUrl: string, hash: string): 
 export async function importRun(page: Page, session: Session): Promise<void> {
   await importText(page, JSON.stringify(session.save()));
   const ended = session.frame().world.goal.outcome !== 'running';
-  await page.waitForURL(ended ? /#\/debrief\// : /#\/play\//);
+  await page.waitForURL(ended ? /#\/debrief\// : /#\/(?:play|sandbox)\//);
   if (ended) await page.getByRole('slider', { name: 'Timeline' }).waitFor();
   else await page.getByRole('radiogroup').first().waitFor();
 }

@@ -58,7 +58,7 @@ describe('the phases of a recovery', () => {
   it('list the order in which the resources started (R-20)', () => {
     const world = worldAfter('power-loss', -1);
     const text = explainPhase(world, view(world), { id: 'start', startedAt: 0, endedAt: 0 });
-    expect(text).toMatch(/Order: .*IP Address.*Network Name.*System Attendant.*Store, MS Search\.$/);
+    expect(text).toMatch(/order: .*IP Address.*Network Name.*System Attendant.*Store, MS Search\.$/);
   });
 
   it('count the restarts and then fail over (R-30)', () => {
@@ -128,6 +128,10 @@ describe('a cluster that is stuck', () => {
     ],
     ['ownerDown', [settings({ possibleOwners: ['NODE1'] }), off('NODE1')]],
     ['groupOffline', [{ type: 'offlineGroup', group: 'EVS1' }]],
+    [
+      'clientNetworkDown',
+      [{ type: 'injectFault', fault: 'power', target: { kind: 'device', device: 'LAN-SW1' } }],
+    ],
     ['clusterDown', [off('NODE2'), off('NODE1')]],
   ])('reports the reason %s', (code, commands) => {
     const session = createDesignSession('active-passive');
@@ -136,6 +140,29 @@ describe('a cluster that is stuck', () => {
       session.advanceTo(ms(session.frame().world.now + 120_000));
     }
     expect(view(session.frame().world).activity).toMatchObject({ code, isStuck: true });
+  });
+});
+
+describe('a finished recovery', () => {
+  it('is not shown during a later outage', () => {
+    const session = [...playStory('power-loss')].at(-1);
+    session?.submit(
+      { type: 'injectFault', fault: 'hang', target: { kind: 'node', node: 'NODE2' } },
+      'script',
+    );
+    expect(view(session?.frame().world as World)).toMatchObject({
+      recovery: null,
+      activity: { code: 'clusterDown' },
+    });
+  });
+
+  it('fails if no NLB host is left', () => {
+    const session = createDesignSession('nlb');
+    for (const node of ['WEB1', 'WEB2', 'WEB3'])
+      session.submit({ type: 'controlNlbHost', node, action: 'stop' });
+    session.advanceTo(ms(10_000));
+    const { recovery, activity } = view(session.frame().world);
+    expect([recovery?.phases.at(-1)?.hasFailed, activity?.code]).toEqual([true, 'nlbNoHosts']);
   });
 });
 
