@@ -1,4 +1,5 @@
 import type { World } from '#domain';
+import { isSameExceptForTime } from '#domain/selectors';
 import { type Activity, getActivity } from './activity.ts';
 import { buildClusterViewModel } from './build-view-model.ts';
 import type { Disclosure } from './disclosure.ts';
@@ -14,16 +15,10 @@ export interface ClusterSnapshot {
 
 const cache = new WeakMap<Disclosure, { readonly world: World; readonly snapshot: ClusterSnapshot }>();
 
-/** Whether two worlds differ in anything other than the time. */
-function differ(a: World, b: World): boolean {
-  return (Object.keys({ ...a, ...b }) as (keyof World)[]).some((key) => key !== 'now' && a[key] !== b[key]);
-}
-
 /** Projects the world. The result keeps its identity for as long as only the clock advances. */
 export function getClusterSnapshot(world: World, disclosure: Disclosure): ClusterSnapshot {
   const cached = cache.get(disclosure);
-  if (cached !== undefined && (cached.world === world || !differ(cached.world, world)))
-    return cached.snapshot;
+  if (cached !== undefined && isSameExceptForTime(cached.world, world)) return cached.snapshot;
   const model = buildClusterViewModel(world, disclosure);
   const snapshot = disclosure.internals
     ? withPhases(world, model)

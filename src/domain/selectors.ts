@@ -18,6 +18,7 @@ export * from './cluster/states.ts';
 export * from './cluster/virtual-servers.ts';
 export * from './core/charts.ts';
 export * from './core/tables.ts';
+export * from './core/world-equality.ts';
 export * from './engine/source-computer.ts';
 export * from './exchange/availability.ts';
 export * from './exchange/certificates.ts';

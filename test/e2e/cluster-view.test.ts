@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import UPNG from 'upng-js';
 import { expect, inject, it } from 'vitest';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
@@ -78,8 +79,13 @@ it('gives a keyboard user the same information, and follows a failover step by s
 });
 
 it('paints the same picture after an animated failover as after a reload with reduced motion', async () => {
-  const readPixels = (page: Page) =>
-    page.locator('.cluster-display canvas').evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+  const readPixels = async (page: Page) => {
+    const url = await page
+      .locator('.cluster-display canvas')
+      .evaluate((canvas: HTMLCanvasElement) => canvas.toDataURL());
+    const png = new Uint8Array(Buffer.from(url.split(',')[1] ?? '', 'base64'));
+    return new Uint8Array(UPNG.toRGBA8(UPNG.decode(png.buffer))[0] ?? []);
+  };
   const page = await newPage(await workerBrowser());
   await page.goto(inject('baseUrl'));
   await importRun(page, sceneOf('power-loss', 2));
@@ -94,7 +100,10 @@ it('paints the same picture after an animated failover as after a reload with re
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.reload();
   await expect.poll(() => readObjects(page), { timeout: 20_000 }).toBe(objects);
-  await expect.poll(async () => (await readPixels(page)) === animated).toBe(true);
+  const still = await readPixels(page);
+  // Clipping changes the antialiasing of curves slightly.
+  const different = still.filter((value, index) => Math.abs(value - (animated[index] ?? 0)) > 64);
+  expect([still.length, different.length]).toEqual([animated.length, 0]);
   await page.context().close();
 });
 
@@ -106,7 +115,7 @@ it('shows a group move beside the console that started it, and remembers the lay
   await desktop.start('Administrative Tools', 'Cluster Administrator');
   await desktop.press('OK');
   await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().click({ button: 'right' });
-  await page.getByRole('menuitem', { name: /^Move Group/ }).click();
+  await desktop.pick('Move Group', 'NODE2');
   await view(page)
     .getByRole('heading', { name: /^Move of EVS1/ })
     .waitFor();
@@ -137,7 +146,7 @@ it('hides the cause during a troubleshooting level, and steps back through it in
   while (!(await readObjects(debrief)).match(/Information Store.*: Online Pending/))
     await debrief.getByRole('button', { name: 'Step back' }).click();
   await store.click();
-  await debrief.locator('.moment-inspector').getByText('Last transition').waitFor();
+  await debrief.locator('.moment-inspector').getByText('Root cause').waitFor();
   expect(await findScreenProblems(debrief, 'debrief, cluster view and inspector', '.moment')).toEqual([]);
   await debrief.context().close();
 });

@@ -5,7 +5,7 @@ import type { ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
-import { useWorld } from './use-frame.ts';
+import { useThrottledWorld } from './use-frame.ts';
 import './objectives.css';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;
@@ -15,7 +15,7 @@ const stateSymbols = { met: '✓', open: '○', later: '·' } as const;
 export function ObjectivesPanel({ game }: { readonly game: Game }) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
-  const world = useWorld(session);
+  const world = useThrottledWorld(session);
   useHints(game);
   const views = director.objectives();
   const text = getLocalizedLevelText(session.level, i18n.language, world);

@@ -37,7 +37,7 @@ import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { RoomStage } from './room-stage.tsx';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TopBar } from './top-bar.tsx';
-import { useWorld } from './use-frame.ts';
+import { useThrottledWorld } from './use-frame.ts';
 import { useSlowdownNotice } from './use-run-notices.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './play.css';
@@ -187,7 +187,7 @@ function Dialogs(props: {
 }
 
 function Parts({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
-  return <PartsShelfDialog session={session} world={useWorld(session)} onClose={onClose} />;
+  return <PartsShelfDialog session={session} world={useThrottledWorld(session)} onClose={onClose} />;
 }
 
 function GameInspector({
@@ -219,7 +219,7 @@ function Overlays(props: {
   readonly onClose: () => void;
 }) {
   const { session } = props.game;
-  const world = useWorld(session);
+  const world = useThrottledWorld(session);
   const isNarrow = useNarrowScreen();
   return (
     <>
@@ -262,7 +262,7 @@ function Sidebar(props: {
 }) {
   const { t } = useTranslation('room');
   const { game } = props;
-  const world = useWorld(game.session);
+  const world = useThrottledWorld(game.session);
   const isNarrow = useNarrowScreen();
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   return (
@@ -294,7 +294,7 @@ function Sidebar(props: {
 /** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
 function ActionFeedback({ session }: { readonly session: Session }) {
   const shown = useStore(currentNoticeStore);
-  const world = useWorld(session);
+  const world = useThrottledWorld(session);
   if (shown === null || shown.holds?.(world) === false) return null;
   return (
     <p key={shown.id} className="answer" data-kind={shown.kind}>

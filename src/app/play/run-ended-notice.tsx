@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { hrefOf } from '../routes/route.ts';
-import { useWorld } from './use-frame.ts';
+import { useThrottledWorld } from './use-frame.ts';
 
 /**
  * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
@@ -11,7 +11,7 @@ import { useWorld } from './use-frame.ts';
  */
 export function RunEndedNotice({ game: { session, tasks } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  const { outcome } = useWorld(session).goal;
+  const { outcome } = useThrottledWorld(session).goal;
   const previousOutcome = useRef(outcome);
   useEffect(() => {
     if (previousOutcome.current === 'running' && outcome !== 'running')

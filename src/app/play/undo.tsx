@@ -5,7 +5,7 @@ import { translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
-import { useWorld } from './use-frame.ts';
+import { useThrottledWorld } from './use-frame.ts';
 
 /** Matches the form fields and dialogs in which Ctrl+Z does not undo game actions. */
 const IGNORED_TARGETS =
@@ -14,7 +14,7 @@ const IGNORED_TARGETS =
 /** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  useWorld(game.session);
+  useThrottledWorld(game.session);
   const onUndo = useCallback(() => undo(game), [game]);
   useUndoKey(onUndo);
   const action = game.undoHistory.lastAction();

@@ -7,7 +7,7 @@ import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { getSelectionStore } from '../game/selection.ts';
-import { usePace, useWorld } from '../play/use-frame.ts';
+import { usePace, useThrottledWorld } from '../play/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { useStore } from '../store/external-store.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
@@ -73,7 +73,7 @@ export function FaultPanel({ game }: { readonly game: Game }) {
 
 /** Returns the current world, ignoring frames in which only the clock has advanced. */
 function useLastChangedWorld(session: Session): World {
-  const world = useWorld(session);
+  const world = useThrottledWorld(session);
   const { entities, charts, surroundings, cluster, nlb } = world;
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are the parts that faults depend on
   return useMemo(() => world, [entities, charts, surroundings, cluster, nlb]);

@@ -6,7 +6,7 @@ import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { announce } from '../../shell/announcements.ts';
-import { useWorld } from '../use-frame.ts';
+import { useThrottledWorld } from '../use-frame.ts';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
 import './goal.css';
 
@@ -14,7 +14,7 @@ import './goal.css';
 export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
-  const world = useWorld(session);
+  const world = useThrottledWorld(session);
   const text = getLocalizedLevelText(session.level, i18n.language, world);
   useAnnounceCompletions(director.objectives(), text);
   const view = director.current();
