@@ -72,7 +72,7 @@ export default defineConfig({
             { name: 'shell', test: SHELL, priority: 20 },
             {
               name: 'drawings',
-              test: /src[\\/]rack[\\/](?:model[\\/](?:drawings[\\/]|device-anchors\.ts)|scene[\\/](?:draw-art|drawing-painter|painted-texture|layer-canvas-pool)\.ts)/,
+              test: /src[\\/]rack[\\/](?:model[\\/](?:drawings[\\/]|device-anchors\.ts)|scene[\\/](?:draw-art|drawing-painter|painted-texture)\.ts)/,
               priority: 20,
             },
             {

@@ -134,15 +134,9 @@ function preloadRackRoom(
   for (const href of files.styles) fetchNow(href, { rel: 'preload', as: 'style' });
   for (const href of files.fonts) fetchNow(href, { rel: 'preload', as: 'font' });
   // Start early, because creating a WebGL context is slow.
-  const opened = open(ratio());
-  window.clusterRoomCanvas = opened;
+  window.clusterRoomCanvas = open(ratio());
   run(files.phaser).then(({ startPhaserEarly }) => startPhaserEarly(), ignoreError);
-  const drawings = run(files.drawings[0]);
-  drawings.then(
-    ({ preallocateLayerCanvases }) => opened !== null && preallocateLayerCanvases(opened.canvas),
-    ignoreError,
-  );
-  Promise.all([drawings, run(level)]).then(
+  Promise.all([run(files.drawings[0]), run(level)]).then(
     // Skip devices with slots: their images depend on the installed cards, which are not known until the
     // world exists.
     ([{ prepareDrawings }, { level: built }]) =>

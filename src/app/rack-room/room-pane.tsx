@@ -1,4 +1,12 @@
-import { type Dispatch, type SetStateAction, Suspense, useEffect, useRef, useState } from 'react';
+import {
+  type Dispatch,
+  type SetStateAction,
+  Suspense,
+  useDeferredValue,
+  useEffect,
+  useRef,
+  useState,
+} from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Disclosure } from '#cluster-view';
 import type { PortId } from '#domain';
@@ -64,6 +72,8 @@ export function RoomPane(props: RoomPaneProps) {
   useEffect(() => scene?.setView(side), [scene, side]);
   useEffect(() => scene?.setCable(cable), [scene, cable]);
   useRoomHandle(scene, setSide, props);
+  // The display follows the racks. Deferring it avoids React's 300 ms delay after a Suspense fallback.
+  const hasDisplay = useDeferredValue(trouble !== 'noCode' && (scene !== null || trouble !== null));
   // A lost WebGL context may be restored, so keep the canvas mounted in that case.
   const hasCanvas = trouble === null || trouble === 'lostContext';
   return (
@@ -99,13 +109,13 @@ export function RoomPane(props: RoomPaneProps) {
           />
         )}
       </div>
-      {layout !== 'rack' && trouble !== 'noCode' && (scene !== null || trouble !== null) && (
-        <ErrorBoundary name={t('title')}>
-          <Suspense>
+      <ErrorBoundary name={t('title')}>
+        <Suspense>
+          {hasDisplay && layout !== 'rack' && (
             <LazyClusterDisplay session={session} disclosure={disclosure} scene={scene} />
-          </Suspense>
-        </ErrorBoundary>
-      )}
+          )}
+        </Suspense>
+      </ErrorBoundary>
     </div>
   );
 }

@@ -10,8 +10,6 @@ import {
 } from '#rack/model';
 import { compileDrawing, type PaintFunction } from './drawing-painter.ts';
 
-export { preallocateLayerCanvases } from './layer-canvas-pool.ts';
-
 type Context = CanvasRenderingContext2D;
 
 /** Compiled drawings by name, shared by all scenes. */

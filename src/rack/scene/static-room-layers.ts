@@ -1,8 +1,7 @@
 import { fitRoom, type RoomLayout, type Size, type Viewport } from '#rack/model';
-import { acquireLayerCanvas } from './layer-canvas-pool.ts';
 import { paintBackdrop } from './paint-backdrop.ts';
 import { paintRoomForeground, type RoomPaintInput } from './paint-room.ts';
-import type { CpuCanvas } from './painted-texture.ts';
+import { type CpuCanvas, createCpuCanvas } from './painted-texture.ts';
 
 /** A backdrop canvas with a transparent overlay for cables and labels, which makes cable changes cheap. */
 interface Layer {
@@ -107,7 +106,7 @@ export class StaticRoomLayers {
 }
 
 function addLayer(parent: HTMLElement): Layer {
-  const [back, front] = [acquireLayerCanvas(), acquireLayerCanvas()];
+  const [back, front] = [createCpuCanvas(1, 1), createCpuCanvas(1, 1)];
   for (const { canvas } of [back, front]) {
     canvas.style.cssText = 'position:absolute;inset:0 auto auto 0;transform-origin:0 0;visibility:hidden';
     parent.append(canvas);
