@@ -7,7 +7,8 @@ import { importRun } from '../../test/support/screens/game-page.ts';
 import { getPreviewUrl, servePreview } from '../../test/support/serve-built-app.ts';
 
 const FILE = 'docs/pictures/failover.png';
-const COLORS = 256;
+/** With a reduced palette, the encoder leaves traces of earlier frames. */
+const LOSSLESS = 0;
 const MAX_STEPS = 40;
 /** How long a frame is shown if its explanation is new, and if only a state has changed. */
 const FRAME_MS = { explained: 2000, changed: 600 };
@@ -28,10 +29,10 @@ async function main(): Promise<void> {
     const [healthy] = playStory('power-loss');
     if (healthy === undefined) throw new Error('The story has no scenes');
     await importRun(page, healthy);
-    // Keep sound captions out of the pictures.
-    await page
-      .locator('.play-captions')
-      .evaluate((captions: HTMLElement) => captions.style.setProperty('display', 'none'));
+    // Keep captions and notices out of the pictures.
+    await page.locator('.play-captions, .keeping').evaluateAll((layers: HTMLElement[]) => {
+      for (const layer of layers) layer.style.display = 'none';
+    });
     const frames: { image: UPNG.Image; text: string }[] = [];
     const record = async () => {
       await page.waitForTimeout(SETTLE_MS);
@@ -56,7 +57,7 @@ async function main(): Promise<void> {
     const delays = frames.map(({ text }, index) =>
       text === frames[index - 1]?.text ? FRAME_MS.changed : FRAME_MS.explained,
     );
-    writeFileSync(FILE, new Uint8Array(UPNG.encode(pixels, width, height, COLORS, delays)));
+    writeFileSync(FILE, new Uint8Array(UPNG.encode(pixels, width, height, LOSSLESS, delays)));
   } finally {
     await browser.close();
     await server.close();
