@@ -62,6 +62,8 @@ export default defineConfig({
     // chunks.
     chunkSizeWarningLimit: 1500,
     rolldownOptions: {
+      // Compiling the levels and laying out the statecharts is expected to take most of the build time.
+      checks: { bundlerTimings: false },
       // `join-lms` is the first script in a SCORM package. The regular page never loads it.
       input: { index: `${root}index.html`, 'join-lms': `${root}src/app/lms/join-lms.ts` },
       output: {

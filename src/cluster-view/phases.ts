@@ -193,14 +193,13 @@ function traceConvergence(missedAt: Time, events: Events): Recovery {
   const startedAt = events[0]?.at ?? null;
   const converged = events.find(({ type }) => type === 'nlb.converged');
   const convergedAt = converged?.at ?? null;
+  const convergence = phase('convergence', startedAt, convergedAt);
   const hasNoHosts = converged?.type === 'nlb.converged' && converged.data.hosts === 0;
   const phases = [
     ...(missedAt === null ? [] : [phase('nlbHeartbeats', missedAt, startedAt)]),
-    phase('convergence', startedAt, convergedAt),
-    {
-      ...phase('redistribution', convergedAt, convergedAt),
-      ...(hasNoHosts ? { hasFailed: true as const } : {}),
-    },
+    ...(hasNoHosts
+      ? [{ ...convergence, hasFailed: true as const }]
+      : [convergence, phase('redistribution', convergedAt, convergedAt)]),
   ];
   return { kind: 'convergence', group: null, phases, startOrder: [] };
 }

@@ -25,6 +25,9 @@ const MARGIN = 12;
 const USERS = { y: 36, height: 28, width: 270 };
 /** The drawing is enlarged on displays that are bigger than this, and reduced on smaller ones. */
 const DESIGN_SIZE = { width: 600, height: 580 };
+/** A large cluster is not enlarged until this many nodes or NLB hosts of this width fit in a row. */
+const MAX_COLUMNS = 8;
+const COLUMN_WIDTH = 136;
 const LAYER_GAP = { min: 14, max: 30 };
 const SCALE_RANGE = { min: 0.92, max: 1.6 };
 
@@ -55,10 +58,14 @@ export function layoutWall({
   now,
   formatTime,
 }: WallLayoutInput): WallLayout {
-  const fit = Math.min(size.width / DESIGN_SIZE.width, size.height / DESIGN_SIZE.height);
+  const { model } = snapshot;
+  const columns = Math.max(model.nodes.length, Math.min(model.nlb?.hosts.length ?? 0, MAX_COLUMNS));
+  const fit = Math.min(
+    size.width / Math.max(DESIGN_SIZE.width, columns * COLUMN_WIDTH),
+    size.height / DESIGN_SIZE.height,
+  );
   const scale = Math.max(SCALE_RANGE.min * textScale, Math.min(fit, SCALE_RANGE.max));
   const width = Math.floor(size.width / scale);
-  const { model } = snapshot;
   const sketch: Sketch = {
     model,
     now,

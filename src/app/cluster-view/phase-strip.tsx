@@ -35,6 +35,8 @@ export function PhaseStrip({
       </div>
     );
   const current = recovery === null ? undefined : findCurrentPhase(recovery);
+  // NLB hosts converge regardless of the server cluster's problems.
+  const isBlocked = recovery?.kind === 'convergence' ? activity.code === 'nlbMismatch' : activity.isStuck;
   const began = formatClock(world.startsAtMs + (recovery?.phases[0]?.startedAt ?? 0));
   const open = recovery?.phases.find(({ id }) => id === explained);
   return (
@@ -45,7 +47,7 @@ export function PhaseStrip({
       {recovery !== null && (
         <ol className="phase-list">
           {recovery.phases.map((phase) => {
-            const state = getPhaseState(phase, current, activity.isStuck);
+            const state = getPhaseState(phase, current, isBlocked);
             return (
               <li
                 key={phase.id}
