@@ -4,6 +4,7 @@ import {
   countRecentFailovers,
   countRecentFailures,
   decideFailureResponse,
+  findLastFailureReason,
   groupState,
   isInformationStore,
   listGroupResources,
@@ -167,10 +168,7 @@ function describeGroup(world: World, group: Group, hasOutage: boolean): Activity
 
 /** Describes the cluster's response to a resource failure (R-30, R-39, P-7, P-22), if it is still relevant. */
 function describeFailure(world: World, group: Group, resource: Resource): Activity | null {
-  const event = world.events.findLast(
-    ({ type, subject }) => type === 'resource.failed' && subject === resource.id,
-  );
-  const reason = event?.type === 'resource.failed' ? event.data.reason : null;
+  const reason = findLastFailureReason(world, resource);
   const params = {
     resource: resource.name,
     group: group.name,

@@ -13,7 +13,11 @@ export * from './cluster/network-names.ts';
 export * from './cluster/resources/mount-points.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';
-export { countRecentFailures, decideFailureResponse } from './cluster/resources/restart-policy.ts';
+export {
+  countRecentFailures,
+  decideFailureResponse,
+  findLastFailureReason,
+} from './cluster/resources/restart-policy.ts';
 export * from './cluster/states.ts';
 export * from './cluster/virtual-servers.ts';
 export * from './core/charts.ts';

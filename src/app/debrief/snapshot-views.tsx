@@ -8,9 +8,8 @@ import { lazyView } from '#ui';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { loadConsoles } from '../play/load-consoles.ts';
-import { RoomPane } from '../rack-room/room-pane.tsx';
+import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import type { RoomLayoutChoice } from '../store/settings.ts';
 import { createFrozenSession } from './frozen-session.ts';
 import { TransitionStepper } from './transition-stepper.tsx';
 
@@ -30,7 +29,6 @@ export function WorldSnapshotView(props: {
   const world = useMemo(() => session.worldAt(ms(deferredAt)), [session, deferredAt]);
   const [snapshot] = useState(() => createFrozenSession(session, world));
   useEffect(() => snapshot.show(world), [snapshot, world]);
-  const [layout, setLayout] = useState<RoomLayoutChoice>('both');
   // The debrief of an unfinished run must not reveal more than the run itself.
   const isRunning = session.frame().world.goal.outcome === 'running';
   const disclosure = useMemo(
@@ -48,16 +46,11 @@ export function WorldSnapshotView(props: {
         <div className="moment-body">
           <div className="moment-stage">
             <ErrorBoundary name={t('moment.title')}>
-              <RoomPane
+              <ReadOnlyRoom
                 session={snapshot.session}
                 disclosure={disclosure}
-                layout={layout}
+                initialLayout="both"
                 narrowLayout="cluster"
-                onLayout={setLayout}
-                onOpenScreen={() => {}}
-                onReady={() => {}}
-                onUnavailable={() => {}}
-                isReadOnly
               />
             </ErrorBoundary>
           </div>

@@ -3,6 +3,7 @@ import type { FailbackPolicy, GroupId, NetworkId, NodeId, Resource, ResourceId, 
 import {
   countRecentFailovers,
   countRecentFailures,
+  findLastFailureReason,
   groupState,
   interfaceChartId,
   interfaceState,
@@ -87,11 +88,9 @@ function describeRestarts({ world, shows }: InspectionContext, resource: Resourc
 function describeFailure(world: World, resource: Resource): readonly Fact[] {
   const isFailed = resourceState(world, resource.id) === 'Failed';
   if (!isFailed && countRecentFailures(world, resource) === 0) return [];
-  const event = world.events.findLast(
-    ({ type, subject }) => type === 'resource.failed' && subject === resource.id,
-  );
-  if (event?.type !== 'resource.failed') return [];
-  const reason = describeResourceFailure(event.data.reason, translate);
+  const code = findLastFailureReason(world, resource);
+  if (code === null) return [];
+  const reason = describeResourceFailure(code, translate);
   return [isFailed ? fact('failure', reason, 'alarm') : fact('lastFailure', reason)];
 }
 

@@ -5,9 +5,8 @@ import { rejectedVerdict } from '#domain';
 import type { Session } from '#session';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
-import { RoomPane } from '../rack-room/room-pane.tsx';
+import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import type { RoomLayoutChoice } from '../store/settings.ts';
 import { followDesk } from './follow-desk.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { replaySeatAttempt } from './seat-runs.ts';
@@ -18,7 +17,6 @@ const RETRY_MS = 2000;
 export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
   const { t } = useTranslation('class');
   const { session, problem } = useFollowedSession(seatId);
-  const [layout, setLayout] = useState<RoomLayoutChoice>('cluster');
   const disclosure = useMemo(
     () => (session === null ? null : getLevelDisclosure(session.level, false)),
     [session],
@@ -33,16 +31,7 @@ export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
       {session !== null && disclosure !== null && (
         <div className="app-card projector-room">
           <ErrorBoundary name={t('projector.cluster')}>
-            <RoomPane
-              session={session}
-              disclosure={disclosure}
-              layout={layout}
-              onLayout={setLayout}
-              onOpenScreen={() => {}}
-              onReady={() => {}}
-              onUnavailable={() => {}}
-              isReadOnly
-            />
+            <ReadOnlyRoom session={session} disclosure={disclosure} initialLayout="cluster" />
           </ErrorBoundary>
         </div>
       )}

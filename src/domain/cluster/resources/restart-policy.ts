@@ -10,6 +10,12 @@ export function countRecentFailures(world: World, resource: Resource): number {
   return resource.failures.filter((at) => at > from).length;
 }
 
+/** Returns the reason code of the resource's latest failure, or null if it has never failed. */
+export function findLastFailureReason({ events }: World, { id }: Resource): string | null {
+  const event = events.findLast(({ type, subject }) => type === 'resource.failed' && subject === id);
+  return event?.type === 'resource.failed' ? event.data.reason : null;
+}
+
 /**
  * Applies the restart policy. With a threshold of 3, the fourth failure causes a failover (R-30). The
  * resource is never restarted if `ownerCanRestart` is false (N-10).
