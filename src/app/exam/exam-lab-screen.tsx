@@ -1,8 +1,8 @@
 import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
+import { useWorld } from '../game/use-frame.ts';
 import { GameLayout } from '../play/room-screen.tsx';
-import { useWorld } from '../play/use-frame.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';

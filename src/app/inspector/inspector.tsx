@@ -1,10 +1,11 @@
-import { useCallback, useEffect, useId, useRef, useSyncExternalStore } from 'react';
+import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Disclosure, Selection } from '#cluster-view';
 import type { World } from '#domain';
 import type { Session } from '#session';
 import { ToneIcon } from '#ui';
 import { getSelectionStore } from '../game/selection.ts';
+import { useWorld } from '../game/use-frame.ts';
 import type { PageId } from '../handbook/pages.ts';
 import { isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { ChartSection } from './chart-section.tsx';
@@ -27,8 +28,7 @@ export interface InspectorPanelProps {
 export function Inspector(props: InspectorPanelProps & { readonly selection: Selection }) {
   const { t } = useTranslation('inspector');
   const { session, disclosure, selection } = props;
-  const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
-  const world = useSyncExternalStore(subscribe, () => session.frame().world);
+  const world = useWorld(session);
   const inspection = inspect(world, selection, disclosure);
   const titleId = useId();
   const panel = useRef<HTMLElement>(null);

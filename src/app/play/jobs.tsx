@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } from '#domain/selectors';
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
-import { usePace } from './use-frame.ts';
+import { usePace } from '../game/use-frame.ts';
 
 /** Returns the running Windows jobs and GOexchange maintenance runs. */
 function listRunningJobs(world: World) {

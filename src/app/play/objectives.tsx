@@ -4,8 +4,8 @@ import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
+import { useThrottledWorld } from '../game/use-frame.ts';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
-import { useThrottledWorld } from './use-frame.ts';
 import './objectives.css';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;

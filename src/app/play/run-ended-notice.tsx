@@ -1,9 +1,9 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
+import { useThrottledWorld } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { hrefOf } from '../routes/route.ts';
-import { useThrottledWorld } from './use-frame.ts';
 
 /**
  * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears

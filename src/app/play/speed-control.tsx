@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { SegmentedControl } from '#ui';
 import type { Game } from '../game/game.ts';
+import { usePace } from '../game/use-frame.ts';
 import { useStore } from '../store/external-store.ts';
-import { usePace } from './use-frame.ts';
 
 const speeds = { paused: 'paused', quarter: 0.25, '1': 1, '10': 10, '60': 60 } as const;
 const speedIds = ['paused', 'quarter', '1', '10', '60'] as const;

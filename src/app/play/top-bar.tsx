@@ -12,6 +12,7 @@ import { formatNumber, formatPercent } from '#i18n';
 import { type StatusTone, ToneIcon } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
+import { useWorld } from '../game/use-frame.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
@@ -19,7 +20,6 @@ import { GameMenu } from './game-menu.tsx';
 import { RunEndedNotice } from './run-ended-notice.tsx';
 import { SpeedControl } from './speed-control.tsx';
 import { UndoButton } from './undo.tsx';
-import { useWorld } from './use-frame.ts';
 import './top-bar.css';
 
 /** Shows the clock, speed controls, score and menu. */

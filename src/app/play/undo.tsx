@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import type { Game } from '../game/game.ts';
+import { useThrottledWorld } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
-import { useThrottledWorld } from './use-frame.ts';
 
 /** Matches the form fields and dialogs in which Ctrl+Z does not undo game actions. */
 const IGNORED_TARGETS =

@@ -7,7 +7,7 @@ import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { getSelectionStore } from '../game/selection.ts';
-import { usePace, useThrottledWorld } from '../play/use-frame.ts';
+import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { useStore } from '../store/external-store.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';

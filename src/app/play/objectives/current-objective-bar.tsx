@@ -5,8 +5,8 @@ import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { useThrottledWorld } from '../../game/use-frame.ts';
 import { announce } from '../../shell/announcements.ts';
-import { useThrottledWorld } from '../use-frame.ts';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
 import './goal.css';
 
