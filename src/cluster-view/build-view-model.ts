@@ -2,13 +2,11 @@ import type { World } from '#domain';
 import {
   countAllAffectedUsers,
   countScoredUsers,
-  isRunningAsClusterMember,
-  isWindowsRunning,
-  listClusterNodes,
   listClusterPartitions,
   mailServiceState,
   rows,
 } from '#domain/selectors';
+import { findConnectableNode } from './connectable-node.ts';
 import type { Disclosure } from './disclosure.ts';
 import { projectGroups } from './project-groups.ts';
 import { projectNlb } from './project-nlb.ts';
@@ -39,11 +37,7 @@ export function buildClusterViewModel(world: World, disclosure: Disclosure): Clu
 function getStatus(world: World, { clusterStates, internals }: Disclosure): ClusterViewModel['status'] {
   if (!clusterStates) return 'notMonitored';
   if (internals) return world.cluster === null ? 'noCluster' : 'shown';
-  // Cluster Administrator can connect only to a running member (C-12).
-  const canConnect = listClusterNodes(world).some(
-    ({ id }) => isWindowsRunning(world, id) && isRunningAsClusterMember(world, id),
-  );
-  return canConnect ? 'shown' : 'notResponding';
+  return findConnectableNode(world) === undefined ? 'notResponding' : 'shown';
 }
 
 function projectUsers(world: World, { internals }: Disclosure): UsersView {

@@ -1,7 +1,9 @@
 export type { Activity } from './activity.ts';
+export { findConnectableNode } from './connectable-node.ts';
 export { type Disclosure, fullDisclosure, getLevelDisclosure } from './disclosure.ts';
 export { findRelatedHardware, listObjectsUsingDevice, selectDevice } from './hardware.ts';
 export { findCurrentPhase, type Phase, type PhaseId, type Recovery } from './phases.ts';
 export { isSameSelection, type Selection } from './selection.ts';
 export { type ClusterSnapshot, getClusterSnapshot } from './snapshot.ts';
 export type * from './view-model.ts';
+export { hasVisibleChange } from './visible-change.ts';

@@ -5,12 +5,14 @@ import { createFailureDetector } from './failures.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
 import { hasStateChanged } from './state-change.ts';
 
-/** The clock and frame scheduler that the pacer uses. */
+/** The clock, frame scheduler and display that the pacer works with. */
 export interface PacerHost {
   /** Returns the real time in milliseconds. */
   now(): number;
   /** Schedules a callback for the next animation frame. Returns a function that cancels it. */
   schedule(callback: () => void): () => void;
+  /** Whether a step ends at this change. By default, it ends at any change of a component's state. */
+  readonly endsStep?: ((before: World, after: World) => boolean) | undefined;
 }
 
 /** Advances the simulation at the selected speed. This is the only link between real and simulated time. */
@@ -177,10 +179,11 @@ class SessionPacer implements Pacer {
 
   private step(): void {
     const before = this.session.frame().world;
+    const { endsStep = hasStateChanged } = this.host;
     const isDone = this.advance(this.jumpTo, (frame) => {
       // Record any failure, so that it does not cause a slowdown after the trainee resumes.
       this.findNewFailure(frame);
-      return hasStateChanged(before, frame.world);
+      return endsStep(before, frame.world);
     });
     if (isDone) this.setPace('paused');
   }

@@ -1,4 +1,4 @@
-import { type Disclosure, fullDisclosure, getLevelDisclosure } from '#cluster-view';
+import { type Disclosure, fullDisclosure, getLevelDisclosure, hasVisibleChange } from '#cluster-view';
 import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
 import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
@@ -69,6 +69,9 @@ export function startGame(
 ): Game {
   const director = createObjectiveTracker(session, hints);
   const isSandbox = context.home?.screen === 'sandbox';
+  const isExam = context.tasks !== undefined;
+  const isTrial = isSandbox || context.home?.screen === 'try';
+  const disclosure = isTrial ? fullDisclosure : getLevelDisclosure(session.level, isExam);
   const undoHistory = createUndoHistory(session, joined, isSandbox ? listSandboxActions : undefined);
   const pacer = context.createPacer(session, {
     now: () => performance.now(),
@@ -76,14 +79,16 @@ export function startGame(
       const frame = requestAnimationFrame(callback);
       return () => cancelAnimationFrame(frame);
     },
+    // Stopping at a hidden state change would reveal when it happened.
+    endsStep: disclosure.internals
+      ? undefined
+      : (before, after) => hasVisibleChange(before, after, disclosure),
   });
   const { settings } = services;
   const applySpeedSettings = () => pacer.setSlowsDown(settings.get().slowsDown);
   applySpeedSettings();
   const unsubscribeSettings = settings.subscribe(applySpeedSettings);
   const autosaver = startAutosave(context.saveRun, session, { director, undoHistory });
-  const isExam = context.tasks !== undefined;
-  const isTrial = isSandbox || context.home?.screen === 'try';
   const stopRecording =
     context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};
   const onVisibility = () => {
@@ -100,7 +105,7 @@ export function startGame(
     home: context.home,
     isExam,
     isTrial,
-    disclosure: isTrial ? fullDisclosure : getLevelDisclosure(session.level, isExam),
+    disclosure,
     tasks: context.tasks ?? null,
     director,
     undoHistory,

@@ -1,5 +1,5 @@
 import { describeResourceFailure } from '#content';
-import type { FailbackPolicy, GroupId, NetworkId, NodeId, Resource, ResourceId, World } from '#domain';
+import type { FailbackPolicy, GroupId, NetworkId, Resource, ResourceId, World } from '#domain';
 import {
   countRecentFailovers,
   countRecentFailures,
@@ -7,17 +7,14 @@ import {
   groupState,
   interfaceChartId,
   interfaceState,
-  isWindowsRunning,
   listAgreedMemberIds,
   listClusterNodes,
-  listClusterPartitions,
   networkState,
   quorumKind,
   quorumOwner,
   quorumResource,
   resourceChartId,
   resourceState,
-  tallyVotes,
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import {
@@ -120,24 +117,17 @@ export function inspectResource(context: InspectionContext, id: ResourceId): Ins
   };
 }
 
-/** Counts the votes of each partition or, if the cluster is down, of each node that is running Windows. */
-function describeVotes(world: World): readonly Fact[] {
-  const partitions = listClusterPartitions(world);
-  const running = listClusterNodes(world).flatMap(({ id }): NodeId[][] =>
-    isWindowsRunning(world, id) ? [[id]] : [],
-  );
-  return (partitions.length > 0 ? partitions : running).map((nodes) => {
-    const { votes, total, needed } = tallyVotes(world, nodes);
-    return {
-      id: `votes:${nodes[0]}`,
-      label: t('inspector:fact.votes', { nodes: formatNodeNames(world, nodes) }),
-      value: t('inspector:value.votes', { votes, total, required: needed }),
-      tone: votes >= needed ? 'good' : 'alarm',
-    };
-  });
+function describeVotes({ world, model }: InspectionContext): readonly Fact[] {
+  return (model.quorum?.sides ?? []).map(({ nodes, votes, total, needed }) => ({
+    id: `votes:${nodes[0]}`,
+    label: t('inspector:fact.votes', { nodes: formatNodeNames(world, nodes) }),
+    value: t('inspector:value.votes', { votes, total, required: needed }),
+    tone: votes >= needed ? 'good' : 'alarm',
+  }));
 }
 
-export function inspectQuorum({ world, shows }: InspectionContext): Inspection | null {
+export function inspectQuorum(context: InspectionContext): Inspection | null {
+  const { world, shows } = context;
   if (world.cluster === null) return null;
   const kind = quorumKind(world);
   const resource = quorumResource(world);
@@ -152,7 +142,7 @@ export function inspectQuorum({ world, shows }: InspectionContext): Inspection |
     // A majority node set counts votes instead of arbitrating for a disk.
     charts: when(shows.internals, ...when(kind !== 'mns', 'quorum'), 'membership'),
     facts: [
-      ...(shows.internals ? (kind === 'mns' ? describeVotes(world) : arbitration) : []),
+      ...(shows.internals ? (kind === 'mns' ? describeVotes(context) : arbitration) : []),
       ...when(shows.internals, fact('members', formatNodeNames(world, listAgreedMemberIds(world)))),
       ...when(
         shows.resources,

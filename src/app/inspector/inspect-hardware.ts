@@ -4,7 +4,6 @@ import {
   groupState,
   hasPower,
   interfaceState,
-  isNodeOperational,
   listClusterNodes,
   listLiveFeedsForDevice,
   listNodesWithDiskMounted,
@@ -43,13 +42,13 @@ function describeMember({ world, shows }: InspectionContext, node: ComputerNode)
 }
 
 export function inspectNode(context: InspectionContext, id: NodeId): Inspection | null {
-  const { world, shows } = context;
+  const { world, model, shows } = context;
   const node = world.entities.node[id];
   if (node === undefined) return null;
   const isMember = listClusterNodes(world).includes(node);
   const isHost = world.nlb?.hosts.some((host) => host.node === id) === true;
   const computer = `computer:${id}`;
-  const isSilent = shows.internals && nodeState(world, id) === 'Up' && !isNodeOperational(world, id);
+  const isSilent = model.nodes.some((one) => one.id === id && one.isSilent);
   const hostLink = isHost ? ({ id: 'nlb-manager' } as const) : null;
   return {
     name: node.name,

@@ -1,11 +1,9 @@
 import type { NodeId, World } from '#domain';
-import { hostTrafficShare, nlbHostStatus, OWA_PORT } from '#domain/selectors';
 import { formatNumber, formatPercent, t } from '#i18n';
 import {
   describeStatus,
   type Fact,
   fact,
-  formatNodeNames,
   formatSeconds,
   type Inspection,
   type InspectionContext,
@@ -23,26 +21,26 @@ function describeTimer(
 }
 
 /** Returns a server's NLB properties, or nothing if it is not an NLB host. */
-export function describeNlbHost({ world, shows }: InspectionContext, node: NodeId): readonly Fact[] {
-  const { nlb } = world;
-  const host = nlb?.hosts.find((one) => one.node === node);
-  if (nlb === undefined || host === undefined || !shows.nlbStates) return [];
-  const { value, tone } = describeStatus(nlbHostStatus(world, nlb, host));
-  const share = fact('share', formatPercent(hostTrafficShare(world, nlb, host, OWA_PORT), 0));
+export function describeNlbHost({ world, model, shows }: InspectionContext, node: NodeId): readonly Fact[] {
+  const host = model.nlb?.hosts.find(({ id }) => id === node);
+  const priority = world.nlb?.hosts.find((one) => one.node === node)?.priority;
+  if (host === undefined || priority === undefined) return [];
+  const { value, tone } = describeStatus(host.status);
+  const share = fact('share', formatPercent(host.share ?? 0, 0));
   return [
     fact('nlbStatus', value, tone),
-    fact('priority', formatNumber(host.priority)),
+    fact('priority', formatNumber(priority)),
     ...when(shows.internals, share, ...describeTimer(world, `drain:${node}`, 'drain')),
   ];
 }
 
-export function inspectNlb({ world, shows }: InspectionContext): Inspection | null {
+export function inspectNlb({ world, model, shows }: InspectionContext): Inspection | null {
   const { nlb } = world;
   if (nlb === undefined) return null;
-  const hosts = nlb.hosts.map((host) => ({
-    id: host.node,
-    label: formatNodeNames(world, [host.node]),
-    ...describeStatus(nlbHostStatus(world, nlb, host)),
+  const hosts = (model.nlb?.hosts ?? []).map(({ id, name, status }) => ({
+    id,
+    label: name,
+    ...describeStatus(status),
   }));
   return {
     name: nlb.name,

@@ -1,4 +1,4 @@
-import type { Disclosure, Selection } from '#cluster-view';
+import type { ClusterViewModel, Disclosure, Selection } from '#cluster-view';
 import type { World } from '#domain';
 import { formatNumber, type Resources, t } from '#i18n';
 import type { StatusTone } from '#ui';
@@ -36,6 +36,8 @@ export interface Inspection {
 /** The world, and what can be disclosed about it right now. */
 export interface InspectionContext {
   readonly world: World;
+  /** The source of every value that the cluster view also shows. */
+  readonly model: ClusterViewModel;
   readonly shows: Disclosure;
 }
 

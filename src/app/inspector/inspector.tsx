@@ -1,6 +1,6 @@
 import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Disclosure, Selection } from '#cluster-view';
+import { type Disclosure, findConnectableNode, type Selection } from '#cluster-view';
 import type { World } from '#domain';
 import type { Session } from '#session';
 import { ToneIcon } from '#ui';
@@ -10,7 +10,7 @@ import type { PageId } from '../handbook/pages.ts';
 import { isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { ChartSection } from './chart-section.tsx';
 import { FactList } from './fact-list.tsx';
-import { findConsoleServer, hasRunningMember, inspect } from './inspect.ts';
+import { findConsoleServer, inspect } from './inspect.ts';
 import { type ConsoleLink, describeStatus, type Inspection } from './inspection.ts';
 import './inspector.css';
 import './statechart.css';
@@ -74,7 +74,7 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
           <FactList facts={inspection.facts} />
           {disclosure.clusterStates &&
             inspection.console?.id === 'cluster-administrator' &&
-            !hasRunningMember(world) && <p className="inspector-note">{t('unreachable')}</p>}
+            findConnectableNode(world) === undefined && <p className="inspector-note">{t('unreachable')}</p>}
           {!disclosure.internals && <p className="inspector-note">{t('restricted')}</p>}
           <Links {...props} world={world} inspection={inspection} />
         </>

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Disclosure, fullDisclosure, type Selection } from '#cluster-view';
-import { type Command, chartStatePath, rows, type World } from '#domain';
+import { type Disclosure, fullDisclosure, getClusterSnapshot, type Selection } from '#cluster-view';
+import { type Command, chartStatePath, findNodeByName, rows, type World } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { layOutStatechart } from '../../../scripts/vite/statechart-layout.ts';
@@ -10,10 +10,12 @@ import {
   findLastTransition,
   getHighlight,
 } from '../../../src/app/inspector/chart-activity.ts';
-import { inspect } from '../../../src/app/inspector/inspect.ts';
+import { findConsoleServer, inspect } from '../../../src/app/inspector/inspect.ts';
 import type { Fact } from '../../../src/app/inspector/inspection.ts';
+import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { getMachineSpec } from '../../../src/domain/engine/machine-specs.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { playStory } from '../../support/cluster-stories.ts';
 import { listSelections, loadEnglish } from './support.ts';
 
 const restricted: Disclosure = { ...fullDisclosure, internals: false };
@@ -23,6 +25,10 @@ const byLabel = (facts: readonly Fact[] = []) =>
   Object.fromEntries(facts.map(({ label, value }) => [label, value]));
 const factsOf = (session: Session, selection: Selection, disclosure = fullDisclosure) =>
   byLabel(inspect(worldOf(session), selection, disclosure)?.facts);
+const nodeNamed = (session: Session, name: string): Selection => ({
+  kind: 'node',
+  id: findNodeByName(worldOf(session), name)?.id ?? expect.unreachable(),
+});
 const wait = (session: Session, waitMs: number) => session.advanceTo(ms(worldOf(session).now + waitMs));
 const submit = (session: Session, command: Command) =>
   expect(session.submit(command)).toMatchObject({ ok: true });
@@ -120,6 +126,32 @@ describe('the inspector', () => {
       listSelections(worldOf(session)).find(({ id }) => id === worldOf(session).nlb?.map[0]) ?? quorum;
     expect(factsOf(session, host)).toHaveProperty('Share of HTTPS traffic');
     expect(Object.keys(factsOf(session, host, restricted))).toEqual(['NLB status', 'Host priority']);
+  });
+
+  it('keeps the share of a failed NLB host until the others converge', () => {
+    const [session = expect.unreachable()] = playStory('nlb-convergence');
+    expect(factsOf(session, nodeNamed(session, 'WEB2'))).toMatchObject({
+      'NLB status': 'Unreachable',
+      'Share of HTTPS traffic': '33%',
+    });
+  });
+
+  it('lists the votes of the losing side after its Cluster service has stopped', () => {
+    const [, session = expect.unreachable()] = playStory('majority-loss');
+    expect(Object.values(factsOf(session, quorum)).slice(0, 2)).toEqual([
+      '2 of 3 (2 required)',
+      '1 of 3 (2 required)',
+    ]);
+  });
+
+  it('shows no cluster states while the last member is shutting down', () => {
+    const session = createDesignSession('active-passive');
+    submit(session, { type: 'shutDownComputer', node: 'NODE2' });
+    wait(session, 300_000);
+    submit(session, { type: 'shutDownComputer', node: 'NODE1' });
+    expect(getClusterSnapshot(worldOf(session), restricted).model.status).toBe('notResponding');
+    expect(factsOf(session, nodeNamed(session, 'NODE1'), restricted)).toEqual({});
+    expect(findConsoleServer(worldOf(session), 'cluster-administrator')).toBeUndefined();
   });
 
   it('returns nothing for an object that no longer exists', () => {

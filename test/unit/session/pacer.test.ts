@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { type Disclosure, fullDisclosure, getClusterSnapshot, hasVisibleChange } from '#cluster-view';
 import { minutes } from '#kernel';
 import { createPacer, createSession, type PacerHost, type Session } from '#session';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 import { getFirstLevel } from '../../levels/support.ts';
+import { playStory } from '../../support/cluster-stories.ts';
 import { sessionNearEvent } from '../../support/screens/session-fixtures.ts';
 
 /** Creates a host with a manually advanced clock and at most one pending callback. */
@@ -32,6 +34,46 @@ function start(level = getFirstLevel()) {
   const fake = fakeHost();
   return { session, ...fake, pacer: createPacer(session, fake.host) };
 }
+
+describe('stepping while internals are hidden', () => {
+  const consoles: Disclosure = { ...fullDisclosure, internals: false };
+  const alarms = { ...consoles, resources: false, nlbStates: false };
+  const none = { ...alarms, clusterStates: false };
+
+  /** Steps through a partition, and returns the time and the cluster view at each stop before the limit. */
+  function listStops(disclosure: Disclosure) {
+    const [session = expect.unreachable()] = playStory('partition');
+    const { host, frame } = fakeHost();
+    const pacer = createPacer(session, { ...host, endsStep: (a, b) => hasVisibleChange(a, b, disclosure) });
+    const look = () => {
+      const { world } = session.frame();
+      return { at: world.now, model: getClusterSnapshot(world, disclosure).model };
+    };
+    const stops = [look()];
+    for (;;) {
+      pacer.setPace('step');
+      frame(16);
+      if (look().at - (stops.at(-1)?.at ?? 0) === 60_000) return stops;
+      stops.push(look());
+    }
+  }
+
+  it.each(Object.entries({ consoles, alarms, none }))(
+    'stops only at visible changes: %s',
+    (_, disclosure) => {
+      const stops = listStops(disclosure);
+      expect(stops.length).toBeGreaterThan(1);
+      for (const [index, { model }] of stops.entries()) expect(model).not.toEqual(stops[index - 1]?.model);
+    },
+  );
+
+  it('stops at a change in the rack even if the cluster is not monitored', () => {
+    const [session = expect.unreachable()] = playStory('power-loss');
+    const before = session.frame().world;
+    session.submit({ type: 'shutDownComputer', node: 'NODE2' });
+    expect(hasVisibleChange(before, session.frame().world, none)).toBe(true);
+  });
+});
 
 describe('the pacer', () => {
   it('starts paused and does not advance time', () => {
