@@ -147,6 +147,20 @@ it('keeps the coach clear of messages, the racks and open menus', async () => {
   expect(await page.locator('.coach-bubble').isVisible()).toBe(true);
 });
 
+it('keeps the coach off the room toolbar while it points at a button there', async () => {
+  const page = await open('#/play/00-first-five-minutes?seed=1');
+  await page.setViewportSize(VIEWPORTS.small);
+  await page.getByRole('button', { name: 'Show me' }).click();
+  await page.locator('.coach-what').getByText('Front').waitFor();
+  for (const language of ['pseudo', 'de', 'en'] as const) {
+    await switchPageLanguage(page, language);
+    await expect.poll(() => overlaps(page, '.coach-mark', '.room-tools')).toBe(true);
+    await expect
+      .poll(() => overlaps(page, '.coach-bubble', '.room-tools'), { message: language })
+      .toBe(false);
+  }
+});
+
 it('uses the desktop layout in a Moodle frame, with server screens at full width', async () => {
   const page = await open();
   await importRun(page, sessionNearEvent('fault.struck', -1000));

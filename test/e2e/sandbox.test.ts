@@ -2,6 +2,7 @@ import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { isInView } from '../support/layout.ts';
 import {
   blockRackScene,
   exportRun,
@@ -10,6 +11,7 @@ import {
   reloadAtRoute,
   seedBrowserStore,
 } from '../support/screens/game-page.ts';
+import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 
 const DESIGN = '#/sandbox/active-passive';
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -65,11 +67,25 @@ describe('the sandbox', () => {
   it('keeps the fault controls in view when the inspector opens', async () => {
     await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
     await button(page, 'Enlarge statechart').waitFor();
-    const isInView = await button(page, 'Inject fault').evaluate((element) => {
-      const { x, y, width, height } = element.getBoundingClientRect();
-      return element.ownerDocument.elementFromPoint(x + width / 2, y + height / 2) === element;
-    });
-    expect(isInView).toBe(true);
+    expect(await isInView(button(page, 'Inject fault'))).toBe(true);
+  });
+
+  it('shows the inspector together with the fault controls when an object is selected', async () => {
+    await page.setViewportSize(VIEWPORTS.small);
+    await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    await button(page, /^Group EVS1/).press('Enter');
+    await page.getByRole('heading', { name: 'EVS1', exact: true }).waitFor();
+    await expect.poll(() => isInView(page.locator('.inspector-summary'))).toBe(true);
+    expect(await isInView(button(page, 'Inject fault'))).toBe(true);
+  });
+
+  it('fits its title in a Moodle frame and has a Faults tab on a phone', async () => {
+    await page.setViewportSize(VIEWPORTS.phone);
+    await button(page, /^Faults$/).click();
+    await repairButton(page).waitFor();
+    await page.setViewportSize({ width: 768, height: 666 });
+    await switchPageLanguage(page, 'de');
+    expect((await page.locator('.goal-title').boundingBox())?.height).toBeLessThan(25);
   });
 
   it('keeps the run after a reload, apart from the course', async () => {
@@ -78,7 +94,10 @@ describe('the sandbox', () => {
     await repairButton(page).waitFor();
     await button(page, '☰ Menu').click();
     await button(page, /^Restart$/).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
+    await page
+      .getByRole('dialog', { name: 'Restart this design?' })
+      .getByRole('button', { name: 'Restart' })
+      .click();
     await waitForNoFaults(page);
     await page.getByRole('link', { name: 'Change design' }).click();
     await button(page, 'Restore previous run: Active/passive').click();
@@ -120,4 +139,15 @@ describe('the sandbox', () => {
     await button(page, 'Archive and restart').click();
     await waitForNoFaults(page);
   });
+});
+
+it('explains that the empty racks have no server screens yet', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/empty-racks');
+  await page.setViewportSize(VIEWPORTS.phone);
+  await button(page, /^Screens$/).click();
+  await page.getByText('No servers are installed.').waitFor();
+  expect(await findScreenProblems(page, 'no servers', '.kvm-panel')).toEqual([]);
+  await button(page, 'Open parts shelf').press('Enter');
+  await page.getByRole('dialog', { name: 'Parts shelf' }).waitFor();
+  await page.context().close();
 });

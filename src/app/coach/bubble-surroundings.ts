@@ -9,7 +9,7 @@ import {
 
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .cluster-view, .top';
 const MENUS = '.c-popover, [role=menu]';
-const OBSTACLES = '.top, .keeping > *, .inspector';
+const OBSTACLES = '.top, .keeping > *, .inspector, .play[data-view=room] .room-tools';
 /** The trainee watches these areas while the coach has no target. */
 const DISPLAYS = '.cluster-display, .phase-strip';
 

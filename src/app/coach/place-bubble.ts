@@ -83,7 +83,9 @@ export function placeBubble(surroundings: BubbleSurroundings, bubble: Size, view
     covered(place, present(container)) * 1e3 +
     covered(place, obstacles);
   const nearTarget = present(container, target, ...menus).flatMap(beside);
-  const fallbacks = [...obstacles.flatMap(beside), ...corners];
+  const distance = ({ left, top }: PageRect) =>
+    target ? Math.hypot(left - target.left, top - target.top) : 0;
+  const fallbacks = [...obstacles.flatMap(beside).toSorted((a, b) => distance(a) - distance(b)), ...corners];
   // Without a target, a corner is less intrusive than a position beside an obstacle.
   const candidates = [...preferred, ...(target === undefined ? corners : []), ...nearTarget, ...fallbacks];
   return candidates.reduce((best, place) => (cost(place) < cost(best) ? place : best));

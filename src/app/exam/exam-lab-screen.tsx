@@ -2,6 +2,7 @@ import { type ReactNode, useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
 import { useWorld } from '../game/use-frame.ts';
+import { CurrentObjectiveBar } from '../play/objectives/current-objective-bar.tsx';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -43,13 +44,22 @@ function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
   if (entry === null) return <LoadingScreen />;
   if (entry.game === null) return <OtherTabNotice task={task} onLockAcquired={enterAgain} />;
   const { game } = entry;
-  const panel = <ExamPanel game={game} time={time} onEnd={onEnd} />;
+  const panel = <ExamPanel game={game} onEnd={onEnd} />;
+  // The sidebar scrolls or is hidden on small screens, so the timer goes above the objective.
+  const goal = (
+    <div className="exam-goal">
+      <div className="exam-lab-time">{time}</div>
+      <CurrentObjectiveBar game={game} />
+    </div>
+  );
   const showsBriefing = game.session.frame().world.now === 0;
-  return <GameLayout onRestart={enterAgain} aside={panel} game={game} showsBriefing={showsBriefing} />;
+  return (
+    <GameLayout onRestart={enterAgain} aside={panel} goal={goal} game={game} showsBriefing={showsBriefing} />
+  );
 }
 
-/** The side panel with the exam timer, a link to the task list and a button that ends the lab. */
-function ExamPanel(props: { readonly game: Game; readonly time: ReactNode; readonly onEnd: () => void }) {
+/** The side panel with a link to the task list and a button that ends the lab. */
+function ExamPanel(props: { readonly game: Game; readonly onEnd: () => void }) {
   const { t } = useTranslation('exam');
   const { pageOf } = useExamPageContext();
   const { game, onEnd } = props;
@@ -64,7 +74,6 @@ function ExamPanel(props: { readonly game: Game; readonly time: ReactNode; reado
         {t('run.where')}
       </h2>
       <div className="app-card exam-strip">
-        {props.time}
         {isOver && <p>{t('run.over')}</p>}
         <div className="app-row">
           <BackToTasks isNext={isOver} />

@@ -7,7 +7,6 @@ import { ToneIcon } from '#ui';
 import { getSelectionStore } from '../game/selection.ts';
 import { useWorld } from '../game/use-frame.ts';
 import type { PageId } from '../handbook/pages.ts';
-import { isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { ChartSection } from './chart-section.tsx';
 import { FactList } from './fact-list.tsx';
 import { findConsoleServer, inspect } from './inspect.ts';
@@ -33,12 +32,8 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
   const titleId = useId();
   const panel = useRef<HTMLElement>(null);
   useEffect(() => {
-    // In the sandbox, the fault panel above the inspector acts on the selection and must stay in view.
-    if (isSandboxLevelId(session.level.id)) return;
-    panel.current?.scrollIntoView({ block: 'nearest' });
-    // If the panel is taller than the sidebar, its top matters most.
-    panel.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
-  }, [session]);
+    if (panel.current !== null) reveal(panel.current);
+  }, []);
   const close = () => {
     getSelectionStore(session).set(null);
     requestAnimationFrame(() => restoreFocus(selection));
@@ -81,6 +76,18 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
       )}
     </section>
   );
+}
+
+/**
+ * Scrolls as much of the inspector into view as possible. Controls beside it that act on the selection stay in
+ * view if there is also space for the object's name and status, or if they have the focus.
+ */
+function reveal(panel: HTMLElement): void {
+  const controls = panel.parentElement?.querySelector('[data-acts-on-selection]');
+  const summary = controls?.matches(':focus-within') ? null : panel.querySelector('.inspector-summary');
+  // Each element takes priority over the ones before it.
+  for (const element of [panel, panel.firstElementChild, controls, summary])
+    element?.scrollIntoView({ block: 'nearest' });
 }
 
 /** Moves focus to the object that was selected or, if it is no longer displayed, to the main content. */

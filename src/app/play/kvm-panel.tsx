@@ -83,6 +83,32 @@ export function KvmPanel(props: {
   );
 }
 
+/** Takes the place of the server screens while the racks contain no server. */
+export function NoServersPanel(props: {
+  /** Opens the parts shelf. Undefined if the level has none. */
+  readonly onParts: (() => void) | undefined;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('room');
+  const panel = useRef<HTMLElement>(null);
+  usePanelFocus(panel, true);
+  return (
+    <section ref={panel} className="kvm-panel kvm-empty" tabIndex={-1} aria-label={t('kvm.title')}>
+      <p>{t('kvm.empty')}</p>
+      <div className="app-row">
+        {props.onParts !== undefined && (
+          <button type="button" className="app-button" data-kind="primary" onClick={props.onParts}>
+            {t('kvm.openShelf')}
+          </button>
+        )}
+        <button type="button" className="app-button" onClick={props.onClose}>
+          {t('kvm.close')}
+        </button>
+      </div>
+    </section>
+  );
+}
+
 function DockButton() {
   const { t } = useTranslation('cluster-view');
   const [{ consoleDocked }, change] = useSettings();

@@ -27,9 +27,9 @@ import { isCompactScreen } from './compact-screen.ts';
 import { HandbookProvider, OpenHandbookContext } from './handbook-provider.tsx';
 import { HelpDialog } from './help-dialog.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
-import { KvmPanel } from './kvm-panel.tsx';
+import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
 import { MilestoneCard } from './milestones/milestone-card.tsx';
-import { MobileTabBar } from './mobile-tab-bar.tsx';
+import { getSidebarTab, MobileTabBar } from './mobile-tab-bar.tsx';
 import { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
@@ -140,7 +140,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
           afterInspector={afterInspector}
         />
       )}
-      <MobileTabBar view={view} onView={show} />
+      <MobileTabBar game={game} view={view} onView={show} />
       {isRoomUp && dialog === 'none' && <LazyCoach game={game} room={room} onView={setView} />}
       <Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
     </div>
@@ -175,10 +175,11 @@ function Dialogs(props: {
   if (open === 'help') return <HelpDialog onClose={onClose} />;
   if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
   if (open === 'none') return null;
+  const isSandbox = props.game.home?.screen === 'sandbox';
   return (
     <ConfirmDialog
-      title={t('play.restartTitle')}
-      body={t('play.restartBody')}
+      title={t(isSandbox ? 'play.restartSandboxTitle' : 'play.restartTitle')}
+      body={t(isSandbox ? 'play.restartSandboxBody' : 'play.restartBody')}
       confirm={t('play.restartConfirm')}
       onCancel={onClose}
       onConfirm={props.onRestart}
@@ -221,6 +222,9 @@ function Overlays(props: {
   const { session } = props.game;
   const world = useThrottledWorld(session);
   const isNarrow = useNarrowScreen();
+  // The selected server might have been returned to the parts shelf.
+  const servers = rows(world, 'node');
+  const server = servers.find(({ id }) => id === props.node) ?? servers[0];
   return (
     <>
       {isNarrow && props.view === 'room' && (
@@ -241,12 +245,16 @@ function Overlays(props: {
       <KvmPanel
         session={session}
         world={world}
-        node={
-          props.view === 'kvm' && props.node !== null ? (world.entities.node[props.node]?.name ?? null) : null
-        }
+        node={props.view === 'kvm' ? (server?.name ?? null) : null}
         onNode={props.onScreen}
         onClose={props.onClose}
       />
+      {props.view === 'kvm' && server === undefined && (
+        <NoServersPanel
+          onParts={world.shelf === undefined ? undefined : props.onParts}
+          onClose={props.onClose}
+        />
+      )}
       {!props.game.isExam && !props.game.isTrial && <MilestoneCard session={session} />}
     </>
   );
@@ -266,7 +274,7 @@ function Sidebar(props: {
   const isNarrow = useNarrowScreen();
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   return (
-    <aside className="side" aria-label={t('play.viewPager')}>
+    <aside className="side" aria-label={t(`play.${getSidebarTab(game).key}`)}>
       <ErrorBoundary name={t('pager.title')}>
         <PagerPanel world={world} level={game.session.level} isCompact={hasSelection}>
           {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}

@@ -113,7 +113,7 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
     report(injectFaults(session, chosen.offer), props.isPaused ? `${done} ${t('faults.paused')}` : done);
   };
   return (
-    <form className="sandbox-form" onSubmit={inject}>
+    <form className="sandbox-form" data-acts-on-selection="" onSubmit={inject}>
       <div className="sandbox-fields">
         <label htmlFor={`${id}-target`}>{t('faults.target')}</label>
         <TargetSelect id={`${id}-target`} targets={targets} selected={selected} onSelect={store.set} />

@@ -12,6 +12,15 @@ it('moves the bubble away from a menu that opens beneath it', () => {
   expect(overlapArea(place, menu) + overlapArea(place, target)).toBe(0);
 });
 
+it('places the bubble directly above a toolbar that contains the target', () => {
+  const toolbar = { left: 0, top: 640, width: 1054, height: 128 };
+  const target = { left: 16, top: 728, width: 120, height: 32 };
+  expect(placeBubble({ ...nothing, target, obstacles: [toolbar] }, bubble, view)).toMatchObject({
+    left: 12,
+    top: 508,
+  });
+});
+
 it.each([500, 0])('keeps a bubble without a target off a display that starts at %i px', (left) => {
   const room = { left: 0, top: 55, width: 1054, height: 713 };
   const obstacles = [
