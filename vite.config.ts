@@ -13,16 +13,19 @@ import { statechartsPlugin } from './scripts/vite/statecharts-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 
-/**
- * The app shell. Excludes `main.tsx`, whose top-level await would deadlock with other modules in its chunk.
- */
+/** The app shell. Excludes `main.tsx`, because a SCORM package must run `join-lms` before it. */
 const SHELL =
   /rolldown.runtime|node_modules[\\/](?:react|react-dom|scheduler|i18next|react-i18next)[\\/]|src[\\/]app[\\/](?:app|services[\\/]services|lazy-import|play[\\/]preload-play-route|rack-room[\\/]scene-module)\.tsx?$/;
 
 /** Code for logs and load figures, which only the server screens need. */
 const RECORDS = /src[\\/](?:domain[\\/]records|content[\\/](?:windows-event|cluster-log)[^\\/]*\.ts)/;
 
+/** The modules that draw the racks and the top bar. A group also takes the dependencies of its modules. */
 const ROOM =
+  /src[\\/]app[\\/](?:play[\\/]play-screen\.tsx|game[\\/]active-game\.ts)|src[\\/]rack[\\/]model[\\/]/;
+
+/** The rest of the game, which loads while the racks are drawn. */
+const PANELS =
   /src[\\/](?:kernel|domain|session|content|cluster-view|rack[\\/]model|app[\\/](?:game|pager|rack-room|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
 
 const root = fileURLToPath(new URL('.', import.meta.url));
@@ -77,11 +80,8 @@ export default defineConfig({
               test: /src[\\/]rack[\\/](?:model[\\/](?:drawings[\\/]|device-anchors\.ts)|scene[\\/](?:draw-art|drawing-painter|painted-texture)\.ts)/,
               priority: 20,
             },
-            {
-              name: 'room',
-              test: (id: string) => ROOM.test(id) && !RECORDS.test(id),
-              priority: 10,
-            },
+            { name: 'room', test: ROOM, priority: 10 },
+            { name: 'panels', test: (id: string) => PANELS.test(id) && !RECORDS.test(id), priority: 5 },
             { name: 'records', test: RECORDS },
             {
               name: 'phaser',

@@ -15,7 +15,6 @@ import 'phaser/src/gameobjects/UpdateList.js';
 import 'phaser/src/gameobjects/blitter/BlitterFactory.js';
 import 'phaser/src/gameobjects/image/ImageFactory.js';
 import 'phaser/src/gameobjects/rope/RopeFactory.js';
-import 'phaser/src/scene/ScenePlugin.js';
 import Blitter from 'phaser/src/gameobjects/blitter/Blitter.js';
 import Image from 'phaser/src/gameobjects/image/Image.js';
 import Rope from 'phaser/src/gameobjects/rope/Rope.js';

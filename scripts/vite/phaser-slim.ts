@@ -37,14 +37,18 @@ const UNUSED: readonly RegExp[] = [
   /^animations\/(?:Animation|AnimationManager|AnimationState)$/,
   /^input\/InputManager$/,
   /^core\/DebugHeader$/,
+  // Camera effects, filter lists, untextured triangles and the detection of media formats.
+  /^cameras\/2d\/effects\/(?!index$)\w+$/,
+  /^renderer\/webgl\/renderNodes\/(?:BatchHandlerTri|BatchHandlerTriFlat|DrawLine|FillCamera)$/,
+  /^device\/(?:Audio|Video)$/,
   // Math and geometry helpers.
-  /^math\/(?:Euler|Hash\w*|Matrix3|Quaternion|RotateVec3|Vector4|random-data-generator\/RandomDataGenerator)$/,
-  /^gameobjects\/components\/(?:GetBounds|PathFollower)$/,
+  /^math\/(?:Euler|Hash\w*|Matrix3|Quaternion|RotateVec3|Vector3|Vector4|random-data-generator\/RandomDataGenerator)$/,
+  /^gameobjects\/components\/(?:Filters|GetBounds|PathFollower)$/,
 ];
 
-/** The stub for unused modules. It can be constructed, called, updated and destroyed, and does nothing. */
-const STUB_MODULE =
-  'module.exports = function () {}; module.exports.prototype = { update() {}, destroy() {} };';
+/** The stub for unused modules. It can be constructed and called, and its methods do nothing. */
+const STUB_MODULE = `module.exports = function () {};
+  module.exports.prototype = { update() {}, reset() {}, preRender() {}, postRenderWebGL() {}, destroy() {} };`;
 /** Components are mixed into game objects, so their stub must not override a method such as `destroy`. */
 const STUB_COMPONENT = 'module.exports = {};';
 
@@ -58,11 +62,15 @@ type Patch = readonly [found: string, instead: string];
  * Patches to Phaser, keyed by file path without the extension.
  *
  * Most remove unnecessary startup work: a WebGL test that creates a second context, a blend mode test that
- * reads back pixels, compressed texture detection and an unused tile sprite. Others stop Phaser from blocking
+ * reads back pixels, compressed texture detection, a random generator and a tile sprite. Others stop Phaser from blocking
  * on shader compilation, so the rack room can choose when to wait. The rest replace `data:` images and a
  * style attribute, which a strict Content Security Policy blocks.
  */
 const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
+  'core/Config': [
+    ["var PhaserMath = require('../math/');", ''],
+    ['PhaserMath.RND = new PhaserMath.RandomDataGenerator(this.seed);', ''],
+  ],
   'device/Features': [['testWebGL()', "(isUint8 = true, !!window['WebGLRenderingContext'])"]],
   'dom/GetInnerHeight': [["ruler.setAttribute('style', '", "ruler.style.cssText = ('"]],
   'device/CanvasFeatures': [['module.exports = init()', 'module.exports = CanvasFeatures']],

@@ -9,14 +9,11 @@ import {
 import { parseTranslationModuleId } from './translations-plugin.ts';
 
 /** Self-contained modules that the page can run before the application has loaded. */
-const EARLY_ENTRIES = {
-  drawings: { file: '/src/rack/scene/draw-art.ts', name: 'read-drawings' },
-  phaser: { file: '/src/rack/scene/start-phaser.ts', name: 'start-phaser' },
-} as const;
+const EARLY_ENTRIES = ['/src/rack/scene/draw-art.ts', '/src/rack/scene/start-phaser.ts'];
 /** The rack room chunks. Phaser is last so that the page can process the others while it downloads. */
-const CHUNKS = ['room', 'scene', 'active-game', 'play-screen', 'phaser'] as const;
+const CHUNKS = ['room', 'scene', 'phaser'] as const;
 /** The translation bundles that the rack room needs, in the order it requests them. */
-const TEXTS: readonly TranslationChunkName[] = ['shell', 'game'];
+const TEXTS: readonly TranslationChunkName[] = ['shell', 'room'];
 /** Fonts used on the rack room canvas. */
 const FONTS = /ibm-plex-(?:mono-latin-[46]|sans-latin-6)00-normal[^/]*\.woff2$/;
 const LEVEL_MODULE = /^\0virtual:levels\/(.+)$/;
@@ -26,8 +23,8 @@ interface RoomFiles {
   readonly code: readonly string[];
   readonly styles: readonly string[];
   readonly fonts: readonly string[];
-  /** The entry chunk for the drawing code, followed by the chunk that implements it. */
-  readonly drawings: readonly [string, string];
+  /** Exports `prepareDrawings`. */
+  readonly drawings: string;
   /** Exports `startPhaserEarly`. */
   readonly phaser: string;
   /** Level chunks by level ID. Each exports `level`. */
@@ -53,8 +50,8 @@ export function preloadRackRoomPlugin(): Plugin {
     },
     buildStart() {
       if (!isBuild) return;
-      for (const { file, name } of Object.values(EARLY_ENTRIES))
-        this.emitFile({ type: 'chunk', id: file, name, preserveSignature: 'strict' });
+      // An entry keeps its export names. The bundler merges each one into the chunk that holds its code.
+      for (const id of EARLY_ENTRIES) this.emitFile({ type: 'chunk', id, preserveSignature: 'allow-extension' });
     },
     generateBundle(_options, bundle) {
       const files = JSON.stringify(roomFiles(Object.values(bundle)));
@@ -74,21 +71,18 @@ export function preloadRackRoomPlugin(): Plugin {
 
 function roomFiles(outputs: readonly (Rolldown.OutputChunk | Rolldown.OutputAsset)[]): RoomFiles {
   const chunks = outputs.filter((each) => each.type === 'chunk');
-  const named = (names: readonly string[]) => names.map((name) => findChunkFile(name, chunks));
   const levels = chunks.flatMap(({ facadeModuleId, fileName }) => {
     const id = LEVEL_MODULE.exec(facadeModuleId ?? '')?.[1];
     return id === undefined ? [] : [[id, fileName] as const];
   });
-  // An implementation chunk can have the same name, but only the entry chunk preserves export names.
-  const entries = chunks.filter(({ isEntry }) => isEntry);
   return {
-    drawings: [findChunkFile(EARLY_ENTRIES.drawings.name, entries), findChunkFile('drawings', chunks)],
-    code: named(CHUNKS),
+    drawings: findExporter('prepareDrawings', chunks),
+    code: CHUNKS.map((name) => findChunkFile(name, chunks)),
     styles: chunks.flatMap(({ name, viteMetadata }) =>
       name === 'room' ? [...(viteMetadata?.importedCss ?? [])] : [],
     ),
     fonts: outputs.map(({ fileName }) => fileName).filter((file) => FONTS.test(file)),
-    phaser: findChunkFile(EARLY_ENTRIES.phaser.name, entries),
+    phaser: findExporter('startPhaserEarly', chunks),
     levels: Object.fromEntries(levels),
     texts: textFiles(chunks),
   };
@@ -129,20 +123,26 @@ function preloadRackRoom(
   const ignoreError = () => {};
   const level = files.levels[levelId];
   const texts = files.texts[navigator.language.slice(0, 2)] ?? files.texts['en'] ?? [];
-  for (const href of [...files.drawings, level, ...files.code, ...texts])
+  for (const href of [files.drawings, level, ...files.code, ...texts])
     fetchNow(href, { rel: 'modulepreload' });
   for (const href of files.styles) fetchNow(href, { rel: 'preload', as: 'style' });
   for (const href of files.fonts) fetchNow(href, { rel: 'preload', as: 'font' });
   // Start early, because creating a WebGL context is slow.
   window.clusterRoomCanvas = open(ratio());
   run(files.phaser).then(({ startPhaserEarly }) => startPhaserEarly(), ignoreError);
-  Promise.all([run(files.drawings[0]), run(level)]).then(
+  Promise.all([run(files.drawings), run(level)]).then(
     // Skip devices with slots: their images depend on the installed cards, which are not known until the
     // world exists.
     ([{ prepareDrawings }, { level: built }]) =>
       prepareDrawings(built.setup.devices.filter((device: { slots?: number }) => device.slots === undefined)),
     ignoreError,
   );
+}
+
+function findExporter(name: string, chunks: readonly Rolldown.OutputChunk[]): string {
+  const chunk = chunks.find((each) => each.exports.includes(name));
+  if (chunk === undefined) throw new Error(`early-room: no chunk exports ${name}`);
+  return chunk.fileName;
 }
 
 function findChunkFile(name: string, chunks: readonly Rolldown.OutputChunk[]): string {

@@ -18,27 +18,32 @@ import '#ui/shell.css';
 import './styles/tokens.css';
 import './styles/base.css';
 
-const container = document.getElementById('app');
-if (container === null) throw new Error('The page has no #app element');
+// A top-level await would stop the bundler from merging small chunks, which costs requests.
+async function start(): Promise<void> {
+  const container = document.getElementById('app');
+  if (container === null) throw new Error('The page has no #app element');
 
-suppressKeysDuringComposition();
-const finishPreload = preloadPlayRoute();
-const services = await openServices();
-setI18n(i18n);
-const i18nReady = initI18n(getEffectiveLanguage(services.settings.get()));
-await Promise.all([i18nReady, finishPreload(services, () => i18nReady.then(preloadPlayScreen))]);
-bindSettingsToPage(services.settings);
-watchForNewBuild(services.storage.isPersistent);
+  suppressKeysDuringComposition();
+  const finishPreload = preloadPlayRoute();
+  const services = await openServices();
+  setI18n(i18n);
+  const i18nReady = initI18n(getEffectiveLanguage(services.settings.get()));
+  await Promise.all([i18nReady, finishPreload(services, () => i18nReady.then(preloadPlayScreen))]);
+  bindSettingsToPage(services.settings);
+  watchForNewBuild(services.storage.isPersistent);
 
-const root = createRoot(container);
-// Render synchronously. Everything is loaded, and time slicing would only delay the first screen.
-flushSync(() =>
-  root.render(
-    <StrictMode>
-      <ServicesProvider value={services}>
-        <App />
-      </ServicesProvider>
-    </StrictMode>,
-  ),
-);
-registerOfflineWorker();
+  const root = createRoot(container);
+  // Render synchronously. Everything is loaded, and time slicing would only delay the first screen.
+  flushSync(() =>
+    root.render(
+      <StrictMode>
+        <ServicesProvider value={services}>
+          <App />
+        </ServicesProvider>
+      </StrictMode>,
+    ),
+  );
+  registerOfflineWorker();
+}
+
+void start();

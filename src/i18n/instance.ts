@@ -32,9 +32,11 @@ export async function initI18n(language: LanguageId): Promise<void> {
 
 /**
  * Loads translation chunks for the current language. They are also loaded after any later language change.
+ * The `game` chunk always brings the `room` chunk.
  */
 export async function loadTranslations(...parts: readonly TranslationChunkName[]): Promise<void> {
   for (const part of parts) loadedParts.add(part);
+  if (loadedParts.has('game')) loadedParts.add('room');
   await fetchParts(current);
 }
 
@@ -75,8 +77,8 @@ export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]
 
 async function fetchParts(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
-  for (const part of loadedParts) {
-    const bundle = await loadTranslationChunk(language, part);
+  const bundles = await Promise.all([...loadedParts].map((part) => loadTranslationChunk(language, part)));
+  for (const bundle of bundles) {
     for (const [namespace, tree] of Object.entries(bundle)) {
       if (!i18next.hasResourceBundle(tag, namespace)) i18next.addResourceBundle(tag, namespace, tree);
     }

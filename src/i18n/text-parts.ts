@@ -1,13 +1,14 @@
 import type { Namespace } from './resources.ts';
 
 /**
- * A group of namespaces that load together: `shell` (title screen and course map), `consoles` (server
+ * A group of namespaces that load together: `shell` (title screen and course map), `room` (racks and top bar), `consoles` (server
  * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
  * `inspector`, `sandbox`, and `game` (everything else).
  */
 export type TranslationChunkName =
   | 'practice'
   | 'shell'
+  | 'room'
   | 'game'
   | 'consoles'
   | 'class'
@@ -20,17 +21,17 @@ export const chunkByNamespace = {
   common: 'shell',
   ui: 'shell',
   app: 'shell',
-  audio: 'game',
-  'cluster-view': 'game',
-  coach: 'game',
-  commands: 'game',
+  audio: 'room',
+  'cluster-view': 'room',
+  coach: 'room',
+  commands: 'room',
   debrief: 'game',
   editor: 'editor',
   events: 'game',
   'levels-schema': 'game',
-  rack: 'game',
-  reasons: 'game',
-  room: 'game',
+  rack: 'room',
+  reasons: 'room',
+  room: 'room',
   class: 'class',
   lesson: 'class',
   lms: 'class',

@@ -1,45 +1,28 @@
-import { type ReactNode, use, useEffect, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type NodeId, type PortId, simVersion } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
 import type { Session } from '#session';
-import { useNarrowScreen } from '#ui';
 import type { Game } from '../game/game.ts';
-import { getSelectionStore } from '../game/selection.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
-import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { currentNoticeStore } from '../rack-room/notices.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
-import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
-import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
-import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
 import { BackToEditorLink } from './back-to-editor.tsx';
-import { BriefingDialog } from './briefing-dialog.tsx';
-import { CallTechnicianButton } from './call-technician.tsx';
-import { ClientAccessPanel } from './client-access-panel.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
 import { isCompactScreen } from './compact-screen.ts';
-import { HandbookProvider, OpenHandbookContext } from './handbook-provider.tsx';
-import { HelpDialog } from './help-dialog.tsx';
-import { RunningJobsPanel } from './jobs.tsx';
-import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
-import { MilestoneCard } from './milestones/milestone-card.tsx';
-import { getSidebarTab, MobileTabBar } from './mobile-tab-bar.tsx';
-import { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
-import { ObjectivesPanel } from './objectives.tsx';
-import { PagerPanel } from './pager.tsx';
-import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
+import { HandbookProvider } from './handbook-provider.tsx';
+import { loadRoomPanels } from './load-room-panels.ts';
+import { MobileTabBar } from './mobile-tab-bar.tsx';
+import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { RoomStage } from './room-stage.tsx';
-import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { TopBar } from './top-bar.tsx';
-import { useSlowdownNotice } from './use-run-notices.ts';
-import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './play.css';
 import './notices.css';
 import './sidebar.css';
@@ -76,7 +59,8 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
   const [hasRoom, setHasRoom] = useState(true);
   // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
-  useSlowdownNotice(game);
+  const loaded = useResolvedValue(loadRoomPanels, 'panels');
+  const Panels = isRoomUp ? loaded : null;
   usePauseOnUnmount(game);
   const openScreen = (name: string) => {
     setNode(findNodeByName(session.frame().world, name)?.id ?? null);
@@ -102,7 +86,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
         onRestart={() => setDialog('restart')}
       />
       {view === 'room' && hasRoom && <CoachOffer game={game} />}
-      {goal ?? (isRoomUp ? <CurrentObjectiveBar game={game} /> : <div className="goal" />)}
+      {goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />)}
       <RoomStage
         game={game}
         hasOpenScreen={view === 'kvm'}
@@ -120,18 +104,20 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
         }}
       >
         <Notices game={game} />
-        <Overlays
-          game={game}
-          view={view}
-          node={node}
-          onScreen={openScreen}
-          onShowPort={hasRoom ? showPort : undefined}
-          onParts={() => setDialog('parts')}
-          onClose={() => setView('room')}
-        />
+        {Panels !== null && (
+          <Panels.Overlays
+            game={game}
+            view={view}
+            node={node}
+            onScreen={openScreen}
+            onShowPort={hasRoom ? showPort : undefined}
+            onParts={() => setDialog('parts')}
+            onClose={() => setView('room')}
+          />
+        )}
       </RoomStage>
-      {isRoomUp && (
-        <Sidebar
+      {Panels !== null && (
+        <Panels.Sidebar
           game={game}
           node={view === 'kvm' ? node : null}
           onScreen={openScreen}
@@ -141,8 +127,10 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
         />
       )}
       <MobileTabBar game={game} view={view} onView={show} />
-      {isRoomUp && dialog === 'none' && <LazyCoach game={game} room={room} onView={setView} />}
-      <Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
+      {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={setView} />}
+      {Panels !== null && (
+        <Panels.Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
+      )}
     </div>
   );
 }
@@ -157,145 +145,6 @@ function Notices({ game }: { readonly game: Game }) {
       <BackToEditorLink session={game.session} />
       <ActionFeedback session={game.session} />
     </div>
-  );
-}
-
-type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
-
-/** Renders the open modal dialog, if any. */
-function Dialogs(props: {
-  readonly open: OpenDialog;
-  readonly game: Game;
-  readonly onClose: () => void;
-  readonly onRestart: () => void;
-}) {
-  const { t } = useTranslation('room');
-  const { open, onClose } = props;
-  if (open === 'parts') return <Parts session={props.game.session} onClose={onClose} />;
-  if (open === 'help') return <HelpDialog onClose={onClose} />;
-  if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
-  if (open === 'none') return null;
-  const isSandbox = props.game.home?.screen === 'sandbox';
-  return (
-    <ConfirmDialog
-      title={t(isSandbox ? 'play.restartSandboxTitle' : 'play.restartTitle')}
-      body={t(isSandbox ? 'play.restartSandboxBody' : 'play.restartBody')}
-      confirm={t('play.restartConfirm')}
-      onCancel={onClose}
-      onConfirm={props.onRestart}
-    />
-  );
-}
-
-function Parts({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
-  return <PartsShelfDialog session={session} world={useThrottledWorld(session)} onClose={onClose} />;
-}
-
-function GameInspector({
-  game,
-  onScreen,
-}: {
-  readonly game: Game;
-  readonly onScreen: (node: string) => void;
-}) {
-  const onHandbook = use(OpenHandbookContext);
-  return (
-    <InspectorPanel
-      session={game.session}
-      disclosure={game.disclosure}
-      onOpenScreen={onScreen}
-      onHandbook={onHandbook}
-    />
-  );
-}
-
-/** Renders the wiring list, server screen, milestone card and, on a phone, the inspector over the room. */
-function Overlays(props: {
-  readonly game: Game;
-  readonly view: PlayScreenPaneId;
-  readonly node: NodeId | null;
-  readonly onScreen: (node: string) => void;
-  readonly onShowPort: ((port: PortId) => void) | undefined;
-  readonly onParts: () => void;
-  readonly onClose: () => void;
-}) {
-  const { session } = props.game;
-  const world = useThrottledWorld(session);
-  const isNarrow = useNarrowScreen();
-  // The selected server might have been returned to the parts shelf.
-  const servers = rows(world, 'node');
-  const server = servers.find(({ id }) => id === props.node) ?? servers[0];
-  return (
-    <>
-      {isNarrow && props.view === 'room' && (
-        <div className="inspector-sheet">
-          <GameInspector game={props.game} onScreen={props.onScreen} />
-        </div>
-      )}
-      {props.view === 'wiring' && (
-        <WiringPanel
-          session={session}
-          world={world}
-          onOpenScreen={props.onScreen}
-          onShowPort={props.onShowPort}
-          onParts={props.onParts}
-          onClose={props.onClose}
-        />
-      )}
-      <KvmPanel
-        session={session}
-        world={world}
-        node={props.view === 'kvm' ? (server?.name ?? null) : null}
-        onNode={props.onScreen}
-        onClose={props.onClose}
-      />
-      {props.view === 'kvm' && server === undefined && (
-        <NoServersPanel
-          onParts={world.shelf === undefined ? undefined : props.onParts}
-          onClose={props.onClose}
-        />
-      )}
-      {!props.game.isExam && !props.game.isTrial && <MilestoneCard session={session} />}
-    </>
-  );
-}
-
-function Sidebar(props: {
-  readonly game: Game;
-  readonly node: NodeId | null;
-  readonly onScreen: (node: string) => void;
-  readonly onWiring: () => void;
-  readonly aside: ReactNode;
-  readonly afterInspector: ReactNode;
-}) {
-  const { t } = useTranslation('room');
-  const { game } = props;
-  const world = useThrottledWorld(game.session);
-  const isNarrow = useNarrowScreen();
-  const hasSelection = useStore(getSelectionStore(game.session)) !== null;
-  return (
-    <aside className="side" aria-label={t(`play.${getSidebarTab(game).key}`)}>
-      <ErrorBoundary name={t('pager.title')}>
-        <PagerPanel world={world} level={game.session.level} isCompact={hasSelection}>
-          {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
-        </PagerPanel>
-        <RunningJobsPanel game={game} world={world} />
-        <div className="side-rest">
-          {props.aside}
-          {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
-          {props.afterInspector}
-          {!game.isTrial && <ObjectivesPanel game={game} />}
-          <ClientAccessPanel world={world} />
-          <ServerScreenButtons
-            world={world}
-            shown={props.node === null ? null : (world.entities.node[props.node]?.name ?? null)}
-            onOpen={props.onScreen}
-          />
-          <WiringSummary world={world} onOpen={props.onWiring} />
-        </div>
-        <AddressPlanPanel level={game.session.level} />
-      </ErrorBoundary>
-    </aside>
   );
 }
 

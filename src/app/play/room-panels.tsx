@@ -1,0 +1,173 @@
+import { type ReactNode, use } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { NodeId, PortId } from '#domain';
+import type { Session } from '#session';
+import { useNarrowScreen } from '#ui';
+import type { Game } from '../game/game.ts';
+import { getSelectionStore } from '../game/selection.ts';
+import { useThrottledWorld } from '../game/use-frame.ts';
+import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
+import type { PlayScreenPaneId } from '../rack-room/view.ts';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import { useStore } from '../store/external-store.ts';
+import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
+import { BriefingDialog } from './briefing-dialog.tsx';
+import { CallTechnicianButton } from './call-technician.tsx';
+import { ClientAccessPanel } from './client-access-panel.tsx';
+import { OpenHandbookContext } from './handbook-provider.tsx';
+import { HelpDialog } from './help-dialog.tsx';
+import { RunningJobsPanel } from './jobs.tsx';
+import { rows } from '#domain/selectors';
+import { getSidebarTab } from './mobile-tab-bar.tsx';
+import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
+import { MilestoneCard } from './milestones/milestone-card.tsx';
+import { ObjectivesPanel } from './objectives.tsx';
+import { PagerPanel } from './pager.tsx';
+import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
+import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
+import { useSlowdownNotice } from './use-run-notices.ts';
+import { WiringPanel } from './wiring/wiring-panel.tsx';
+import './sidebar.css';
+
+export { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
+
+export type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
+
+/** Renders the open modal dialog, if any. */
+export function Dialogs(props: {
+  readonly open: OpenDialog;
+  readonly game: Game;
+  readonly onClose: () => void;
+  readonly onRestart: () => void;
+}) {
+  const { t } = useTranslation('room');
+  const { open, onClose } = props;
+  if (open === 'parts') return <Parts session={props.game.session} onClose={onClose} />;
+  if (open === 'help') return <HelpDialog onClose={onClose} />;
+  if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
+  if (open === 'none') return null;
+  const isSandbox = props.game.home?.screen === 'sandbox';
+  return (
+    <ConfirmDialog
+      title={t(isSandbox ? 'play.restartSandboxTitle' : 'play.restartTitle')}
+      body={t(isSandbox ? 'play.restartSandboxBody' : 'play.restartBody')}
+      confirm={t('play.restartConfirm')}
+      onCancel={onClose}
+      onConfirm={props.onRestart}
+    />
+  );
+}
+
+function Parts({ session, onClose }: { readonly session: Session; readonly onClose: () => void }) {
+  return <PartsShelfDialog session={session} world={useThrottledWorld(session)} onClose={onClose} />;
+}
+
+function GameInspector({
+  game,
+  onScreen,
+}: {
+  readonly game: Game;
+  readonly onScreen: (node: string) => void;
+}) {
+  const onHandbook = use(OpenHandbookContext);
+  return (
+    <InspectorPanel
+      session={game.session}
+      disclosure={game.disclosure}
+      onOpenScreen={onScreen}
+      onHandbook={onHandbook}
+    />
+  );
+}
+
+/** Renders the wiring list, server screen, milestone card and, on a phone, the inspector over the room. */
+export function Overlays(props: {
+  readonly game: Game;
+  readonly view: PlayScreenPaneId;
+  readonly node: NodeId | null;
+  readonly onScreen: (node: string) => void;
+  readonly onShowPort: ((port: PortId) => void) | undefined;
+  readonly onParts: () => void;
+  readonly onClose: () => void;
+}) {
+  const { session } = props.game;
+  const world = useThrottledWorld(session);
+  const isNarrow = useNarrowScreen();
+  // The selected server might have been returned to the parts shelf.
+  const servers = rows(world, 'node');
+  const server = servers.find(({ id }) => id === props.node) ?? servers[0];
+  return (
+    <>
+      {isNarrow && props.view === 'room' && (
+        <div className="inspector-sheet">
+          <GameInspector game={props.game} onScreen={props.onScreen} />
+        </div>
+      )}
+      {props.view === 'wiring' && (
+        <WiringPanel
+          session={session}
+          world={world}
+          onOpenScreen={props.onScreen}
+          onShowPort={props.onShowPort}
+          onParts={props.onParts}
+          onClose={props.onClose}
+        />
+      )}
+      <KvmPanel
+        session={session}
+        world={world}
+        node={props.view === 'kvm' ? (server?.name ?? null) : null}
+        onNode={props.onScreen}
+        onClose={props.onClose}
+      />
+      {props.view === 'kvm' && server === undefined && (
+        <NoServersPanel
+          onParts={world.shelf === undefined ? undefined : props.onParts}
+          onClose={props.onClose}
+        />
+      )}
+      {!props.game.isExam && !props.game.isTrial && <MilestoneCard session={session} />}
+    </>
+  );
+}
+
+export function Sidebar(props: {
+  readonly game: Game;
+  readonly node: NodeId | null;
+  readonly onScreen: (node: string) => void;
+  readonly onWiring: () => void;
+  readonly aside: ReactNode;
+  readonly afterInspector: ReactNode;
+}) {
+  const { t } = useTranslation('room');
+  const { game } = props;
+  useSlowdownNotice(game);
+  const world = useThrottledWorld(game.session);
+  const isNarrow = useNarrowScreen();
+  const hasSelection = useStore(getSelectionStore(game.session)) !== null;
+  return (
+    <aside className="side" aria-label={t(`play.${getSidebarTab(game).key}`)}>
+      <ErrorBoundary name={t('pager.title')}>
+        <PagerPanel world={world} level={game.session.level} isCompact={hasSelection}>
+          {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
+        </PagerPanel>
+        <RunningJobsPanel game={game} world={world} />
+        <div className="side-rest">
+          {props.aside}
+          {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
+          {props.afterInspector}
+          {!game.isTrial && <ObjectivesPanel game={game} />}
+          <ClientAccessPanel world={world} />
+          <ServerScreenButtons
+            world={world}
+            shown={props.node === null ? null : (world.entities.node[props.node]?.name ?? null)}
+            onOpen={props.onScreen}
+          />
+          <WiringSummary world={world} onOpen={props.onWiring} />
+        </div>
+        <AddressPlanPanel level={game.session.level} />
+      </ErrorBoundary>
+    </aside>
+  );
+}
