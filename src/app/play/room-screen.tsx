@@ -10,19 +10,18 @@ import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
-import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
 import { BackToEditorLink } from './back-to-editor.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
 import { isCompactScreen } from './compact-screen.ts';
 import { HandbookProvider } from './handbook-provider.tsx';
-import { loadRoomPanels } from './load-room-panels.ts';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { RoomStage } from './room-stage.tsx';
 import { TopBar } from './top-bar.tsx';
+import { useRoomPanels } from './use-room-panels.ts';
 import './play.css';
 import './notices.css';
 import './sidebar.css';
@@ -57,10 +56,8 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
   const room = useRef<RoomHandle | null>(null);
   const [hasRoom, setHasRoom] = useState(true);
-  // Defer the surrounding panels until the rack room is ready, so that the racks appear first.
   const [isRoomUp, setRoomUp] = useState(false);
-  const loaded = useResolvedValue(loadRoomPanels, 'panels');
-  const Panels = isRoomUp ? loaded : null;
+  const Panels = useRoomPanels(isRoomUp);
   usePauseOnUnmount(game);
   const openScreen = (name: string) => {
     setNode(findNodeByName(session.frame().world, name)?.id ?? null);

@@ -6,7 +6,7 @@ import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { RoomPane } from '../rack-room/room-pane.tsx';
 import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useElementSize } from '../shell/use-element-size.ts';
+import { useMinWidth } from '../shell/use-min-width.ts';
 import { useSoundWithCaptions } from './use-sound.ts';
 
 /** The narrowest room, in CSS pixels, that fits a server screen beside the cluster view. */
@@ -28,7 +28,7 @@ export function RoomStage({ game, hasOpenScreen, children, ...callbacks }: RoomS
   const captions = useSoundWithCaptions(game);
   const title = useCompiledLevelTitle(game.session.level);
   const main = useRef<HTMLElement>(null);
-  const canDock = useElementSize(main).width >= DOCK_MIN_WIDTH;
+  const canDock = useMinWidth(main, DOCK_MIN_WIDTH);
   const isDocked = canDock && consoleDocked && hasOpenScreen;
   return (
     <main

@@ -16,7 +16,7 @@ import type { RackScene } from '#rack/scene';
 import type { Session } from '#session';
 import { LazyClusterDisplay } from '../cluster-view/lazy-cluster-display.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useElementSize } from '../shell/use-element-size.ts';
+import { useMinWidth } from '../shell/use-min-width.ts';
 import type { RoomLayoutChoice } from '../store/settings.ts';
 import { PortLabelOverlay } from './port-label-overlay.tsx';
 import type { PortOrPowerButton } from './port-or-power-button.ts';
@@ -62,8 +62,7 @@ export function RoomPane(props: RoomPaneProps) {
   const [cable, setCable] = useState<SelectedCableKind>('auto');
   const [hasNames, setHasNames] = useState(false);
   const room = useRef<HTMLDivElement>(null);
-  const { width } = useElementSize(room);
-  const isWide = width >= SIDE_BY_SIDE_MIN_WIDTH;
+  const isWide = useMinWidth(room, SIDE_BY_SIDE_MIN_WIDTH);
   const fallback = props.narrowLayout ?? 'rack';
   const layout = props.layout === 'both' && !isWide ? fallback : props.layout;
   // Choosing the part that replaces `both` in a narrow room keeps `both` as the choice for a wider one.

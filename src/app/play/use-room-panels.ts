@@ -1,0 +1,15 @@
+import { loadTranslations } from '#i18n';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+
+async function loadRoomPanels() {
+  const [panels] = await Promise.all([import('./room-panels.tsx'), loadTranslations('game')]);
+  return panels;
+}
+
+/**
+ * Returns the panels around the rack room, or null until they have loaded. The download starts when the room
+ * is ready, so that the racks appear first.
+ */
+export function useRoomPanels(isRoomReady: boolean) {
+  return useResolvedValue(async () => (isRoomReady ? loadRoomPanels() : null), String(isRoomReady));
+}
