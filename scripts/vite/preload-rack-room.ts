@@ -51,7 +51,8 @@ export function preloadRackRoomPlugin(): Plugin {
     buildStart() {
       if (!isBuild) return;
       // An entry keeps its export names. The bundler merges each one into the chunk that holds its code.
-      for (const id of EARLY_ENTRIES) this.emitFile({ type: 'chunk', id, preserveSignature: 'allow-extension' });
+      for (const id of EARLY_ENTRIES)
+        this.emitFile({ type: 'chunk', id, preserveSignature: 'allow-extension' });
     },
     generateBundle(_options, bundle) {
       const files = JSON.stringify(roomFiles(Object.values(bundle)));

@@ -31,12 +31,12 @@ const builtInNames = [
 
 type BuiltInName = (typeof builtInNames)[number];
 
-const complete: AssertTranslated<BuiltInName, TranslationKeyOf<'events', 'ownName'>> = true;
+const complete: AssertTranslated<BuiltInName, TranslationKeyOf<'values', 'ownName'>> = true;
 
 const PROGRAM_FILES = 'C:\\Program Files';
 
 const textOf = (name: BuiltInName, translate: Translate): string =>
-  complete && translate(`events:ownName.${name}`, {});
+  complete && translate(`values:ownName.${name}`, {});
 
 const isSame = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
 
@@ -75,12 +75,12 @@ export function localizeBuiltInGroupParams<T extends Readonly<Record<string, str
 
 /** Localizes the Program Files folder in a path. */
 export function localizeWindowsPath(path: string, translate: Translate): string {
-  return replaceLeadingFolder(path, PROGRAM_FILES, translate('events:programFiles', {}));
+  return replaceLeadingFolder(path, PROGRAM_FILES, translate('values:programFiles', {}));
 }
 
 /** Converts a localized path to the English form stored in commands. */
 export function toCanonicalWindowsPath(path: string, translate: Translate): string {
-  return replaceLeadingFolder(path, translate('events:programFiles', {}), PROGRAM_FILES);
+  return replaceLeadingFolder(path, translate('values:programFiles', {}), PROGRAM_FILES);
 }
 
 /** Replaces the leading folder `from` with `to`. */

@@ -49,12 +49,11 @@ export function localizeEventParams(
   if (event.type === 'command.refused') {
     params.reason = translate(reasonMessageKey(event.data.reason as ReasonCode), {});
   }
-  if (event.type === 'regroup.stage')
-    params.stage = translate(`events:value.regroupStage.${event.data.stage}`, {});
+  if (event.type === 'regroup.stage') params.stage = translate(`values:regroupStage.${event.data.stage}`, {});
   if (event.type === 'job.failed') params.reason = describeJobFailure(event.data.reason, translate);
   // The `healFault` command records the fault kind in `fault`.
   const faultKind = 'faultKind' in event.data ? event.data.faultKind : params.fault;
-  if (faultKind === 'disk') params.hit = translate('events:value.drive', { letter: String(params.hit) });
+  if (faultKind === 'disk') params.hit = translate('values:drive', { letter: String(params.hit) });
   return params;
 }
 
@@ -79,8 +78,8 @@ function topState(path: string): string {
   return path.split('.')[0] ?? path;
 }
 
-/** The job failure codes that have their own text under `events:value.jobReason`. */
-const jobReasons: Readonly<Record<string, keyof Resources['events']['value']['jobReason']>> = {
+/** The job failure codes that have their own text under `values:jobReason`. */
+const jobReasons: Readonly<Record<string, keyof Resources['values']['jobReason']>> = {
   computerStopped: 'computerStopped',
   cancelled: 'cancelled',
   mountHostGone: 'mountHostGone',
@@ -102,5 +101,5 @@ function describeJobFailure(reason: string, translate: Translate): string {
     const text = translate(reasonMessageKey(reason as ReasonCode), {});
     if (!text.includes('{{')) return text;
   }
-  return translate(`events:value.jobReason.${key ?? 'other'}`, {});
+  return translate(`values:jobReason.${key ?? 'other'}`, {});
 }

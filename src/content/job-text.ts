@@ -6,7 +6,7 @@ import { localizeEnumValue } from './values.ts';
 export function formatJobName(job: Job, translate: Translate): string {
   if (job.jobKind !== 'formatVolume') return localizeEnumValue('jobKind', job.jobKind, translate);
   const { disk, letter, mountPath } = job.payload;
-  return translate('events:value.jobOnDisk.formatVolume', {
+  return translate('values:jobOnDisk.formatVolume', {
     disk,
     volume: mountPath ?? `${letter}:`,
   });

@@ -23,7 +23,7 @@ export function formatPortLabel(id: string, translate: Translate): string {
   for (const [pattern, kind] of portPatterns) {
     const socket = pattern.exec(name)?.[1];
     if (socket !== undefined)
-      return translate(`events:value.port.${kind}`, { device, socket: socket.toUpperCase() });
+      return translate(`values:port.${kind}`, { device, socket: socket.toUpperCase() });
   }
   return id;
 }

@@ -13,12 +13,12 @@ import type {
   WindowsComponent,
   WindowsEdition,
 } from '#domain';
-import type { Translate } from '#i18n';
+import type { Resources, Translate } from '#i18n';
 import { localizeBuiltInGroupParams } from './built-in-names.ts';
-import type { AssertTranslated, TranslationKeyOf } from './message-key.ts';
+import type { AssertTranslated, LeafPath } from './message-key.ts';
 import { localizePortIds } from './port-label.ts';
 
-type ValueKey = TranslationKeyOf<'events', 'value'>;
+type ValueKey = LeafPath<Resources['values']>;
 
 type RequiredValueKey =
   | `cableKind.${CableKind}`
@@ -37,7 +37,7 @@ type RequiredValueKey =
 
 const complete: AssertTranslated<RequiredValueKey, ValueKey> = true;
 
-/** Maps an event field to the section of `events:value` that translates it. */
+/** Maps an event field to the section of `values` that translates it. */
 const sectionByField: Readonly<Record<string, string>> = {
   cableKind: 'cableKind',
   jobKind: 'jobKind',
@@ -126,12 +126,12 @@ const partialSections: Readonly<Record<string, readonly string[]>> = {
 export function localizeEnumValue(section: string, value: string, translate: Translate): string {
   const isKnown =
     complete && (completeSections.includes(section) || (partialSections[section]?.includes(value) ?? false));
-  return isKnown ? translate(`events:value.${section}.${value}`, {}) : value;
+  return isKnown ? translate(`values:${section}.${value}`, {}) : value;
 }
 
 /** Returns the translation key for a downtime category in the ledger. */
-export function downtimeKindMessageKey(kind: DowntimeKind): `events:value.loss.${DowntimeKind}` {
-  return `events:value.loss.${kind}`;
+export function downtimeKindMessageKey(kind: DowntimeKind): `values:loss.${DowntimeKind}` {
+  return `values:loss.${kind}`;
 }
 
 /**

@@ -5,6 +5,7 @@ import eventReference from './locales/en/event-reference.json' with { type: 'jso
 import events from './locales/en/events.json' with { type: 'json' };
 import levelsSchema from './locales/en/levels-schema.json' with { type: 'json' };
 import reasons from './locales/en/reasons.json' with { type: 'json' };
+import values from './locales/en/values.json' with { type: 'json' };
 import type { MessageTree } from './resources.ts';
 import type { Translate } from './translate.ts';
 
@@ -14,6 +15,7 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
   debrief,
   'event-reference': eventReference,
   events,
+  values,
   'levels-schema': levelsSchema,
   reasons,
 };

@@ -32,6 +32,7 @@ import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
 import type sandbox from './locales/en/sandbox.json';
 import type ui from './locales/en/ui.json';
+import type values from './locales/en/values.json';
 
 /** The English messages by namespace. They define the valid keys for all languages at compile time. */
 export interface Resources {
@@ -60,6 +61,7 @@ export interface Resources {
   'consoles-nlb': typeof consolesNlb;
   'consoles-esm': typeof consolesEsm;
   events: typeof events;
+  values: typeof values;
   'cluster-log': typeof clusterLog;
   'event-reference': typeof eventReference;
   reasons: typeof reasons;

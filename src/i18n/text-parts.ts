@@ -32,6 +32,7 @@ export const chunkByNamespace = {
   rack: 'room',
   reasons: 'room',
   room: 'room',
+  values: 'room',
   class: 'class',
   lesson: 'class',
   lms: 'class',

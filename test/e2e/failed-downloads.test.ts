@@ -75,6 +75,15 @@ describe('after a failed download', () => {
     expect(styles).toContainEqual(expect.stringMatching(/console-[^/]*\.css$/));
   });
 
+  it('the side panels load when the view is reloaded', async () => {
+    const blocked = await blockFiles(page, /panels[^/]*\.js$/);
+    await go(`#/play/${DEFAULT_LEVEL_ID}?seed=7`);
+    await page.getByRole('button', { name: 'Reload view' }).waitFor();
+    await blocked.restore();
+    await reloadView();
+    await page.getByRole('complementary').waitFor();
+  });
+
   it('the rack room code loads when the room is reentered', async () => {
     const blocked = await blockFiles(page, /scene[^/]*\.js$/);
     await go(`#/play/${DEFAULT_LEVEL_ID}?seed=7`);

@@ -335,8 +335,8 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     dialogs: [t('consoles-windows:components.title')],
     fields: components.map((component) => ({
       kind: 'box',
-      label: t(`events:value.windowsComponent.${component}`),
-      why: t('coach:field.component', { name: t(`events:value.windowsComponent.${component}`) }),
+      label: t(`values:windowsComponent.${component}`),
+      why: t('coach:field.component', { name: t(`values:windowsComponent.${component}`) }),
       isOn: true,
     })),
   }),

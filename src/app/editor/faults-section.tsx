@@ -59,7 +59,7 @@ export function FaultsSection() {
 }
 
 function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: number }) {
-  const { t } = useTranslation(['editor', 'events']);
+  const { t } = useTranslation(['editor', 'values']);
   const { draft } = useDraft();
   const path = ['faults', index];
   const name = t('editor:faults.item', { number: index + 1 });
@@ -74,7 +74,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
       <SelectField
         label={t('editor:faults.what')}
         value={fault.kind}
-        options={faultKinds.map((id) => ({ id, text: t(`events:value.faultKind.${id}`) }))}
+        options={faultKinds.map((id) => ({ id, text: t(`values:faultKind.${id}`) }))}
         onChange={(kind) => {
           const [first = 'cluster', ...others] = getFaultTargetKinds(kind);
           const keepsTarget = [first, ...others].includes(fault.target.kind);

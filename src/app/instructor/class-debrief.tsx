@@ -193,7 +193,7 @@ function Bar({
 
 /** Lists the causes of downtime across the class, largest first. */
 function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
-  const { t } = useTranslation(['class', 'events']);
+  const { t } = useTranslation(['class', 'values']);
   const sums = new Map<string, number>();
   for (const { causes } of runs)
     for (const { kind, userMs } of causes) sums.set(kind, (sums.get(kind) ?? 0) + userMs);
@@ -207,7 +207,7 @@ function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
       <ol>
         {found.map(([kind, userMs]) => (
           <li key={kind}>
-            {t(`events:value.loss.${kind as SeatRunSummary['causes'][number]['kind']}`)}:{' '}
+            {t(`values:loss.${kind as SeatRunSummary['causes'][number]['kind']}`)}:{' '}
             {t('class:debrief.lost', { value: formatNumber(Math.floor(userMs / USER_MS_PER_MINUTE)) })}
           </li>
         ))}

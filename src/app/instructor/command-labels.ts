@@ -32,6 +32,6 @@ export function describeInstructorCommand(
     return t('plan.pace', { pace: typeof pace === 'number' ? `${pace}×` : t(`plan.${pace}`) });
   if (lend !== undefined) return t(lend ? 'follow.ask' : 'follow.giveBack');
   if (command?.type === 'injectFault')
-    return `${anyText(`events:value.faultKind.${command.fault}`)}: ${faultTargetLabel(command.target, t)}`;
+    return `${anyText(`values:faultKind.${command.fault}`)}: ${faultTargetLabel(command.target, t)}`;
   return command === undefined ? '' : describeCommand(command, translate);
 }

@@ -50,7 +50,7 @@ export function InjectFaultDialog(props: {
               isFirst
               label={t('inject.kind')}
               value={kinds.indexOf(chosen.fault)}
-              options={kinds.map((one) => anyText(`events:value.faultKind.${one}`))}
+              options={kinds.map((one) => anyText(`values:faultKind.${one}`))}
               onChange={(index) => {
                 setKind(kinds[index] ?? null);
                 setTargetIndex(0);

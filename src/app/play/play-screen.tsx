@@ -1,4 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
+import { loadTranslations } from '#i18n';
 import { closeAndArchiveRun, findActiveSoloGame, openGame, tabHandoverCount } from '../game/active-game.ts';
 import { navigate } from '../routes/use-route.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
@@ -16,7 +17,11 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
   const [attempt, setAttempt] = useState(0);
   const handovers = useStore(tabHandoverCount);
   const entry = useResolvedValue(
-    () => openGame(services, levelId, seed),
+    async () => {
+      const result = await openGame(services, levelId, seed);
+      if (result.kind === 'saveProblem') await loadTranslations('game');
+      return result;
+    },
     `${levelId}?${seed ?? 'any'}#${attempt}/${handovers}`,
   );
   // Adding a generated seed to the URL triggers another load. Keep showing the active game meanwhile.

@@ -6,7 +6,7 @@ import type { FaultOffer } from './faults/fault-offers.ts';
 
 /** Names a fault and its target. The target is omitted if its name is `selectedName`. */
 export function formatFault(world: World, { fault, target }: FaultOnTarget, selectedName = ''): string {
-  const kind = t(`events:value.faultKind.${fault}`);
+  const kind = t(`values:faultKind.${fault}`);
   const name = faultTargetName(target, (port) => formatPortName(world, port as PortId));
   return name === null || name === selectedName ? kind : `${kind}: ${name}`;
 }

@@ -99,8 +99,6 @@ function commandLabel(command: Command): string {
   if (command.type !== 'injectFault' && command.type !== 'healFault')
     return describeCommand(command, translate);
   const targetLabel = faultTargetName(command.target, (port) => formatPortLabel(port, translate));
-  const fault = [translate(`events:value.faultKind.${command.fault}`, {}), targetLabel]
-    .filter(Boolean)
-    .join(', ');
+  const fault = [translate(`values:faultKind.${command.fault}`, {}), targetLabel].filter(Boolean).join(', ');
   return translate(command.type === 'injectFault' ? 'practice:try.fault' : 'practice:try.heal', { fault });
 }

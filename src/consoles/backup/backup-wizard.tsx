@@ -116,12 +116,12 @@ function Welcome({
 }
 
 function Completing({ kind, media }: { kind: BackupKind; media: string }): ReactNode {
-  const { t } = useTranslation(['consoles-backup', 'events']);
+  const { t } = useTranslation(['consoles-backup', 'values']);
   return (
     <div className="k-stack">
       <p>{t('wizard.settings')}</p>
       <ul className="k-summary">
-        <li>{t('wizard.contents', { what: t(`events:value.backupKind.${kind}`) })}</li>
+        <li>{t('wizard.contents', { what: t(`values:backupKind.${kind}`) })}</li>
         <li>{t('wizard.media', { media: media === 'Tape' ? t('destination.tape') : media })}</li>
       </ul>
       <p>{t(kind === 'asr' ? 'wizard.floppyLater' : 'wizard.onlySystemState')}</p>

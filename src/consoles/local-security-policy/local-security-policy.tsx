@@ -11,7 +11,7 @@ import { listUserRightRows, type UserRightRow } from './user-rights.ts';
 import '../shared/windows-consoles.css';
 
 type TreeLocation = 'root' | 'local' | 'rights';
-type Translate = ReturnType<typeof useTranslation<['consoles-windows', 'events']>>['t'];
+type Translate = ReturnType<typeof useTranslation<['consoles-windows', 'values']>>['t'];
 
 interface ListRow {
   readonly id: string;
@@ -24,7 +24,7 @@ const folders: Readonly<Record<'root' | 'local', TreeLocation>> = { root: 'local
 
 /** The Local Security Settings console, which manages a server's user rights assignments (L-48). */
 export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'events']);
+  const { t } = useTranslation(['consoles-windows', 'values']);
   const commands = useCommands(session, node);
   useSetWindowTitle(t('policy.title'));
   const [place, setPlace] = useState<TreeLocation>('rights');
@@ -70,7 +70,7 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
 }
 
 function rightRow({ id, holders }: UserRightRow, t: Translate): ListRow {
-  return { id, name: t(`events:value.userRight.${id}`), setting: holders, icon: 'key' };
+  return { id, name: t(`values:userRight.${id}`), setting: holders, icon: 'key' };
 }
 
 function folderRow(id: TreeLocation, t: Translate): ListRow {

@@ -25,7 +25,7 @@ export function UserRightSheet({
   commands,
   onClose,
 }: UserRightSheetProps): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'events']);
+  const { t } = useTranslation(['consoles-windows', 'values']);
   const before = listUserRightHolders(world, computer, right);
   const [holders, setHolders] = useState(before);
   const commandOf = createUserRightCommandFactory(computer.name, right);
@@ -33,7 +33,7 @@ export function UserRightSheet({
   const apply = () => submitUntilRejected(commands, changes);
   return (
     <PropertySheet
-      title={t('properties.of', { name: t(`events:value.userRight.${right}`) })}
+      title={t('properties.of', { name: t(`values:userRight.${right}`) })}
       icon={<Icon name="key" />}
       onOk={() => apply() && onClose()}
       onApply={apply}
@@ -45,7 +45,7 @@ export function UserRightSheet({
           label: t('policy.setting'),
           content: (
             <MemberEditor
-              label={t(`events:value.userRight.${right}`)}
+              label={t(`values:userRight.${right}`)}
               before={before}
               members={holders}
               onChange={setHolders}

@@ -12,7 +12,7 @@ export function TextModeProgressScreen({
   world: World;
   computer: ComputerNode;
 }): ReactNode {
-  const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin', 'events']);
+  const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin', 'values']);
   const job = findLatestJob(world, computer, ['restoreNode', 'reinstallWindows']);
   if (job === null) return null;
   const { steps, fraction, remainingMs } = getSetupProgress(job, world.now);
@@ -20,7 +20,7 @@ export function TextModeProgressScreen({
   const percent = formatPercent(fraction, 0);
   return (
     <section className="tm-screen" data-page="work" aria-label={t('setup.title')}>
-      <h2 className="tm-title">{t(`events:value.jobKind.${job.jobKind}`)}</h2>
+      <h2 className="tm-title">{t(`values:jobKind.${job.jobKind}`)}</h2>
       <div className="tm-body">
         <p role="status">
           {step === undefined ? '' : t(`consoles-cluadmin:step.${step.code}`, { node: computer.name })}

@@ -24,7 +24,7 @@ export function DelegateExchangeRoleDialog({
   onClose,
   onChoose,
 }: DelegateExchangeRoleDialogProps): ReactNode {
-  const { t } = useTranslation(['consoles-exchange', 'events', 'ui']);
+  const { t } = useTranslation(['consoles-exchange', 'values', 'ui']);
   const [typed, setTyped] = useState('');
   const [role, setRole] = useState<ExchangeRole>(entry?.role ?? 'viewOnly');
   const [problem, setProblem] = useState('');
@@ -73,7 +73,7 @@ export function DelegateExchangeRoleDialog({
             label={t('delegation.role')}
             value={role}
             onChange={(id) => setRole(id as ExchangeRole)}
-            options={exchangeRoles.map((id) => ({ id, label: t(`events:value.exchangeRole.${id}`) }))}
+            options={exchangeRoles.map((id) => ({ id, label: t(`values:exchangeRole.${id}`) }))}
           />
         </div>
       </Dialog>

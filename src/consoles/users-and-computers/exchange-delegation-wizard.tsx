@@ -29,7 +29,7 @@ export function ExchangeDelegationWizard({
   commands,
   onClose,
 }: ExchangeDelegationWizardProps): ReactNode {
-  const { t } = useTranslation(['consoles-exchange', 'events']);
+  const { t } = useTranslation(['consoles-exchange', 'values']);
   const [page, setPage] = useState<ExchangeDelegationPageId>('welcome');
   const before = exchangeDelegations(world);
   const [list, setList] = useState(before);
@@ -39,7 +39,7 @@ export function ExchangeDelegationWizard({
   const formatEntry = ({ account, role }: ExchangeDelegation) =>
     t('delegation.line', {
       account: formatPrincipal(world, account),
-      role: t(`events:value.exchangeRole.${role}`),
+      role: t(`values:exchangeRole.${role}`),
     });
   const pages: readonly WizardPage[] = [
     {

@@ -52,7 +52,7 @@ function ComponentBox({
   isSelected: boolean;
   onChange: (isSelected: boolean) => void;
 }): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'events']);
+  const { t } = useTranslation(['consoles-windows', 'values']);
   return (
     <div className="k-component">
       <CheckBox
@@ -61,7 +61,7 @@ function ComponentBox({
         reason={isInstalled ? t('components.installed') : undefined}
         onChange={onChange}
       >
-        {t(`events:value.windowsComponent.${component}`)}
+        {t(`values:windowsComponent.${component}`)}
       </CheckBox>
       <p className="k-note">{t(`components.description.${component}`)}</p>
     </div>

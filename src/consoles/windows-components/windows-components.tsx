@@ -84,7 +84,7 @@ export function WindowsComponentsWizard({ session, node, world }: ConsoleProps):
 }
 
 function Completing({ node, isDone }: { node: ComputerNode; isDone: boolean }): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'events']);
+  const { t } = useTranslation(['consoles-windows', 'values']);
   if (!isDone) return <p>{t('components.failedText')}</p>;
   return (
     <div className="k-stack">
@@ -92,7 +92,7 @@ function Completing({ node, isDone }: { node: ComputerNode; isDone: boolean }): 
       <p>{t('components.nowInstalled', { node: node.name })}</p>
       <ul className="k-summary">
         {node.windowsComponents.map((component) => (
-          <li key={component}>{t(`events:value.windowsComponent.${component}`)}</li>
+          <li key={component}>{t(`values:windowsComponent.${component}`)}</li>
         ))}
       </ul>
     </div>

@@ -3,8 +3,8 @@ import { describeCommand, describeDomainEvent, describeReason } from '#content';
 import type { Command, DomainEvent } from '#domain';
 import { initI18n, loadTranslations, translate } from '#i18n';
 import { faultKinds } from '#levels';
-import de from '../../../src/i18n/locales/de/events.json' with { type: 'json' };
-import en from '../../../src/i18n/locales/en/events.json' with { type: 'json' };
+import de from '../../../src/i18n/locales/de/values.json' with { type: 'json' };
+import en from '../../../src/i18n/locales/en/values.json' with { type: 'json' };
 
 const node = 'NODE2';
 
@@ -23,7 +23,7 @@ describe.each([
   };
 
   describe.each(faultKinds)('the %s fault', (fault) => {
-    const label = messages.value.faultKind[fault];
+    const label = messages.faultKind[fault];
 
     it('has a label that differs from its ID', () => {
       expect(label).toMatch(/\S/);
@@ -71,13 +71,13 @@ describe.each([
   it('shows the full name of a Windows edition', () => {
     expectSubject(
       { type: 'installWindows', node, edition: 'enterprise', name: node, workgroup: '', password: '' },
-      `NODE2, ${messages.value.windowsEdition.enterprise}`,
+      `NODE2, ${messages.windowsEdition.enterprise}`,
     );
   });
 
   it('translates backup media, but not file paths', () => {
     const backup = { type: 'backUpNode', node, kind: 'systemState' } as const;
-    expectSubject({ ...backup, media: 'Tape' }, `NODE2 → ${messages.value.media.Tape}`);
+    expectSubject({ ...backup, media: 'Tape' }, `NODE2 → ${messages.media.Tape}`);
     expectSubject({ ...backup, media: 'C:\\state.bkf' }, 'NODE2 → C:\\state.bkf');
   });
 
