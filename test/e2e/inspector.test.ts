@@ -3,11 +3,12 @@ import { expect, inject, it } from 'vitest';
 import { chartStatePath, rows } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { hasStateChanged } from '../../src/session/state-change.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { layoutProblems } from '../support/layout.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { isInView, layoutProblems } from '../support/layout.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const inspectorOf = (page: Page) => page.getByRole('region', { name: 'Inspector' });
@@ -96,6 +97,45 @@ it('shows no causes or nested states in a troubleshooting level', async () => {
   await inspector.getByText('available in the debrief').waitFor();
   expect(await inspector.locator('[data-state]').count()).toBe(5);
   expect(await inspector.textContent()).not.toMatch(/Trigger|Root cause|Transition|Enlarge|Restarts/);
+  await page.context().close();
+});
+
+it('steps past state changes that a troubleshooting level hides', async () => {
+  const session = createSession({ level: getBuiltInLevel('33-all-lamps-green'), seed: 1 });
+  session.submit(
+    { type: 'injectFault', fault: 'power', target: { kind: 'node', node: 'NODE1' } },
+    'instructor',
+  );
+  const before = session.frame().world;
+  const page = await openRun(session);
+  const clock = page.locator('.top-clock dd');
+  const startedAt = await clock.textContent();
+  await page.getByRole('button', { name: 'Step', exact: true }).click();
+  await expect.poll(() => clock.textContent()).not.toBe(startedAt);
+  // The cluster changes state within the step's limit, but this level has no monitoring.
+  session.advanceTo(ms(59_000));
+  expect(hasStateChanged(before, session.frame().world)).toBe(true);
+  expect(await exportRun(page)).toMatchObject({ at: 60_000 });
+  await page.context().close();
+});
+
+it('keeps the exam timer in view while the inspector is open', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/practice/exchange-clusters');
+  // Fix the exam's seed, because some labs start without a cluster.
+  await page.evaluate('crypto.getRandomValues = (values) => values.fill(1); undefined');
+  await page.getByRole('button', { name: 'Start exam' }).click();
+  await page.getByRole('button', { name: 'Task 26, lab' }).click();
+  await page.getByRole('button', { name: 'Start lab' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await objectIn(page, 'node:').press('Enter');
+  await inspectorOf(page).getByText('available in the debrief').waitFor();
+  expect(await axeViolations(page)).toEqual([]);
+  for (const size of [...Object.values(VIEWPORTS), { width: 768, height: 666 }]) {
+    await page.setViewportSize(size);
+    await expect
+      .poll(() => isInView(page.getByText('Time left')), { message: `${size.width} px` })
+      .toBe(true);
+  }
   await page.context().close();
 });
 

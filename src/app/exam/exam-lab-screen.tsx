@@ -33,6 +33,7 @@ export function ExamLabScreen(props: ExamLabScreenProps) {
 }
 
 function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
+  const { t } = useTranslation('exam');
   const services = useServices();
   const environment = useExamPageContext();
   const [attempt, setAttempt] = useState(0);
@@ -48,7 +49,9 @@ function ActiveLab({ task, time, onEnd }: ExamLabScreenProps) {
   // The sidebar scrolls or is hidden on small screens, so the timer goes above the objective.
   const goal = (
     <div className="exam-goal">
-      <div className="exam-lab-time">{time}</div>
+      <section className="exam-lab-time" aria-label={t('run.left')}>
+        {time}
+      </section>
       <CurrentObjectiveBar game={game} />
     </div>
   );
