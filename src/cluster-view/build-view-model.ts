@@ -11,7 +11,7 @@ import type { Disclosure } from './disclosure.ts';
 import { projectGroups } from './project-groups.ts';
 import { projectNlb } from './project-nlb.ts';
 import { projectNetworks, projectNodes } from './project-nodes.ts';
-import { projectDisks, projectQuorum } from './project-storage.ts';
+import { projectArrays, projectDisks, projectQuorum } from './project-storage.ts';
 import type { ClusterViewModel, UsersView } from './view-model.ts';
 
 /** Projects the world onto the cluster view, omitting whatever `disclosure` hides. This function is pure. */
@@ -19,7 +19,16 @@ export function buildClusterViewModel(world: World, disclosure: Disclosure): Clu
   const status = getStatus(world, disclosure);
   const common = { status, users: projectUsers(world, disclosure), nlb: projectNlb(world, disclosure) };
   if (status !== 'shown' && !disclosure.internals)
-    return { ...common, name: null, networks: [], nodes: [], groups: [], disks: [], quorum: null };
+    return {
+      ...common,
+      name: null,
+      networks: [],
+      nodes: [],
+      groups: [],
+      disks: [],
+      arrays: [],
+      quorum: null,
+    };
   const quorum = projectQuorum(world, disclosure);
   const sides =
     quorum?.kind === 'mns' ? quorum.sides.map(({ nodes }) => nodes) : listClusterPartitions(world);
@@ -30,6 +39,7 @@ export function buildClusterViewModel(world: World, disclosure: Disclosure): Clu
     nodes: projectNodes(world, disclosure, sides),
     groups: projectGroups(world, disclosure),
     disks: projectDisks(world, disclosure),
+    arrays: projectArrays(world, disclosure),
     quorum,
   };
 }

@@ -12,12 +12,13 @@ import {
   quorumResource,
   resourceState,
   rows,
+  storagePathCount,
   tallyVotes,
   volumeAccessPath,
 } from '#domain/selectors';
 import type { Disclosure } from './disclosure.ts';
 import { findDelayEnd } from './timers.ts';
-import type { QuorumView, SharedDiskView, VotingSide } from './view-model.ts';
+import type { QuorumView, SharedDiskView, StorageArrayView, VotingSide } from './view-model.ts';
 
 /** Returns the shared disks other than the quorum disk. Cluster Administrator shows only clustered disks. */
 export function projectDisks(world: World, { resources, internals }: Disclosure): readonly SharedDiskView[] {
@@ -41,6 +42,19 @@ function projectDisk(world: World, disk: Disk, internals: boolean): SharedDiskVi
     reservedBy: isReserved ? (world.entities.group[resource.group]?.owner ?? null) : null,
     isReachable: internals ? rows(world, 'node').some(({ id }) => hasStoragePath(world, id, disk.id)) : null,
   };
+}
+
+/** Returns the arrays that provide disks. Cluster Administrator shows neither arrays nor storage paths. */
+export function projectArrays(world: World, { internals }: Disclosure): readonly StorageArrayView[] {
+  if (!internals) return [];
+  return rows(world, 'device').flatMap(({ id, name }) => {
+    const disks = rows(world, 'disk').flatMap((disk) => (disk.array === id ? [disk.id] : []));
+    if (disks.length === 0) return [];
+    const nodes = rows(world, 'node')
+      .map((node) => node.id)
+      .filter((node) => disks.some((disk) => storagePathCount(world, node, disk) > 0));
+    return [{ id, name, disks, nodes }];
+  });
 }
 
 export function projectQuorum(world: World, { resources, internals }: Disclosure): QuorumView | null {

@@ -1,4 +1,5 @@
 import type {
+  DeviceId,
   DeviceOperatingStatus,
   DiskId,
   GroupId,
@@ -28,6 +29,7 @@ export interface ClusterViewModel {
   readonly nodes: readonly NodeView[];
   readonly groups: readonly GroupView[];
   readonly disks: readonly SharedDiskView[];
+  readonly arrays: readonly StorageArrayView[];
   readonly quorum: QuorumView | null;
   readonly nlb: NlbView | null;
 }
@@ -103,6 +105,14 @@ export interface SharedDiskView {
   readonly state: ResourceState | null;
   readonly reservedBy: NodeId | null;
   readonly isReachable: boolean | null;
+}
+
+export interface StorageArrayView {
+  readonly id: DeviceId;
+  readonly name: string;
+  readonly disks: readonly DiskId[];
+  /** The servers that have a working path to at least one of the disks. */
+  readonly nodes: readonly NodeId[];
 }
 
 export interface QuorumView {

@@ -2,15 +2,19 @@ import type { Page } from 'playwright-core';
 import UPNG from 'upng-js';
 import { expect, inject, it } from 'vitest';
 import { ms } from '#kernel';
+import type { Size } from '#rack/model';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { clusterStories, playStory, type StoryName } from '../support/cluster-stories.ts';
 import { layoutProblems } from '../support/layout.ts';
+import { createNlbFarmSession } from '../support/nlb-farm.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+
+const MOODLE_FRAME = { width: 768, height: 666 };
 
 const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
 const view = (page: Page) => page.getByRole('region', { name: 'Cluster view' });
@@ -33,23 +37,68 @@ async function openRun(session: Session): Promise<Page> {
   return page;
 }
 
+/** Runs axe at each size, and returns the layout problems. */
+async function checkSizes(page: Page, sizes: readonly Size[]): Promise<readonly string[]> {
+  const problems: string[] = [];
+  for (const size of sizes) {
+    await page.setViewportSize(size);
+    await page.locator('.cluster-hotspots').waitFor();
+    await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
+    problems.push(...(await layoutProblems(page)));
+  }
+  return problems;
+}
+
+/** Whether an object's bottom edge is visible without scrolling the display. */
+const isInView = (page: Page, selection: string) =>
+  page.locator(`[data-selection="${selection}"]`).evaluate((button) => {
+    const display = button.closest('.cluster-display')?.getBoundingClientRect();
+    return button.getBoundingClientRect().bottom <= (display?.bottom ?? 0);
+  });
+
 it.each(Object.keys(clusterStories) as StoryName[])(
   'shows the story %s at every size and in both languages',
   async (name) => {
     const page = await openRun(sceneOf(name, 1));
     await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
     const problems = [...(await findScreenProblems(page, `cluster view, ${name}`, '.room'))];
+    // That check ends in English at laptop size, where it has already run axe.
+    problems.push(...(await checkSizes(page, [VIEWPORTS.small, VIEWPORTS.phone])));
     await switchPageLanguage(page, 'de');
-    for (const size of Object.values(VIEWPORTS)) {
-      await page.setViewportSize(size);
-      await page.locator('.cluster-hotspots').waitFor();
-      await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
-      problems.push(...(await layoutProblems(page)));
-    }
+    problems.push(...(await checkSizes(page, Object.values(VIEWPORTS))));
     expect([...problems, ...pageProblems(page)]).toEqual([]);
     await page.context().close();
   },
 );
+
+it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
+  const page = await openRun(createNlbFarmSession());
+  for (const size of [VIEWPORTS.laptop, VIEWPORTS.small]) {
+    await page.setViewportSize(size);
+    if (size === VIEWPORTS.small) await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+    await expect.poll(() => isInView(page, 'node:node:WEB32')).toBe(true);
+    await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
+  }
+  await page.context().close();
+
+  const pairs = await openRun(createSession({ level: getBuiltInLevel('16-pairs'), seed: 1 }));
+  await object(pairs, /NODE3.*Connected to ARRAY2\.$/).waitFor();
+  await object(pairs, /^Shared disk .*Storage array ARRAY2\.$/).waitFor();
+  await pairs.context().close();
+});
+
+it("shows a two-node cluster without scrolling in Moodle's frame", async () => {
+  const page = await openRun(sceneOf('power-loss', 2));
+  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+  await page.setViewportSize(MOODLE_FRAME);
+  for (const language of ['de', 'en'] as const) {
+    await switchPageLanguage(page, language);
+    await expect.poll(() => isInView(page, 'quorum:quorum')).toBe(true);
+    expect(await page.locator('.cluster-display').evaluate((d) => d.scrollHeight - d.clientHeight)).toBe(0);
+    expect(await checkSizes(page, [MOODLE_FRAME])).toEqual([]);
+  }
+  await page.context().close();
+});
 
 it('gives a keyboard user the same information, and follows a failover step by step', async () => {
   const page = await openRun(sceneOf('power-loss', 1));

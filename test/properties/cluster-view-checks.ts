@@ -111,6 +111,7 @@ export function expectNothingRevealed(world: World, disclosure: Disclosure): voi
     nodes.map(({ condition, isSilent, side, hasStorage }) => [condition, isSilent || null, side, hasStorage]),
     networks.map(({ heartbeats }) => heartbeats),
     disks.map(({ isReachable }) => isReachable),
+    snapshot.model.arrays,
     nlb?.hosts.map(({ share, drainsAt }) => [share, drainsAt]),
     disclosure.resources ? [] : [groups.map(({ resources }) => resources), disks, quorum],
     disclosure.resources ? [] : nodes.map(({ interfaces }) => Object.values(interfaces)),
@@ -124,8 +125,8 @@ export function expectNothingRevealed(world: World, disclosure: Disclosure): voi
 }
 
 /** Checks that every object can be selected, and that no two overlap or leave the display. */
-export function expectReadableLayout(snapshot: ClusterSnapshot, width: number): void {
-  const input = { selection: null, size: { width, height: 600 }, textScale: 1, now: 0, formatTime: String };
+export function expectReadableLayout(snapshot: ClusterSnapshot, width: number, height = 600): void {
+  const input = { selection: null, size: { width, height }, textScale: 1, now: 0, formatTime: String };
   const { drawing, hotspots } = layoutWall({ ...input, snapshot });
   const { nodes, groups, networks, disks, nlb } = snapshot.model;
   const selectable = hotspots.map(({ selection }) => selection.id);

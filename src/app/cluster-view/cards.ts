@@ -10,7 +10,7 @@ import type {
   UsersView,
   VotingSide,
 } from '#cluster-view';
-import type { NodeId, ResourceTypeName } from '#domain';
+import type { DiskId, NodeId, ResourceTypeName } from '#domain';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
 import type { WallTone } from '#rack/model';
 import { getGroupTone, hostTones, isGroupUnresponsive, type ObjectState, stateTones } from './tones.ts';
@@ -78,12 +78,16 @@ export function describeNode(model: ClusterViewModel, node: NodeView): Card {
       ? []
       : [t('cluster-view:node.interface', { network, state: stateText(found) })];
   });
+  const arrays = model.arrays.filter(({ nodes }) => nodes.includes(node.id)).map((array) => array.name);
   const hasDisks = model.disks.length > 0 || model.quorum?.kind === 'disk';
   const description = sentences(
     state === 'NotMember' ? name : t('cluster-view:node.name', { name, state: status }),
     ...details,
     ...interfaces,
     hasDisks && node.hasStorage === false && t('cluster-view:node.noStorage'),
+    model.arrays.length > 1 &&
+      arrays.length > 0 &&
+      t('cluster-view:array.connectedTo', { names: arrays.join(', ') }),
   );
   const tone = state === 'NotMember' ? 'idle' : isSilent ? 'warning' : stateTones[state];
   return { title: name, status, tone, detail: details.join(' · '), description };
@@ -145,6 +149,12 @@ export function describeResource(group: GroupView, resource: ResourceView, isOwn
   return { title: getResourceLabel(group, resource), status, tone, detail: '', description };
 }
 
+/** Names the array that provides a disk, if there is more than one. */
+function describeLocation({ arrays }: ClusterViewModel, disk: DiskId | null): string | false {
+  const array = arrays.find(({ disks }) => disk !== null && disks.includes(disk));
+  return arrays.length > 1 && array !== undefined && t('cluster-view:array.name', { name: array.name });
+}
+
 export function describeDisk(model: ClusterViewModel, disk: SharedDiskView): Card {
   const { path, label, number, state, reservedBy } = disk;
   const title = path === '' ? t('cluster-view:disk.number', { number }) : `${path} ${label}`.trim();
@@ -160,20 +170,25 @@ export function describeDisk(model: ClusterViewModel, disk: SharedDiskView): Car
     status: '',
     tone,
     detail,
-    description: sentences(t('cluster-view:disk.name', { name: title }), detail),
+    description: sentences(
+      t('cluster-view:disk.name', { name: title }),
+      detail,
+      describeLocation(model, disk.id),
+    ),
   };
 }
 
 export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now: number): Card {
   const title = t(`cluster-view:quorum.kind.${quorum.kind}`, { path: quorum.path }).trim();
   const owner = model.nodes.find(({ id }) => id === quorum.owner);
+  const location = describeLocation(model, quorum.disk);
   const challenge = quorum.kind === 'disk' ? quorum.challenge : null;
   if (challenge !== null) {
     const params = { challenger: nodeName(model, challenge.challenger), owner: owner?.name ?? '' };
     const contest = challenge.isDefended ? 'defended' : 'challenged';
     const detail = t(`cluster-view:quorum.${challenge.stage === 'mounting' ? 'mounting' : contest}`, params);
     const status = formatCountdown(challenge.endsAt, now);
-    return { title, status, tone: 'warning', detail, description: sentences(title, detail) };
+    return { title, status, tone: 'warning', detail, description: sentences(title, detail, location) };
   }
   const isHeld = owner !== undefined && owner.state !== 'Down';
   const held = quorum.kind === 'disk' ? 'cluster-view:disk.reserved' : 'cluster-view:quorum.owned';
@@ -181,7 +196,7 @@ export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now:
   const sides = quorum.sides.map((side, index) =>
     describeSide(model, side, quorum.sides.length > 1 ? index : null),
   );
-  const description = sentences(title, detail, ...sides.map((side) => side.description));
+  const description = sentences(title, detail, location, ...sides.map((side) => side.description));
   return {
     title,
     status: '',

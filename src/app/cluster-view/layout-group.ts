@@ -2,7 +2,7 @@ import type { GroupView } from '#cluster-view';
 import type { WallBox, WallRect, WallText, WallWire } from '#rack/model';
 import { describeGroup, describeResource } from './cards.ts';
 import { layoutTree } from './layout-tree.ts';
-import { detailLine, PADDING, type Sketch, titleLine } from './sketch.ts';
+import { detailLine, gridCells, PADDING, type Sketch, titleLine } from './sketch.ts';
 
 type Area = Omit<WallRect, 'height'>;
 
@@ -10,17 +10,27 @@ const HEADER_HEIGHT = 28;
 const TWO_LINE_HEIGHT = 41;
 /** A group needs this width to show its name and state on one line. */
 const ONE_LINE_WIDTH = 230;
+const ROW_CELL = { minWidth: 116, maxWidth: ONE_LINE_WIDTH - 1, gap: 4 };
 const PIP = { size: 7, gap: 2 };
 
 const isOwnerSilent = ({ model }: Sketch, { owner }: GroupView): boolean =>
   model.nodes.some(({ id, isSilent }) => id === owner && isSilent);
 
+/** Draws groups side by side, each with only its name and status icon. Returns their height. */
+export function drawGroupRow(sketch: Sketch, groups: readonly GroupView[], area: Area): number {
+  const { cells, height } = gridCells(area, groups.length, ROW_CELL, HEADER_HEIGHT);
+  groups.forEach((group, index) => {
+    drawCollapsedGroup(sketch, group, cells[index] ?? area, true);
+  });
+  return height;
+}
+
 /** Draws a group without its dependency tree. Returns its bounds. */
-export function drawCollapsedGroup(sketch: Sketch, group: GroupView, area: Area): WallRect {
+export function drawCollapsedGroup(sketch: Sketch, group: GroupView, area: Area, isInRow = false): WallRect {
   const card = describeGroup(sketch.model, group);
   const isWide = area.width >= ONE_LINE_WIDTH;
   // Only groups that need attention spend a second line on their state.
-  const hasSecondLine = !isWide && (group.isExchange || card.tone !== 'good');
+  const hasSecondLine = !isWide && !isInRow && (group.isExchange || card.tone !== 'good');
   const bounds = { ...area, height: hasSecondLine ? TWO_LINE_HEIGHT : HEADER_HEIGHT };
   const title = isWide
     ? titleLine(card, bounds, 'title')

@@ -2,7 +2,7 @@ import type { GroupView, NodeView } from '#cluster-view';
 import { t } from '#i18n';
 import type { WallRect } from '#rack/model';
 import { describeNode } from './cards.ts';
-import { drawCollapsedGroup, drawExpandedGroup } from './layout-group.ts';
+import { drawCollapsedGroup, drawExpandedGroup, drawGroupRow } from './layout-group.ts';
 import { CARD_HEIGHT, detailLine, GAP, type Sketch, titleLine, wireFigure } from './sketch.ts';
 
 const MIN_NODE_WIDTH = 124;
@@ -112,7 +112,16 @@ function drawGroups(
 ): number {
   let y = top;
   const area = () => ({ x: x + INSET, y, width: width - 2 * INSET });
-  for (const group of sketch.model.groups.filter(({ owner }) => owner === node.id)) {
+  const hosted = sketch.model.groups.filter(({ owner }) => owner === node.id);
+  const sharesRow = sketch.isTight && expanded?.owner === node.id && hosted.length > 2;
+  if (sharesRow)
+    y +=
+      drawGroupRow(
+        sketch,
+        hosted.filter((group) => group !== expanded),
+        area(),
+      ) + INSET;
+  for (const group of sharesRow ? [expanded] : hosted) {
     const bounds =
       group === expanded
         ? drawExpandedGroup(sketch, group, area(), null)

@@ -1,20 +1,11 @@
-import type { QuorumView } from '#cluster-view';
-import type { WallRect, WallWire } from '#rack/model';
+import type { QuorumView, StorageArrayView } from '#cluster-view';
+import type { DiskId } from '#domain';
+import { t } from '#i18n';
+import type { WallPhrase, WallRect, WallText } from '#rack/model';
 import { describeDisk, describeQuorum, describeSide } from './cards.ts';
-import type { PlacedRow } from './layout-networks.ts';
-import {
-  CARD_HEIGHT,
-  cardFigure,
-  GAP,
-  gridCells,
-  PADDING,
-  type Sketch,
-  titleLine,
-  wireFigure,
-} from './sketch.ts';
+import { CARD_HEIGHT, cardFigure, gridCells, PADDING, type Sketch, titleLine } from './sketch.ts';
 
-/** The height below a row of nodes that the storage connections need. */
-export const STORAGE_LANE_HEIGHT = 10;
+const TITLE_HEIGHT = 28;
 const INSET = 6;
 const QUORUM_WIDTH = 250;
 const DISK_CELL = { minWidth: 140, maxWidth: 220, gap: INSET };
@@ -26,9 +17,9 @@ export const hasSharedDisks = ({ model }: Sketch): boolean =>
 export function drawDisklessQuorum(sketch: Sketch, quorum: QuorumView, y: number): number {
   const { model, left, width } = sketch;
   const card = describeQuorum(model, quorum, sketch.now);
-  const area = { x: left + INSET, y: y + 28, width: width - 2 * INSET };
+  const area = { x: left + INSET, y: y + TITLE_HEIGHT, width: width - 2 * INSET };
   const grid = gridCells(area, quorum.sides.length, { minWidth: 260, maxWidth: width, gap: INSET });
-  const bounds = { x: left, y, width, height: 28 + grid.height + (grid.height > 0 ? INSET : 0) };
+  const bounds = { x: left, y, width, height: TITLE_HEIGHT + grid.height + (grid.height > 0 ? INSET : 0) };
   const title = titleLine({ ...card, status: card.detail }, bounds, 'title');
   sketch.figures.push({
     key: 'quorum',
@@ -49,13 +40,37 @@ export function drawDisklessQuorum(sketch: Sketch, quorum: QuorumView, y: number
   return bounds.height;
 }
 
-/** Draws the quorum disk and the other shared disks. Returns the bounds of the panel that contains them. */
-export function drawDisks(sketch: Sketch, y: number): WallRect {
+/** Draws the shared disks in one panel, or in a panel for each array if there are several. */
+export function drawDiskPanels(sketch: Sketch, top: number): readonly WallRect[] {
+  const { arrays } = sketch.model;
+  if (arrays.length < 2) return [drawDiskPanel(sketch, top, null)];
+  let y = top;
+  return arrays.map((array) => {
+    const panel = drawDiskPanel(sketch, y, array);
+    y += panel.height + INSET;
+    return panel;
+  });
+}
+
+function arrayTitle({ model }: Sketch, array: StorageArrayView, panel: WallRect): WallText {
+  const names = model.nodes.flatMap(({ id, name }) => (array.nodes.includes(id) ? [name] : [])).join(', ');
+  const trailing: WallPhrase =
+    names === ''
+      ? { text: t('cluster-view:array.notConnected'), color: 'alarm', icon: 'alarm' }
+      : { text: t('cluster-view:array.connectedTo', { names }), color: 'storage' };
+  const line = { x: panel.x + PADDING, y: panel.y + 14, width: panel.width - 2 * PADDING };
+  return { ...line, text: array.name, style: 'name', color: 'plain', trailing };
+}
+
+/** Draws the disks of `array`, or all shared disks if it is null. Returns the bounds of their panel. */
+function drawDiskPanel(sketch: Sketch, y: number, array: StorageArrayView | null): WallRect {
   const { model, left, width, now } = sketch;
+  const isInPanel = (disk: DiskId | null) => array === null || array.disks.some((id) => id === disk);
+  const disks = model.disks.filter(({ id }) => isInPanel(id));
   const content: Sketch['figures'] = [];
-  let area = { x: left + INSET, y: y + INSET, width: width - 2 * INSET };
+  let area = { x: left + INSET, y: y + (array === null ? INSET : TITLE_HEIGHT), width: width - 2 * INSET };
   let bottom = area.y;
-  if (model.quorum?.kind === 'disk') {
+  if (model.quorum?.kind === 'disk' && isInPanel(model.quorum.disk)) {
     const hasOwnRow = area.width < QUORUM_WIDTH + INSET + DISK_CELL.minWidth;
     const bounds = { ...area, width: hasOwnRow ? area.width : QUORUM_WIDTH, height: CARD_HEIGHT };
     const card = describeQuorum(model, model.quorum, now);
@@ -74,8 +89,8 @@ export function drawDisks(sketch: Sketch, y: number): WallRect {
       ? { ...area, y: bottom + INSET }
       : { ...area, x: area.x + QUORUM_WIDTH + INSET, width: area.width - QUORUM_WIDTH - INSET };
   }
-  const { cells } = gridCells(area, model.disks.length, DISK_CELL);
-  model.disks.forEach((disk, index) => {
+  const { cells } = gridCells(area, disks.length, DISK_CELL);
+  disks.forEach((disk, index) => {
     const [card, bounds] = [describeDisk(model, disk), cells[index] ?? { ...area, height: CARD_HEIGHT }];
     content.push(cardFigure(`disk:${disk.id}`, card, bounds));
     sketch.hotspots.push({ selection: { kind: 'disk', id: disk.id }, bounds, description: card.description });
@@ -84,43 +99,13 @@ export function drawDisks(sketch: Sketch, y: number): WallRect {
   const bounds = { x: left, y, width, height: bottom + INSET - y };
   sketch.figures.push(
     {
-      key: 'storage',
+      key: `storage:${array?.id ?? ''}`,
       bounds,
       boxes: [{ ...bounds, color: 'storage', style: 'tinted' }],
       wires: [],
-      texts: [],
+      texts: array === null ? [] : [arrayTitle(sketch, array, bounds)],
     },
     ...content,
   );
   return bounds;
-}
-
-/** Connects the nodes to the disks: directly if nothing is in between, and otherwise along the right margin. */
-export function drawStoragePaths(sketch: Sketch, rows: readonly PlacedRow[], panel: WallRect): void {
-  const isDirect = rows.length === 1 && panel.y - (rows[0]?.bottom ?? 0) <= STORAGE_LANE_HEIGHT + GAP;
-  const trunkX = panel.x + panel.width + PADDING - 2;
-  const bus = { color: 'storage', style: 'solid' } as const;
-  const wires = rows.flatMap(({ columns, bottom }): WallWire[] => {
-    const laneY = isDirect ? panel.y : bottom + STORAGE_LANE_HEIGHT - 2;
-    const taps = columns.map(({ node, x, width }): WallWire => {
-      const points = [
-        { x: x + width / 2, y: bottom },
-        { x: x + width / 2, y: laneY },
-      ];
-      if (node.hasStorage === null) return { points, color: 'storage', style: 'dashed' };
-      return node.hasStorage
-        ? { points, ...bus }
-        : { points, color: node.state === 'NotMember' ? 'idle' : 'alarm', style: 'dashed' };
-    });
-    const entryY = panel.y + PADDING * 2;
-    const corners = [
-      { x: trunkX, y: laneY },
-      { x: trunkX, y: entryY },
-      { x: panel.x + panel.width, y: entryY },
-    ];
-    return isDirect
-      ? taps
-      : [...taps, { ...bus, points: [{ x: taps[0]?.points[0]?.x ?? trunkX, y: laneY }, ...corners] }];
-  });
-  if (wires.length > 0) sketch.figures.unshift(wireFigure('storagePaths', wires));
 }

@@ -12,17 +12,12 @@ import { drawExpandedGroup } from './layout-group.ts';
 import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
 import { drawNlb } from './layout-nlb.ts';
 import { arrangeNodes, drawMoveArrows, drawNodeRow } from './layout-nodes.ts';
-import {
-  drawDisklessQuorum,
-  drawDisks,
-  drawStoragePaths,
-  hasSharedDisks,
-  STORAGE_LANE_HEIGHT,
-} from './layout-storage.ts';
+import { drawDisklessQuorum, drawDiskPanels, hasSharedDisks } from './layout-storage.ts';
+import { drawStoragePaths, getBusesHeight, getBusesWidth } from './layout-storage-paths.ts';
 import { GAP, type Hotspot, type Sketch, wireFigure } from './sketch.ts';
 
 const MARGIN = 12;
-const USERS = { y: 36, height: 28, width: 270 };
+const USERS = { y: 31, height: 28, width: 270 };
 /** The drawing is enlarged on displays that are bigger than this, and reduced on smaller ones. */
 const DESIGN_SIZE = { width: 600, height: 580 };
 /** A large cluster is not enlarged until this many nodes or NLB hosts of this width fit in a row. */
@@ -30,6 +25,11 @@ const MAX_COLUMNS = 8;
 const COLUMN_WIDTH = 136;
 const LAYER_GAP = { min: 14, max: 30 };
 const SCALE_RANGE = { min: 0.92, max: 1.6 };
+/** The tightest drawing in which every object is still a 24-pixel target. */
+const TIGHT = { scale: 0.89, layerGap: 9 };
+
+/** The ways to draw the wall. `treeLast` moves the dependency tree below the disks. */
+type Variant = 'normal' | 'tight' | 'treeLast';
 
 export interface WallLayoutInput {
   readonly snapshot: ClusterSnapshot;
@@ -50,29 +50,43 @@ export interface WallLayout {
 }
 
 /** Lays out the cluster view along the path of a mail request: users, networks, nodes, resources and disks. */
-export function layoutWall({
-  snapshot,
-  selection,
-  size,
-  textScale,
-  now,
-  formatTime,
-}: WallLayoutInput): WallLayout {
+export function layoutWall(input: WallLayoutInput): WallLayout {
+  const normal = drawWall(input, 'normal');
+  if (input.snapshot.model.nodes.length > 2 || isQuorumInView(normal, input.size)) return normal;
+  // On a short display, a small cluster gives up space to show quorum arbitration without scrolling.
+  for (const variant of ['tight', 'treeLast'] as const) {
+    const layout = drawWall(input, variant);
+    if (isQuorumInView(layout, input.size)) return layout;
+  }
+  return normal;
+}
+
+function isQuorumInView({ drawing, hotspots }: WallLayout, { height }: Size): boolean {
+  const bounds = hotspots.find(({ selection }) => selection.kind === 'quorum')?.bounds;
+  return bounds === undefined || (bounds.y + bounds.height) * drawing.scale <= height;
+}
+
+function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
+  const { snapshot, selection, size, textScale, now, formatTime } = input;
+  const isTight = variant === 'tight';
   const { model } = snapshot;
   const columns = Math.max(model.nodes.length, Math.min(model.nlb?.hosts.length ?? 0, MAX_COLUMNS));
   const fit = Math.min(
     size.width / Math.max(DESIGN_SIZE.width, columns * COLUMN_WIDTH),
     size.height / DESIGN_SIZE.height,
   );
-  const scale = Math.max(SCALE_RANGE.min * textScale, Math.min(fit, SCALE_RANGE.max));
+  const scale = isTight
+    ? TIGHT.scale * textScale
+    : Math.max(SCALE_RANGE.min * textScale, Math.min(fit, SCALE_RANGE.max));
   const width = Math.floor(size.width / scale);
   const sketch: Sketch = {
     model,
     now,
     formatTime,
     left: MARGIN,
-    width: width - 2 * MARGIN,
-    layerGap: getLayerGap(model, size.height / scale),
+    width: width - 2 * MARGIN - getBusesWidth(model),
+    layerGap: isTight ? TIGHT.layerGap : getLayerGap(model, size.height / scale),
+    isTight,
     figures: [],
     hotspots: [],
     pulsePaths: [],
@@ -90,10 +104,11 @@ export function layoutWall({
     sketch,
     model.networks.length > 0 ? y - overlap : y + GAP + 4,
     chooseExpandedGroup(snapshot, selection),
+    variant,
   );
   const { figures, pulsePaths, hotspots } = sketch;
   return {
-    drawing: { width, height: Math.ceil(bottom + MARGIN), scale, figures, pulsePaths },
+    drawing: { width, height: Math.ceil(bottom + (isTight ? 2 : MARGIN)), scale, figures, pulsePaths },
     hotspots,
     summary,
   };
@@ -166,7 +181,7 @@ function drawHeader(sketch: Sketch): string {
     texts: [
       {
         x: left,
-        y: 19,
+        y: 17,
         width,
         text: name,
         style: 'name',
@@ -203,18 +218,19 @@ function drawClientPath(sketch: Sketch, from: number, to: number): void {
 }
 
 /** Draws the networks, nodes, quorum and disks. Returns the bottom edge. */
-function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefined): number {
+function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefined, variant: Variant): number {
   const { model } = sketch;
   const hasDisks = hasSharedDisks(sketch);
   const nodes: Sketch = { ...sketch, figures: [], hotspots: [] };
+  const candidate = variant === 'treeLast' ? undefined : expanded;
   const arrangement =
-    model.nodes.length === 0 ? null : arrangeNodes(sketch, expanded, model.networks.length * TRUNK_PITCH);
-  const inline = arrangement?.hasInlineTree === true ? expanded : undefined;
+    model.nodes.length === 0 ? null : arrangeNodes(sketch, candidate, model.networks.length * TRUNK_PITCH);
+  const inline = arrangement?.hasInlineTree === true ? candidate : undefined;
   let y = top;
   const rows = (arrangement?.rows ?? []).map((columns, index): PlacedRow => {
     const rowTop = y + getLanesHeight(sketch, index);
     const bottom = drawNodeRow(nodes, columns, rowTop, inline);
-    y = bottom + (hasDisks ? STORAGE_LANE_HEIGHT : 0) + (model.networks.length === 0 ? GAP : 0);
+    y = bottom + (hasDisks ? getBusesHeight(model) : 0) + (model.networks.length === 0 ? GAP : 0);
     return { columns, top: rowTop, bottom };
   });
   drawNetworks(sketch, rows);
@@ -223,16 +239,22 @@ function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefine
   drawMoveArrows(sketch);
   if (model.quorum !== null && model.quorum.kind !== 'disk')
     y += GAP + drawDisklessQuorum(sketch, model.quorum, y + GAP);
-  if (expanded !== undefined && inline === undefined) {
-    const node = model.nodes.find(({ id }) => id === expanded.owner)?.name ?? '';
-    const heading = t('cluster-view:group.on', { name: expanded.name, node });
-    y +=
-      GAP +
-      drawExpandedGroup(sketch, expanded, { x: sketch.left, y: y + GAP, width: sketch.width }, heading)
-        .height;
+  const separate = inline === undefined ? expanded : undefined;
+  if (variant !== 'treeLast') y = drawSeparateTree(sketch, separate, y);
+  if (hasDisks) {
+    const hasGap = model.networks.length > 0 && (variant !== 'tight' || inline === undefined);
+    const panels = drawDiskPanels(sketch, hasGap ? y + GAP : y);
+    drawStoragePaths(sketch, rows, panels);
+    y = Math.max(...panels.map((panel) => panel.y + panel.height));
   }
-  if (!hasDisks) return y;
-  const panel = drawDisks(sketch, model.networks.length === 0 ? y : y + GAP);
-  drawStoragePaths(sketch, rows, panel);
-  return panel.y + panel.height;
+  return variant === 'treeLast' ? drawSeparateTree(sketch, separate, y) : y;
+}
+
+/** Draws a group's dependency tree outside its node, below `top`. Returns the bottom edge. */
+function drawSeparateTree(sketch: Sketch, group: GroupView | undefined, top: number): number {
+  if (group === undefined) return top;
+  const node = sketch.model.nodes.find(({ id }) => id === group.owner)?.name ?? '';
+  const heading = t('cluster-view:group.on', { name: group.name, node });
+  const area = { x: sketch.left, y: top + GAP, width: sketch.width };
+  return area.y + drawExpandedGroup(sketch, group, area, heading).height;
 }

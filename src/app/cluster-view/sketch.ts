@@ -22,6 +22,8 @@ export interface Sketch {
   readonly width: number;
   /** The vertical space for the arrows in a dependency tree. */
   readonly layerGap: number;
+  /** Whether height is so short that the groups above a dependency tree share a row. */
+  readonly isTight: boolean;
   readonly figures: WallFigure[];
   readonly hotspots: Hotspot[];
   readonly pulsePaths: (readonly Point[])[];
@@ -58,7 +60,7 @@ export function detailLine(text: string, box: WallRect): WallText {
   };
 }
 
-/** Draws a two-line card. If `fraction` is given, a bar along the bottom edge shows it. */
+/** Draws a card, with its detail if it is tall enough. A bar along the bottom edge shows `fraction`. */
 export function cardFigure(
   key: string,
   card: Card,
@@ -85,7 +87,7 @@ export function cardFigure(
     wires: [],
     texts: [
       status === '' ? title : { ...title, trailing: { text: status, color: tone } },
-      detailLine(card.detail, bounds),
+      ...(bounds.height < CARD_HEIGHT ? [] : [detailLine(card.detail, bounds)]),
     ],
   };
 }
@@ -104,6 +106,7 @@ export function gridCells(
   area: Omit<WallRect, 'height'>,
   count: number,
   cell: { readonly minWidth: number; readonly maxWidth: number; readonly gap: number },
+  height = CARD_HEIGHT,
 ) {
   const { minWidth, maxWidth, gap } = cell;
   const rows = Math.ceil(count / Math.max(1, Math.floor((area.width + gap) / (minWidth + gap))));
@@ -111,9 +114,9 @@ export function gridCells(
   const width = Math.min(maxWidth, Math.floor((area.width + gap) / Math.max(1, columns) - gap));
   const cells = Array.from({ length: count }, (_, index) => ({
     x: area.x + (index % columns) * (width + gap),
-    y: area.y + Math.floor(index / columns) * (CARD_HEIGHT + gap),
+    y: area.y + Math.floor(index / columns) * (height + gap),
     width,
-    height: CARD_HEIGHT,
+    height,
   }));
-  return { cells, height: Math.max(0, rows * (CARD_HEIGHT + gap) - gap) };
+  return { cells, height: Math.max(0, rows * (height + gap) - gap) };
 }

@@ -40,7 +40,7 @@ export function paintRoomForeground(
   for (const [device, box] of visible) paintDeviceOverlay(context, device, box, side);
   if (side === 'rear') paintCables(context, input);
   for (const [device, box] of visible) paintDeviceLabels(context, device, box, side, view.zoom, input.text);
-  for (const [device, box] of visible) paintGroupBadges(context, device, box, view.zoom);
+  for (const [device, box] of visible) paintGroupBadges(context, device, box, side, view.zoom);
   for (const [{ id }, box] of visible)
     if (id === input.focused || input.highlight.devices.includes(id)) paintFocus(context, box);
 }

@@ -1,0 +1,84 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
+import { initI18n, loadTranslations } from '#i18n';
+import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { layoutWall } from '../../../src/app/cluster-view/layout-wall.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { expectReadableLayout } from '../../properties/cluster-view-checks.ts';
+import { clusterStories, playStory, type StoryName } from '../../support/cluster-stories.ts';
+import { createNlbFarmSession } from '../../support/nlb-farm.ts';
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game');
+});
+
+function draw(session: Session, size = { width: 586, height: 639 }, disclosure = fullDisclosure) {
+  const { world } = session.frame();
+  const snapshot = getClusterSnapshot(world, disclosure);
+  const input = { snapshot, selection: null, size, textScale: 1, now: world.now, formatTime: String };
+  const { drawing, hotspots } = layoutWall(input);
+  const figure = (key: string) => drawing.figures.find((one) => one.key === key);
+  return { snapshot, drawing, hotspots, figure };
+}
+
+describe('two pairs of nodes with an array each', () => {
+  const level = getBuiltInLevel('16-pairs');
+
+  it('connects each node only to the bus of its own array', () => {
+    const { figure } = draw(createSession({ level, seed: 1 }));
+    const wires = figure('storagePaths')?.wires ?? [];
+    const nodesOnBus = (array: string) => {
+      const panel = figure(`storage:dev:${array}`)?.bounds ?? { y: 0, height: 0 };
+      const isInPanel = (y = 0) => y > panel.y && y < panel.y + panel.height;
+      const busY = wires.find(({ points }) => isInPanel(points.at(-1)?.y))?.points[0]?.y;
+      const taps = wires.flatMap(({ points }) =>
+        points.length === 2 && points[1]?.y === busY ? points : [],
+      );
+      return ['NODE1', 'NODE2', 'NODE3', 'NODE4'].filter((node) => {
+        const { x = 0, width = 0 } = figure(`node:node:${node}`)?.bounds ?? {};
+        return taps.some((tap) => tap.x > x && tap.x < x + width);
+      });
+    };
+    expect([nodesOnBus('ARRAY1'), nodesOnBus('ARRAY2')]).toEqual([
+      ['NODE1', 'NODE2'],
+      ['NODE3', 'NODE4'],
+    ]);
+  });
+
+  it('shows neither the arrays nor the paths in an exam', () => {
+    const run = createSession({ level, seed: 1 });
+    runScript(run, instantiateLevel(level, 1).reference, level.setup.deadlineMs);
+    const { drawing, hotspots, figure } = draw(run, undefined, getLevelDisclosure(level, true));
+    expect(JSON.stringify([drawing, hotspots])).not.toContain('ARRAY');
+    expect(new Set(figure('storagePaths')?.wires.map(({ style }) => style))).toEqual(new Set(['dashed']));
+  });
+});
+
+const twoNodeStories = (Object.keys(clusterStories) as StoryName[]).filter((name) =>
+  clusterStories[name].design.startsWith('active-'),
+);
+
+it.each(twoNodeStories)('keeps the quorum in view in an LMS frame throughout the story %s', (name) => {
+  const height = 425;
+  for (const session of playStory(name))
+    for (const width of [472, 526]) {
+      const { snapshot, drawing, figure } = draw(session, { width, height });
+      const { y = Number.NaN, height: cardHeight = 0 } = figure('quorum')?.bounds ?? {};
+      expect((y + cardHeight) * drawing.scale).toBeLessThanOrEqual(height);
+      expectReadableLayout(snapshot, width, height);
+    }
+});
+
+it('lists the hosts that need attention below 32 NLB hosts', () => {
+  const session = createNlbFarmSession();
+  session.submit({ type: 'controlNlbHost', node: 'WEB13', action: 'drainstop' });
+  for (const node of ['WEB2', 'WEB27']) session.submit({ type: 'controlNlbHost', node, action: 'stop' });
+  const { snapshot, figure } = draw(session);
+  expect(figure('nlb')?.texts.map(({ text }) => text)).toEqual([
+    'NLB cluster mail.corp.example',
+    'Stopped: WEB2, WEB27',
+    expect.stringMatching(/^Draining: WEB13 \(.+\)$/),
+  ]);
+  for (const width of [350, 586, 1100]) expectReadableLayout(snapshot, width);
+});
