@@ -21,7 +21,8 @@ export function measureSurroundings(guidance: Guidance, bubble: Size): BubbleSur
     target,
     container: container ? elementBounds(container) : undefined,
     menus: measureAll(MENUS),
-    obstacles: [...measureAll(OBSTACLES), ...measureRoomBar(), ...(target ? [] : measureAll(DISPLAYS))],
+    obstacles: [...measureAll(OBSTACLES), ...measureRoomBar()],
+    displays: target ? [] : measureAll(DISPLAYS),
     preferred: preferredPositions(guidance, bubble),
   };
 }

@@ -49,15 +49,17 @@ export interface BubbleSurroundings {
   readonly container: PageRect | undefined;
   /** The open menus, which matter as much as the target. */
   readonly menus: readonly PageRect[];
-  /** Other areas to leave uncovered if possible. */
+  /** Controls to leave uncovered if possible. */
   readonly obstacles: readonly PageRect[];
+  /** Displays to leave uncovered, unless the bubble would then cover a control. */
+  readonly displays: readonly PageRect[];
   /** The positions to try first. */
   readonly preferred: readonly PageRect[];
 }
 
 /** Returns the position that covers the least, preferring one that is close to the target. */
 export function placeBubble(surroundings: BubbleSurroundings, bubble: Size, view: Size): PageRect {
-  const { target, container, menus, obstacles, preferred } = surroundings;
+  const { target, container, menus, obstacles, displays, preferred } = surroundings;
   const corners = cornerPositions({ left: 0, top: 0, ...view }, bubble);
   const inView = (left: number, top: number): PageRect => ({
     left: Math.max(GAP, Math.min(left, view.width - bubble.width - GAP)),
@@ -79,13 +81,15 @@ export function placeBubble(surroundings: BubbleSurroundings, bubble: Size, view
   const covered = (place: PageRect, boxes: readonly PageRect[]) =>
     boxes.reduce((sum, box) => sum + overlapArea(place, box), 0);
   const cost = (place: PageRect): number =>
-    covered(place, present(target, ...menus)) * 1e6 +
-    covered(place, present(container)) * 1e3 +
-    covered(place, obstacles);
+    covered(place, present(target, ...menus)) * 1e9 +
+    covered(place, present(container)) * 1e6 +
+    covered(place, obstacles) * 1e3 +
+    covered(place, displays);
   const nearTarget = present(container, target, ...menus).flatMap(beside);
   const distance = ({ left, top }: PageRect) =>
     target ? Math.hypot(left - target.left, top - target.top) : 0;
-  const fallbacks = [...obstacles.flatMap(beside).toSorted((a, b) => distance(a) - distance(b)), ...corners];
+  const nearOthers = [...obstacles, ...displays].flatMap(beside);
+  const fallbacks = [...nearOthers.toSorted((a, b) => distance(a) - distance(b)), ...corners];
   // Without a target, a corner is less intrusive than a position beside an obstacle.
   const candidates = [...preferred, ...(target === undefined ? corners : []), ...nearTarget, ...fallbacks];
   return candidates.reduce((best, place) => (cost(place) < cost(best) ? place : best));

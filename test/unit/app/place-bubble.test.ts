@@ -3,7 +3,14 @@ import { cornerPositions, overlapArea, placeBubble } from '../../../src/app/coac
 
 const view = { width: 1366, height: 768 };
 const bubble = { width: 288, height: 120 };
-const nothing = { target: undefined, container: undefined, menus: [], obstacles: [], preferred: [] };
+const nothing = {
+  target: undefined,
+  container: undefined,
+  menus: [],
+  obstacles: [],
+  displays: [],
+  preferred: [],
+};
 
 it('moves the bubble away from a menu that opens beneath it', () => {
   const target = { left: 400, top: 300, width: 80, height: 24 };
@@ -34,4 +41,11 @@ it.each([500, 0])('keeps a bubble without a target off a display that starts at 
     view,
   );
   expect(obstacles.map((box) => overlapArea(place, box))).toEqual([0, 0, 0]);
+});
+
+it('covers a display instead of the top bar if it must cover something', () => {
+  const topBar = { left: 0, top: 0, width: view.width, height: 60 };
+  const display = { left: 0, top: 100, width: view.width, height: view.height - 100 };
+  const place = placeBubble({ ...nothing, obstacles: [topBar], displays: [display] }, bubble, view);
+  expect(overlapArea(place, topBar)).toBe(0);
 });
