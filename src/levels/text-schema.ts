@@ -31,6 +31,18 @@ export const levelTextSchema = z.strictObject({
     .record(z.string(), line)
     .optional()
     .describe('The description of each variant that appears in the debrief.'),
+  causes: z
+    .record(
+      z.string(),
+      z.strictObject({
+        summary: line.optional().describe("What was wrong. Defaults to the variant's description."),
+        fix: z.array(paragraph).min(1).describe('The steps that fix the cause.'),
+        takeaway: paragraph.optional().describe('The lesson that the debrief draws from this cause.'),
+        question: line.optional().describe('A guiding question that the coach asks on request.'),
+      }),
+    )
+    .optional()
+    .describe('The text for each cause of a case, keyed by cause ID.'),
   tickets: z
     .record(z.string(), z.strictObject({ from: line.max(60), says: paragraph }))
     .optional()

@@ -50,7 +50,8 @@ export function stripSolutionAndHints({
   tempting: _answers,
   ...level
 }: CompiledLevel): CompiledLevel {
-  const texts = Object.entries(level.texts).map(([language, { twists: _, tempting: __, ...text }]) => {
+  const texts = Object.entries(level.texts).map(([language, source]) => {
+    const { twists: _twists, tempting: _tempting, causes: _causes, ...text } = source;
     const objectives = Object.entries(text.objectives).map(([id, { title }]) => [id, { title, hints: [] }]);
     return [language, { ...text, objectives: Object.fromEntries(objectives), lessons: [] }];
   });
