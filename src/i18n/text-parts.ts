@@ -49,6 +49,7 @@ export const chunkByNamespace = {
   'consoles-nlb': 'consoles',
   'consoles-esm': 'consoles',
   'consoles-prompt': 'consoles',
+  'prompt-system': 'consoles',
   'consoles-services': 'consoles',
   'consoles-task-manager': 'consoles',
   'consoles-windows': 'consoles',

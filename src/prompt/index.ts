@@ -14,4 +14,4 @@ export type {
 export { renderOutput } from './render.ts';
 export { formatPromptString, initialShellState, planCommandLine } from './shell.ts';
 export { getTabCompletions, type TabCompletions } from './tab-completions.ts';
-export { type PromptMessageKey, promptMessageKeys } from './text-keys.ts';
+export { type PromptMessageKey, promptMessageKeys, toTranslationKey } from './text-keys.ts';

@@ -9,6 +9,19 @@ export interface ShellState {
   readonly cwd: string;
   /** The previous command's exit code, available as `%errorlevel%`. */
   readonly errorLevel: number;
+  /** The program that receives the typed lines instead of the shell. */
+  readonly interactive?: InteractiveProgram | undefined;
+}
+
+/** A running program that reads lines from the keyboard, such as `diskpart` or `telnet`. */
+export interface InteractiveProgram {
+  /** The text before the cursor, such as `DISKPART> `. It can be empty. */
+  readonly prompt: string;
+  /**
+   * Handles one line, which arrives unchanged in `rest`. The program ends unless the response sets
+   * `interactive` again.
+   */
+  readonly readLine: Program;
 }
 
 /** Values for a message's placeholders. */
@@ -36,6 +49,8 @@ export type PromptOutputItem =
       readonly columns: readonly PromptColumn[];
       readonly rows: readonly (readonly string[])[];
     }
+  /** A program name and its description, as in `help` output. */
+  | { readonly kind: 'definition'; readonly term: string; readonly text: PromptMessageKey }
   | { readonly kind: 'reason'; readonly reason: ReasonCode; readonly params: ReasonParams };
 
 /** The condition that a command waits for before the prompt returns. */
@@ -102,4 +117,16 @@ export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome'>> & {
   readonly output?: readonly PromptOutputItem[];
   readonly exitCode?: number;
   readonly outcome?: CommandLinePlan['outcome'];
+  /** Keeps the program running, so that it receives the next line. */
+  readonly interactive?: InteractiveProgram;
 };
+
+/** An entry in the program table. */
+export interface ProgramEntry {
+  readonly run: Program;
+  /** The one-line description that `help` prints. */
+  readonly summary: PromptMessageKey;
+  readonly aliases?: readonly string[];
+  /** Returns the tab completion candidates for the argument that follows `words`. */
+  readonly complete?: (world: World, words: readonly string[]) => readonly string[];
+}

@@ -11,9 +11,12 @@ export function renderOutput(
     if (line.kind === 'text') return texts.text(line.key, line.params).split('\n');
     if (line.kind === 'reason') return texts.reason(line.reason, line.params).split('\n');
     if (line.kind === 'field') return [renderField(line.label, line.value, texts)];
+    if (line.kind === 'definition') return [`${line.term.padEnd(termWidth)} ${texts.text(line.text, {})}`];
     return renderTable(line.columns, line.rows, texts);
   });
 }
+
+const termWidth = 14;
 
 /** The width of a field label, including its dot leader. */
 const labelWidth = 36;

@@ -21,8 +21,8 @@ export function initialShellState(node: string): ShellState {
 }
 
 /** Returns the prompt string, such as `C:\>`. */
-export function formatPromptString({ cwd }: ShellState): string {
-  return `${cwd}>`;
+export function formatPromptString({ cwd, interactive }: ShellState): string {
+  return interactive?.prompt ?? `${cwd}>`;
 }
 
 /** The fallback formatter, which returns message keys untranslated. */
@@ -42,6 +42,10 @@ export function planCommandLine(
   line: string,
   reader: PipedTextFormatter = untranslatedFormatter,
 ): CommandLinePlan {
+  if (at.interactive !== undefined) {
+    const call = { world, at, reader, input: null, words: tokenize(line), rest: line };
+    return createPlan(world, at, at.interactive.readLine(call));
+  }
   const expanded = expandVariables(line.slice(0, 8_191), world, at);
   const [first, ...rest] = splitPipeline(expanded);
   const syntaxError = findSyntaxError(expanded, rest);
@@ -57,7 +61,8 @@ export function planCommandLine(
 }
 
 function createPlan(world: World, at: ShellState, response: ProgramResponse): CommandLinePlan {
-  const { output = [], exitCode = 0, opening = [], waitFor = null, effect = 'none', place = at } = response;
+  const { output = [], exitCode = 0, opening = [], waitFor = null, effect = 'none', interactive } = response;
+  const place = { ...(response.place ?? at), interactive };
   const requested = (response.commands ?? []).map((command) => addSourceComputerToCommand(command, at.node));
   // A command line is all or nothing. If any command would be rejected, submit only that one so that the
   // rejection is logged.

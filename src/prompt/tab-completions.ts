@@ -8,7 +8,7 @@ import {
 } from '#domain';
 import { type ClusterObjectType, parseClusterCommandLine } from './cluster/cluster-command-line.ts';
 import { clusterSubcommands } from './cluster/cluster-program.ts';
-import { completableProgramNames } from './programs/registry.ts';
+import { completableProgramNames, findProgramEntry } from './programs/registry.ts';
 import { stripQuotes, tokenize } from './tokens.ts';
 
 /** Tab completion candidates for the last token on a command line. */
@@ -50,6 +50,12 @@ function partToComplete(word: string): readonly [lead: string, part: string] {
 function candidates(world: World, earlier: readonly string[], last: string): readonly string[] {
   const [program] = earlier;
   if (program === undefined) return completableProgramNames;
+  const entry = findProgramEntry(
+    stripQuotes(program)
+      .toLowerCase()
+      .replace(/\.exe$/, ''),
+  );
+  if (entry?.complete !== undefined) return entry.complete(world, earlier.slice(1).map(stripQuotes));
   const nodes = listClusterNodes(world).map(({ name }) => name);
   if (/^reg(\.exe)?$/i.test(stripQuotes(program)))
     return earlier.length === 1 ? ['query', 'add'] : registryKeys(world).map((key) => `HKLM\\${key}`);

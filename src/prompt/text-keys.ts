@@ -1,15 +1,17 @@
+import { systemMessageKeys } from './system-text-keys.ts';
+
 /**
  * The translation keys of all simulated program output. The Command Prompt window checks that each has a
  * translation.
  */
 export const promptMessageKeys = [
+  ...systemMessageKeys,
   'shell.notRecognized',
   'shell.noPipes',
   'shell.badSyntax',
   'shell.noDrive',
   'shell.noFolder',
   'shell.echoIsOn',
-  'shell.help',
   'error.heading',
   'error.netHeading',
   'error.e1',
@@ -372,3 +374,8 @@ export const promptMessageKeys = [
 ] as const;
 
 export type PromptMessageKey = (typeof promptMessageKeys)[number];
+
+/** A message key with its namespace. A key without one belongs to `line` in `consoles-prompt`. */
+export function toTranslationKey(key: PromptMessageKey): string {
+  return key.includes(':') ? key : `consoles-prompt:line.${key}`;
+}

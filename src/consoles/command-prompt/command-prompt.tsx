@@ -10,12 +10,9 @@ import {
   useState,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { localizeBuiltInGroupParams } from '#content';
-import { translate } from '#i18n';
-import { formatPromptString, type PromptOutputItem, type PromptTranslator, renderOutput } from '#prompt';
+import { formatPromptString, type PromptOutputItem, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { translateReason } from '../shared/reason-text.ts';
 import {
   createLineState,
   cycleCompletion,
@@ -23,6 +20,7 @@ import {
   type LineEditorState,
   navigateHistory,
 } from './line-editor.ts';
+import { promptTranslator } from './prompt-reader.ts';
 import type { ScrollbackEntry } from './terminal.ts';
 import { type TerminalControl, useTerminal } from './use-terminal.ts';
 import './command-prompt.css';
@@ -104,13 +102,9 @@ function EntryView({ entry }: { entry: ScrollbackEntry }): ReactNode {
   if (entry.kind === 'greeting') return <div className="prompt-entry">{t('window.banner')}</div>;
   if (entry.kind === 'typed')
     return <div className="prompt-entry is-typed">{`${entry.prompt}${entry.line}`}</div>;
-  const texts: PromptTranslator = {
-    text: (key, params) => t(`line.${key}`, localizeBuiltInGroupParams(params, translate)),
-    reason: (reason, params) => translateReason({ reason, params }),
-  };
   return (
     <div className="prompt-entry">
-      {toTextBlocks(entry.output, texts).map(({ id, text, isTable }) => (
+      {toTextBlocks(entry.output).map(({ id, text, isTable }) => (
         <div key={id} className={isTable ? 'prompt-piece prompt-table' : 'prompt-piece'}>
           {`${text}\n`}
         </div>
@@ -120,10 +114,10 @@ function EntryView({ entry }: { entry: ScrollbackEntry }): ReactNode {
 }
 
 /** Renders output lines to text blocks. They are never reordered, so the index is a stable key. */
-function toTextBlocks(output: readonly PromptOutputItem[], texts: PromptTranslator) {
+function toTextBlocks(output: readonly PromptOutputItem[]) {
   return output.map((line, id) => ({
     id,
-    text: renderOutput([line], texts).join('\n'),
+    text: renderOutput([line], promptTranslator).join('\n'),
     isTable: line.kind === 'table',
   }));
 }

@@ -1,8 +1,14 @@
 import { localizeBuiltInGroupParams } from '#content';
 import { translate } from '#i18n';
-import type { PipedTextFormatter } from '#prompt';
+import { type PipedTextFormatter, type PromptTranslator, toTranslationKey } from '#prompt';
 import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
 import { translateReason } from '../shared/reason-text.ts';
+
+/** Translates output into the current language. */
+export const promptTranslator: PromptTranslator = {
+  text: (key, params) => translate(toTranslationKey(key), localizeBuiltInGroupParams(params, translate)),
+  reason: (reason, params) => translateReason({ reason, params }),
+};
 
 /**
  * Creates the formatter for text that commands take as input: piped output in the current language, and
@@ -10,9 +16,7 @@ import { translateReason } from '../shared/reason-text.ts';
  */
 export function createPipedTextFormatter(startsAtMs: number): PipedTextFormatter {
   return {
-    text: (key, params) =>
-      translate(`consoles-prompt:line.${key}`, localizeBuiltInGroupParams(params, translate)),
-    reason: (reason, params) => translateReason({ reason, params }),
+    ...promptTranslator,
     logLine: (line) => formatClusterLogLine(line, startsAtMs),
   };
 }

@@ -78,9 +78,11 @@ function addToHistory(terminal: TerminalState, line: string): TerminalState {
   return { ...terminal, history: [...terminal.history, line].slice(-MAX_HISTORY_LINES) };
 }
 
-/** Echoes a line followed by `^C` without running it. */
+/** Echoes a line followed by `^C` without running it, and ends an interactive program. */
 export function cancelInputLine(terminal: TerminalState, line: string): TerminalState {
-  return add(terminal, { kind: 'typed', prompt: formatPromptString(terminal.place), line: `${line}^C` });
+  const { place } = terminal;
+  const echoed = add(terminal, { kind: 'typed', prompt: formatPromptString(place), line: `${line}^C` });
+  return { ...echoed, place: { ...place, interactive: undefined } };
 }
 
 /** Runs lines in order, stopping at the first command that has to wait. */

@@ -17,7 +17,6 @@ export const shellBuiltins = {
   ver: () => outputResponse([blankLine, rawLine('Microsoft Windows [Version 5.2.3790]')]),
   hostname: ({ at }) => outputResponse([rawLine(at.node.toLowerCase())]),
   whoami: ({ world, at }) => whoAmI(world, at.node),
-  help: () => outputResponse([messageLine('shell.help')]),
   exit: () => ({ effect: 'exit' }),
   echo: ({ rest }) => {
     const text = rest.trim();
@@ -27,7 +26,6 @@ export const shellBuiltins = {
   'echo.': ({ rest }) => outputResponse([rawLine(rest.replace(/^[.:]/, ''))]),
   rem: () => outputResponse([]),
   cd: ({ at, words }) => changeFolder(at, words.map(stripQuotes).join(' ')),
-  chdir: ({ at, words }) => changeFolder(at, words.map(stripQuotes).join(' ')),
   'cd..': ({ at }) => changeFolder(at, '..'),
   'cd\\': ({ at }) => changeFolder(at, '\\'),
 } as const satisfies Readonly<Record<string, Program>>;

@@ -7,8 +7,10 @@ import {
   planCommandLine,
   renderOutput,
   type ShellState,
+  toTranslationKey,
 } from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
+import system from '../../../src/i18n/locales/en/prompt-system.json' with { type: 'json' };
 import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
 import { createClusterRun } from '../../support/build-cluster.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';
@@ -34,8 +36,10 @@ function textAt(tree: unknown, key: string, params: Readonly<Record<string, stri
   });
 }
 
+const namespaces = { 'consoles-prompt': prompt, 'prompt-system': system };
+
 const reader: PipedTextFormatter = {
-  text: (key, params) => textAt(prompt.line, key, params),
+  text: (key, params) => textAt(namespaces, toTranslationKey(key).replace(':', '.'), params),
   reason: (reason) => textAt(reasons.reason, reason, new Proxy({}, { get: () => '…' })),
   logLine: ({ id, level, type: typeLine }) => `${id} ${level} ${typeLine}`,
 };
