@@ -81,3 +81,11 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [mail]
+
+causes:
+  - id: quorum-log
+    role: root
+    kind: quorumLog
+    components: ["Disk Q:", Cluster Group]
+    fixed: [{ kind: everyoneServed }]
+    required: true

@@ -89,3 +89,42 @@ faults:
     kind: power
     target: { kind: ownerOfEvs }
     delay: [3h, 4h]
+
+causes:
+  - id: no-exchange
+    role: root
+    kind: exchangeMissing
+    components: [NODE2]
+    fixed: [{ kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }]
+    required: true
+  - id: paused
+    role: root
+    kind: nodePaused
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: disk-owners
+    role: root
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: public-role
+    role: root
+    kind: networkRole
+    components: [Public]
+    fixed: [{ kind: heartbeatPath, network: Public }]
+    required: true
+  - id: array-feed
+    role: root
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true
+  - id: node2-path
+    role: root
+    kind: cableUnplugged
+    components: [NODE2, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE2/hba2 }]
+    required: true
+  - { id: node-lost, role: test, kind: powerLoss, fault: node-lost, fixed: [{ kind: nodeReady }] }

@@ -125,3 +125,94 @@ objectives:
   - id: survive
     need: { kind: faultSurvived, fault: failure }
     after: [redundancy]
+
+causes:
+  - id: heartbeat-cable
+    for: heartbeat-cable
+    role: root
+    kind: cableUnplugged
+    components: [NODE1, NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: public-role
+    for: public-role
+    role: root
+    kind: networkRole
+    components: [Public]
+    fixed: [{ kind: heartbeatPath, network: Public }]
+    required: true
+  - id: no-exchange
+    for: no-exchange
+    role: root
+    kind: exchangeMissing
+    components: [NODE2]
+    fixed: [{ kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }]
+    required: true
+  - id: array-feed
+    for: array-feed
+    role: root
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true
+  - id: node1-feed
+    for: node1-feed
+    role: root
+    kind: singlePowerFeed
+    components: [NODE1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE1 }]
+    required: true
+  - id: same-feed
+    for: same-feed
+    role: root
+    kind: singlePowerFeed
+    components: [NODE2]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE2 }]
+    required: true
+  - id: node2-path
+    for: node2-path
+    role: root
+    kind: cableUnplugged
+    components: [NODE2, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE2/hba2 }]
+    required: true
+  - id: node1-path
+    for: node1-path
+    role: root
+    kind: cableUnplugged
+    components: [NODE1, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE1/hba2 }]
+    required: true
+  - id: disk-owners
+    for: disk-owners
+    role: root
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: name-owners
+    for: name-owners
+    role: root
+    kind: possibleOwners
+    components: [EVS1 Network Name, EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: EVS1 Network Name }]
+    required: true
+  - id: paused
+    for: paused
+    role: root
+    kind: nodePaused
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: stopped
+    for: stopped
+    role: root
+    kind: clusterServiceStopped
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: system-disk, for: system-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: power-strip, for: power-strip, role: test, kind: hardwareFailure, fault: failure, fixed: [{ kind: faultMended, fault: failure }] }
+  - { id: adapter, for: adapter, role: test, kind: hardwareFailure, fault: failure, fixed: [{ kind: faultMended, fault: failure }] }

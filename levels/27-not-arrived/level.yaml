@@ -139,3 +139,82 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [mail]
+
+causes:
+  - id: address
+    for: address
+    role: root
+    kind: duplicateAddress
+    components: [EVS1 IP Address, EVS1]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: registration
+    for: registration
+    role: root
+    kind: dnsRegistration
+    components: [dns-service, DC1, EVS1 Network Name]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: clock
+    for: clock
+    role: root
+    kind: clockSkew
+    components: [NODE2]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: right
+    for: right
+    role: root
+    kind: accountRights
+    components: [NODE2, service-account]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: resolver
+    for: resolver
+    role: root
+    kind: dnsServerAddress
+    components: [NODE2]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: hidden-disk
+    for: hidden-disk
+    role: root
+    kind: lunMasking
+    components: [ARRAY1, "Disk S:"]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: second-name
+    for: second-name
+    role: root
+    kind: duplicateName
+    components: [EVS1 Old Name, EVS1]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    required: true
+  - id: hang
+    for: hang
+    role: trigger
+    kind: windowsHang
+    components: [NODE1]
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: cords
+    for: cords
+    role: trigger
+    kind: powerLoss
+    components: [NODE1]
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: shut-down
+    for: shut-down
+    role: trigger
+    kind: turnedOff
+    components: [NODE1]
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: stopped
+    for: stopped
+    role: trigger
+    kind: clusterServiceStopped
+    components: [NODE1]
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true

@@ -122,3 +122,52 @@ objectives:
   - id: survive
     need: { kind: faultSurvived, fault: failure }
     after: [redundancy]
+
+causes:
+  - id: password
+    for: password
+    role: root
+    kind: servicePassword
+    components: [service-account, NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: service-right
+    for: service-right
+    role: root
+    kind: accountRights
+    components: [NODE2, service-account]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: administrator
+    for: administrator
+    role: root
+    kind: accountRights
+    components: [NODE2, service-account]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: clock
+    for: clock
+    role: root
+    kind: clockSkew
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: resolver
+    for: resolver
+    role: root
+    kind: dnsServerAddress
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: plug
+    for: plug
+    role: root
+    kind: cableUnplugged
+    components: [NODE2, Public]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: system-disk, for: system-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: service-crash, for: service-crash, role: test, kind: clusterServiceStopped, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: adapter, for: adapter, role: test, kind: hardwareFailure, fault: failure, fixed: [{ kind: faultMended, fault: failure }] }

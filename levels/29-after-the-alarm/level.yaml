@@ -122,3 +122,75 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [mail]
+
+causes:
+  - id: log-corrupt
+    for: log-corrupt
+    role: root
+    kind: quorumLog
+    components: ["Disk Q:", Cluster Group]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: log-missing
+    for: log-missing
+    role: root
+    kind: quorumLog
+    components: ["Disk Q:", Cluster Group]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: disk-full
+    for: disk-full
+    role: root
+    kind: diskFull
+    components: ["Disk Q:", Cluster Group]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: controller
+    for: controller
+    role: root
+    kind: turnedOff
+    components: [DC1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: array
+    for: array
+    role: root
+    kind: turnedOff
+    components: [ARRAY1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: heartbeat-cable
+    for: heartbeat-cable
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: array-feed
+    for: array-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true
+  - id: node2-path
+    for: node2-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE2, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE2/hba2 }]
+    required: true
+  - id: node2-feed
+    for: node2-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [NODE2]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE2 }]
+    required: true
+  - id: paused
+    for: paused
+    role: contributing
+    kind: nodePaused
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true

@@ -115,3 +115,68 @@ objectives:
 
 faults:
   - { id: second, kind: hang, target: { kind: ownerOfEvs }, delay: [50m, 80m] }
+
+causes:
+  - id: store-hangs
+    for: store-hangs
+    role: root
+    kind: processFailure
+    components: [Exchange Information Store Instance - (EVS1)]
+    fault: first
+  - id: store-ends
+    for: store-ends
+    role: root
+    kind: processFailure
+    components: [Exchange Information Store Instance - (EVS1)]
+    fault: first
+  - id: store-replays
+    for: store-replays
+    role: root
+    kind: logReplay
+    components: [Exchange Information Store Instance - (EVS1), EVS1]
+    fault: first
+  - id: attendant-sick
+    for: attendant-sick
+    role: root
+    kind: processFailure
+    components: [EVS1 System Attendant]
+    fault: first
+  - id: monitor-ends
+    for: monitor-ends
+    role: root
+    kind: processFailure
+    fault: first
+  - id: service-hangs
+    for: service-hangs
+    role: root
+    kind: clusterServiceStopped
+    fault: silence
+  - id: paused
+    for: paused
+    role: contributing
+    kind: nodePaused
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: stopped
+    for: stopped
+    role: contributing
+    kind: clusterServiceStopped
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: disk-owners
+    for: disk-owners
+    role: contributing
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: name-owners
+    for: name-owners
+    role: contributing
+    kind: possibleOwners
+    components: [EVS1 Network Name, EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: EVS1 Network Name }]
+    required: true
+  - { id: second, role: test, kind: windowsHang, fault: second, fixed: [{ kind: nodeReady }] }

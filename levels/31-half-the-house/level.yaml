@@ -110,3 +110,75 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [mail]
+
+causes:
+  - id: log-drive
+    for: log-drive
+    role: root
+    kind: diskFull
+    components: ["Disk T:", EVS2, Exchange Information Store Instance - (EVS2)]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: dismounted
+    for: dismounted
+    role: root
+    kind: storeDismounted
+    components: [EVS2, Exchange Information Store Instance - (EVS2)]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: offline
+    for: offline
+    role: root
+    kind: takenOffline
+    components: [Exchange Information Store Instance - (EVS2), EVS2]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: not-restarted
+    for: not-restarted
+    role: root
+    kind: restartPolicy
+    components: [Exchange Information Store Instance - (EVS2), EVS2]
+    fixed: [{ kind: everyoneServed }, { kind: noWeakness, weakness: restartOff, subject: Exchange Information Store Instance - (EVS2) }]
+    required: true
+  - id: address
+    for: address
+    role: root
+    kind: duplicateAddress
+    components: [EVS2 IP Address, EVS2]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: disk-owners
+    for: disk-owners
+    role: contributing
+    kind: possibleOwners
+    components: ["Disk T:", EVS2]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk T:" }]
+    required: true
+  - id: name-owners
+    for: name-owners
+    role: contributing
+    kind: possibleOwners
+    components: [EVS1 Network Name, EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: EVS1 Network Name }]
+    required: true
+  - id: heartbeat-cable
+    for: heartbeat-cable
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: node1-path
+    for: node1-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE1/hba2 }]
+    required: true
+  - id: array-feed
+    for: array-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true

@@ -156,3 +156,75 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [mail]
+
+causes:
+  - id: web1-hangs
+    for: web1-hangs
+    role: root
+    kind: processFailure
+    components: [WEB1]
+    fixed: [{ kind: redundancyRestored }]
+    required: true
+  - id: web2-hangs
+    for: web2-hangs
+    role: root
+    kind: processFailure
+    components: [WEB2]
+    fixed: [{ kind: redundancyRestored }]
+    required: true
+  - id: both-stopped
+    for: both-stopped
+    role: root
+    kind: nlbStopped
+    components: [WEB1, WEB2]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: instance-offline
+    for: instance-offline
+    role: root
+    kind: takenOffline
+    components: [Exchange HTTP Virtual Server Instance - (EVS1), EVS1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: not-restarted
+    for: not-restarted
+    role: root
+    kind: restartPolicy
+    components: [Exchange HTTP Virtual Server Instance - (EVS1), EVS1]
+    fixed: [{ kind: everyoneServed }, { kind: noWeakness, weakness: restartOff, subject: Exchange HTTP Virtual Server Instance - (EVS1) }]
+    required: true
+  - id: certificate
+    for: certificate
+    role: root
+    kind: sslWithoutCertificate
+    components: [Exchange HTTP Virtual Server Instance - (EVS1), EVS1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: paused
+    for: paused
+    role: contributing
+    kind: nodePaused
+    components: [NODE2]
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: heartbeat-cable
+    for: heartbeat-cable
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: array-feed
+    for: array-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true
+  - id: node2-path
+    for: node2-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE2, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE2/hba2 }]
+    required: true

@@ -117,3 +117,50 @@ objectives:
   - id: survive
     need: { kind: faultSurvived, fault: failure }
     after: [both]
+
+causes:
+  - id: unused
+    for: unused
+    role: root
+    kind: networkRole
+    components: [Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: clients-only
+    for: clients-only
+    role: root
+    kind: networkRole
+    components: [Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: no-cable
+    for: no-cable
+    role: root
+    kind: cableUnplugged
+    components: [Private, NODE2, NODE1]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: connection-off
+    for: connection-off
+    role: root
+    kind: adapterSettings
+    components: [NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: other-subnet
+    for: other-subnet
+    role: root
+    kind: adapterSettings
+    components: [NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: partition
+    role: trigger
+    kind: networkPartition
+    components: [Public]
+    fixed: [{ kind: heartbeatPath, network: Public }]
+  - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: system-disk, for: system-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: service-crash, for: service-crash, role: test, kind: clusterServiceStopped, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: adapter, for: adapter, role: test, kind: hardwareFailure, fault: failure, fixed: [{ kind: faultMended, fault: failure }] }

@@ -123,3 +123,79 @@ objectives:
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [mail]
+
+causes:
+  - id: offline
+    for: offline
+    role: root
+    kind: takenOffline
+    components: [EVS1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: no-kerberos
+    for: no-kerberos
+    role: root
+    kind: kerberosDisabled
+    components: [EVS1 Network Name, EVS1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: services-stopped
+    for: services-stopped
+    role: root
+    kind: clusterServiceStopped
+    components: [NODE1, NODE2]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: array-off
+    for: array-off
+    role: root
+    kind: turnedOff
+    components: [ARRAY1]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: shut-down
+    for: shut-down
+    role: root
+    kind: turnedOff
+    components: [NODE1, NODE2]
+    fixed: [{ kind: everyoneServed }]
+    required: true
+  - id: router
+    role: trigger
+    kind: gatewayFailure
+    components: [router, Public]
+  - id: public-role
+    for: public-role
+    role: contributing
+    kind: networkRole
+    components: [Public]
+    fixed: [{ kind: heartbeatPath, network: Public }]
+    required: true
+  - id: heartbeat-cable
+    for: heartbeat-cable
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+  - id: node2-path
+    for: node2-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE2, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE2/hba1 }]
+    required: true
+  - id: disk-owners
+    for: disk-owners
+    role: contributing
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: node1-feed
+    for: node1-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [NODE1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE1 }]
+    required: true

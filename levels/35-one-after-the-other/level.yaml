@@ -110,3 +110,47 @@ objectives:
   - id: second
     need: { kind: faultSurvived, fault: second }
     after: [redundancy]
+
+causes:
+  - id: first-hangs
+    for: first-hangs
+    role: root
+    kind: windowsHang
+    fault: first
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: first-dark
+    for: first-dark
+    role: root
+    kind: powerLoss
+    fault: first
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: first-plug
+    for: first-plug
+    role: root
+    kind: cableUnplugged
+    components: [NODE1, Public]
+    fault: first
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: first-disks
+    for: first-disks
+    role: root
+    kind: cableUnplugged
+    components: [NODE1, ARRAY1]
+    fault: first
+    fixed: [{ kind: portConnected, port: NODE1/hba1 }, { kind: portConnected, port: NODE1/hba2 }]
+    required: true
+  - id: first-adapter
+    for: first-adapter
+    role: root
+    kind: hardwareFailure
+    fault: first
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - { id: then-hangs, for: then-hangs, role: test, kind: windowsHang, fault: second, fixed: [{ kind: nodeReady }] }
+  - { id: then-dark, for: then-dark, role: test, kind: powerLoss, fault: second, fixed: [{ kind: nodeReady }] }
+  - { id: then-adapter, for: then-adapter, role: test, kind: hardwareFailure, fault: second, fixed: [{ kind: faultMended, fault: second }] }
+  - { id: then-service, for: then-service, role: test, kind: clusterServiceStopped, fault: second, fixed: [{ kind: nodeReady }] }
+  - { id: then-system-disk, for: then-system-disk, role: test, kind: systemDiskFailure, fault: second, fixed: [{ kind: nodeReady }] }

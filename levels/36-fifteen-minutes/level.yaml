@@ -111,3 +111,58 @@ twists:
         faults: [{ id: second, kind: hang, target: { kind: ownerOfEvs }, delay: [10m, 11m] }]
       - id: second-disk
         faults: [{ id: second, kind: systemDisk, target: { kind: ownerOfEvs }, delay: [10m, 11m] }]
+
+causes:
+  - id: first-power
+    for: first-power
+    role: root
+    kind: powerLoss
+    fault: first
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: first-hang
+    for: first-hang
+    role: root
+    kind: windowsHang
+    fault: first
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: first-cable
+    for: first-cable
+    role: root
+    kind: cableUnplugged
+    components: [NODE1, Public]
+    fault: first
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: first-port
+    for: first-port
+    role: root
+    kind: hardwareFailure
+    components: [LAN-SW1]
+    fault: first
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: second-power
+    for: second-power
+    role: root
+    kind: powerLoss
+    fault: second
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: second-hang
+    for: second-hang
+    role: root
+    kind: windowsHang
+    fault: second
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: second-disk
+    for: second-disk
+    role: root
+    kind: systemDiskFailure
+    fault: second
+    fixed: [{ kind: nodeReady }]
+  - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
+  - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
+  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

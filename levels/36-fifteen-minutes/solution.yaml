@@ -9,3 +9,7 @@ steps:
   - { for: first-cable, untilFault: first, wait: 90s, do: { type: connectCable, cableKind: lan, from: NODE1/nic1, to: LAN-SW1/6 } }
   - { for: first-port, untilFault: first, wait: 90s, do: { type: disconnectCable, port: NODE1/nic1 } }
   - { for: first-port, do: { type: connectCable, cableKind: lan, from: NODE1/nic1, to: LAN-SW1/6 } }
+  - { for: second-power, name: last, untilFault: second, wait: 90s, do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out5 } }
+  - { for: second-power, name: last, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
+  - { for: second-hang, name: last, untilFault: second, wait: 90s, do: { type: holdPowerButton, device: "{hit}" } }
+  - { for: second-hang, name: last, wait: 5s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }

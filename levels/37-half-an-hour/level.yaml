@@ -130,3 +130,90 @@ twists:
         faults: [{ id: third, kind: hang, target: { kind: ownerOfEvs }, delay: [24m, 26m] }]
       - id: third-disk
         faults: [{ id: third, kind: systemDisk, target: { kind: ownerOfEvs }, delay: [24m, 26m] }]
+
+causes:
+  - id: first-power
+    for: first-power
+    role: root
+    kind: powerLoss
+    fault: first
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: first-hang
+    for: first-hang
+    role: root
+    kind: windowsHang
+    fault: first
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: second-logs
+    for: second-logs
+    role: root
+    kind: diskFull
+    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1)]
+    fault: second
+    fixed: [{ kind: faultMended, fault: second }]
+    required: true
+  - id: second-cable
+    for: second-cable
+    role: root
+    kind: cableUnplugged
+    components: [NODE1, Public]
+    fault: second
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: second-port
+    for: second-port
+    role: root
+    kind: hardwareFailure
+    components: [LAN-SW1]
+    fault: second
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: pauses
+    for: pauses
+    role: root
+    kind: nodePaused
+    components: [NODE1]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: stops
+    for: stops
+    role: root
+    kind: clusterServiceStopped
+    components: [NODE1]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: pins
+    for: pins
+    role: root
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fault: colleague
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: third-power
+    for: third-power
+    role: root
+    kind: powerLoss
+    fault: third
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: third-hang
+    for: third-hang
+    role: root
+    kind: windowsHang
+    fault: third
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: third-disk
+    for: third-disk
+    role: root
+    kind: systemDiskFailure
+    fault: third
+    fixed: [{ kind: nodeReady }]
+  - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
+  - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
+  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

@@ -14,3 +14,7 @@ steps:
   - { for: pauses, untilFault: colleague, wait: 90s, do: { type: resumeNode, node: NODE1 } }
   - { for: stops, untilFault: colleague, wait: 90s, do: { type: startClusterService, node: NODE1 } }
   - { for: pins, untilFault: colleague, wait: 90s, do: { type: setResourceProperties, resource: "Disk S:", possibleOwners: [NODE1, NODE2] } }
+  - { for: third-power, name: last, untilFault: third, wait: 90s, do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out5 } }
+  - { for: third-power, name: last, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
+  - { for: third-hang, name: last, untilFault: third, wait: 90s, do: { type: holdPowerButton, device: "{hit}" } }
+  - { for: third-hang, name: last, wait: 5s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }

@@ -146,3 +146,114 @@ twists:
         faults: [{ id: fourth, kind: hang, target: { kind: ownerOfEvs }, delay: [40m, 42m] }]
       - id: fourth-disk
         faults: [{ id: fourth, kind: systemDisk, target: { kind: ownerOfEvs }, delay: [40m, 42m] }]
+
+causes:
+  - id: first-store
+    for: first-store
+    role: root
+    kind: processFailure
+    components: [Exchange Information Store Instance - (EVS1)]
+    fault: first
+  - id: first-monitor
+    for: first-monitor
+    role: root
+    kind: processFailure
+    fault: first
+  - id: second-power
+    for: second-power
+    role: root
+    kind: powerLoss
+    fault: second
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: second-hang
+    for: second-hang
+    role: root
+    kind: windowsHang
+    fault: second
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: pauses
+    for: pauses
+    role: root
+    kind: nodePaused
+    components: [NODE1]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: stops
+    for: stops
+    role: root
+    kind: clusterServiceStopped
+    components: [NODE1]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE1 }]
+    required: true
+  - id: pins
+    for: pins
+    role: root
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fault: colleague
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: third-logs
+    for: third-logs
+    role: root
+    kind: diskFull
+    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1)]
+    fault: third
+    fixed: [{ kind: faultMended, fault: third }]
+    required: true
+  - id: third-cable
+    for: third-cable
+    role: root
+    kind: cableUnplugged
+    components: [NODE2, Public]
+    fault: third
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: third-port
+    for: third-port
+    role: root
+    kind: hardwareFailure
+    components: [LAN-SW1]
+    fault: third
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: asleep-dns
+    for: asleep-dns
+    role: root
+    kind: dnsRegistration
+    components: [dns-service, DC1, EVS1 Network Name]
+    fault: asleep
+    fixed: [{ kind: faultMended, fault: asleep }]
+  - id: asleep-replay
+    for: asleep-replay
+    role: contributing
+    kind: logReplay
+    components: [Exchange Information Store Instance - (EVS1), EVS1]
+    fault: asleep
+  - id: fourth-power
+    for: fourth-power
+    role: root
+    kind: powerLoss
+    fault: fourth
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: fourth-hang
+    for: fourth-hang
+    role: root
+    kind: windowsHang
+    fault: fourth
+    fixed: [{ kind: nodeReady }]
+    required: true
+  - id: fourth-disk
+    for: fourth-disk
+    role: root
+    kind: systemDiskFailure
+    fault: fourth
+    fixed: [{ kind: nodeReady }]
+  - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
+  - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
+  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

@@ -16,5 +16,9 @@ steps:
   - { for: third-cable, untilFault: third, wait: 90s, do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: LAN-SW1/7 } }
   - { for: third-port, untilFault: third, wait: 90s, do: { type: disconnectCable, port: NODE2/nic1 } }
   - { for: third-port, do: { type: connectCable, cableKind: lan, from: NODE2/nic1, to: LAN-SW1/7 } }
-  - { for: asleep-dns, untilFault: fourth, wait: 3m, do: { type: callTechnician, fault: dns, target: { kind: cluster } } }
+  - { for: fourth-power, name: last, untilFault: fourth, wait: 90s, do: { type: connectCable, cableKind: power, from: "{hit}/psu1", to: PDU-A/out5 } }
+  - { for: fourth-power, name: last, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
+  - { for: fourth-hang, name: last, untilFault: fourth, wait: 90s, do: { type: holdPowerButton, device: "{hit}" } }
+  - { for: fourth-hang, name: last, wait: 5s, patience: 1m, do: { type: pressPowerButton, device: "{hit}" } }
+  - { for: asleep-dns, untilFault: fourth, wait: 90s, do: { type: callTechnician, fault: dns, target: { kind: cluster } } }
   - { for: asleep-dns, wait: 10m10s, do: { type: onlineGroup, group: EVS1 } }

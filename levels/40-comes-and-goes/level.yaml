@@ -110,3 +110,40 @@ twists:
         faults: [{ id: failure, kind: power, target: { kind: ownerOfEvs }, delay: [4m, 8m], when: { kind: faultMended, fault: cause } }]
       - id: failure-hang
         faults: [{ id: failure, kind: hang, target: { kind: ownerOfEvs }, delay: [4m, 8m], when: { kind: faultMended, fault: cause } }]
+
+causes:
+  - id: active-adapter
+    for: active-adapter
+    role: root
+    kind: hardwareFailure
+    fault: cause
+    fixed: [{ kind: faultMended, fault: cause }]
+    required: true
+  - id: passive-adapter
+    for: passive-adapter
+    role: root
+    kind: hardwareFailure
+    fault: cause
+    fixed: [{ kind: faultMended, fault: cause }]
+    required: true
+  - id: private-frames
+    for: private-frames
+    role: root
+    kind: networkPartition
+    components: [Private]
+    fault: cause
+    fixed: [{ kind: faultMended, fault: cause }]
+    required: true
+  - id: public-frames
+    for: public-frames
+    role: root
+    kind: networkPartition
+    components: [Public]
+    fault: cause
+    fixed: [{ kind: faultMended, fault: cause }]
+    required: true
+  - { id: failure-power, for: failure-power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: failure-hang, for: failure-hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
+  - { id: noise-dns, for: noise-dns, role: noise, kind: dnsRegistration, components: [dns-service], fault: noise }
+  - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

@@ -110,3 +110,56 @@ twists:
         faults: [{ id: failure, kind: hang, target: { kind: ownerOfEvs }, delay: [15m, 20m], when: { kind: faultMended, fault: cause } }]
       - id: failure-disk
         faults: [{ id: failure, kind: systemDisk, target: { kind: ownerOfEvs }, delay: [15m, 20m], when: { kind: faultMended, fault: cause } }]
+
+causes:
+  - id: controller-cable
+    for: controller-cable
+    role: root
+    kind: cableUnplugged
+    components: [DC1]
+    fault: cause
+    fixed: [{ kind: faultMended, fault: cause }]
+    required: true
+  - id: controller-power
+    for: controller-power
+    role: root
+    kind: powerLoss
+    components: [DC1]
+    fault: cause
+    fixed: [{ kind: faultMended, fault: cause }]
+    required: true
+  - id: pauses
+    for: pauses
+    role: root
+    kind: nodePaused
+    components: [NODE2]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: stops
+    for: stops
+    role: root
+    kind: clusterServiceStopped
+    components: [NODE2]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - id: pins
+    for: pins
+    role: root
+    kind: possibleOwners
+    components: ["Disk S:", EVS1]
+    fault: colleague
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
+    required: true
+  - id: shuts-down
+    for: shuts-down
+    role: root
+    kind: turnedOff
+    components: [NODE2]
+    fault: colleague
+    fixed: [{ kind: nodeReady, node: NODE2 }]
+    required: true
+  - { id: failure-power, for: failure-power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: failure-hang, for: failure-hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
+  - { id: failure-disk, for: failure-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }

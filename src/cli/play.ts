@@ -1,6 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
-import type { ScoreReport } from '#domain';
+import { type ScoreReport, WRAP_UP_MS } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
 import {
@@ -64,7 +64,7 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   const { level } = session;
   const script = chooseScript(level, options);
   if (!script.ok) return reportLoadError(output, script.error);
-  const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + 1);
+  const limit = Math.min(untilMs ?? Number.MAX_SAFE_INTEGER, level.setup.deadlineMs + WRAP_UP_MS + 1);
   const run = runScript(session, script.value, limit);
   const report = session.report();
   const spared = computeCounterfactuals(session);

@@ -132,6 +132,11 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   injectFault: formatFaultSubject,
   healFault: formatFaultSubject,
   callTechnician: formatFaultSubject,
+  closeIncident: () => '',
+  pinEvidence: ({ node }) => node,
+  unpinEvidence: ({ node }) => node,
+  postStatusUpdate: () => '',
+  startRealTime: () => '',
   scriptResource: ({ resource }) => resource,
   installExchange: ({ node }) => node,
   configureApplication: ({ group, application }) =>

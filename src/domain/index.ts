@@ -54,6 +54,8 @@ export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
 export type * from './run/goal.ts';
+export type * from './run/incident/incident.ts';
+export { causeKinds, causeRoles, incidentStatuses } from './run/incident/incident.ts';
 export { listInvariantViolations } from './run/invariants.ts';
 export type * from './run/ledger.ts';
 export { buildScoreReport, getSlaCreditBand, type MedalMargins } from './run/score.ts';

@@ -12,6 +12,7 @@ import {
 import { err, ok, type Result } from '#kernel';
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
+import { compileCauses } from './compile-causes.ts';
 import { compileFaultyRuns, compileSteps } from './compile-script.ts';
 import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
 import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
@@ -51,13 +52,14 @@ export function compileLevel(
   const twists = compileVariantPools(level, errors);
   const faultyRuns = compileFaultyRuns(blunders, reference, objectives, errors);
   const colleagues = compileColleagueActions(level.colleagues, ['level'], errors);
+  const causes = compileCauses(level, errors);
   const tempting = faultyRuns
     .filter((_, index) => blunders.blunders[index]?.tempting)
     .map(({ expect: _, ...answer }) => answer);
   checkMistakeTexts(texts, tempting, errors);
   checkScriptReferences(level, solution, blunders, errors);
   if (errors.list.length > 0) return err(errors.list);
-  const setup = { ...toSetup(level), ...colleagues };
+  const setup = { ...toSetup(level), ...colleagues, ...causes };
   const horizonMs = durationToMs(level.horizon);
   return ok({
     id: level.id,

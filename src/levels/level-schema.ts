@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
+import { causeSchema } from './cause-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
 import {
   objectiveConditionKinds,
@@ -310,6 +311,14 @@ export const levelSchema = z.strictObject({
     .max(20),
   faults: z.array(scheduledFaultSchema).default([]),
   colleagues: colleagueActionsSchema,
+  causes: z
+    .array(causeSchema)
+    .min(1)
+    .max(100)
+    .optional()
+    .describe(
+      'The problems to diagnose. A level that declares them is a case and ends with an incident report.',
+    ),
   twists: z
     .array(variantPoolSchema)
     .min(1)

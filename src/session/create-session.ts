@@ -194,7 +194,8 @@ class LiveSession implements Session {
 
   /** Returns to the world at `at` that results from the retained log entries. */
   private truncate(retained: CommandLogEntry<Command>[], at: SimTime): void {
-    if (this.world.goal.outcome !== 'running') return;
+    const { outcome, incident } = this.world.goal;
+    if (outcome !== 'running' || incident?.isRealTime === true) return;
     const from = this.timeline.before(at, retained.length, this.world.events);
     this.world = replayFromCheckpoint(from, retained, at);
     this.entries = retained;

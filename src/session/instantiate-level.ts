@@ -20,7 +20,13 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
   const ids = drawn.map(({ id }) => id);
   const faults = [level.setup, ...drawn].flatMap((one) => one.faults);
   const colleagues = [level.setup, ...drawn].flatMap((one) => one.colleagues ?? []);
-  const setup = { ...level.setup, faults, ...(colleagues.length === 0 ? {} : { colleagues }) };
+  const { causes } = level.setup;
+  const setup = {
+    ...level.setup,
+    faults,
+    ...(colleagues.length === 0 ? {} : { colleagues }),
+    ...(causes === undefined ? {} : { causes: filterByVariants(ids, causes) }),
+  };
   const tempting = filterByVariants(ids, level.tempting ?? []).map((one) => ({
     ...one,
     script: filterByVariants(ids, one.script),

@@ -1,5 +1,5 @@
 import type { Command, Verdict, World } from '#domain';
-import { faultIdStartedBy } from '#domain/selectors';
+import { faultIdStartedBy, isWrappingUp, listUnfixedCauses } from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
@@ -27,7 +27,10 @@ export interface ScriptResult {
   readonly given: number;
 }
 
-/** Runs a script, then advances until the run ends or `untilMs` is reached. */
+/**
+ * Runs a script, then advances until the run ends or `untilMs` is reached. If the script leaves a case open,
+ * it is closed without a diagnosis as soon as the required repairs are complete.
+ */
 export function runScriptOnTarget(
   target: ScriptTarget,
   script: readonly CompiledScriptStep[],
@@ -58,9 +61,14 @@ export function* runStepwise(
     given = index + 1;
     if (!verdict.ok) refused.push({ step: index + 1, command, verdict });
   }
-  yield* advanceUntil(target, untilMs, () => false);
+  yield* advanceUntil(target, untilMs, () => isWrappingUp(target.world()) && isRepaired(target.world()));
+  const world = target.world();
+  if (isWrappingUp(world) && (isRepaired(world) || world.now >= world.goal.deadlineMs))
+    target.submit({ type: 'closeIncident' });
   return { refused, given };
 }
+
+const isRepaired = (world: World): boolean => !listUnfixedCauses(world).some(({ isRequired }) => isRequired);
 
 /** Waits for a step's preconditions. Returns false if the run ends or the time limit is reached first. */
 function* waitFor(target: ScriptTarget, step: CompiledScriptStep, untilMs: number): Generator<void, boolean> {

@@ -221,6 +221,22 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
   healFault: (world) => listAllFaultTargetPairs(world).map((each) => ({ type: 'healFault', ...each })),
   callTechnician: (world) =>
     listAllFaultTargetPairs(world).map((each) => ({ type: 'callTechnician', ...each })),
+  closeIncident: () => [
+    { type: 'closeIncident' },
+    { type: 'closeIncident', component: 'NODE1', cause: 'powerLoss' },
+  ],
+  pinEvidence: (world, pick) =>
+    each(nodeNames(world), (node) => ({
+      type: 'pinEvidence',
+      source: 'event',
+      node,
+      at: pick % 3,
+      id: '1069',
+    })),
+  unpinEvidence: (world) =>
+    (world.goal.incident?.evidence ?? []).map((one) => ({ type: 'unpinEvidence', ...one })),
+  postStatusUpdate: () => [{ type: 'postStatusUpdate', to: 'manager', status: 'investigating' }],
+  startRealTime: () => [{ type: 'startRealTime' }],
   failResource: (world) => each(resourceNames(world), (resource) => ({ type: 'failResource', resource })),
   setRegistryValue: (world, pick) =>
     each(nodeNames(world), (node) => ({

@@ -161,6 +161,14 @@ const goexchange = [
 
 const failures = ['failResource', 'injectFault', 'healFault', 'callTechnician'] as const;
 
+const incident = [
+  'closeIncident',
+  'pinEvidence',
+  'unpinEvidence',
+  'postStatusUpdate',
+  'startRealTime',
+] as const;
+
 export const commandTypesByFamily = {
   cables,
   power,
@@ -172,6 +180,7 @@ export const commandTypesByFamily = {
   parts,
   organization,
   goexchange,
+  incident,
 };
 type Listed = (typeof commandTypesByFamily)[keyof typeof commandTypesByFamily][number];
 

@@ -328,6 +328,7 @@ export interface DomainEventDataByType {
   'command.accepted': { seq: number; command: string };
   'command.refused': { seq: number; command: string; reason: string };
   'objective.met': { objective: string };
+  'incident.resolved': { minutes: number };
   'level.ended': { outcome: string };
 }
 

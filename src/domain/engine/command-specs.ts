@@ -95,6 +95,7 @@ import { setZones } from '../hardware/commands/set-zones.ts';
 import { callTechnician } from '../run/commands/call-technician.ts';
 import { healFault } from '../run/commands/heal-fault.ts';
 import { injectFault } from '../run/commands/inject-fault.ts';
+import { incidentCommands } from '../run/incident/incident-commands.ts';
 import { addMountPoint } from '../windows/commands/add-mount-point.ts';
 import { addTargetPortal } from '../windows/commands/add-target-portal.ts';
 import { addToGroup } from '../windows/commands/add-to-group.ts';
@@ -281,6 +282,7 @@ export const commandSpecs = {
   injectFault,
   healFault,
   callTechnician,
+  ...incidentCommands,
   scriptResource,
   configureApplication,
 };

@@ -4,6 +4,7 @@ import { emptyNetworkFaultState } from '../core/network-environment.ts';
 import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
+import { openIncident } from '../run/incident/incident-state.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
 import { addComputer } from '../windows/clean-install.ts';
 import { advanceWorldTo, settleDerivedState, simVersion } from './engine.ts';
@@ -96,8 +97,13 @@ export function createBaseWorld(setup: WorldSetup, seed: number, at: SimTime): W
 export function beginRun(world: World, setup: WorldSetup): World {
   const tx = new Tx(world, { kind: 'start' });
   const objectives = setup.objectives.map((objective) => ({ ...objective, metAt: null }));
-  const { colleagues } = setup;
-  tx.setGoal({ ...world.goal, objectives, ...(colleagues === undefined ? {} : { colleagues }) });
+  const { colleagues, causes } = setup;
+  tx.setGoal({
+    ...world.goal,
+    objectives,
+    ...(colleagues === undefined ? {} : { colleagues }),
+    ...(causes === undefined ? {} : { incident: openIncident(causes) }),
+  });
   tx.setLedger(emptyLedger);
   for (const fault of setup.faults)
     tx.put('fault', fault.id, { ...fault, state: 'waiting', strikesAt: null, hit: null });

@@ -1,4 +1,4 @@
-import { invariant, type QueuedEvent } from '#kernel';
+import type { QueuedEvent } from '#kernel';
 import { handleNlbTimer } from '../balancing/convergence.ts';
 import { finishAddNode } from '../cluster/commands/add-node.ts';
 import { finishBackUpNode } from '../cluster/commands/back-up-node.ts';
@@ -28,7 +28,8 @@ import { finishLoopInitialization } from '../hardware/loop-initialization.ts';
 import { finishTechnicianVisit } from '../run/commands/call-technician.ts';
 import { applyInjectedFault } from '../run/commands/inject-fault.ts';
 import { toggleFlappingFault } from '../run/faults/flapping.ts';
-import { handleDeadline, markFaultTakenEffect, triggerPlannedFault } from '../run/settle-goal.ts';
+import { settleCauses } from '../run/incident/incident-state.ts';
+import { endRun, handleDeadline, markFaultTakenEffect, triggerPlannedFault } from '../run/settle-goal.ts';
 import { finishFormatVolume } from '../windows/commands/format-volume.ts';
 import { finishInstallServicePack } from '../windows/commands/install-service-pack.ts';
 import { finishInstallWindows } from '../windows/commands/install-windows.ts';
@@ -109,6 +110,12 @@ const onFault: Readonly<Record<string, Handler>> = {
   VISIT: finishTechnicianVisit,
 };
 
+const onGoal: Readonly<Record<string, Handler>> = {
+  DEADLINE: handleDeadline,
+  CHECK_CAUSES: settleCauses,
+  WRAP_UP_OVER: (tx) => endRun(tx, 'won'),
+};
+
 /** Handlers for queued events that are not addressed to a statechart, keyed by recipient. */
 export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   jobs: (tx, event) => (event.type === 'MAILBOX' ? advanceMailboxMove : finishJob)(tx, event.job as JobId),
@@ -120,8 +127,5 @@ export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
   nlb: handleNlbTimer,
   goexchange: handleGoExchangeTimer,
-  goal: (tx, event) => {
-    invariant(event.type === 'DEADLINE', `unexpected goal event ${event.type}`);
-    handleDeadline(tx);
-  },
+  goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
 };

@@ -49,10 +49,15 @@ function migrateToVersion10(old: OldWorld): OldWorld {
   return computerObjects.length === 0 ? old : { ...old, directory: { ...directory, computerObjects } };
 }
 
+/** Version 11 adds only optional fields. A migrated run has no `incident`, so it ends as it would have. */
+function migrateToVersion11(old: OldWorld): OldWorld {
+  return old;
+}
+
 /** The rules version and migrations of this build. */
 export const currentRulesMigrationPlan: RulesMigrationPlan = {
   version: simVersion,
-  migrations: { 9: migrateToVersion10 },
+  migrations: { 9: migrateToVersion10, 10: migrateToVersion11 },
 };
 
 /** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */

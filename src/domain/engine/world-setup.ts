@@ -6,6 +6,7 @@ import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { CableKind } from '../hardware/world.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
+import type { CauseSetup } from '../run/incident/incident.ts';
 import type { InitialComputerConfig } from '../windows/clean-install.ts';
 import type { Account, Directory, ServicePack, WindowsEdition } from '../windows/world.ts';
 
@@ -55,4 +56,6 @@ export interface WorldSetup {
   readonly faults: readonly Omit<PlannedFault, 'state' | 'strikesAt' | 'hit'>[];
   /** Scripted actions that colleagues perform during the run, if any. */
   readonly colleagues?: readonly ColleagueAction[];
+  /** The problems that the trainee must diagnose. A level that declares them is a case. */
+  readonly causes?: readonly CauseSetup[];
 }

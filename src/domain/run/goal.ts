@@ -1,6 +1,7 @@
 import type { SimTime } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import type { FaultKindRegistry } from './faults/fault-kinds.ts';
+import type { Incident } from './incident/incident.ts';
 
 /** A condition on the world that a level uses as an objective or trigger. Evaluated in `predicates.ts`. */
 export type Predicate =
@@ -66,6 +67,8 @@ export interface Goal {
   readonly endedAt: SimTime | null;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueAction[];
+  /** The state of a case. Absent if the level declares no causes. */
+  readonly incident?: Incident;
 }
 
 /** The fault kinds that the engine can inject. */

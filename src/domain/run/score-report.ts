@@ -1,4 +1,5 @@
 import type { Cause } from '../core/domain-event.ts';
+import type { GradedDiagnosis } from './incident/diagnosis.ts';
 import type { DowntimeKind } from './ledger.ts';
 
 /**
@@ -43,6 +44,12 @@ export interface ScoreReport {
    */
   readonly floorUserMs: number | null;
   readonly medal: Medal;
+  /** The IDs of the required causes that were not fixed, which rule out gold. Present only in a case. */
+  readonly unfixedCauses?: readonly string[];
+  /** The graded incident report. Absent if the trainee gave no diagnosis. */
+  readonly diagnosis?: GradedDiagnosis;
+  /** Present if the run was played without pause and undo. */
+  readonly realTime?: true;
   /** The number of times that the trainee used undo. Absent if they never did. */
   readonly takenBack?: number;
 }

@@ -10,6 +10,8 @@ import {
   lostUserMsForEvs,
   timeAtRiskMs,
 } from '../exchange/availability.ts';
+import { gradeDiagnosis } from './incident/diagnosis.ts';
+import { listUnfixedCauses } from './incident/incident-state.ts';
 import type { DowntimeCauseRow, Medal, ScoreReport, SlaCreditBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
@@ -54,7 +56,23 @@ function medalOf(
   const { percent, graceUserMs } = margins ?? { percent: medalLimits, graceUserMs: grace };
   const earns = (medal: 'gold' | 'silver') =>
     lost * 100 <= unavoidableLoss * (100 + percent[medal]) + graceUserMs[medal] * 100;
-  return (['gold', 'silver'] as const).find(earns) ?? 'bronze';
+  if (earns('gold') && listUnfixedRequiredCauseIds(world).length === 0) return 'gold';
+  return earns('silver') ? 'silver' : 'bronze';
+}
+
+const listUnfixedRequiredCauseIds = (world: World): readonly string[] =>
+  listUnfixedCauses(world).flatMap(({ id, isRequired }) => (isRequired ? id : []));
+
+/** Returns the report fields that only a case has. */
+function getIncidentFields(world: World): Pick<ScoreReport, 'unfixedCauses' | 'diagnosis' | 'realTime'> {
+  const { incident } = world.goal;
+  if (incident === undefined) return {};
+  const diagnosis = gradeDiagnosis(world);
+  return {
+    unfixedCauses: listUnfixedRequiredCauseIds(world),
+    ...(diagnosis === null ? {} : { diagnosis }),
+    ...(incident.isRealTime ? { realTime: true } : {}),
+  };
 }
 
 /**
@@ -119,5 +137,6 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
     floorUserMs: input.floorUserMs,
     medal: medalOf(world, lost, input),
+    ...getIncidentFields(world),
   };
 }

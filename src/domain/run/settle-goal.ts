@@ -4,11 +4,16 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
-import type { DelayedTrigger, Goal, PlannedFault } from './goal.ts';
+import type { DelayedTrigger, PlannedFault } from './goal.ts';
+import {
+  FAULT_EFFECT_MS,
+  isWrappingUp,
+  markCausesOccurred,
+  settleCauses,
+  updateIncident,
+  WRAP_UP_MS,
+} from './incident/incident-state.ts';
 import { evaluatePredicate } from './predicates.ts';
-
-/** The delay before a fault can count as survived, because its effects are not always immediate (W-6). */
-const survivedAfterMs = 60_000;
 
 const isDue = ({ world }: Tx, { when }: DelayedTrigger): boolean =>
   when === null || evaluatePredicate(world, when);
@@ -60,6 +65,7 @@ function settleHealed(tx: Tx): void {
 
 /** Resolves a planned fault's target in the current world and injects the fault. */
 export function triggerPlannedFault(tx: Tx, faultId: FaultId): void {
+  if (isWrappingUp(tx.world)) return;
   const fault: PlannedFault = tx.get('fault', faultId);
   const spec = faultSpecs[fault.faultKind];
   const hit = findAffectedObjectName(tx.world, fault.faultKind, fault.target);
@@ -67,7 +73,8 @@ export function triggerPlannedFault(tx: Tx, faultId: FaultId): void {
   if (hit === null) return;
   tx.emit('fault.struck', faultId, { fault: faultId, faultKind: fault.faultKind, hit }, 'debug');
   spec.inject(tx, hit, fault.target);
-  tx.schedule('faults', { type: 'FELT', fault: faultId }, survivedAfterMs);
+  tx.schedule('faults', { type: 'FELT', fault: faultId }, FAULT_EFFECT_MS);
+  markCausesOccurred(tx, faultId, hit);
   scheduleFlapRecovery(tx, fault);
 }
 
@@ -76,9 +83,16 @@ export function markFaultTakenEffect(tx: Tx, fault: FaultId): void {
   tx.patch('fault', fault, { felt: true });
 }
 
-function endRun(tx: Tx, goal: Goal, outcome: 'won' | 'lost'): void {
-  tx.setGoal({ ...goal, outcome, endedAt: tx.world.now });
+export function endRun(tx: Tx, outcome: 'won' | 'lost'): void {
+  tx.setGoal({ ...tx.world.goal, outcome, endedAt: tx.world.now });
   tx.emit('level.ended', 'level', { outcome });
+}
+
+/** Keeps a case open, so that the trainee can finish the repairs and write the report. */
+function beginWrapUp(tx: Tx): void {
+  updateIncident(tx, () => ({ wrapUpFrom: tx.world.now }));
+  tx.emit('incident.resolved', 'level', { minutes: WRAP_UP_MS / 60_000 });
+  tx.schedule('goal', { type: 'WRAP_UP_OVER' }, WRAP_UP_MS);
 }
 
 /**
@@ -87,10 +101,11 @@ function endRun(tx: Tx, goal: Goal, outcome: 'won' | 'lost'): void {
  */
 export function handleDeadline(tx: Tx): void {
   if (tx.world.goal.objectives.some(({ predicate }) => predicate.kind === 'shiftOver')) settleObjectives(tx);
-  if (tx.world.goal.outcome === 'running') endRun(tx, tx.world.goal, 'lost');
+  if (tx.world.goal.outcome === 'running' && !isWrappingUp(tx.world)) endRun(tx, 'lost');
 }
 
 function settleObjectives(tx: Tx): void {
+  if (isWrappingUp(tx.world)) return;
   const { goal } = tx.world;
   const metIds = (): string[] =>
     tx.world.goal.objectives.filter((objective) => objective.metAt !== null).map(({ id }) => id);
@@ -103,18 +118,17 @@ function settleObjectives(tx: Tx): void {
     tx.setGoal({ ...tx.world.goal, objectives });
     tx.emit('objective.met', objective.id, { objective: objective.id });
   }
-  const updatedGoal = tx.world.goal;
-  if (
-    updatedGoal.objectives.length > 0 &&
-    updatedGoal.objectives.every((objective) => objective.metAt !== null)
-  )
-    endRun(tx, updatedGoal, 'won');
+  const { objectives, incident } = tx.world.goal;
+  if (objectives.length === 0 || objectives.some(({ metAt }) => metAt === null)) return;
+  if (incident === undefined) endRun(tx, 'won');
+  else beginWrapUp(tx);
 }
 
-/** Updates planned faults, colleague actions and objectives after a change. */
+/** Updates planned faults, colleague actions, causes and objectives after a change. */
 export function settleGoal(tx: Tx): void {
   if (tx.world.goal.outcome !== 'running') return;
   settleHealed(tx);
+  settleCauses(tx);
   scheduleTriggeredFaults(tx);
   settleColleagues(tx);
   settleObjectives(tx);

@@ -1,0 +1,54 @@
+import { canReachOverNetwork, interfaceState, isNodeOperational } from '../../cluster/connectivity.ts';
+import { listClusterNodes } from '../../cluster/members.ts';
+import { findOnlineBlocker } from '../../cluster/resources/health.ts';
+import { listGroupResources } from '../../cluster/resources/resources.ts';
+import { nodeState } from '../../cluster/states.ts';
+import { findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import { evaluatePredicate } from '../predicates.ts';
+import { hasWeakness } from '../weaknesses/weaknesses.ts';
+import type { FixCondition } from './incident.ts';
+
+function isNodeReady(world: World, name: string): boolean {
+  const node = findNodeByName(world, name);
+  if (node === undefined || !isNodeOperational(world, node.id) || nodeState(world, node.id) !== 'Up')
+    return false;
+  return rows(world, 'network')
+    .filter(({ role }) => role === 'client' || role === 'all')
+    .some(({ id }) => interfaceState(world, node.id, id) === 'Up');
+}
+
+function canHost(world: World, groupName: string, nodeName: string): boolean {
+  const [group, node] = [findGroupByName(world, groupName), findNodeByName(world, nodeName)];
+  if (group === undefined || node === undefined) return false;
+  return listGroupResources(world, group).every((one) => findOnlineBlocker(world, one, node.id) === null);
+}
+
+function hasHeartbeatPath(world: World, name: string): boolean {
+  const network = rows(world, 'network').find((one) => one.name === name);
+  if (network === undefined || (network.role !== 'internal' && network.role !== 'all')) return false;
+  const [first, ...others] = listClusterNodes(world);
+  return (
+    first !== undefined &&
+    others.length > 0 &&
+    others.every(({ id }) => canReachOverNetwork(world, first.id, id, network))
+  );
+}
+
+/** Whether the condition is currently true. `hit` is the target of the cause's fault, if it has one. */
+export function isFixConditionMet(world: World, condition: FixCondition, hit: string | null): boolean {
+  switch (condition.kind) {
+    case 'nodeReady':
+      return isNodeReady(world, condition.node ?? hit ?? '');
+    case 'canHost':
+      return canHost(world, condition.group, condition.node);
+    case 'heartbeatPath':
+      return hasHeartbeatPath(world, condition.network);
+    case 'portConnected':
+      return rows(world, 'cable').some(({ from, to }) => from === condition.port || to === condition.port);
+    case 'noWeakness':
+      return !hasWeakness(world, condition);
+    default:
+      return evaluatePredicate(world, condition);
+  }
+}

@@ -1,0 +1,148 @@
+import { z } from 'zod/mini';
+import { rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandSpec } from '../../core/command-spec.ts';
+import type { World } from '../../core/world.ts';
+import { endRun } from '../settle-goal.ts';
+import {
+  type CauseKind,
+  causeKinds,
+  type Evidence,
+  evidenceSources,
+  incidentStatuses,
+  type StatusUpdate,
+} from './incident.ts';
+import { isWrappingUp, updateIncident } from './incident-state.ts';
+
+/** These limits keep a case within the suspend data of SCORM 1.2. */
+export const MAX_EVIDENCE = 8;
+const MAX_STATUS_UPDATES = 20;
+
+/** Ends a case whose objectives are met. The diagnosis is optional, but it needs both fields. */
+export interface CloseIncident {
+  readonly type: 'closeIncident';
+  readonly component?: string;
+  readonly cause?: CauseKind;
+}
+
+export interface PinEvidence extends Evidence {
+  readonly type: 'pinEvidence';
+}
+
+export interface UnpinEvidence extends Evidence {
+  readonly type: 'unpinEvidence';
+}
+
+export interface PostStatusUpdate extends Omit<StatusUpdate, 'at'> {
+  readonly type: 'postStatusUpdate';
+}
+
+/** Gives up pause and undo for the rest of the run. It is accepted only before the clock starts. */
+export interface StartRealTime {
+  readonly type: 'startRealTime';
+}
+
+const identifier = () => z.string().check(z.minLength(1), z.maxLength(100));
+const evidenceSchema = () =>
+  z.strictObject({ source: z.enum(evidenceSources), node: identifier(), at: z.int(), id: identifier() });
+
+const checkIsCase = ({ goal }: World) => rejectIf(goal.incident === undefined, 'incident.notACase');
+
+const isSameEvidence = (a: Evidence, b: Evidence): boolean =>
+  a.source === b.source && a.node === b.node && a.at === b.at && a.id === b.id;
+
+/** Whether the trainee has pinned this entry. */
+export const isPinned = ({ goal }: World, evidence: Evidence): boolean =>
+  goal.incident?.evidence.some((one) => isSameEvidence(one, evidence)) === true;
+
+const closeIncident: CommandSpec<CloseIncident> = {
+  type: 'closeIncident',
+  schema: () =>
+    z.strictObject({ component: z.optional(identifier()), cause: z.optional(z.enum(causeKinds)) }),
+  place: 'Incident report ▸ Close incident',
+  query: (world, { component, cause }) =>
+    runChecks([
+      () => checkIsCase(world),
+      () => rejectIf(!isWrappingUp(world), 'incident.objectivesOpen'),
+      () => rejectIf((component === undefined) !== (cause === undefined), 'incident.diagnosisIncomplete'),
+    ]),
+  execute(tx, { component, cause }) {
+    if (component !== undefined && cause !== undefined)
+      updateIncident(tx, () => ({ diagnosis: { component, cause } }));
+    endRun(tx, 'won');
+  },
+};
+
+const pinEvidence: CommandSpec<PinEvidence> = {
+  type: 'pinEvidence',
+  schema: evidenceSchema,
+  place: 'Event Viewer, cluster.log or Command Prompt ▸ Pin as evidence',
+  query: (world, evidence) =>
+    runChecks([
+      () => checkIsCase(world),
+      () => rejectIf(isPinned(world, evidence), 'incident.alreadyPinned'),
+      () =>
+        rejectIf((world.goal.incident?.evidence.length ?? 0) >= MAX_EVIDENCE, 'incident.tooMuchEvidence', {
+          limit: MAX_EVIDENCE,
+        }),
+    ]),
+  execute: (tx, { type: _, ...pinned }) =>
+    updateIncident(tx, ({ evidence }) => ({ evidence: [...evidence, pinned] })),
+};
+
+const unpinEvidence: CommandSpec<UnpinEvidence> = {
+  type: 'unpinEvidence',
+  schema: evidenceSchema,
+  place: 'Incident report ▸ Remove',
+  query: (world, evidence) => runChecks([() => rejectIf(!isPinned(world, evidence), 'incident.notPinned')]),
+  execute: (tx, pinned) =>
+    updateIncident(tx, ({ evidence }) => ({
+      evidence: evidence.filter((one) => !isSameEvidence(one, pinned)),
+    })),
+};
+
+const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
+  type: 'postStatusUpdate',
+  schema: () => z.strictObject({ to: identifier(), status: z.enum(incidentStatuses) }),
+  place: 'Pager ▸ Reply',
+  query: (world) =>
+    runChecks([
+      () => checkIsCase(world),
+      () =>
+        rejectIf(
+          (world.goal.incident?.updates.length ?? 0) >= MAX_STATUS_UPDATES,
+          'incident.tooManyUpdates',
+          {
+            limit: MAX_STATUS_UPDATES,
+          },
+        ),
+    ]),
+  execute: (tx, { to, status }) =>
+    updateIncident(tx, ({ updates }) => ({ updates: [...updates, { to, status, at: tx.world.now }] })),
+};
+
+const startRealTime: CommandSpec<StartRealTime> = {
+  type: 'startRealTime',
+  schema: () => z.strictObject({}),
+  place: 'Briefing ▸ Real-time mode',
+  query: (world) =>
+    runChecks([
+      () => checkIsCase(world),
+      () =>
+        rejectIf(
+          world.now > 0 || world.events.some(({ type, at }) => type === 'command.accepted' && at === 0),
+          'incident.alreadyStarted',
+        ),
+    ]),
+  execute: (tx) => updateIncident(tx, () => ({ isRealTime: true })),
+};
+
+/** The commands that document a case. None of them affects the simulated systems. */
+export const incidentCommands = {
+  closeIncident,
+  pinEvidence,
+  unpinEvidence,
+  postStatusUpdate,
+  startRealTime,
+};
+
+export const isIncidentCommand = (type: string): boolean => Object.hasOwn(incidentCommands, type);

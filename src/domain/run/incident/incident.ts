@@ -1,0 +1,130 @@
+import type { SimTime } from '#kernel';
+import type { FaultId } from '../../core/ids.ts';
+import type { Predicate } from '../goal.ts';
+import type { WeaknessId } from '../weaknesses/weakness.ts';
+
+/** The root causes that an incident report can name. Every case offers the whole list. */
+export const causeKinds = [
+  'powerLoss',
+  'turnedOff',
+  'singlePowerFeed',
+  'cableUnplugged',
+  'hardwareFailure',
+  'systemDiskFailure',
+  'lunMasking',
+  'diskFull',
+  'networkPartition',
+  'networkRole',
+  'adapterSettings',
+  'gatewayFailure',
+  'dnsServerAddress',
+  'dnsRegistration',
+  'duplicateAddress',
+  'duplicateName',
+  'windowsHang',
+  'clockSkew',
+  'servicePassword',
+  'accountRights',
+  'clusterServiceStopped',
+  'nodePaused',
+  'quorumLog',
+  'possibleOwners',
+  'restartPolicy',
+  'kerberosDisabled',
+  'takenOffline',
+  'processFailure',
+  'exchangeMissing',
+  'storeDismounted',
+  'logReplay',
+  'nlbStopped',
+  'sslWithoutCertificate',
+] as const;
+
+export type CauseKind = (typeof causeKinds)[number];
+
+/**
+ * The parts that causes play, in the order in which a debrief lists them. A `trigger` exposes the root cause,
+ * a `test` is a later failure that tests the repair, and `noise` clears automatically.
+ */
+export const causeRoles = ['root', 'trigger', 'contributing', 'test', 'noise'] as const;
+
+export type CauseRole = (typeof causeRoles)[number];
+
+/** A condition that shows that a cause has been fixed. Evaluated in `fix-conditions.ts`. */
+export type FixCondition =
+  | Predicate
+  /** The node is up, is not paused and can reach the clients. Defaults to the target of the cause's fault. */
+  | { readonly kind: 'nodeReady'; readonly node?: string | undefined }
+  /** Nothing would prevent the group's resources from coming online on the node. */
+  | { readonly kind: 'canHost'; readonly group: string; readonly node: string }
+  /** All members can exchange heartbeats over the network. */
+  | { readonly kind: 'heartbeatPath'; readonly network: string }
+  | { readonly kind: 'portConnected'; readonly port: string }
+  | { readonly kind: 'noWeakness'; readonly weakness: WeaknessId; readonly subject: string };
+
+/** A cause as a level declares it. */
+export interface CauseSetup {
+  readonly id: string;
+  /** The variant to which the cause belongs. */
+  readonly for?: string;
+  readonly role: CauseRole;
+  readonly kind: CauseKind;
+  /** The components that a correct report can name. If empty, the target of `fault` is the component. */
+  readonly components: readonly string[];
+  /** The fault or colleague action that creates the cause. If absent, the cause exists from the start. */
+  readonly fault?: FaultId;
+  /** The conditions that must all be true. Empty if the cause needs no repair. */
+  readonly fixed: readonly FixCondition[];
+  /** Whether gold requires the fix. */
+  readonly isRequired: boolean;
+}
+
+/** A cause and its state in a run. */
+export interface IncidentCause extends CauseSetup {
+  /** Null until the fault occurs. Zero for a cause that exists from the start. */
+  readonly occurredAt: SimTime | null;
+  /** The target of the fault. Null if there is no fault or it has not occurred. */
+  readonly hit: string | null;
+  /** The time at which the fix conditions were first met. A later failure does not reset it. */
+  readonly fixedAt: SimTime | null;
+}
+
+export const evidenceSources = ['event', 'clusterLog', 'command'] as const;
+
+/** A reference to an event, a log line or command output. It contains no displayed text. */
+export interface Evidence {
+  readonly source: (typeof evidenceSources)[number];
+  readonly node: string;
+  /** The time of the entry, or the time at which the command was run. */
+  readonly at: number;
+  /** Identifies the entry among those with the same source, computer and time. */
+  readonly id: string;
+}
+
+export const incidentStatuses = ['investigating', 'identified', 'monitoring', 'resolved'] as const;
+
+/** An answer to a ticket or to the manager. */
+export interface StatusUpdate {
+  /** The ID of the ticket, or `manager`. */
+  readonly to: string;
+  readonly status: (typeof incidentStatuses)[number];
+  readonly at: SimTime;
+}
+
+/** The trainee's conclusion in an incident report. */
+export interface Diagnosis {
+  readonly component: string;
+  readonly cause: CauseKind;
+}
+
+/** The state of a case: its causes, and what the trainee has recorded about them. */
+export interface Incident {
+  readonly causes: readonly IncidentCause[];
+  /** The time at which the last objective was met. From then on, the trainee can close the incident. */
+  readonly wrapUpFrom: SimTime | null;
+  readonly evidence: readonly Evidence[];
+  readonly updates: readonly StatusUpdate[];
+  readonly diagnosis: Diagnosis | null;
+  /** Whether the run is played without pause and undo. */
+  readonly isRealTime: boolean;
+}

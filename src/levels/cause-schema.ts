@@ -1,0 +1,41 @@
+import { z } from 'zod';
+import { causeKinds, causeRoles, type WeaknessId, weaknessIds } from '#domain';
+import { objectiveConditionSchema } from './condition-schema.ts';
+import { groupNameSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
+
+const objectName = z.string().min(1).max(100);
+
+const fixConditionSchema = z.discriminatedUnion('kind', [
+  ...objectiveConditionSchema.options,
+  z.strictObject({ kind: z.literal('nodeReady'), node: machineNameSchema.optional() }),
+  z.strictObject({ kind: z.literal('canHost'), group: groupNameSchema, node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('heartbeatPath'), network: objectName }),
+  z.strictObject({ kind: z.literal('portConnected'), port: portNameSchema }),
+  z.strictObject({
+    kind: z.literal('noWeakness'),
+    weakness: z.enum(weaknessIds as readonly [WeaknessId, ...WeaknessId[]]),
+    subject: objectName,
+  }),
+]);
+
+/** A problem that the trainee can diagnose and fix. */
+export const causeSchema = z.strictObject({
+  id: slugSchema,
+  for: slugSchema.optional().describe('Limits this entry to runs that include the specified variant.'),
+  role: z.enum(causeRoles).describe('The part that the cause plays. A correct report names a root cause.'),
+  kind: z.enum(causeKinds).describe("The cause as it appears in the incident report's list."),
+  components: z
+    .array(objectName)
+    .max(10)
+    .default([])
+    .describe("The components that a correct report can name. Defaults to the fault's target."),
+  fault: slugSchema
+    .optional()
+    .describe('The fault or colleague action that creates the cause. By default, it exists from the start.'),
+  fixed: z
+    .array(fixConditionSchema)
+    .max(5)
+    .default([])
+    .describe('The conditions that show that the cause is fixed. Omit them if no repair is needed.'),
+  required: z.boolean().default(false).describe('Whether gold requires the cause to be fixed.'),
+});
