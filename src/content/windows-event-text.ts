@@ -1,6 +1,6 @@
 import type { Resources, Translate } from '#i18n';
 
-type EventId = keyof Resources['events']['windows'] & string;
+type EventId = keyof Resources['windows-events']['event'] & string;
 
 /** The Windows event IDs that have a translation. A test compares them with the engine's event catalog. */
 const translatedEventIds = {
@@ -108,7 +108,7 @@ export interface WindowsEventSelector {
   readonly type?: string;
 }
 
-type Variant = keyof Resources['events']['windowsVariant'];
+type Variant = keyof Resources['windows-events']['variant'];
 
 /** Alternative texts for event IDs that are shared by several sources or event types. */
 const variants: readonly (WindowsEventSelector & { readonly text: Variant })[] = [
@@ -134,9 +134,9 @@ export function describeWindowsEvent(
     ]),
   );
   const keyPrefix = getKeyPrefix(event);
-  const text = (part: keyof WindowsEventText) => translate(`events:${keyPrefix}.${part}`, params);
+  const text = (part: keyof WindowsEventText) => translate(`windows-events:${keyPrefix}.${part}`, params);
   // If the other node is down, the usual advice to check the network would be misleading.
-  const advice = 'gone' in params ? translate('events:adviceNodeGone', params) : text('advice');
+  const advice = 'gone' in params ? translate('windows-events:adviceNodeGone', params) : text('advice');
   return { title: text('title'), description: text('description'), advice };
 }
 
@@ -147,5 +147,5 @@ function getKeyPrefix(event: WindowsEventSelector): string {
       (source === undefined || source === event.source) &&
       (type === undefined || type === event.type),
   );
-  return variant === undefined ? `windows.${event.eventId}` : `windowsVariant.${variant.text}`;
+  return variant === undefined ? `event.${event.eventId}` : `variant.${variant.text}`;
 }

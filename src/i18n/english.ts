@@ -6,6 +6,7 @@ import events from './locales/en/events.json' with { type: 'json' };
 import levelsSchema from './locales/en/levels-schema.json' with { type: 'json' };
 import reasons from './locales/en/reasons.json' with { type: 'json' };
 import values from './locales/en/values.json' with { type: 'json' };
+import windowsEvents from './locales/en/windows-events.json' with { type: 'json' };
 import type { MessageTree } from './resources.ts';
 import type { Translate } from './translate.ts';
 
@@ -18,6 +19,7 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
   values,
   'levels-schema': levelsSchema,
   reasons,
+  'windows-events': windowsEvents,
 };
 
 /**

@@ -34,6 +34,7 @@ import type room from './locales/en/room.json';
 import type sandbox from './locales/en/sandbox.json';
 import type ui from './locales/en/ui.json';
 import type values from './locales/en/values.json';
+import type windowsEvents from './locales/en/windows-events.json';
 
 /** The English messages by namespace. They define the valid keys for all languages at compile time. */
 export interface Resources {
@@ -66,6 +67,7 @@ export interface Resources {
   values: typeof values;
   'cluster-log': typeof clusterLog;
   'event-reference': typeof eventReference;
+  'windows-events': typeof windowsEvents;
   reasons: typeof reasons;
   coach: typeof coach;
   class: typeof classTexts;

@@ -54,4 +54,5 @@ export const chunkByNamespace = {
   'consoles-task-manager': 'consoles',
   'consoles-windows': 'consoles',
   'event-reference': 'consoles',
+  'windows-events': 'consoles',
 } as const satisfies Readonly<Record<Namespace, TranslationChunkName>>;

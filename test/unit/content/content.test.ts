@@ -19,7 +19,7 @@ import { formatPortLabel } from '../../../src/content/port-label.ts';
 import { routineEventDefinitions } from '../../../src/domain/records/routine-events.ts';
 import { windowsEventCatalog } from '../../../src/domain/records/windows-event-catalog.ts';
 import enClusterLog from '../../../src/i18n/locales/en/cluster-log.json' with { type: 'json' };
-import enEvents from '../../../src/i18n/locales/en/events.json' with { type: 'json' };
+import enWindowsEvents from '../../../src/i18n/locales/en/windows-events.json' with { type: 'json' };
 import { getFirstLevel } from '../../levels/support.ts';
 
 /** English, but a missing text fails the test. */
@@ -50,7 +50,7 @@ describe('texts', { timeout: 180_000 }, () => {
     );
     for (const eventId of ids)
       expect(describeWindowsEvent({ eventId, params: {} }, strict), String(eventId)).not.toBeNull();
-    expect(Object.keys(enEvents.windows).map(Number).sort()).toEqual([...ids].sort());
+    expect(Object.keys(enWindowsEvents.event).map(Number).sort()).toEqual([...ids].sort());
     expect(describeWindowsEvent({ eventId: 9999, params: {} }, strict)).toBeNull();
   });
 
