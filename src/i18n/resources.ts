@@ -22,6 +22,7 @@ import type eventReference from './locales/en/event-reference.json';
 import type events from './locales/en/events.json';
 import type exam from './locales/en/exam.json';
 import type handbook from './locales/en/handbook.json';
+import type incident from './locales/en/incident.json';
 import type inspector from './locales/en/inspector.json';
 import type lesson from './locales/en/lesson.json';
 import type levelsSchema from './locales/en/levels-schema.json';
@@ -51,6 +52,7 @@ export interface Resources {
   sandbox: typeof sandbox;
   rack: typeof rack;
   'cluster-view': typeof clusterView;
+  incident: typeof incident;
   inspector: typeof inspector;
   'consoles-backup': typeof consolesBackup;
   'consoles-cluadmin': typeof consolesCluadmin;

@@ -28,6 +28,7 @@ export const chunkByNamespace = {
   debrief: 'game',
   editor: 'editor',
   events: 'game',
+  incident: 'game',
   'levels-schema': 'game',
   rack: 'room',
   reasons: 'room',
