@@ -45,6 +45,8 @@ export * from './hardware/parts.ts';
 export * from './records/cluster-log.ts';
 export * from './records/free-space.ts';
 export * from './records/processes.ts';
+export * from './records/service-catalog.ts';
+export * from './records/service-rows.ts';
 export * from './records/system-load.ts';
 export * from './records/windows-events.ts';
 export * from './run/failure-detection.ts';

@@ -1,10 +1,10 @@
 import type { Command, Verdict } from '#domain';
 import {
-  buildStartIfClusterService,
-  buildStopIfClusterService,
+  getServiceEntry,
+  type ServiceId,
   type ServiceReadOnlyReason,
   type ServiceRow,
-} from './service-rows.ts';
+} from '#domain/selectors';
 
 export type ServiceAction = 'start' | 'stop';
 
@@ -37,4 +37,19 @@ export function checkServiceAction(
   if (action === 'start' && row.status === 'started') return { isOpen: false, key: 'reason.alreadyStarted' };
   if (action === 'stop' && row.status === 'stopped') return { isOpen: false, key: 'reason.notStarted' };
   return { isOpen: false, key: `untouchable.${row.untouchable ?? 'notSimulated'}` };
+}
+
+/**
+ * Builds the command that starts the Cluster service with the given start parameters (Q-40 to Q-43). Returns
+ * null for any other service.
+ */
+export function buildStartIfClusterService(id: ServiceId, node: string, parameters: string): Command | null {
+  if (getServiceEntry(id).rule.kind !== 'cluster') return null;
+  const switches = parameters.trim();
+  return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
+}
+
+/** Builds the command that stops the Cluster service. Returns null for any other service. */
+function buildStopIfClusterService(id: ServiceId, node: string): Command | null {
+  return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }

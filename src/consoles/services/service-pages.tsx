@@ -1,8 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ServiceId, ServiceRow } from '#domain/selectors';
 import { ListBox, RadioGroup, Select, TextField } from '#ui';
-import type { ServiceId } from './service-catalog.ts';
-import type { ServiceRow } from './service-rows.ts';
 import { formatLogOnAccount } from './service-texts.ts';
 
 const MINUTE_MS = 60_000;

@@ -1,11 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ServiceRow, StartType } from '#domain/selectors';
 import { Button, Icon, PropertySheet, Select, TextField } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import type { StartType } from './service-catalog.ts';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { LogOnPage, RecoveryPage, ServiceDependenciesPage } from './service-pages.tsx';
-import type { ServiceRow } from './service-rows.ts';
 import { formatUnavailableReason } from './service-texts.ts';
 
 export interface ServicePropertiesProps {

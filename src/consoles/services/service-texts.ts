@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
+import type { ServiceRow } from '#domain/selectors';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { ServiceActionAvailability } from './service-controls.ts';
-import type { ServiceRow } from './service-rows.ts';
 
 export type ServicesTranslator = TFunction<'consoles-services'>;
 

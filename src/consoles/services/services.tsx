@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findNodeByName } from '#domain/selectors';
+import { findNodeByName, type ServiceRow, serviceRows } from '#domain/selectors';
 import {
   ConsoleFrame,
   type ListColumn,
@@ -15,7 +15,6 @@ import type { ConsoleProps } from '../shared/console-props.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { ServiceProperties } from './service-properties.tsx';
-import { type ServiceRow, serviceRows } from './service-rows.ts';
 import {
   formatLogOnAccount,
   formatUnavailableReason,

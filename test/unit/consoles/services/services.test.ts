@@ -1,13 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, validateCommand, type World } from '#domain';
+import { getServiceEntry, installedServices, type ServiceRow, serviceRows } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
-import { getServiceEntry, installedServices } from '../../../../src/consoles/services/service-catalog.ts';
-import { checkServiceAction } from '../../../../src/consoles/services/service-controls.ts';
 import {
   buildStartIfClusterService,
-  type ServiceRow,
-  serviceRows,
-} from '../../../../src/consoles/services/service-rows.ts';
+  checkServiceAction,
+} from '../../../../src/consoles/services/service-controls.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import {
   createBareClusterRun,

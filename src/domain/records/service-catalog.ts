@@ -1,5 +1,6 @@
-import type { ComputerNode, WindowsComponent } from '#domain';
-import { isIisInstalled, supportsClustering } from '#domain/selectors';
+import { isIisInstalled } from '../windows/components.ts';
+import { supportsClustering } from '../windows/editions.ts';
+import type { ComputerNode, WindowsComponent } from '../windows/world.ts';
 
 /** The categories that determine a service's status, its startup type and whether users can control it. */
 export type ServiceCategory =
@@ -57,7 +58,7 @@ const resource = (resourceType: string, outside: StartType = 'manual') =>
   ({ kind: 'resource', resourceType, outside }) as const;
 
 /**
- * All services that the console can list. On a cluster node, the Exchange services are set to Manual and run
+ * All services that the Services console and `sc` can list. On a cluster node, the Exchange services are set to Manual and run
  * where their resources are online (E-6). POP3 and IMAP4 are disabled (E-23). Undocumented startup types and
  * accounts are simulator assumptions [SIM].
  */

@@ -1,12 +1,9 @@
-import type { Command, ComputerNode, ProtocolService, ResourceState, World } from '#domain';
-import {
-  chartStatePath,
-  isRunningAsClusterMember,
-  pop3AndImap4Services,
-  resourceState,
-  rows,
-  startTypeOf,
-} from '#domain/selectors';
+import { isRunningAsClusterMember, type ResourceState, resourceState } from '../cluster/states.ts';
+import { chartStatePath } from '../core/charts.ts';
+import { rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import { pop3AndImap4Services, startTypeOf } from '../exchange/protocol-services.ts';
+import type { ComputerNode, ProtocolService } from '../windows/world.ts';
 import {
   getServiceEntry,
   installedServices,
@@ -21,7 +18,7 @@ import {
 /** A value in the Status column. As in Windows, `stopped` is displayed as an empty cell. */
 export type ServiceStatus = 'started' | 'starting' | 'stopping' | 'stopped';
 
-/** The reason that a service cannot be started or stopped in this console, as a translation key. */
+/** The reason that a service cannot be started or stopped manually, as a translation key. */
 export type ServiceReadOnlyReason = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
 
 export interface ServiceRow {
@@ -36,7 +33,7 @@ export interface ServiceRow {
   readonly neededBy: readonly ServiceId[];
   /** The service name to pass to `setServiceStartType`, or null if the startup type is read-only. */
   readonly settable: ProtocolService | null;
-  /** Why the service cannot be started or stopped in this console, or null if it can. */
+  /** Why the service cannot be started or stopped manually, or null if it can. */
   readonly untouchable: ServiceReadOnlyReason | null;
 }
 
@@ -56,6 +53,7 @@ const clusterStates: Readonly<Record<string, ServiceStatus>> = {
   forming: 'starting',
   up: 'started',
   paused: 'started',
+  hung: 'started', // The Service Control Manager does not notice a hang (N-34).
   stopping: 'stopping',
 };
 
@@ -118,21 +116,6 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
 export function serviceRows(world: World, node: ComputerNode): readonly ServiceRow[] {
   const installed = installedServices(node);
   return installed.map((id) => serviceRow(world, node, id, installed));
-}
-
-/**
- * Builds the command that starts the Cluster service with the given start parameters (Q-40 to Q-43). Returns
- * null for any other service.
- */
-export function buildStartIfClusterService(id: ServiceId, node: string, parameters: string): Command | null {
-  if (getServiceEntry(id).rule.kind !== 'cluster') return null;
-  const switches = parameters.trim();
-  return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
-}
-
-/** Builds the command that stops the Cluster service. Returns null for any other service. */
-export function buildStopIfClusterService(id: ServiceId, node: string): Command | null {
-  return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
 }
 
 function serviceRow(
