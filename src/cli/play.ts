@@ -16,6 +16,8 @@ import {
   type CounterfactualList,
   computeCounterfactuals,
   createSession,
+  findMistakes,
+  type Mistake,
   runScript,
   type ScriptResult,
   type Session,
@@ -23,7 +25,13 @@ import {
 import { type LoadError, loadLevel } from './load-level.ts';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
-import { formatCounterfactualLines, formatReportLines, formatTimelineLines } from './report-text.ts';
+import {
+  formatCounterfactualLines,
+  formatMistakeLines,
+  formatReportLines,
+  formatTimelineLines,
+  formatUnfixedCauseLines,
+} from './report-text.ts';
 import { readYamlFile } from './yaml-source.ts';
 
 export interface PlayOptions extends JsonOption {
@@ -68,12 +76,18 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   const run = runScript(session, script.value, limit);
   const report = session.report();
   const spared = computeCounterfactuals(session);
-  if (json) output.line(JSON.stringify(toJson(session, { ...report, spared })));
-  else
-    printRun(output, session, [...formatReportLines(report), ...formatCounterfactualLines(spared)], {
-      ...run,
-      refused: [...run.refused, ...rejectRemainingSteps(session, script.value, run)],
-    });
+  const mistakes = findMistakes(session);
+  if (json) output.line(JSON.stringify(toJson(session, { ...report, spared, mistakes })));
+  else {
+    const lines = [
+      ...formatReportLines(report),
+      ...formatUnfixedCauseLines(session.frame().world, level.texts['en']),
+      ...formatMistakeLines(mistakes),
+      ...formatCounterfactualLines(spared),
+    ];
+    const refused = [...run.refused, ...rejectRemainingSteps(session, script.value, run)];
+    printRun(output, session, lines, { ...run, refused });
+  }
   return report.outcome === 'won' ? exitCodes.ok : exitCodes.notWon;
 }
 
@@ -124,7 +138,12 @@ function asStep(step: unknown): unknown {
   return isCommand ? { do: step } : step;
 }
 
-function toJson(session: Session, report: ScoreReport & { readonly spared: CounterfactualList }): unknown {
+interface AnalyzedReport extends ScoreReport {
+  readonly spared: CounterfactualList;
+  readonly mistakes: readonly Mistake[];
+}
+
+function toJson(session: Session, report: AnalyzedReport): unknown {
   const { world } = session.frame();
   return { outcome: report.outcome, seed: report.seed, hash: session.hash(), report, events: world.events };
 }

@@ -1,8 +1,13 @@
-import { describeDomainEvent, downtimeKindMessageKey, getFaultEndMessageParams } from '#content';
-import { eventsSinceRunStart, type ScoreReport, type World } from '#domain';
+import {
+  describeCommand,
+  describeDomainEvent,
+  downtimeKindMessageKey,
+  getFaultEndMessageParams,
+} from '#content';
+import { eventsSinceRunStart, listUnfixedCauses, type ScoreReport, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
-import type { LevelText } from '#levels';
-import { type CounterfactualList, fillRunPlaceholders } from '#session';
+import { getCauseText, type LevelText } from '#levels';
+import { type CounterfactualList, fillRunPlaceholders, type Mistake } from '#session';
 
 /** Formats elapsed simulated time as `1:02:03`. */
 export function formatElapsedTime(ms: number): string {
@@ -17,6 +22,22 @@ function formatUserMinutes(userMs: number): string {
   return minutes < 10 ? minutes.toFixed(1) : String(Math.round(minutes));
 }
 
+function formatDiagnosisLines({ diagnosis }: ScoreReport): readonly string[] {
+  if (diagnosis === undefined) return [];
+  const cause = translateEnglish(`incident:cause.${diagnosis.cause}`, {});
+  return [`Diagnosis       ${diagnosis.grade}: ${cause} (${diagnosis.component})`];
+}
+
+/** Formats the causes of a case that occurred and were not fixed. */
+export function formatUnfixedCauseLines(world: World, levelText: LevelText | undefined): readonly string[] {
+  const lines = listUnfixedCauses(world).map(({ id, kind, isRequired }) => {
+    const summary =
+      (levelText && getCauseText(levelText, id).summary) ?? translateEnglish(`incident:cause.${kind}`, {});
+    return `  ${id}${isRequired ? ' (required for gold)' : ''}: ${fillRunPlaceholders(summary, world)}`;
+  });
+  return lines.length === 0 ? [] : ['Unfixed causes', ...lines];
+}
+
 export function formatReportLines(report: ScoreReport): readonly string[] {
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);
   const lines = [
@@ -27,6 +48,8 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
     `Availability    ${percent}% (SLA tier: ${report.slaBand})`,
     `Time at risk    ${formatElapsedTime(report.timeAtRiskMs)}`,
     ...(report.takenBack === undefined ? [] : [`Actions undone  ${report.takenBack}`]),
+    ...(report.realTime === undefined ? [] : ['Mode            real time']),
+    ...formatDiagnosisLines(report),
     'Objectives',
   ];
   for (const { id, metAtMs } of report.objectives) {
@@ -42,6 +65,16 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
     );
   }
   return lines;
+}
+
+/** Formats the downtime that would remain without each mistake. Empty if there were no mistakes. */
+export function formatMistakeLines(mistakes: readonly Mistake[]): readonly string[] {
+  const lines = mistakes.map(({ together = [], ...first }) => {
+    const what = [first, ...together].map(({ command }) => describeCommand(command, translateEnglish));
+    const minutes = formatUserMinutes(first.without * 60_000).padStart(6);
+    return `  ${formatElapsedTime(first.at)}  ${minutes}  ${what.join('; ')}`;
+  });
+  return lines.length === 0 ? [] : ['Downtime without each mistake (user-minutes)', ...lines];
 }
 
 /**

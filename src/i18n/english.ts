@@ -3,6 +3,7 @@ import commands from './locales/en/commands.json' with { type: 'json' };
 import debrief from './locales/en/debrief.json' with { type: 'json' };
 import eventReference from './locales/en/event-reference.json' with { type: 'json' };
 import events from './locales/en/events.json' with { type: 'json' };
+import incident from './locales/en/incident.json' with { type: 'json' };
 import levelsSchema from './locales/en/levels-schema.json' with { type: 'json' };
 import reasons from './locales/en/reasons.json' with { type: 'json' };
 import values from './locales/en/values.json' with { type: 'json' };
@@ -16,6 +17,7 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
   debrief,
   'event-reference': eventReference,
   events,
+  incident,
   values,
   'levels-schema': levelsSchema,
   reasons,

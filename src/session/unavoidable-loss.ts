@@ -28,7 +28,8 @@ const referenceCache = new WeakMap<CompiledLevel, Map<number, ReferenceResult | 
 const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
 
 /** Whether the downtime was spent on automatic recovery, rather than waiting for an administrator. */
-const isAutomatic = ({ kind }: DowntimeCauseRow): boolean => kind === 'detection' || kind === 'failover';
+export const isAutomatic = ({ kind }: DowntimeCauseRow): boolean =>
+  kind === 'detection' || kind === 'failover';
 
 /** Totals downtime by fault, in user-milliseconds. */
 function sumLossByFault(causes: readonly DowntimeCauseRow[]): ReadonlyMap<string, number> {
@@ -96,19 +97,18 @@ function getReferenceResult(level: CompiledLevel, seed: number): ReferenceResult
 }
 
 /**
- * Returns the downtime allowance for test failovers. In addition to the reference solution's tests, each EVS
+ * Returns the test failovers for which par is raised. In addition to the reference solution's tests, each EVS
  * may be moved once and moved back.
  */
-function testFailoverAllowance(tries: readonly FailoverTest[], known: readonly FailoverTest[]): number {
-  const servers = [...new Set(tries.map(({ evs }) => evs))];
-  return sumOf(
-    servers.map((evs) => {
-      const ofServer = (list: readonly FailoverTest[]) => list.filter((one) => one.evs === evs);
-      const [first, second] = ofServer(tries).slice(ofServer(known).length);
-      const isReturn = second !== undefined && second.to === first?.from;
-      return (first?.userMs ?? 0) + (isReturn ? second.userMs : 0);
-    }),
-  );
+export function listTestsCoveredByPar(session: Session): readonly FailoverTest[] {
+  const { level, seed } = session;
+  const known = (canStartLevel(level, seed) ? getReferenceResult(level, seed)?.tries : null) ?? [];
+  const tries = listFailoverTests(session.frame().world);
+  return [...new Set(tries.map(({ evs }) => evs))].flatMap((evs) => {
+    const ofServer = (list: readonly FailoverTest[]) => list.filter((one) => one.evs === evs);
+    const extra = ofServer(tries).slice(ofServer(known).length);
+    return extra.slice(0, extra[1]?.to === extra[0]?.from ? 2 : 1);
+  });
 }
 
 /**
@@ -122,7 +122,7 @@ function unavoidableLossUnderCurrentRules(session: Session): number | null {
   const reference = canStartLevel(level, seed) ? getReferenceResult(level, seed) : null;
   if (reference === null) return null;
   const { world } = session.frame();
-  const allowance = testFailoverAllowance(listFailoverTests(world), reference.tries);
+  const allowance = sumOf(listTestsCoveredByPar(session).map(({ userMs }) => userMs));
   const changedFaults = [...getFaultCircumstances(world)].filter(
     ([fault, met]) => allowance > 0 || reference.met.get(fault) !== met,
   );

@@ -11,6 +11,8 @@ type CommandCause = Extract<Cause, { kind: 'command' }>;
  */
 export interface FailoverTest {
   readonly evs: EvsId;
+  /** The sequence number of the command that started the test. */
+  readonly seq: number;
   /** The source and destination node names. `to` is null for an initiated failure. */
   readonly from: string;
   readonly to: string | null;
@@ -56,6 +58,7 @@ export function listFailoverTests(world: World): readonly FailoverTest[] {
     if (evs === undefined || userMs === 0) continue;
     tests.push({
       evs: evs.id,
+      seq: cause.seq,
       userMs,
       ...(isMove ? { from: data.from, to: data.to } : { from: data.node, to: null }),
     });

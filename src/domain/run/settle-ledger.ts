@@ -1,3 +1,4 @@
+import { isNodeOperational } from '../cluster/connectivity.ts';
 import { groupState, isRunningAsClusterMember } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
@@ -13,6 +14,7 @@ import { sumAffectedUsers, sumWeightedUsers } from '../exchange/clients.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
+import { findEvsGroup, findInterruptedInterval, isFurtherFailure, isRepairedFault } from './outage-cause.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
 export const emptyLedger: Ledger = { entries: [], open: {}, riskMs: 0, riskSince: null, riskReasons: [] };
@@ -21,8 +23,7 @@ export const emptyLedger: Ledger = { entries: [], open: {}, riskMs: 0, riskSince
  * Whether automatic recovery is in progress: a regroup, arbitration, failover, restart or NLB convergence.
  */
 function isClusterRecovering(world: World, evs: EvsId): boolean {
-  const row = world.entities.evs[evs];
-  const group = row === undefined ? undefined : world.entities.group[row.group];
+  const group = findEvsGroup(world, evs);
   if (group === undefined) return false;
   const membership = String(world.charts.membership?.value);
   const regroup = membership !== 'stable' && membership !== 'suspecting';
@@ -36,13 +37,20 @@ function isClusterRecovering(world: World, evs: EvsId): boolean {
   );
 }
 
+/** Whether a node or an NLB host is left that could detect a failure. */
+function canDetectFailure(world: World): boolean {
+  return world.nlb?.phase === 'missing' || rows(world, 'node').some(({ id }) => isNodeOperational(world, id));
+}
+
 /**
  * Whether the failure is still undetected because a heartbeat timeout or health check is pending (W-6, R-38).
  */
 function isUndetected(world: World): boolean {
   const isMembershipUnchanged = ['stable', 'suspecting'].includes(String(world.charts.membership?.value));
   const isCheckPending = world.queue.some((item) => item.timerId === 'health' || item.to === 'membership');
-  return world.nlb?.phase === 'missing' || (isMembershipUnchanged && isCheckPending);
+  return (
+    world.nlb?.phase === 'missing' || (isMembershipUnchanged && isCheckPending && canDetectFailure(world))
+  );
 }
 
 /**
@@ -58,7 +66,33 @@ function nextKind(tx: Tx, evs: EvsId, open: OngoingOutage): DowntimeKind {
 }
 
 function firstKind(tx: Tx): DowntimeKind {
-  return tx.cause.kind === 'command' ? 'ownAction' : 'detection';
+  if (tx.cause.kind === 'command') return 'ownAction';
+  const isPending = tx.cause.kind === 'start' ? isUndetected(tx.world) : canDetectFailure(tx.world);
+  return isPending ? 'detection' : 'diagnosis';
+}
+
+/**
+ * Returns the cause and kind that apply from now on. A further failure takes over an outage. When its effect
+ * has passed, the remaining downtime is attributed to the cause that it interrupted.
+ */
+function nextAttribution(
+  tx: Tx,
+  evs: EvsId,
+  open: OngoingOutage,
+  affected: number,
+): Pick<OngoingOutage, 'cause' | 'kind'> {
+  const { world } = tx;
+  if (isFurtherFailure(tx, evs, open, affected)) return { cause: tx.cause, kind: firstKind(tx) };
+  const current = { cause: open.cause, kind: nextKind(tx, evs, open) };
+  const hasShrunk = affected < getLossWeightedUserCount(open);
+  const hasRecovered = open.kind === 'failover' && current.kind !== 'failover';
+  const earlier = hasShrunk || hasRecovered ? findInterruptedInterval(world, evs, open) : null;
+  if (earlier === null || affected > getLossWeightedUserCount(earlier)) return current;
+  const owner = findEvsGroup(world, evs)?.owner;
+  const isHosted = owner !== undefined && isNodeOperational(world, owner);
+  const neededRepair = earlier.kind !== 'detection' && earlier.kind !== 'failover';
+  if (!(hasShrunk || (isHosted && neededRepair)) || isRepairedFault(world, earlier.cause)) return current;
+  return { cause: earlier.cause, kind: neededRepair ? earlier.kind : 'diagnosis' };
 }
 
 /** Returns the number of affected users, and the weighted count if it differs. */
@@ -100,8 +134,9 @@ function emitUsersLost(tx: Tx, evs: EvsId, users: number): void {
 }
 
 function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): void {
-  const kind = nextKind(tx, evs, open);
+  const { cause, kind } = nextAttribution(tx, evs, open, getLossWeightedUserCount(impact));
   if (
+    cause === open.cause &&
     kind === open.kind &&
     impact.users === open.users &&
     getLossWeightedUserCount(impact) === getLossWeightedUserCount(open)
@@ -109,7 +144,7 @@ function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): 
     return;
   const { world } = tx;
   const { counted: _before, ...rest } = open;
-  const next = { ...rest, from: world.now, kind, ...impact };
+  const next = { ...rest, from: world.now, cause, kind, ...impact };
   tx.setLedger({
     ...world.ledger,
     entries: [...world.ledger.entries, ...closeInterval(evs, open, world)],

@@ -1,4 +1,4 @@
-import type { Weakness } from '#domain';
+import type { Command, Weakness } from '#domain';
 
 /** A weakness that was present when an outage began. */
 export interface ExistingWeakness extends Weakness {
@@ -15,7 +15,7 @@ export interface ExistingWeakness extends Weakness {
 interface DowntimeComparison {
   /** The actual downtime, in user-minutes. */
   readonly lostUserMinutes: number;
-  /** The downtime without the weakness, in user-minutes. */
+  /** The downtime without the weakness or action, in user-minutes. */
   readonly without: number;
 }
 
@@ -36,3 +36,15 @@ export interface AllFixesCounterfactual extends Omit<ExistingWeakness, 'weakness
  * last. Empty if no fix would have helped.
  */
 export type CounterfactualList = readonly (SingleFixCounterfactual | AllFixesCounterfactual)[];
+
+/** A logged command and the simulated time at which it was submitted. */
+export interface TimedCommand {
+  readonly command: Command;
+  readonly at: number;
+}
+
+/** An action that added downtime and was not needed for anything that the run achieved. */
+export interface Mistake extends TimedCommand, DowntimeComparison {
+  /** The later actions that the replay also omitted, because they repeated or undid this one. */
+  readonly together?: readonly TimedCommand[];
+}

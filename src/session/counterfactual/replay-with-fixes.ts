@@ -101,7 +101,7 @@ export function replayLogWithFixes(
 }
 
 /** Returns the time and target of each fault that occurred. */
-const listFaultOccurrences = ({ events }: World): readonly FaultOccurrence[] =>
+export const listFaultOccurrences = ({ events }: World): readonly FaultOccurrence[] =>
   events.flatMap(({ type, at, data }) =>
     type === 'fault.struck' ? [{ fault: data.fault, at, hit: data.hit }] : [],
   );

@@ -8,7 +8,8 @@ import type { FaultTarget } from '../goal.ts';
 export interface FaultOccurrence {
   readonly fault: string;
   readonly at: SimTime;
-  readonly hit: string;
+  /** If absent, only the time is pinned, and the target is resolved when the fault occurs. */
+  readonly hit?: string;
 }
 
 /**
@@ -35,7 +36,7 @@ export function pinFaultsToOccurrences(world: World, occurrences: readonly Fault
     tx.patch('fault', id, {
       state: 'scheduled',
       strikesAt: occurrence?.at ?? null,
-      target: occurrence === undefined ? target : pinFaultTarget(target, occurrence.hit),
+      target: occurrence?.hit === undefined ? target : pinFaultTarget(target, occurrence.hit),
     });
     if (occurrence !== undefined)
       tx.scheduleInjection('faults', { type: 'STRIKE', fault: id }, occurrence.at - world.now, {

@@ -1,0 +1,59 @@
+import { serializeCanonical } from '#kernel';
+import { isNodeOperational } from '../cluster/connectivity.ts';
+import type { Group } from '../cluster/world.ts';
+import type { Cause, DomainEvent } from '../core/domain-event.ts';
+import type { EvsId } from '../core/ids.ts';
+import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
+import { getLossWeightedUserCount } from '../exchange/availability.ts';
+import type { DowntimeEntry, OngoingOutage } from './ledger.ts';
+
+const nodeFailures: readonly DomainEvent['type'][] = ['computer.died', 'computer.hung', 'service.stopped'];
+
+const isSameCause = (a: Cause, b: Cause): boolean =>
+  a === b || serializeCanonical(a) === serializeCanonical(b);
+
+/** Returns the cluster group that contains an EVS. */
+export function findEvsGroup(world: World, evs: EvsId): Group | undefined {
+  const row = world.entities.evs[evs];
+  return row === undefined ? undefined : world.entities.group[row.group];
+}
+
+/** Whether this transaction failed one of the group's resources, or a node while the group has no host. */
+function hasJustFailed({ world, cause }: Tx, group: Group): boolean {
+  const first = world.events.findLastIndex((event) => event.at < world.now || event.cause !== cause) + 1;
+  return world.events
+    .slice(first)
+    .some(({ type, data }) =>
+      type === 'resource.failed'
+        ? data.group === group.name
+        : nodeFailures.includes(type) && !isNodeOperational(world, group.owner),
+    );
+}
+
+/**
+ * Whether the transaction is a further failure during an outage. It is if it affects more users, or if it is a
+ * fault that would have caused an outage of its own.
+ */
+export function isFurtherFailure(tx: Tx, evs: EvsId, open: OngoingOutage, affected: number): boolean {
+  const { cause } = tx;
+  if (cause.kind === 'start' || open.moving === true) return false;
+  if (affected > getLossWeightedUserCount(open)) return !isSameCause(cause, open.cause);
+  const group = cause.kind === 'fault' ? findEvsGroup(tx.world, evs) : undefined;
+  return group !== undefined && hasJustFailed(tx, group) && !isSameCause(cause, open.cause);
+}
+
+/** Returns the last interval of this outage before its current cause took over, if there is one. */
+export function findInterruptedInterval(world: World, evs: EvsId, open: OngoingOutage): DowntimeEntry | null {
+  const intervals = world.ledger.entries.filter((entry) => entry.evs === evs && entry.from >= open.began);
+  const first = intervals.findIndex(({ cause }) => isSameCause(cause, open.cause));
+  return (first < 0 ? intervals.at(-1) : intervals[first - 1]) ?? null;
+}
+
+/** Whether the cause is a fault that has been repaired. */
+export function isRepairedFault({ events }: World, cause: Cause): boolean {
+  return (
+    cause.kind === 'fault' &&
+    events.some(({ type, data }) => type === 'fault.healed' && data.fault === cause.fault)
+  );
+}

@@ -1,0 +1,146 @@
+import { type DowntimeCauseRow, lostUserMs } from '#domain';
+import type { Session } from '../session-types.ts';
+import { isAutomatic } from '../unavoidable-loss.ts';
+import type { CounterfactualProgress } from './compute-counterfactuals.ts';
+import type { Mistake } from './counterfactual-types.ts';
+import { type LogEntry, type OmissionReplay, replayWithout } from './replay-without.ts';
+import { directLoss, listDowntimeRows, listOwnActions, listSuspectActions } from './suspect-actions.ts';
+
+const USER_MINUTE = 60_000;
+/**
+ * Recovery times are random, and any command can change which numbers are drawn. A saving of up to this share
+ * of the automatic recovery time is therefore not blamed on an action that started no outage.
+ */
+const RECOVERY_VARIATION = 0.25;
+/** The number of times that a replay is repeated without the later commands that it made harmful. */
+const MAX_FOLLOW_UP_ROUNDS = 2;
+
+type Search<T> = Generator<CounterfactualProgress, T>;
+
+class MistakeSearch {
+  private readonly session: Session;
+  private readonly suspects: readonly LogEntry[];
+  private readonly rows: readonly DowntimeCauseRow[];
+  private readonly lost: number;
+  private readonly variation: number;
+  private readonly replays = new Map<string, OmissionReplay>();
+  private done = 0;
+
+  constructor(session: Session) {
+    const { world } = session.frame();
+    this.session = session;
+    this.suspects = listSuspectActions(session);
+    this.rows = listDowntimeRows(world);
+    this.lost = lostUserMs(world);
+    const automatic = this.rows.filter(isAutomatic).reduce((sum, { userMs }) => sum + userMs, 0);
+    this.variation = Math.max(USER_MINUTE, automatic * RECOVERY_VARIATION);
+  }
+
+  *run(): Search<readonly Mistake[]> {
+    const singles = new Map<LogEntry, OmissionReplay>();
+    for (const entry of this.suspects) singles.set(entry, yield* this.omit([entry]));
+    const masked = yield* this.findMaskedActions(singles);
+    const group = masked.length > 1 ? [yield* this.omit(masked)] : [];
+    const isGrouped = (one: OmissionReplay) => (other: OmissionReplay) =>
+      other.omitted.includes(one.omitted[0] as LogEntry) && this.saving(other) > this.saving(one);
+    const found = [...group, ...singles.values()].filter((one) => this.isMistake(one));
+    return found
+      .filter((one) => !found.some(isGrouped(one)))
+      .filter((one, index, all) => all.findIndex((other) => other.omitted[0] === one.omitted[0]) === index)
+      .map((one) => this.toMistake(one))
+      .toSorted((a, b) => a.without - b.without || a.at - b.at);
+  }
+
+  /**
+   * Finds actions that hide each other's cost, such as two commands that each take the same group offline.
+   * Such an action saves more when the other mistakes are omitted than when it is omitted alone.
+   */
+  private *findMaskedActions(singles: ReadonlyMap<LogEntry, OmissionReplay>): Search<readonly LogEntry[]> {
+    let omitted: readonly LogEntry[] = [];
+    let best = 0;
+    for (const entry of this.suspects) {
+      const saving = this.saving(yield* this.omit([...omitted, entry]));
+      if (saving < best - this.variation) continue;
+      omitted = [...omitted, entry];
+      best = saving;
+    }
+    const alone = (entry: LogEntry) => Math.max(0, this.saving(singles.get(entry) as OmissionReplay));
+    if (best < omitted.reduce((sum, entry) => sum + alone(entry), this.variation)) return [];
+    const masked: LogEntry[] = [];
+    for (const entry of omitted) {
+      const rest: readonly LogEntry[] = omitted.filter((other) => other !== entry);
+      const saving = rest.length === 0 ? 0 : this.saving(yield* this.omit(rest));
+      if (best - saving >= alone(entry) + this.variation) masked.push(entry);
+      else if (best - saving < this.variation) [omitted, best] = [rest, saving];
+    }
+    return masked;
+  }
+
+  /**
+   * Replays the run without these actions. A later action that only undid them, such as a second press of a
+   * power button, would now cause an outage, so it is omitted too.
+   */
+  private *omit(actions: readonly LogEntry[]): Search<OmissionReplay> {
+    yield { done: this.done++, of: 3 * this.suspects.length + 1 };
+    let best = this.replay(actions);
+    for (let round = 0, last = best; round < MAX_FOLLOW_UP_ROUNDS; round += 1) {
+      const rows = listDowntimeRows(last.world);
+      const { omitted } = last;
+      const followUp = listOwnActions(this.session).find(
+        (entry) => !omitted.includes(entry) && directLoss(rows, entry) > 0 && !this.startedOutage(entry),
+      );
+      if (followUp === undefined) break;
+      last = this.replay([...omitted, followUp]);
+      if (this.saving(last) > this.saving(best)) best = last;
+    }
+    return best;
+  }
+
+  private replay(actions: readonly LogEntry[]): OmissionReplay {
+    const omitted = actions.toSorted((a, b) => a.seq - b.seq);
+    const key = omitted.map(({ seq }) => seq).join();
+    const replay = this.replays.get(key) ?? replayWithout(this.session, omitted);
+    this.replays.set(key, replay);
+    return replay;
+  }
+
+  private startedOutage(entry: LogEntry): boolean {
+    return directLoss(this.rows, entry) > 0;
+  }
+
+  /** Returns the downtime that a replay saved. A replay that achieves less than the run does not count. */
+  private saving(replay: OmissionReplay): number {
+    return replay.isComplete ? this.lost - replay.lostUserMs : Number.NEGATIVE_INFINITY;
+  }
+
+  private isMistake(replay: OmissionReplay): boolean {
+    const isDirect = replay.omitted.some((entry) => this.startedOutage(entry));
+    return this.saving(replay) >= (isDirect ? USER_MINUTE : this.variation);
+  }
+
+  private toMistake({ omitted, lostUserMs: without }: OmissionReplay): Mistake {
+    const [first, ...together] = omitted.map(({ command, at }) => ({ command, at }));
+    return {
+      ...(first as NonNullable<typeof first>),
+      lostUserMinutes: this.lost / USER_MINUTE,
+      without: without / USER_MINUTE,
+      ...(together.length === 0 ? {} : { together }),
+    };
+  }
+}
+
+/**
+ * Finds the trainee's actions that added downtime, costliest first, by replaying the run without each one.
+ * Yields progress between replays. The result is deterministic.
+ */
+export function findMistakesStepwise(session: Session): Search<readonly Mistake[]> {
+  return new MistakeSearch(session).run();
+}
+
+/** Runs {@link findMistakesStepwise} to completion. */
+export function findMistakes(session: Session): readonly Mistake[] {
+  const search = findMistakesStepwise(session);
+  let step = search.next();
+  while (step.done !== true) step = search.next();
+  return step.value;
+}

@@ -1,0 +1,99 @@
+import {
+  type Command,
+  CopyOnWriteTables,
+  countAllAffectedUsers,
+  executeCommand,
+  type FaultOccurrence,
+  listUnfixedCauses,
+  lostUserMs,
+  type Objective,
+  pinFaultsToOccurrences,
+  type World,
+} from '#domain';
+import { type CommandLogEntry, ms, type SimTime } from '#kernel';
+import { getWorldAtLogStart } from '../initial-world.ts';
+import type { Session } from '../session-types.ts';
+import { advanceWorld } from '../timeline.ts';
+import { listFaultOccurrences } from './replay-with-fixes.ts';
+
+export type LogEntry = CommandLogEntry<Command>;
+
+/** The result of replaying a run with some of its commands omitted. */
+export interface OmissionReplay {
+  readonly omitted: readonly LogEntry[];
+  /** The world at the end of the replay. */
+  readonly world: World;
+  readonly lostUserMs: number;
+  /** Whether the replay achieved everything that the original run did. */
+  readonly isComplete: boolean;
+}
+
+/** How much later than the original run a replay can achieve the same results. */
+const GRACE_MS = 600_000;
+
+/** An objective that depends on itself. It is never met, so a replay cannot end before the original run. */
+const unreachable: Objective = { id: '', predicate: { kind: 'everyoneServed' }, after: [''], metAt: null };
+
+/** Returns the log entries that were accepted. Setup steps are numbered separately, so they are skipped. */
+export function listAcceptedEntries(session: Session): readonly LogEntry[] {
+  const events = session.frame().world.events.slice(getWorldAtLogStart(session).events.length);
+  const accepted = new Set(events.flatMap(({ type, data }) => (type === 'command.accepted' ? data.seq : [])));
+  return session.log().filter(({ seq }) => accepted.has(seq));
+}
+
+function achievesAsMuch(replay: World, original: World): boolean {
+  const isMet = (id: string) => replay.goal.objectives.some((one) => one.id === id && one.metAt !== null);
+  const unfixed = listUnfixedCauses(original).map(({ id }) => id);
+  return (
+    original.goal.objectives.every(({ id, metAt }) => metAt === null || isMet(id)) &&
+    listUnfixedCauses(replay).every(({ id, isRequired }) => !isRequired || unfixed.includes(id)) &&
+    countAllAffectedUsers(replay) <= countAllAffectedUsers(original) &&
+    (replay.ledger.dataLoss !== true || original.ledger.dataLoss === true)
+  );
+}
+
+function replayUntil(session: Session, omitted: readonly LogEntry[], until: SimTime): World {
+  const logStart = getWorldAtLogStart(session);
+  const from = Math.min(...omitted.map(({ at }) => at)) - 1;
+  const start = from < logStart.now ? logStart : session.worldAt(ms(from));
+  const faults = listFaultOccurrences(session.frame().world).map(({ fault, at }) => ({ fault, at }));
+  const goal = { ...start.goal, objectives: [...start.goal.objectives, unreachable] };
+  const tables = new CopyOnWriteTables();
+  let world = pinFaultsToOccurrences({ ...start, goal }, faults);
+  for (const entry of listAcceptedEntries(session)) {
+    if (entry.at <= from || entry.at > until || omitted.some(({ seq }) => seq === entry.seq)) continue;
+    world = advanceWorld(world, entry.at, undefined, tables);
+    if (world.goal.outcome === 'running') world = executeCommand(world, entry, tables).world;
+  }
+  return advanceWorld(world, until, undefined, tables);
+}
+
+/** Returns the first fault that affected a different target in the replay than in the original run. */
+function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {
+  const replayed = listFaultOccurrences(replay);
+  return listFaultOccurrences(original).find(({ fault, at, hit }) =>
+    replayed.some((other) => other.fault === fault && other.at === at && other.hit !== hit),
+  );
+}
+
+/**
+ * Replays a run without the given commands. The other commands and the faults keep their times. A fault that
+ * targets the owner of a group affects the owner in the replay, so a move gets no credit or blame for it.
+ */
+export function replayWithout(session: Session, omitted: readonly LogEntry[]): OmissionReplay {
+  const end = session.frame().world;
+  const world = replayUntil(session, omitted, end.now);
+  const isComplete =
+    achievesAsMuch(world, end) || achievesAsMuch(advanceWorld(world, ms(end.now + GRACE_MS)), end);
+  const redirected = isComplete ? undefined : findRedirectedFault(world, end);
+  if (redirected === undefined) return { omitted, world, lostUserMs: lostUserMs(world), isComplete };
+  // The trainee's repairs now address the wrong node. From this fault on, count the actual downtime.
+  const before = ms(redirected.at - 1);
+  const [replayed, actual] = [replayUntil(session, omitted, before), session.worldAt(before)];
+  return {
+    omitted,
+    world: replayed,
+    lostUserMs: lostUserMs(replayed) + lostUserMs(end) - lostUserMs(actual),
+    isComplete: omitted.every(({ at }) => at <= before) && achievesAsMuch(replayed, actual),
+  };
+}
