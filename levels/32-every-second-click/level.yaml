@@ -163,14 +163,14 @@ causes:
     role: root
     kind: processFailure
     components: [WEB1]
-    fixed: [{ kind: redundancyRestored }]
+    fixed: [{ kind: webResponds, node: WEB1 }]
     required: true
   - id: web2-hangs
     for: web2-hangs
     role: root
     kind: processFailure
     components: [WEB2]
-    fixed: [{ kind: redundancyRestored }]
+    fixed: [{ kind: webResponds, node: WEB2 }]
     required: true
   - id: both-stopped
     for: both-stopped

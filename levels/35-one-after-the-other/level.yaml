@@ -9,6 +9,8 @@ horizon: 24h
 mailUsers: 400
 certification: [70-293.recover-nodes, 70-284.run-clusters]
 monitoring: none
+# These servers start slowly, so restarting both nodes costs far more than a failover.
+timing: { bootMs: 4m }
 tools:
   - cluster-administrator
   - event-viewer

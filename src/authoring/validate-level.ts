@@ -3,11 +3,18 @@ import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns 
 import {
   createSession,
   filterByVariants,
+  getInitialWorld,
   instantiateLevel,
   runScript,
   type ScriptResult,
   type Session,
 } from '#session';
+import {
+  type BlindStrategyId,
+  blindStrategyIds,
+  earnsGoldBlindly,
+  MAX_BLIND_GOLD_SHARE,
+} from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
 import type {
   LevelValidationOptions,
@@ -60,14 +67,15 @@ export function validateLevel(
 /**
  * Validates a level by playing it, and yields progress after each run. Checks that the solution earns gold on
  * every seed, that doing nothing fails, that each faulty run has its expected result, that every medal is
- * attainable and that no invariant is violated.
+ * attainable, that no invariant is violated and that blind strategies do not earn gold in a case.
  */
 export function* validateLevelIncrementally(
   level: LevelWithFaultyRuns,
   { seeds, deepSeeds }: LevelValidationOptions,
 ): Generator<ValidationProgress, LevelValidationResult> {
   const state: ValidationState = { medals: new Set(), unexpected: new Set(), faults: [], remarks: [] };
-  const total = seeds + deepSeeds * (1 + level.blunders.length);
+  const isCase = level.setup.causes !== undefined;
+  const total = seeds * (isCase ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
   let done = 0;
   const setupFindings = validateSetupSteps(level, seeds);
   if (setupFindings.length > 0) return { faults: setupFindings, remarks: [] };
@@ -93,7 +101,19 @@ export function* validateLevelIncrementally(
     const gotBetter = [...state.unexpected].some((other) => isBetter(other, medal));
     createReporter(gotBetter ? state.remarks : state.faults, null)('noMedal', { medal });
   }
-  return { faults: state.faults, remarks: state.remarks };
+  if (!isCase) return { faults: state.faults, remarks: state.remarks };
+  const blindGolds = Object.fromEntries(blindStrategyIds.map((id) => [id, 0])) as Record<
+    BlindStrategyId,
+    number
+  >;
+  for (let seed = 1; seed <= seeds; seed++) {
+    for (const id of blindStrategyIds) if (earnsGoldBlindly(level, seed, id)) blindGolds[id] += 1;
+    yield { done: ++done, of: total };
+  }
+  for (const [strategy, count] of Object.entries(blindGolds))
+    if (count > seeds * MAX_BLIND_GOLD_SHARE)
+      createReporter(state.faults, null)('blindGold', { strategy, golds: count, seeds });
+  return { faults: state.faults, remarks: state.remarks, blindGolds };
 }
 
 /**
@@ -152,6 +172,8 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   } else if (report.medal !== 'gold') addFinding('notGold', { medal: report.medal });
   for (const { step, command, verdict } of run.refused)
     addFinding('stepRefused', { step, command: command.type, code: verdict.reason }, verdict);
+  for (const { id, fixedAt } of getInitialWorld(level, seed).goal.incident?.causes ?? [])
+    if (fixedAt !== null) addFinding('causeFixed', { cause: id });
   const { length } = session.level.reference;
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
   for (const text of listInvariantViolations(session.frame().world)) addFinding('invariant', { text });

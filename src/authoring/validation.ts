@@ -1,4 +1,5 @@
 import type { Reason } from '#domain';
+import type { BlindStrategyId } from './blind-strategies.ts';
 
 /** The problems that level validation can report. Their messages are in `levels-schema:proof.<code>`. */
 export const validationCodes = [
@@ -13,6 +14,8 @@ export const validationCodes = [
   'stepDone',
   'stepOpen',
   'nothingWins',
+  'blindGold',
+  'causeFixed',
   'outcome',
   'medal',
   'betterMedal',
@@ -41,6 +44,8 @@ export interface LevelValidationResult {
   readonly faults: readonly ValidationFinding[];
   /** Warnings about runs that earn a better medal than expected. These do not disadvantage the trainee. */
   readonly remarks: readonly ValidationFinding[];
+  /** The number of seeds on which each blind strategy earned gold. Present only for a case. */
+  readonly blindGolds?: Readonly<Record<BlindStrategyId, number>>;
 }
 
 /** Controls how many seeds are validated. */

@@ -34,7 +34,7 @@ function describeVariantCount(level: CompiledLevel, seeds: number): string {
 function validateAndReport(name: string, seeds: number, output: Output): number {
   const level = loadLevel(name);
   if (!level.ok) return reportLoadError(output, level.error);
-  const { faults, remarks } = validateLevel(level.value, {
+  const { faults, remarks, blindGolds } = validateLevel(level.value, {
     seeds,
     deepSeeds: Math.min(seeds, defaultValidationOptions.deepSeeds),
   });
@@ -45,6 +45,10 @@ function validateAndReport(name: string, seeds: number, output: Output): number 
       `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
     );
   } else output.error(`${name}: Validation failed.`);
+  if (blindGolds !== undefined) {
+    const counts = Object.entries(blindGolds).map(([strategy, count]) => `${strategy} ${count}`);
+    output.line(`  Gold medals for blind strategies on ${seeds} seeds: ${counts.join(', ')}`);
+  }
   for (const error of faults) output.error(`  ${describeLevelValidationFinding(error, translateEnglish)}`);
   for (const remark of remarks)
     output.line(`  Note: ${describeLevelValidationFinding(remark, translateEnglish)}`);

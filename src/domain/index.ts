@@ -58,9 +58,11 @@ export type * from './run/incident/incident.ts';
 export { causeKinds, causeRoles, incidentStatuses } from './run/incident/incident.ts';
 export { listInvariantViolations } from './run/invariants.ts';
 export type * from './run/ledger.ts';
+export type * from './run/predicate.ts';
 export { buildScoreReport, getSlaCreditBand, type MedalMargins } from './run/score.ts';
 export type * from './run/score-report.ts';
-export type { RemedyCommand, WeaknessId } from './run/weaknesses/weakness.ts';
+export type { RemedyCommand } from './run/weaknesses/weakness.ts';
+export type { WeaknessId } from './run/weaknesses/weakness-id.ts';
 export {
   getRemedyCommands,
   hasWeakness,

@@ -10,6 +10,7 @@ const fixConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('nodeReady'), node: machineNameSchema.optional() }),
   z.strictObject({ kind: z.literal('canHost'), group: groupNameSchema, node: machineNameSchema }),
   z.strictObject({ kind: z.literal('heartbeatPath'), network: objectName }),
+  z.strictObject({ kind: z.literal('webResponds'), node: machineNameSchema }),
   z.strictObject({ kind: z.literal('portConnected'), port: portNameSchema }),
   z.strictObject({
     kind: z.literal('noWeakness'),
@@ -17,6 +18,9 @@ const fixConditionSchema = z.discriminatedUnion('kind', [
     subject: objectName,
   }),
 ]);
+
+/** The kinds of condition that can show that a cause is fixed. */
+export const fixConditionKinds = fixConditionSchema.options.map(({ shape }) => shape.kind.value);
 
 /** A problem that the trainee can diagnose and fix. */
 export const causeSchema = z.strictObject({

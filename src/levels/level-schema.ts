@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
-import { causeSchema } from './cause-schema.ts';
+import { causeSchema, fixConditionKinds } from './cause-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
 import {
   objectiveConditionKinds,
@@ -32,6 +32,7 @@ const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModel
 export const kindsByUnion = {
   need: objectiveConditionKinds,
   step: [...objectiveConditionKinds, ...stepOnlyConditionKinds],
+  fixed: fixConditionKinds,
   target: targetKinds,
 } as const;
 

@@ -5,10 +5,10 @@ import { listBuiltInLevelIds, loadLevel } from '../../src/cli/load-level.ts';
 const OPTIONS = { seeds: Number(process.env['LEVEL_SEEDS'] ?? 8), deepSeeds: 2 };
 
 describe.each(listBuiltInLevelIds())('level %s', (id) => {
-  it(`passes validation on ${OPTIONS.seeds} seeds, including its idle run and faulty runs`, () => {
+  it(`passes validation on ${OPTIONS.seeds} seeds, including its idle, faulty and blind runs`, () => {
     const level = loadLevel(id);
     expect(level.ok ? [] : level.error).toEqual([]);
     if (!level.ok) return;
-    expect(validateLevel(level.value, OPTIONS)).toEqual({ faults: [], remarks: [] });
+    expect(validateLevel(level.value, OPTIONS)).toMatchObject({ faults: [], remarks: [] });
   }, 900_000);
 });

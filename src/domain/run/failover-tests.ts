@@ -25,7 +25,7 @@ const MAX_TEST_MS = 180_000;
 
 /**
  * Returns the downtime of the outage that a command started at `at`, or 0 if the cluster did not recover
- * automatically.
+ * automatically or another node was stopped in the meantime.
  */
 function downtimeCausedBy({ ledger, events }: World, evs: EvsId, at: number, { seq }: CommandCause): number {
   const end = events.find(
@@ -34,6 +34,15 @@ function downtimeCausedBy({ ledger, events }: World, evs: EvsId, at: number, { s
   const firstFault = events.find(({ type }) => type === 'fault.struck');
   const isInterrupted = firstFault !== undefined && firstFault.at - at <= MAX_TEST_MS;
   if (end === undefined || (end.cause.kind === 'command' ? end.cause.seq !== seq : !isInterrupted)) return 0;
+  const stoppedAnotherNode = events.some(
+    ({ type, cause, at: when }) =>
+      type === 'service.stopped' &&
+      cause.kind === 'command' &&
+      cause.seq !== seq &&
+      when >= at &&
+      when < end.at,
+  );
+  if (stoppedAnotherNode) return 0;
   const lost = ledger.entries
     .filter(({ cause, ...entry }) => entry.evs === evs && cause.kind === 'command' && cause.seq === seq)
     .filter(({ from, to }) => from >= at && to <= end.at);

@@ -17,7 +17,7 @@ import {
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
-import type { Predicate, PredicateKind } from './goal.ts';
+import type { Predicate, PredicateKind } from './predicate.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
 type Evaluator<K extends PredicateKind> = (

@@ -7,7 +7,7 @@ import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/avail
 import { mailServiceState } from '../exchange/mail-state.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
-import type { Predicate } from './goal.ts';
+import type { Predicate } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { getRedundancyProgress } from './redundancy-progress.ts';
 import {

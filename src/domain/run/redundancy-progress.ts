@@ -2,7 +2,7 @@ import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
-import type { WeaknessId } from './weaknesses/weakness.ts';
+import type { WeaknessId } from './weaknesses/weakness-id.ts';
 import { listWeaknesses } from './weaknesses/weaknesses.ts';
 
 /** The risk that each weakness causes, or null if the weakness does not affect the redundancy objective. */

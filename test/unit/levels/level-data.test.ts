@@ -40,6 +40,6 @@ describe('level JSON Schema', () => {
     for (const kind of [...kindsByUnion.step, ...kindsByUnion.target, ...consoleIds])
       expect(text).toContain(`"${kind}"`);
     const consts = new Set([...text.matchAll(/"const":"(\w+)"/g)].map((match) => match[1]));
-    expect([...consts].sort()).toEqual([...new Set([...kindsByUnion.step, ...kindsByUnion.target])].sort());
+    expect([...consts].sort()).toEqual([...new Set(Object.values(kindsByUnion).flat())].sort());
   });
 });

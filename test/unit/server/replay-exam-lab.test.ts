@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { simVersion } from '#domain';
 import type { LabRun } from '#exam';
 import { createSession, runScript } from '#session';
 import { stripSolutionAndHints } from '../../../src/server/exam/exam-content.ts';
@@ -18,7 +19,7 @@ function playSolution(levelId: string): LabRun {
     session.submit(command);
   }
   session.advanceTo(scripted.frame().world.now);
-  return { entries: session.log(), now: session.frame().world.now, hash: session.hash() };
+  return { simVersion, entries: session.log(), now: session.frame().world.now, hash: session.hash() };
 }
 
 it.each(['06-somebody-elses-cluster', '26-another-colleague'])(

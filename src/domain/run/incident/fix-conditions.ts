@@ -5,6 +5,7 @@ import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { isWindowsRunning } from '../../windows/computers.ts';
 import { evaluatePredicate } from '../predicates.ts';
 import { hasWeakness } from '../weaknesses/weaknesses.ts';
 import type { FixCondition } from './incident.ts';
@@ -44,6 +45,10 @@ export function isFixConditionMet(world: World, condition: FixCondition, hit: st
       return canHost(world, condition.group, condition.node);
     case 'heartbeatPath':
       return hasHeartbeatPath(world, condition.network);
+    case 'webResponds': {
+      const node = findNodeByName(world, condition.node);
+      return node !== undefined && isWindowsRunning(world, node.id) && node.webHung !== true;
+    }
     case 'portConnected':
       return rows(world, 'cable').some(({ from, to }) => from === condition.port || to === condition.port);
     case 'noWeakness':

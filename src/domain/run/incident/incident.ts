@@ -1,7 +1,7 @@
 import type { SimTime } from '#kernel';
 import type { FaultId } from '../../core/ids.ts';
-import type { Predicate } from '../goal.ts';
-import type { WeaknessId } from '../weaknesses/weakness.ts';
+import type { Predicate } from '../predicate.ts';
+import type { WeaknessId } from '../weaknesses/weakness-id.ts';
 
 /** The root causes that an incident report can name. Every case offers the whole list. */
 export const causeKinds = [
@@ -59,6 +59,8 @@ export type FixCondition =
   | { readonly kind: 'canHost'; readonly group: string; readonly node: string }
   /** All members can exchange heartbeats over the network. */
   | { readonly kind: 'heartbeatPath'; readonly network: string }
+  /** Windows is running on the computer, and its web service responds. */
+  | { readonly kind: 'webResponds'; readonly node: string }
   | { readonly kind: 'portConnected'; readonly port: string }
   | { readonly kind: 'noWeakness'; readonly weakness: WeaknessId; readonly subject: string };
 

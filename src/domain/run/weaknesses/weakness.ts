@@ -11,25 +11,6 @@ import type { DisconnectCable } from '../../hardware/commands/disconnect-cable.t
 import type { InstallWindowsComponents } from '../../windows/commands/install-windows-components.ts';
 import type { PressPowerButton } from '../../windows/commands/press-power-button.ts';
 
-/**
- * The kinds of weakness. A weakness does not affect users until the next failure. Each kind is defined in a
- * `*-weaknesses.ts` module.
- */
-export type WeaknessId =
-  | 'nodePaused'
-  | 'nodeOff'
-  | 'serviceStopped'
-  | 'exchangeMissing'
-  | 'ownerExcluded'
-  | 'protocolDisabled'
-  | 'singleFeed'
-  | 'singlePath'
-  | 'heartbeatsOff'
-  | 'restartOff'
-  | 'groupUnaffected'
-  | 'failoverOff'
-  | 'failbackAtOnce';
-
 /** A command that can fix a weakness. */
 export type RemedyCommand =
   | ConnectCable

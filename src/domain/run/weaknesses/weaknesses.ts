@@ -15,7 +15,8 @@ import {
   restartOffWeakness,
   singleHeartbeatNetworkWeakness,
 } from './setting-weaknesses.ts';
-import type { RemedyCommand, WeaknessId, WeaknessSpec } from './weakness.ts';
+import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
+import type { WeaknessId } from './weakness-id.ts';
 import { singlePowerFeedWeakness, singleStoragePathWeakness } from './wiring-weaknesses.ts';
 
 const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {

@@ -1,0 +1,42 @@
+/** A condition on the world that a level uses as an objective or trigger. Evaluated in `predicates.ts`. */
+export type Predicate =
+  | { readonly kind: 'clusterFormed'; readonly nodes: number }
+  | { readonly kind: 'resourceTypeOnline'; readonly resourceType: string }
+  | { readonly kind: 'exchangeInstalled'; readonly nodes: number }
+  | { readonly kind: 'evsOnline'; readonly count: number }
+  | { readonly kind: 'everyoneServed' }
+  | { readonly kind: 'shiftOver' }
+  /** The group is online. If `on` is present, its owner must be one of the nodes named there. */
+  | { readonly kind: 'groupOnline'; readonly group: string; readonly on?: readonly string[] | undefined }
+  /** All the groups are online. `atMost` limits how many of them one node can host (T-7, T-8, T-13). */
+  | {
+      readonly kind: 'groupsOnline';
+      readonly groups: readonly string[];
+      readonly atMost?: number | undefined;
+    }
+  | { readonly kind: 'evsRemoved'; readonly evs: string }
+  | { readonly kind: 'exchangeRemoved'; readonly node: string }
+  | { readonly kind: 'nodeEvicted'; readonly node: string }
+  /** At least `nodes` members have a complete ASR backup set, including the floppy disk (A-1). */
+  | { readonly kind: 'nodesBackedUp'; readonly nodes: number }
+  | { readonly kind: 'faultSurvived'; readonly fault: string }
+  /** The fault has occurred and is permanently resolved. A dormant intermittent fault does not count. */
+  | { readonly kind: 'faultMended'; readonly fault: string }
+  | { readonly kind: 'redundancyRestored' }
+  /** Failback is enabled for the group, and the group is online and not about to move (P-3, A-7). */
+  | { readonly kind: 'failbackAllowed'; readonly group: string }
+  /** The EVS hosts at least this many mailboxes. */
+  | { readonly kind: 'mailboxesOn'; readonly evs: string; readonly atLeast: number }
+  /**
+   * The EVS has a mounted mailbox store in a storage group whose logs and databases are on separate disks
+   * (A-37).
+   */
+  | { readonly kind: 'separateStorageGroup'; readonly evs: string }
+  /** GOexchange has completed Preventative Maintenance on every store that contains mailboxes (GX-17). */
+  | { readonly kind: 'storesMaintained'; readonly evs: string }
+  /** Recurring jobs would maintain all stores that contain mailboxes, given the EVS's current node (X-7). */
+  | { readonly kind: 'maintenancePlanned'; readonly evs: string }
+  /** Monitoring and Status shows the EVS as available (E-72). */
+  | { readonly kind: 'serverAvailable'; readonly evs: string };
+
+export type PredicateKind = Predicate['kind'];
