@@ -1,5 +1,11 @@
 import type { DomainEvent, GroupId, ResourceId, World } from '#domain';
-import { chartStatePath, NLB_HEARTBEAT_TIMEOUT_MS, quorumKind, rows } from '#domain/selectors';
+import {
+  chartStatePath,
+  getClusterTiming,
+  NLB_HEARTBEAT_TIMEOUT_MS,
+  quorumKind,
+  rows,
+} from '#domain/selectors';
 import { findDelayEnd, findTimerEnd } from './timers.ts';
 
 export type PhaseId =
@@ -119,7 +125,7 @@ function traceNodeFailure(world: World, regroupAt: number, events: Events): Reco
   // There is no arbitration if the quorum owner is the only partition.
   const needsDecision = isContested || decision.id === 'vote' || events.length === 0;
   const detection = [
-    phase('heartbeats', regroupAt - world.timing.nodeLostMs, hasRegrouped),
+    phase('heartbeats', regroupAt - getClusterTiming(world).nodeLostMs, hasRegrouped),
     phase('regroup', hasRegrouped, needsDecision ? regroupAt : decidedAt),
     ...(needsDecision ? [hasLostQuorum ? { ...decision, hasFailed: true as const } : decision] : []),
   ];

@@ -31,6 +31,7 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
   exchangeOlder: true,
   evsNotUpgraded: true,
   serviceDisabled: true,
+  serviceMissing: true,
   secondEvsOnNode: true,
   directoryUnreachable: true,
   scripted: true,

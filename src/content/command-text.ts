@@ -125,6 +125,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   createResourceType: ({ resourceType }) => resourceType,
   deleteResourceType: ({ resourceType }) => resourceType,
   setResourceTypeProperties: ({ resourceType }) => resourceType,
+  storeProperties: ({ properties }) => properties.map(({ name }) => name).join(', '),
   onlineResource: ({ resource }) => resource,
   offlineResource: ({ resource }) => resource,
   failResource: ({ resource }) => resource,

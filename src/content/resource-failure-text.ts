@@ -19,6 +19,7 @@ const reasons: readonly string[] = [
   'dnsFailed',
   'diskNotFound',
   'serviceDisabled',
+  'serviceMissing',
   'exchangeMissing',
   'exchangeOlder',
   'evsNotUpgraded',

@@ -73,6 +73,7 @@ export {
 export * from './selectors.ts';
 export type { InitialComputerConfig } from './windows/clean-install.ts';
 export type * from './windows/directory-roles.ts';
+export { withNamedServicesInstalled } from './windows/installed-services.ts';
 export type * from './windows/iscsi-world.ts';
 export type * from './windows/principals.ts';
 export type * from './windows/registry-values.ts';

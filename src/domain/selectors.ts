@@ -19,6 +19,13 @@ export {
   findLastFailureReason,
 } from './cluster/resources/restart-policy.ts';
 export * from './cluster/states.ts';
+export {
+  type ClusterObjectRef,
+  detectionProperties,
+  getClusterTiming,
+  listStoredProperties,
+  type StoredPropertyChange,
+} from './cluster/stored-properties.ts';
 export * from './cluster/virtual-servers.ts';
 export * from './core/charts.ts';
 export * from './core/tables.ts';

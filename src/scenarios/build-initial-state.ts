@@ -1,4 +1,11 @@
-import { beginRun, createBaseWorld, findNetworkByName, type World, type WorldSetup } from '#domain';
+import {
+  beginRun,
+  createBaseWorld,
+  findNetworkByName,
+  type World,
+  type WorldSetup,
+  withNamedServicesInstalled,
+} from '#domain';
 import { err, ms, ok, type Result } from '#kernel';
 import { type ScriptTarget, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
@@ -43,7 +50,9 @@ export function buildInitialLab(
   const plan = createLabPlan(scenario);
   const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
   try {
-    const builder = new LabBuilder(worldToScriptTarget(buildBaseCluster(plan, given.seed ?? 1)), plan);
+    const services = [scenario, listDefaultServices([groups, scenario])];
+    const base = withNamedServicesInstalled(buildBaseCluster(plan, given.seed ?? 1), services);
+    const builder = new LabBuilder(worldToScriptTarget(base), plan);
     if (plan.members > 0) setNetworks(builder, given);
     for (const group of groups) buildGroup(builder, group);
     for (const evs of given.evs ?? []) {
@@ -275,4 +284,11 @@ function setStates(builder: LabBuilder, given: InitialState, groups: readonly Gi
   // online.
   for (const resource of groups.flatMap(({ resources = [] }) => resources))
     builder.submitIfPresent(scriptResourceCommand(resource.name, resource));
+}
+
+/** Lists the services of a scenario's Generic Service resources, which are named after the resources. */
+function listDefaultServices(data: unknown): readonly { readonly serviceName: unknown }[] {
+  if (typeof data !== 'object' || data === null) return [];
+  const isService = 'type' in data && data.type === 'Generic Service' && 'name' in data;
+  return isService ? [{ serviceName: data.name }] : Object.values(data).flatMap(listDefaultServices);
 }

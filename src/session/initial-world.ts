@@ -1,4 +1,4 @@
-import { beginRun, createBaseWorld, createWorld, type World } from '#domain';
+import { beginRun, createBaseWorld, createWorld, type World, withNamedServicesInstalled } from '#domain';
 import { invariant, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { instantiateLevel } from './instantiate-level.ts';
@@ -12,8 +12,13 @@ interface SetupResult {
   readonly run: ScriptResult;
 }
 
+/** Installs the services that the level's setup steps, colleagues and reference solution name. */
+const withLevelServices = (world: World, { setup, past, reference }: CompiledLevel): World =>
+  withNamedServicesInstalled(world, [setup.colleagues, past, reference]);
+
 const setupStepper = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
-  const target = worldToScriptTarget(createBaseWorld(level.setup, seed, ms(-(level.past?.lengthMs ?? 0))));
+  const base = createBaseWorld(level.setup, seed, ms(-(level.past?.lengthMs ?? 0)));
+  const target = worldToScriptTarget(withLevelServices(base, level));
   const steps = runStepwise(target, level.past?.steps ?? [], 0);
   let setup: SetupResult | null = null;
   return (): SetupResult | null => {
@@ -47,7 +52,9 @@ export function runSetupSteps(level: CompiledLevel, seed: number): SetupResult {
  */
 export const getInitialWorld = memoizeByLevelAndSeed((template: CompiledLevel, seed) => {
   const level = instantiateLevel(template, seed);
-  return level.past === null ? createWorld(level.setup, seed) : createWorldAfterSetup(level, seed);
+  return level.past === null
+    ? withLevelServices(createWorld(level.setup, seed), level)
+    : createWorldAfterSetup(level, seed);
 });
 
 /**

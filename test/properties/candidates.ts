@@ -288,6 +288,12 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
       looksAliveMs: 500 + (pick % 5) * 3_000,
       isAliveMs: 10_000,
     })),
+  storeProperties: (_, pick) =>
+    ['HeartBeatLostInterfaceTicks', 'HeartBeatLostNodeTicks'].map((name) => ({
+      type: 'storeProperties' as const,
+      object: { kind: 'cluster' as const },
+      properties: [{ scope: 'private' as const, name, format: 'dword' as const, value: 6 + (pick % 5) }],
+    })),
   setNetworkProperties: (world) =>
     namesOf(rows(world, 'network')).flatMap((network) =>
       (['client', 'all', 'internal', 'disabled'] as const).map((role) => ({

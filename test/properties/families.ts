@@ -42,6 +42,7 @@ const resources = [
   'createResourceType',
   'deleteResourceType',
   'setResourceTypeProperties',
+  'storeProperties',
   'changeResourceGroup',
   'createResource',
   'deleteResource',

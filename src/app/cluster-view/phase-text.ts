@@ -1,11 +1,13 @@
 import type { Activity, ClusterSnapshot, Phase, Recovery } from '#cluster-view';
 import { describeResourceFailure } from '#content';
 import type { World } from '#domain';
+import { getClusterTiming } from '#domain/selectors';
 import { formatDuration, formatNumber, t, translate } from '#i18n';
 import { getResourceLabel } from './cards.ts';
 
-/** The timing values that the explanations quote. A level can override them. */
-function getTimingParams({ timing }: World) {
+/** The timing values that the explanations quote. Levels and cluster properties can override them. */
+function getTimingParams(world: World) {
+  const timing = getClusterTiming(world);
   const seconds = (ms: number) => formatNumber(ms / 1000, ms % 1000 === 0 ? 0 : 1);
   return {
     timeout: seconds(timing.nodeLostMs),

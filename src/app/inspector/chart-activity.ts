@@ -1,6 +1,6 @@
 import { describeCommand, describeDomainEvent } from '#content';
 import type { Cause, World } from '#domain';
-import { faultIdStartedBy } from '#domain/selectors';
+import { faultIdStartedBy, getClusterTiming } from '#domain/selectors';
 import { formatClock, i18n, t, translate } from '#i18n';
 import { type ChartTransition, listTransitions, type Session } from '#session';
 import { type ChartLabels, createChartLabels, type TextLookup } from './chart-labels.ts';
@@ -51,7 +51,7 @@ export function describeTimers(
     const delay = to === chart ? parseDelayName(event.type) : null;
     if (delay === null) return [];
     // A fixed delay is exact even if the timer was restarted without a change of state.
-    const fixed: unknown = Reflect.get(world.timing, delay);
+    const fixed: unknown = Reflect.get(getClusterTiming(world), delay);
     const startedAt = typeof fixed === 'number' ? at - fixed : last?.at;
     if (startedAt === undefined) return [];
     const elapsed = formatSeconds(world.now - startedAt);

@@ -25,6 +25,17 @@ export interface Cluster {
   readonly forcedNodes: readonly NodeId[];
   /** Resource type overrides by type name. Absent if there are none. */
   readonly resourceTypes?: Readonly<Record<string, ResourceTypeOverrides>>;
+  /** The properties that have no field of their own, by object key. Absent until one is set. */
+  readonly storedProperties?: Readonly<Record<string, readonly StoredProperty[]>>;
+}
+
+/** A common or private property that can be set only with cluster.exe (C-9). */
+export interface StoredProperty {
+  readonly scope: 'common' | 'private';
+  readonly name: string;
+  readonly format: 'dword' | 'string' | 'expandString' | 'multiString' | 'binary' | 'ularge' | 'security';
+  /** A number for `dword`, a list for `multiString` and `security`, and a string for the other formats. */
+  readonly value: number | string | readonly string[];
 }
 
 /** Settings that override a resource type's defaults (R-31, R-32, C-5). */

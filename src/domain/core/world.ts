@@ -97,6 +97,8 @@ export interface World {
   readonly windowsCds?: readonly WindowsEdition[];
   /** The available Windows service pack CDs, if any. */
   readonly servicePacks?: readonly ServicePack[];
+  /** The application services that are installed on every server, if any. */
+  readonly applicationServices?: readonly string[];
   /** The GOexchange licenses that the company owns. Absent means unlimited. */
   readonly boughtLicences?: PurchasedLicenses;
   /** The licenses issued to servers. Absent until GOexchange is first installed. */

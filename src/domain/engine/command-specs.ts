@@ -49,6 +49,7 @@ import { setResourceProperties } from '../cluster/commands/set-resource-properti
 import { setResourceTypeProperties } from '../cluster/commands/set-resource-type-properties.ts';
 import { startClusterService } from '../cluster/commands/start-cluster-service.ts';
 import { stopClusterService } from '../cluster/commands/stop-cluster-service.ts';
+import { storeProperties } from '../cluster/commands/store-properties.ts';
 import { writeRecoveryFloppy } from '../cluster/commands/write-recovery-floppy.ts';
 import type { CommandSpec } from '../core/command-spec.ts';
 import { createMailboxStore } from '../exchange/commands/create-mailbox-store.ts';
@@ -229,6 +230,7 @@ export const commandSpecs = {
   createResourceType,
   deleteResourceType,
   setResourceTypeProperties,
+  storeProperties,
   onlineResource,
   offlineResource,
   failResource,

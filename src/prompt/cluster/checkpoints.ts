@@ -1,8 +1,17 @@
-import { type Resource, rows, type World } from '#domain';
+import { type Resource, sameName, type World } from '#domain';
 import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
-import { blankLine, commandResponse, messageLine, outputResponse, tableOutput } from '../responses.ts';
+import {
+  blankLine,
+  commandResponse,
+  messageLine,
+  outputResponse,
+  systemErrorResponse,
+  tableOutput,
+} from '../responses.ts';
 import { columns } from './columns.ts';
 import { getOptionValues, type SubcommandCall } from './options.ts';
+import { findStoredValue } from './properties.ts';
+import { issueCommands, storeCommands } from './property-commands.ts';
 
 function checkpointTable(resources: readonly Resource[]): PromptOutputItem {
   return tableOutput(
@@ -11,22 +20,13 @@ function checkpointTable(resources: readonly Resource[]): PromptOutputItem {
   );
 }
 
-/**
- * Handles `/checkpoints`, which lists the checkpointed registry keys of one resource, or of all if `row` is
- * null (R-59).
- */
-export function handleListCheckpoints(world: World, row: Resource | null): ProgramResponse {
-  return row === null
-    ? outputResponse([
-        messageLine('listing.allCheckpoints'),
-        blankLine,
-        checkpointTable(rows(world, 'resource')),
-      ])
-    : outputResponse([
-        messageLine('listing.checkpoints', { name: row.name }),
-        blankLine,
-        checkpointTable([row]),
-      ]);
+/** Handles `/checkpoints`, which lists the checkpointed registry keys (R-59). */
+export function handleListCheckpoints(call: SubcommandCall, resources: readonly Resource[]): ProgramResponse {
+  const heading =
+    call.name === null
+      ? messageLine('listing.allCheckpoints')
+      : messageLine('listing.checkpoints', { name: resources[0]?.name ?? '' });
+  return outputResponse([heading, blankLine, checkpointTable(resources)]);
 }
 
 function checkpointOutput(world: World, { id }: Resource): readonly PromptOutputItem[] {
@@ -50,5 +50,47 @@ export function handleChangeCheckpoints(
     commands: keys.map((key) => ({ type, resource: name, key })),
     opening: keys.map((key) => messageLine(`resource.${opening}`, { name, key })),
     getOutput: (world) => checkpointOutput(world, row),
+  });
+}
+
+const cryptoProperty = { scope: 'common', name: 'CryptoCheckpoints', format: 'multiString' } as const;
+
+function listCryptoKeys(world: World, { name }: Resource): readonly string[] {
+  const keys = findStoredValue(world, { kind: 'resource', name }, cryptoProperty.scope, cryptoProperty.name);
+  return typeof keys === 'object' ? keys : [];
+}
+
+function cryptoOutput(world: World, resources: readonly Resource[]): readonly PromptOutputItem[] {
+  const keys = resources.flatMap((row) => listCryptoKeys(world, row).map((key) => [row.name, key]));
+  return [
+    messageLine('listing.cryptoCheckpoints'),
+    blankLine,
+    tableOutput([columns.resource, columns.checkpoint], keys),
+  ];
+}
+
+export function handleListCryptoCheckpoints(
+  call: SubcommandCall,
+  resources: readonly Resource[],
+): ProgramResponse {
+  return outputResponse(cryptoOutput(call.world, resources));
+}
+
+/** Adds or removes cryptographic key checkpoints, which have the form `type\provider\key`. */
+export function handleChangeCryptoCheckpoints(
+  call: SubcommandCall,
+  row: Resource,
+  option: 'addCrypto' | 'removeCrypto',
+): ProgramResponse {
+  const keys = getOptionValues(call, option);
+  if (keys.some((key) => !/^\d+\\[^\\]+\\.+$/.test(key))) return systemErrorResponse(87);
+  const before = listCryptoKeys(call.world, row);
+  const others = before.filter((key) => !keys.some((typed) => sameName(typed, key)));
+  const found = before.length - others.length;
+  if (option === 'addCrypto' && found > 0) return systemErrorResponse(183);
+  if (option === 'removeCrypto' && found < keys.length) return systemErrorResponse(2);
+  const value = option === 'addCrypto' ? [...before, ...keys] : others;
+  return issueCommands(storeCommands({ kind: 'resource', name: row.name }, [{ ...cryptoProperty, value }]), {
+    getOutput: (world) => cryptoOutput(world, [row]),
   });
 }

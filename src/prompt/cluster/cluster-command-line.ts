@@ -35,6 +35,8 @@ export interface ClusterCommandLine {
 const spellings: readonly (readonly [pattern: string, object: ClusterObjectType])[] = [
   ['node', 'node'],
   ['group', 'group'],
+  ['resgroup', 'group'],
+  ['resourcegroup', 'group'],
   ['res[ource]', 'resource'],
   ['restype', 'resourceType'],
   ['resourcetype', 'resourceType'],
@@ -96,6 +98,11 @@ export function parseClusterCommandLine(
     name = stripQuotes(next);
     rest.shift();
     if (name.trim() === '') return err(usageErrorResponse(object, 'usage.emptyName'));
+  }
+  // An interface can also be identified by its node and network (C-7).
+  if (object === 'netInterface' && name !== null && rest[0] !== undefined && !isOption(rest[0])) {
+    rest.splice(0, 1, `/node:${name}`, `/network:${rest[0]}`);
+    name = null;
   }
   const options: ParsedOption[] = [];
   for (const word of rest) {

@@ -2,9 +2,13 @@ import {
   activeClusterName,
   clusterNameResource,
   findNodeByName,
+  getActiveNetworkName,
   isNodeOperational,
   listOperationalMemberIds,
+  nicsOf,
   resourceState,
+  rows,
+  sameName,
   type World,
 } from '#domain';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
@@ -44,7 +48,12 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   const action = spec.actions[main];
   if (action === undefined) return help(line.object);
   if (local === undefined) return systemErrorResponse(5042);
-  if (!spec.withoutCluster.includes(main) && !isClusterReachable(world, local.name, line.cluster))
+  // Only the password can be changed on several clusters at once (O-22).
+  const names = main === 'changePass' ? (line.cluster?.split(',') ?? [null]) : [line.cluster];
+  if (
+    !spec.withoutCluster.includes(main) &&
+    !names.every((name) => isClusterReachable(world, local.name, name))
+  )
     return systemErrorResponse(1722);
   return action({ world, at, local, name: line.name, cluster: line.cluster, uses });
 };
@@ -55,16 +64,24 @@ function help(object: ClusterObjectType): ProgramResponse {
 }
 
 /**
- * Whether the cluster is reachable through the given node name or cluster name, or locally if there is no
- * name (C-12).
+ * Whether the cluster is reachable through the name or address of a node or virtual server, or locally if
+ * there is no name (C-12).
  */
 function isClusterReachable(world: World, local: string, typed: string | null): boolean {
-  const name = (typed === null || typed === '.' ? local : typed).toLowerCase();
-  const node = findNodeByName(world, name);
+  const host = typed === null || /^(\.|localhost|127\.0\.0\.1)$/i.test(typed) ? local : typed;
+  const isHost = (name?: string | null): boolean =>
+    typeof name === 'string' &&
+    [name, `${name}.${world.directory.domain}`].some((one) => sameName(one, host));
+  const node = rows(world, 'node').find(
+    (row) => isHost(row.name) || nicsOf(world, row).some(({ address }) => address === host),
+  );
   if (node !== undefined)
     return world.cluster !== null && node.clusterMember && isNodeOperational(world, node.id);
-  if (activeClusterName(world)?.toLowerCase() !== name || listOperationalMemberIds(world).length === 0)
-    return false;
-  const nameResource = clusterNameResource(world);
-  return nameResource === undefined || resourceState(world, nameResource.id) === 'Online';
+  if (listOperationalMemberIds(world).length === 0) return false;
+  if (clusterNameResource(world) === undefined && isHost(activeClusterName(world))) return true;
+  return rows(world, 'resource').some(
+    (row) =>
+      (isHost(getActiveNetworkName(row)) || row.parameters.address === host) &&
+      resourceState(world, row.id) === 'Online',
+  );
 }

@@ -1,10 +1,12 @@
 import {
-  type Cluster,
   findDiskByLetter,
   findNetworkByName,
   findNodeByName,
   findResourceByName,
+  type Resource,
   runningJobs,
+  sameName,
+  validateCommand,
   type World,
 } from '#domain';
 import type { ProgramResponse } from '../prompt-types.ts';
@@ -16,37 +18,24 @@ import {
   rawLine,
   systemErrorResponse,
   tableOutput,
-  tryBuildCommand,
 } from '../responses.ts';
 import { splitList } from '../tokens.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
+import { clusterProperties } from './cluster-properties.ts';
 import { columns } from './columns.ts';
 import { singleColumnTable } from './listings.ts';
 import {
   getOptionValue,
-  getOptionValueAndArgs,
   getOptionValues,
   hasOption,
   type SubcommandCall,
   type SubcommandSpec,
 } from './options.ts';
-import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
+import { findStoredValue } from './properties.ts';
+import { getOrSetProperties, issueCommands, propertyOptions, storeCommands } from './property-commands.ts';
 
 /** The default maximum size of the quorum log (Q-8). */
 const DEFAULT_QUORUM_LOG_KB = 4_096;
-
-const properties: readonly PropertySpec<Cluster, never>[] = [
-  { name: 'Description', kind: 'S', read: () => '' },
-  { name: 'DefaultNetworkRole', kind: 'D', read: () => 3 },
-  { name: 'EnableEventLogReplication', kind: 'D', read: () => 1 },
-  { name: 'QuorumArbitrationTimeMax', kind: 'D', read: () => 20 }, // Seconds (Q-19)
-  { name: 'QuorumArbitrationTimeMin', kind: 'D', read: () => 7 }, // Seconds (Q-16)
-];
-
-const privateProperties: readonly PropertySpec<Cluster, never>[] = [
-  { name: 'ClusSvcHeartbeatTimeout', kind: 'D', read: () => 60 }, // Seconds (N-34)
-  { name: 'HangRecoveryAction', kind: 'D', read: () => 2 }, // N-36
-];
 
 /** Implements the cluster-level options of cluster.exe (C-1). */
 export const clusterRootCommand: SubcommandSpec = {
@@ -56,10 +45,11 @@ export const clusterRootCommand: SubcommandSpec = {
     user: { spelling: 'user', value: 'required', addsTo: ['create'] },
     pass: { spelling: 'pass[word]', value: 'required', addsTo: ['create', 'addNodes'] },
     node: { spelling: 'node', value: 'required', addsTo: ['create'] },
-    verbose: { spelling: 'verb[ose]', value: 'none', addsTo: ['create', 'addNodes'] },
+    verbose: { spelling: 'verb[ose]', value: 'none', addsTo: ['create', 'addNodes', 'changePass'] },
+    quiet: { spelling: 'quiet', value: 'none', addsTo: ['changePass'] },
     unattend: { spelling: 'unat[tended]', value: 'none', addsTo: ['create', 'addNodes', 'changePass'] },
     min: { spelling: 'min[imum]', value: 'none', addsTo: ['create', 'addNodes'] },
-    addNodes: { spelling: 'add[nodes]', value: 'required' },
+    addNodes: { spelling: 'add[nodes]', value: 'optional' },
     rename: { spelling: 'ren[ame]', value: 'required' },
     changePass: { spelling: 'changepass[word]', value: 'required' },
     skipDc: { spelling: 'skipdc', value: 'none', addsTo: ['changePass'] },
@@ -72,33 +62,35 @@ export const clusterRootCommand: SubcommandSpec = {
     list: { spelling: 'list', value: 'optional' },
     listNetPri: { spelling: 'listnetpri[ority]', value: 'none' },
     setNetPri: { spelling: 'setnetpri[ority]', value: 'required' },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    setFailureActions: { spelling: 'setfail[ureactions]', value: 'optional' },
+    ...propertyOptions,
     regAdminExt: { spelling: 'regadminext[ensions]', value: 'required', words: true },
     unregAdminExt: { spelling: 'unregadminext[ensions]', value: 'required', words: true },
   },
   fallback: 'help',
-  together: [],
+  together: ['prop', 'priv'],
   withoutCluster: ['create', 'list'],
   actions: {
     create: (call) => create(call),
     addNodes: (call) => addNodes(call),
     rename: (call) => rename(call),
     changePass: (call) => changePassword(call),
-    version: ({ world }) =>
+    version: ({ world, local: { servicePack } }) =>
       outputResponse([
         messageLine('cluster.versionName', { name: world.cluster?.name ?? '' }),
-        messageLine('cluster.version'),
+        messageLine('cluster.version', {
+          servicePack: servicePack === undefined ? '' : `: Service Pack ${servicePack}`,
+        }),
         messageLine('cluster.vendor'),
       ]),
     quorum: (call) => quorum(call),
-    list: ({ world }) =>
-      outputResponse([singleColumnTable('cluster', world.cluster === null ? [] : [world.cluster.name])]),
+    list: (call) => listClusters(call),
+    setFailureActions: (call) => setFailureActions(call),
     listNetPri: ({ world }) =>
       outputResponse([messageLine('listing.netPriority'), blankLine, ...priorities(world).map(rawLine)]),
     setNetPri: (call) => setPriority(call),
-    prop: (call) => listProperties(call, properties, 'prop'),
-    priv: (call) => listProperties(call, privateProperties, 'priv'),
+    prop: (call) => handleProperties(call),
+    priv: (call) => handleProperties(call),
     regAdminExt: () => systemErrorResponse(50, messageLine('cluster.noExtensions')),
     unregAdminExt: () => systemErrorResponse(50, messageLine('cluster.noExtensions')),
   },
@@ -164,7 +156,8 @@ function addNodes(call: SubcommandCall): ProgramResponse {
   const password = getOptionValue(call, 'pass');
   if (password === undefined)
     return usageErrorResponse('cluster', 'usage.missingOption', { option: '/pass' });
-  const nodes = getOptionValues(call, 'addNodes').map(
+  const typed = getOptionValues(call, 'addNodes');
+  const nodes = (typed.length === 0 ? [call.local.name] : typed).map(
     (node) => findNodeByName(call.world, node)?.name ?? node,
   );
   const isMember = (world: World) => (name: string) => findNodeByName(world, name)?.clusterMember === true;
@@ -195,9 +188,12 @@ function changePassword(call: SubcommandCall): ProgramResponse {
   );
   if (password === undefined || oldPassword === undefined || more.length > 0)
     return usageErrorResponse('cluster', 'usage.twoPasswords');
-  if (hasOption(call, 'test')) return outputResponse([messageLine('cluster.passwordTested')]);
+  const command = { type: 'changeServicePassword', password, oldPassword } as const;
+  // A test that would fail is submitted, so that it reports the same error as a real attempt (O-21).
+  if (hasOption(call, 'test') && validateCommand(call.world, command).ok)
+    return outputResponse([messageLine('cluster.passwordTested')]);
   return commandResponse({
-    commands: [{ type: 'changeServicePassword', password, oldPassword }],
+    commands: [command],
     opening: [messageLine('cluster.changingPassword')],
     getOutput: () => [messageLine('cluster.passwordChanged')],
   });
@@ -217,31 +213,43 @@ function quorum(call: SubcommandCall): ProgramResponse {
   const path = getOptionValue(call, 'path');
   if (path !== undefined && !/^[A-Za-z]:\\/.test(path))
     return usageErrorResponse('cluster', 'usage.badPath', { path });
-  const command = tryBuildCommand({
+  const fields = {
     type: 'setQuorum',
     resource,
     ...(size === undefined ? {} : { maxLogSizeKb: Number(size) }),
-  });
-  if (command === null) return systemErrorResponse(87);
-  return commandResponse({
-    commands: [command],
+  };
+  const value = path?.replace(/\\?$/, '\\');
+  const row = findResourceByName(world, resource);
+  const before = quorumPath(world, row);
+  if (value !== undefined && before !== '' && !sameName(value.slice(0, 2), before.slice(0, 2)))
+    return systemErrorResponse(161);
+  const isUnchanged = value === undefined || sameName(value, before);
+  const stored = isUnchanged
+    ? []
+    : [{ scope: 'common', name: 'QuorumPath', format: 'string', value } as const];
+  return issueCommands([fields, ...storeCommands(clusterProperties.object, stored)], {
     opening: [messageLine('cluster.settingQuorum', { name: resource })],
     getOutput: (after) => quorumTable(after).output ?? [],
   });
 }
 
+/** Returns the folder for the quorum files on a disk resource, or an empty string for other resources. */
+function quorumPath(world: World, resource: Resource | undefined): string {
+  const { disk } = resource?.parameters ?? {};
+  const letter = disk === undefined ? undefined : world.entities.disk[disk]?.volume?.letter;
+  if (letter === undefined || findDiskByLetter(world, letter) === undefined) return '';
+  const stored = String(findStoredValue(world, clusterProperties.object, 'common', 'QuorumPath') ?? '');
+  return sameName(stored.slice(0, 1), letter) ? stored : `${letter}:\\MSCS\\`;
+}
+
 function quorumTable(world: World): ProgramResponse {
   const id = world.cluster?.quorumResource ?? null;
   const resource = id === null ? undefined : world.entities.resource[id];
-  const { disk } = resource?.parameters ?? {};
-  const letter = disk === undefined ? undefined : world.entities.disk[disk]?.volume?.letter;
-  const device =
-    letter === undefined || findDiskByLetter(world, letter) === undefined ? '' : `${letter}:\\MSCS\\`;
   const maxSizeKb = world.cluster?.quorumLog.maxSizeKb ?? DEFAULT_QUORUM_LOG_KB;
   return outputResponse([
     tableOutput(
       [columns.quorumResource, columns.device, columns.maxLogSize],
-      [[resource?.name ?? '', device, String(maxSizeKb * 1024)]],
+      [[resource?.name ?? '', quorumPath(world, resource), String(maxSizeKb * 1024)]],
     ),
   ]);
 }
@@ -261,10 +269,24 @@ function setPriority(call: SubcommandCall): ProgramResponse {
   });
 }
 
-function listProperties(call: SubcommandCall, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-  if (!read.ok) return read.error;
+function listClusters(call: SubcommandCall): ProgramResponse {
+  const { cluster, directory } = call.world;
+  const domain = getOptionValue(call, 'list') ?? directory.domain;
+  if (![directory.domain, directory.netbiosName].some((name) => sameName(name, domain)))
+    return systemErrorResponse(1355);
+  return outputResponse([singleColumnTable('cluster', cluster === null ? [] : [cluster.name])]);
+}
+
+/** The recovery actions of the Cluster service cannot be changed, so they always have their defaults (N-23). */
+function setFailureActions(call: SubcommandCall): ProgramResponse {
+  const nodes = getOptionValues(call, 'setFailureActions').map((name) => findNodeByName(call.world, name));
+  return nodes.every((node) => node?.clusterMember === true)
+    ? outputResponse([messageLine('cluster.failureActions')])
+    : systemErrorResponse(5042);
+}
+
+function handleProperties(call: SubcommandCall): ProgramResponse {
   const row = call.world.cluster;
   if (row === null) return systemErrorResponse(1722);
-  return propertyListing(call.world, known, [{ label: row.name, row }], read.value.shown);
+  return getOrSetProperties(call, [{ ...clusterProperties, label: row.name, row }], true);
 }

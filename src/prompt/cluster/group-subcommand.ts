@@ -1,17 +1,15 @@
 import {
-  type CommandOf,
-  type FailbackPolicy,
   findGroupByName,
   findNodeByName,
   type Group,
   groupState,
   isGroupBusy,
   listClusterNodes,
-  listGroupResources,
   rows,
   sameName,
   type World,
 } from '#domain';
+import { ok } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,
@@ -22,110 +20,35 @@ import {
   tryBuildCommand,
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
+import { type GroupPatch, groupPatchToCommands, groupProperties } from './group-properties.ts';
 import { groupTable, nodeName, singleColumnTable } from './listings.ts';
+import { getOptionValue, getOptionValues, type SubcommandCall, type SubcommandSpec } from './options.ts';
 import {
-  getOptionValue,
-  getOptionValueAndArgs,
-  getOptionValues,
-  type SubcommandCall,
-  type SubcommandSpec,
-} from './options.ts';
-import {
-  definePersistentStateProperty,
-  maxDword,
-  type PropertySpec,
-  parsePropertyArgs,
-  propertyListing,
-} from './properties.ts';
+  type CommandFields,
+  getOrSetProperties,
+  issueCommands,
+  propertyOptions,
+} from './property-commands.ts';
 import { DEFAULT_MOVE_WAIT_MS, parseWaitOption } from './waits.ts';
-
-type GroupPatch = Partial<Omit<CommandOf<'setGroupProperties'>, 'type' | 'group' | 'failback'>> & {
-  readonly failbackType?: number;
-  readonly windowStart?: number;
-  readonly windowEnd?: number;
-};
-
-const hourOf = (value: number): number | null => (value === maxDword || value <= 23 ? value : null);
-const windowOf = ({ failback }: Group): readonly [from: number, to: number] =>
-  failback.kind === 'window' ? [failback.from, failback.to] : [maxDword, maxDword];
-
-/** A group's common properties (P-1 to P-6, G-11). */
-const properties: readonly PropertySpec<Group, GroupPatch>[] = [
-  { name: 'Name', kind: 'S', read: (_, group) => group.name },
-  {
-    name: 'Description',
-    kind: 'S',
-    read: (_, group) => group.description,
-    write: (description: string) => ({ description }),
-    usual: '',
-  },
-  definePersistentStateProperty(
-    (world, group) =>
-      group.persistentState ?? listGroupResources(world, group).some(({ wantOnline }) => wantOnline === true),
-  ),
-  {
-    name: 'FailoverThreshold',
-    kind: 'D',
-    read: (_, group) => group.failoverThreshold,
-    write: (failoverThreshold: number) => ({ failoverThreshold }),
-    usual: 10,
-  },
-  {
-    name: 'FailoverPeriod',
-    kind: 'D',
-    read: (_, group) => group.failoverPeriodHours,
-    write: (failoverPeriodHours: number) => ({ failoverPeriodHours }),
-    usual: 6,
-  },
-  {
-    name: 'AutoFailbackType',
-    kind: 'D',
-    read: (_, { failback }) => Number(failback.kind !== 'prevent'),
-    write: (failbackType: number) => (failbackType <= 1 ? { failbackType } : null),
-    usual: 0,
-  },
-  {
-    name: 'FailbackWindowStart',
-    kind: 'D',
-    read: (_, group) => windowOf(group)[0],
-    write: (hour: number) => (hourOf(hour) === null ? null : { windowStart: hour }),
-    usual: maxDword,
-  },
-  {
-    name: 'FailbackWindowEnd',
-    kind: 'D',
-    read: (_, group) => windowOf(group)[1],
-    write: (hour: number) => (hourOf(hour) === null ? null : { windowEnd: hour }),
-    usual: maxDword,
-  },
-  {
-    name: 'AntiAffinityClassNames',
-    kind: 'M',
-    read: (_, group) => group.antiAffinityClasses,
-    write: (antiAffinityClasses: string[]) => ({ antiAffinityClasses }),
-    usual: [],
-  },
-];
 
 /** Implements `cluster group` (C-3). */
 export const groupSubcommand: SubcommandSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
-    node: { spelling: 'node', value: 'required', addsTo: ['status'] },
+    node: { spelling: 'node', value: 'required', addsTo: ['status', 'prop', 'priv'] },
     create: { spelling: 'create', value: 'none' },
     delete: { spelling: 'del[ete]', value: 'none' },
     rename: { spelling: 'ren[ame]', value: 'required' },
     moveTo: { spelling: 'move[to]', value: 'optional' },
     online: { spelling: 'on[line]', value: 'optional' },
-    offline: { spelling: 'off[line]', value: 'none' },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    offline: { spelling: 'off[line]', value: 'optional' },
+    ...propertyOptions,
     listOwners: { spelling: 'listown[ers]', value: 'none' },
     setOwners: { spelling: 'setown[ers]', value: 'required' },
     wait: { spelling: 'wait', value: 'seconds', addsTo: ['moveTo', 'online', 'offline'] },
   },
   fallback: 'status',
-  together: [],
+  together: ['prop', 'priv'],
   withoutCluster: [],
   actions: {
     status: (call) => status(call),
@@ -149,12 +72,9 @@ export const groupSubcommand: SubcommandSpec = {
       }),
     moveTo: (call) => withGroupName(call, (name) => move(call, name, getOptionValue(call, 'moveTo') ?? '')),
     online: (call) => withGroupName(call, (name) => bringOnline(call, name)),
-    offline: (call) =>
-      withGroupName(call, (name) =>
-        issueAndWait(call, name, { type: 'offlineGroup', group: name }, 'takingOffline'),
-      ),
-    prop: (call) => withGroupName(call, (name) => getOrSetProperties(call, name)),
-    priv: (call) => withGroupName(call, (name) => list(call, name, [], 'priv')),
+    offline: (call) => withGroupName(call, (name) => takeOffline(call, name)),
+    prop: (call) => handleProperties(call),
+    priv: (call) => handleProperties(call),
     listOwners: (call) => withGroupName(call, (name) => owners(call, name)),
     setOwners: (call) =>
       withGroupName(call, (group) => {
@@ -174,23 +94,27 @@ function withGroupName(call: SubcommandCall, handler: (name: string) => ProgramR
 
 const canonicalNodeName = (world: World, node: string): string => findNodeByName(world, node)?.name ?? node;
 
-function status(call: SubcommandCall): ProgramResponse {
+/** Calls the handler with the groups that match the name and the `/node` filter. */
+function withGroups(
+  call: SubcommandCall,
+  handler: (groups: readonly Group[]) => ProgramResponse,
+): ProgramResponse {
   const { world, name } = call;
   const node = getOptionValue(call, 'node');
-  const owner =
-    node === undefined ? undefined : listClusterNodes(world).find((row) => sameName(row.name, node));
+  const owner = listClusterNodes(world).find((row) => sameName(row.name, node ?? ''));
   if (node !== undefined && owner === undefined) return systemErrorResponse(5042);
-  const all = rows(world, 'group').filter((group) => owner === undefined || group.owner === owner.id);
-  if (name === null)
-    return outputResponse([messageLine('listing.allGroups'), blankLine, groupTable(world, all)]);
-  const group = findGroupByName(world, name);
-  if (group === undefined) return systemErrorResponse(5013);
-  const shown = all.includes(group) ? [group] : [];
-  return outputResponse([
-    messageLine('listing.group', { name: group.name }),
-    blankLine,
-    groupTable(world, shown),
-  ]);
+  const named = rows(world, 'group').filter((group) => name === null || sameName(group.name, name));
+  if (name !== null && named.length === 0) return systemErrorResponse(5013);
+  return handler(named.filter((group) => owner === undefined || group.owner === owner.id));
+}
+
+function status(call: SubcommandCall): ProgramResponse {
+  const { world, name } = call;
+  const heading =
+    name === null
+      ? messageLine('listing.allGroups')
+      : messageLine('listing.group', { name: findGroupByName(world, name)?.name ?? name });
+  return withGroups(call, (groups) => outputResponse([heading, blankLine, groupTable(world, groups)]));
 }
 
 type ProgressMessage =
@@ -205,7 +129,7 @@ type ProgressMessage =
 function issueCommand(
   call: SubcommandCall,
   after: string,
-  fields: { readonly type: string } & Readonly<Record<string, unknown>>,
+  fields: CommandFields,
   opening: ProgressMessage,
   name = after,
 ): ProgramResponse {
@@ -231,20 +155,17 @@ function groupStatusOutput(world: World, name: string) {
 function issueAndWait(
   call: SubcommandCall,
   name: string,
-  fields: { readonly type: string } & Readonly<Record<string, unknown>>,
+  fields: CommandFields | readonly CommandFields[],
   opening: ProgressMessage,
   defaultWaitMs = 0,
 ): ProgramResponse {
-  const command = tryBuildCommand(fields);
-  if (command === null) return systemErrorResponse(87);
   const row = findGroupByName(call.world, name);
   const settled = (world: World): boolean => {
     const group = row === undefined ? undefined : world.entities.group[row.id];
     return group === undefined || (!isGroupBusy(world, group.id) && groupState(world, group) !== 'Pending');
   };
   const { wait, waitWasAsked } = parseWaitOption(call, settled, defaultWaitMs);
-  return commandResponse({
-    commands: [command],
+  return issueCommands([fields].flat(), {
     opening: [messageLine(`group.${opening}`, { name })],
     wait,
     waitWasAsked,
@@ -267,10 +188,7 @@ function move(call: SubcommandCall, group: string, to: string): ProgramResponse 
   );
 }
 
-/**
- * Handles `/online[:<node>]`. A group that is running on a different node is moved. If it is offline there,
- * the user must move it first.
- */
+/** Handles `/online[:<node>]`. A group that a different node owns is moved first. */
 function bringOnline(call: SubcommandCall, name: string): ProgramResponse {
   const { world } = call;
   const node = getOptionValue(call, 'online');
@@ -278,13 +196,10 @@ function bringOnline(call: SubcommandCall, name: string): ProgramResponse {
   if (node === undefined || group === undefined || sameName(nodeName(world, group.owner), node))
     return issueAndWait(call, name, { type: 'onlineGroup', group: name }, 'bringingOnline');
   if (findNodeByName(world, node)?.clusterMember !== true) return systemErrorResponse(5042);
-  if (groupState(world, group) === 'Offline') return systemErrorResponse(5016);
-  return issueAndWait(
-    call,
-    name,
-    { type: 'moveGroup', group: name, to: canonicalNodeName(world, node) },
-    'moving',
-  );
+  const moveGroup = { type: 'moveGroup', group: name, to: canonicalNodeName(world, node) };
+  return groupState(world, group) === 'Offline'
+    ? issueAndWait(call, name, [moveGroup, { type: 'onlineGroup', group: name }], 'bringingOnline')
+    : issueAndWait(call, name, moveGroup, 'moving');
 }
 
 function owners(call: SubcommandCall, name: string): ProgramResponse {
@@ -298,51 +213,29 @@ function owners(call: SubcommandCall, name: string): ProgramResponse {
   ]);
 }
 
-function list(call: SubcommandCall, name: string, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-  if (!read.ok) return read.error;
-  const row = findGroupByName(call.world, name);
-  if (row === undefined) return systemErrorResponse(5013);
-  return propertyListing(call.world, known, [{ label: row.name, row }], read.value.shown);
+/** Handles `/offline[:<node>]`, where the node must be the group's owner. */
+function takeOffline(call: SubcommandCall, name: string): ProgramResponse {
+  const { world } = call;
+  const node = getOptionValue(call, 'offline');
+  const group = findGroupByName(world, name);
+  if (node !== undefined && group !== undefined && !sameName(nodeName(world, group.owner), node))
+    return systemErrorResponse(findNodeByName(world, node)?.clusterMember === true ? 5016 : 5042);
+  return issueAndWait(call, name, { type: 'offlineGroup', group: name }, 'takingOffline');
 }
 
-function getOrSetProperties(call: SubcommandCall, group: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, 'prop'), properties);
-  if (!read.ok) return read.error;
-  if (read.value.patches.length === 0) return list(call, group, properties, 'prop');
-  const { failbackType, windowStart, windowEnd, ...fields } = Object.assign(
-    {},
-    ...read.value.patches,
-  ) as GroupPatch;
-  const row = findGroupByName(call.world, group);
-  if (failbackType === undefined && windowStart === undefined && windowEnd === undefined)
-    return issueCommand(call, group, { type: 'setGroupProperties', group, ...fields }, 'setting');
-  if (row === undefined) return systemErrorResponse(5013);
-  const failback = composeFailback(row, { failbackType, windowStart, windowEnd });
-  if (failback === null) return systemErrorResponse(87, messageLine('group.badWindow'));
-  return issueCommand(call, group, { type: 'setGroupProperties', group, ...fields, failback }, 'setting');
-}
-
-/**
- * Combines the failback type and window into one setting. Returns null if only one hour is set, or if a
- * window is set while failback is prevented (P-3, P-4).
- */
-function composeFailback(
-  group: Group,
-  set: {
-    readonly failbackType: number | undefined;
-    readonly windowStart: number | undefined;
-    readonly windowEnd: number | undefined;
-  },
-): FailbackPolicy | null {
-  const [start, end] = windowOf(group);
-  const type = set.failbackType ?? Number(group.failback.kind !== 'prevent');
-  const from = set.windowStart ?? start;
-  const to = set.windowEnd ?? end;
-  if (type === 0) {
-    const asksForWindow = [set.windowStart, set.windowEnd].some((hour) => (hour ?? maxDword) !== maxDword);
-    return asksForWindow ? null : { kind: 'prevent' };
-  }
-  if (from === maxDword && to === maxDword) return { kind: 'immediate' };
-  return from === maxDword || to === maxDword ? null : { kind: 'window', from, to };
+function handleProperties(call: SubcommandCall): ProgramResponse {
+  return withGroups(call, (groups) =>
+    getOrSetProperties(
+      call,
+      groups.map((row) => ({
+        label: row.name,
+        row,
+        object: { kind: 'group', name: row.name },
+        common: groupProperties,
+        private: [],
+        toCommands: (patch: GroupPatch) => ok(groupPatchToCommands(call.world, row, patch)),
+        getOutput: (world) => groupStatusOutput(world, row.name),
+      })),
+    ),
+  );
 }

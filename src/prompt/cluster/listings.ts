@@ -45,7 +45,8 @@ export function resourceTable(world: World, resources: readonly Resource[]): Pro
     resources.map((resource) => {
       const group = world.entities.group[resource.group];
       const owner = group === undefined ? '' : nodeName(world, group.owner);
-      return [resource.name, group?.name ?? '', owner, resourceState(world, resource.id)];
+      const mode = resource.maintenance === true ? '(Maintenance)' : '';
+      return [resource.name, group?.name ?? '', owner, resourceState(world, resource.id) + mode];
     }),
   );
 }

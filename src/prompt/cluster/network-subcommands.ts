@@ -7,44 +7,39 @@ import {
   rows,
   type World,
 } from '#domain';
-import type { ProgramResponse } from '../prompt-types.ts';
-import {
-  blankLine,
-  commandResponse,
-  messageLine,
-  outputResponse,
-  systemErrorResponse,
-  tryBuildCommand,
-} from '../responses.ts';
+import { ok } from '#kernel';
+import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
+import { blankLine, messageLine, outputResponse, systemErrorResponse } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, type NetInterface, networkTable } from './listings.ts';
+import { getOptionValue, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import { type PropertySpec, storedString } from './properties.ts';
 import {
-  getOptionValue,
-  getOptionValueAndArgs,
-  type SubcommandCall,
-  type SubcommandSpec,
-} from './options.ts';
-import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
+  getOrSetProperties,
+  issueCommands,
+  type PropertyTarget,
+  propertyOptions,
+} from './property-commands.ts';
 
 type NetworkPatch = Partial<Omit<CommandOf<'setNetworkProperties'>, 'type' | 'network'>>;
 
 /** Network roles, indexed by the value of the Role property (W-1 to W-4). */
 const roles: readonly NetworkRole[] = ['disabled', 'internal', 'client', 'all'];
 
-const networkProperties: readonly PropertySpec<ClusterNetwork, NetworkPatch>[] = [
-  { name: 'Name', kind: 'S', read: (_, row) => row.name },
-  { name: 'Address', kind: 'S', read: (_, row) => row.subnet },
-  { name: 'AddressMask', kind: 'S', read: (_, row) => row.mask },
+export const networkProperties: readonly PropertySpec<ClusterNetwork, NetworkPatch>[] = [
+  { name: 'Name', format: 'string', read: (_, row) => row.name },
+  { name: 'Address', format: 'string', read: (_, row) => row.subnet },
+  { name: 'AddressMask', format: 'string', read: (_, row) => row.mask },
   {
     name: 'Description',
-    kind: 'S',
+    format: 'string',
     read: (_, row) => row.description ?? '',
     write: (description: string) => ({ description }),
     usual: '',
   },
   {
     name: 'Role',
-    kind: 'D',
+    format: 'dword',
     read: (_, row) => roles.indexOf(row.role),
     write: (value: number) => {
       const role = roles[value];
@@ -60,11 +55,10 @@ export const networkSubcommand: SubcommandSpec = {
     status: { spelling: 'stat[us]', value: 'none' },
     rename: { spelling: 'ren[ame]', value: 'required' },
     listInterfaces: { spelling: 'listint[erfaces]', value: 'none' },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    ...propertyOptions,
   },
   fallback: 'status',
-  together: [],
+  together: ['prop', 'priv'],
   withoutCluster: [],
   actions: {
     status: ({ world, name, ...call }) =>
@@ -84,21 +78,23 @@ export const networkSubcommand: SubcommandSpec = {
     rename: (call) =>
       withNetworkName(call, (network) => {
         const name = getOptionValue(call, 'rename') ?? '';
-        return change(network, { name }, 'network.renaming');
+        return issueCommands([{ type: 'setNetworkProperties', network, name }], {
+          opening: [messageLine('network.renaming', { name: network })],
+          getOutput: (world) => networkStatusOutput(world, name),
+        });
       }),
     listInterfaces: (call) =>
-      withNetwork(call, (row) =>
-        outputResponse([
-          messageLine('listing.interfacesOfNetwork', { name: row.name }),
-          blankLine,
-          interfaceTable(
-            call.world,
-            listNetInterfaces(call.world).filter(({ network }) => network.id === row.id),
+      call.name === null
+        ? interfaceStatus(call.world, listNetInterfaces(call.world), messageLine('listing.allInterfaces'))
+        : withNetwork(call, (row) =>
+            interfaceStatus(
+              call.world,
+              listNetInterfaces(call.world).filter(({ network }) => network.id === row.id),
+              messageLine('listing.interfacesOfNetwork', { name: row.name }),
+            ),
           ),
-        ]),
-      ),
-    prop: (call) => getOrSetProperties(call, networkProperties, 'prop'),
-    priv: (call) => getOrSetProperties(call, [], 'priv'),
+    prop: (call) => handleNetworkProperties(call),
+    priv: (call) => handleNetworkProperties(call),
   },
 };
 
@@ -117,47 +113,49 @@ function withNetwork(
   });
 }
 
-function change(
-  network: string,
-  patch: NetworkPatch,
-  opening: 'network.renaming' | 'network.setting',
-): ProgramResponse {
-  const command = tryBuildCommand({ type: 'setNetworkProperties', network, ...patch });
-  if (command === null) return systemErrorResponse(87);
-  return commandResponse({
-    commands: [command],
-    opening: [messageLine(opening, { name: network })],
-    getOutput: (world) => {
-      const row = findNetworkByName(world, patch.name ?? network);
-      return row === undefined ? [] : [blankLine, networkTable(world, [row])];
-    },
-  });
+function networkStatusOutput(world: World, name: string): readonly PromptOutputItem[] {
+  const row = findNetworkByName(world, name);
+  return row === undefined ? [] : [blankLine, networkTable(world, [row])];
 }
 
-function getOrSetProperties(
-  call: SubcommandCall,
-  known: typeof networkProperties,
-  option: string,
-): ProgramResponse {
-  return withNetworkName(call, (name) => {
-    const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-    if (!read.ok) return read.error;
-    const { patches, shown } = read.value;
-    if (patches.length > 0) return change(name, Object.assign({}, ...patches), 'network.setting');
-    return withNetwork(call, (row) => propertyListing(call.world, known, [{ label: row.name, row }], shown));
+function handleNetworkProperties(call: SubcommandCall): ProgramResponse {
+  const toTarget = (row: ClusterNetwork): PropertyTarget<ClusterNetwork, NetworkPatch> => ({
+    label: row.name,
+    row,
+    object: { kind: 'network', name: row.name },
+    common: networkProperties,
+    private: [],
+    toCommands: (patch) =>
+      ok(
+        Object.keys(patch).length === 0
+          ? []
+          : [{ type: 'setNetworkProperties', network: row.name, ...patch }],
+      ),
+    getOutput: (world) => networkStatusOutput(world, row.name),
   });
+  return call.name === null
+    ? getOrSetProperties(call, rows(call.world, 'network').map(toTarget))
+    : withNetwork(call, (row) => getOrSetProperties(call, [toTarget(row)]));
+}
+
+function interfaceStatus(
+  world: World,
+  interfaces: readonly NetInterface[],
+  heading: PromptOutputItem,
+): ProgramResponse {
+  return outputResponse([heading, blankLine, interfaceTable(world, interfaces)]);
 }
 
 const interfaceName = ({ node, network }: NetInterface): string => `${network.name} - ${node.name}`;
 const nicOf = (world: World, { node, network }: NetInterface) => findNicOnNetwork(world, node.id, network);
 
-const interfaceProperties: readonly PropertySpec<NetInterface, never>[] = [
-  { name: 'Name', kind: 'S', read: (_, row) => interfaceName(row) },
-  { name: 'Node', kind: 'S', read: (_, row) => row.node.name },
-  { name: 'Network', kind: 'S', read: (_, row) => row.network.name },
-  { name: 'Adapter', kind: 'S', read: (world, row) => nicOf(world, row)?.name ?? '' },
-  { name: 'Address', kind: 'S', read: (world, row) => nicOf(world, row)?.address ?? '' },
-  { name: 'Description', kind: 'S', read: () => '' },
+export const interfaceProperties: readonly PropertySpec<NetInterface, never>[] = [
+  { name: 'Name', format: 'string', read: (_, row) => interfaceName(row) },
+  { name: 'Node', format: 'string', read: (_, row) => row.node.name },
+  { name: 'Network', format: 'string', read: (_, row) => row.network.name },
+  { name: 'Adapter', format: 'string', read: (world, row) => nicOf(world, row)?.name ?? '' },
+  { name: 'Address', format: 'string', read: (world, row) => nicOf(world, row)?.address ?? '' },
+  storedString('Description'),
 ];
 
 /** Implements `cluster netinterface` (C-7). */
@@ -166,27 +164,22 @@ export const netInterfaceSubcommand: SubcommandSpec = {
     status: { spelling: 'stat[us]', value: 'none' },
     node: { spelling: 'node', value: 'required', addsTo: ['status', 'prop', 'priv'] },
     network: { spelling: 'net[work]', value: 'required', addsTo: ['status', 'prop', 'priv'] },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    ...propertyOptions,
   },
   fallback: 'status',
-  together: [],
+  together: ['prop', 'priv'],
   withoutCluster: [],
   actions: {
     status: (call) =>
       withMatchingInterfaces(call, (interfaces) =>
-        outputResponse([
-          messageLine('listing.allInterfaces'),
-          blankLine,
-          interfaceTable(call.world, interfaces),
-        ]),
+        interfaceStatus(call.world, interfaces, interfaceHeading(call, interfaces)),
       ),
-    prop: (call) => interfaceListing(call, interfaceProperties, 'prop'),
-    priv: (call) => interfaceListing(call, [], 'priv'),
+    prop: (call) => handleInterfaceProperties(call),
+    priv: (call) => handleInterfaceProperties(call),
   },
 };
 
-/** Calls the handler with the interfaces that match the name, `/node` and `/network` filters. */
+/** Calls the handler with the interfaces that match the interface or node name, `/node` and `/network`. */
 function withMatchingInterfaces(
   call: SubcommandCall,
   handler: (interfaces: readonly NetInterface[]) => ProgramResponse,
@@ -195,27 +188,35 @@ function withMatchingInterfaces(
     wanted === null || wanted === undefined || wanted.toLowerCase() === name.toLowerCase();
   const matching = listNetInterfaces(call.world).filter(
     (one) =>
-      matches(call.name, interfaceName(one)) &&
+      (matches(call.name, interfaceName(one)) || matches(call.name, one.node.name)) &&
       matches(getOptionValue(call, 'node'), one.node.name) &&
       matches(getOptionValue(call, 'network'), one.network.name),
   );
   return matching.length === 0 ? systemErrorResponse(5047) : handler(matching);
 }
 
-function interfaceListing(
-  call: SubcommandCall,
-  known: typeof interfaceProperties,
-  option: string,
-): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-  if (!read.ok) return read.error;
-  const { shown } = read.value;
+function interfaceHeading(call: SubcommandCall, [first, second]: readonly NetInterface[]): PromptOutputItem {
+  const hasNode = call.name !== null || hasOption(call, 'node');
+  if (first === undefined || !(hasNode || hasOption(call, 'network')))
+    return messageLine('listing.allInterfaces');
+  if (second === undefined) return messageLine('listing.interface', { name: interfaceName(first) });
+  return hasNode
+    ? messageLine('listing.interfacesOfNode', { name: first.node.name })
+    : messageLine('listing.interfacesOfNetwork', { name: first.network.name });
+}
+
+function handleInterfaceProperties(call: SubcommandCall): ProgramResponse {
   return withMatchingInterfaces(call, (matching) =>
-    propertyListing(
-      call.world,
-      known,
-      matching.map((row) => ({ label: interfaceName(row), row })),
-      shown,
+    getOrSetProperties(
+      call,
+      matching.map((row) => ({
+        label: interfaceName(row),
+        row,
+        object: { kind: 'netInterface', node: row.node.name, network: row.network.name },
+        common: interfaceProperties,
+        private: [],
+      })),
+      matching.length === 1,
     ),
   );
 }

@@ -17,21 +17,27 @@ import {
 import type { PromptMessageKey } from '../text-keys.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, nodeTable } from './listings.ts';
-import { getOptionValueAndArgs, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
-import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
+import { hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import { type PropertySpec, storedDword, storedString } from './properties.ts';
+import { getOrSetProperties, propertyOptions } from './property-commands.ts';
 import { parseWaitOption } from './waits.ts';
 
 type NodeCommand = 'pauseNode' | 'resumeNode' | 'evictNode' | 'cleanUpNode';
 
-const properties: readonly PropertySpec<ComputerNode, never>[] = [
-  { name: 'NodeName', kind: 'S', read: (_, node) => node.name },
-  { name: 'NodeHighestVersion', kind: 'D', read: () => 332_494 },
-  { name: 'NodeLowestVersion', kind: 'D', read: () => 199_510 },
-  { name: 'MajorVersion', kind: 'D', read: () => 5 },
-  { name: 'MinorVersion', kind: 'D', read: () => 2 },
-  { name: 'BuildNumber', kind: 'D', read: () => 3_790 },
-  { name: 'CSDVersion', kind: 'S', read: () => '' },
-  { name: 'Description', kind: 'S', read: () => '' },
+export const nodeProperties: readonly PropertySpec<ComputerNode, never>[] = [
+  { name: 'NodeName', format: 'string', read: (_, node) => node.name },
+  { name: 'NodeHighestVersion', format: 'dword', read: () => 332_494 },
+  { name: 'NodeLowestVersion', format: 'dword', read: () => 199_510 },
+  { name: 'MajorVersion', format: 'dword', read: () => 5 },
+  { name: 'MinorVersion', format: 'dword', read: () => 2 },
+  { name: 'BuildNumber', format: 'dword', read: () => 3_790 },
+  {
+    name: 'CSDVersion',
+    format: 'string',
+    read: (_, { servicePack }) => (servicePack === undefined ? '' : `Service Pack ${servicePack}`),
+  },
+  storedString('Description'),
+  storedDword('EnableEventLogReplication', 1, 1),
 ];
 
 /** Implements `cluster node` (C-2). */
@@ -45,8 +51,7 @@ export const nodeSubcommand: SubcommandSpec = {
     start: { spelling: 'start', value: 'none' },
     stop: { spelling: 'stop', value: 'none' },
     listInterfaces: { spelling: 'listint[erfaces]', value: 'none' },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    ...propertyOptions,
     wait: {
       spelling: 'wait',
       value: 'seconds',
@@ -54,7 +59,7 @@ export const nodeSubcommand: SubcommandSpec = {
     },
   },
   fallback: 'status',
-  together: [],
+  together: ['prop', 'priv'],
   withoutCluster: ['start', 'stop', 'forceCleanup'],
   actions: {
     status: (call) => status(call),
@@ -65,8 +70,8 @@ export const nodeSubcommand: SubcommandSpec = {
     start: (call) => controlService(call, 'startClusterService', 'node.starting'),
     stop: (call) => controlService(call, 'stopClusterService', 'node.stopping'),
     listInterfaces: (call) => listInterfaces(call),
-    prop: (call) => list(call, properties, 'prop'),
-    priv: (call) => list(call, [], 'priv'),
+    prop: (call) => handleProperties(call),
+    priv: (call) => handleProperties(call),
   },
 };
 
@@ -101,16 +106,18 @@ function listInterfaces(call: SubcommandCall): ProgramResponse {
   return outputResponse([heading, blankLine, interfaceTable(call.world, interfaces)]);
 }
 
-function list(call: SubcommandCall, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-  if (!read.ok) return read.error;
+function handleProperties(call: SubcommandCall): ProgramResponse {
   const nodes = selectNodes(call);
   if (nodes.length === 0) return systemErrorResponse(5042);
-  return propertyListing(
-    call.world,
-    known,
-    nodes.map((row) => ({ label: row.name, row })),
-    read.value.shown,
+  return getOrSetProperties(
+    call,
+    nodes.map((row) => ({
+      label: row.name,
+      row,
+      object: { kind: 'node', name: row.name },
+      common: nodeProperties,
+      private: [],
+    })),
   );
 }
 

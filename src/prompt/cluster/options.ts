@@ -10,6 +10,8 @@ export interface OptionSpec {
    * The option name, with its optional suffix in brackets. `force[cleanup]` can be abbreviated to `/force`.
    */
   readonly spelling: string;
+  /** An abbreviation that is not a prefix of the name, such as `props`. */
+  readonly alias?: string;
   /** Whether the option takes a value after a colon. `seconds` means an optional number. */
   readonly value: 'none' | 'optional' | 'required' | 'seconds';
   /** Whether arguments can follow the option, as properties follow `/prop`. */
@@ -83,8 +85,9 @@ export function resolveOptions(
   const uses: (readonly [string, ParsedOption])[] = [];
   for (const option of line.options) {
     const [id, optionSpec] =
-      Object.entries(spec.options).find(([, { spelling }]) => matchesAbbreviation(spelling, option.word)) ??
-      [];
+      Object.entries(spec.options).find(([, { spelling, alias = spelling }]) =>
+        [spelling, alias].some((pattern) => matchesAbbreviation(pattern, option.word)),
+      ) ?? [];
     const shown = `/${option.word}`;
     if (id === undefined || optionSpec === undefined)
       return err(usageErrorResponse(line.object, 'usage.unknownOption', { option: shown }));

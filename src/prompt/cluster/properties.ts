@@ -1,149 +1,210 @@
-import type { World } from '#domain';
+import {
+  type ClusterObjectRef,
+  listStoredProperties,
+  type StoredProperty,
+  type StoredPropertyChange,
+  sameName,
+  type World,
+} from '#domain';
 import { err, ok, type Result } from '#kernel';
-import type { ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
-import { blankLine, messageLine, outputResponse, systemErrorResponse, tableOutput } from '../responses.ts';
+import type { ProgramResponse } from '../prompt-types.ts';
+import { messageLine, systemErrorResponse } from '../responses.ts';
 import { splitList, splitOnce, stripQuotes } from '../tokens.ts';
-import { columns } from './columns.ts';
+import { getOptionValueAndArgs, hasOption, type SubcommandCall } from './options.ts';
+import {
+  joinPropertyWords,
+  maxDword,
+  type PropertyFormat,
+  type PropertyValue,
+  propertyFormats,
+  splitFormatSuffix,
+} from './property-values.ts';
 
-export type PropertyValue = number | string | readonly string[];
+export type PropertyScope = StoredProperty['scope'];
 
-/**
- * A cluster object property as exposed by cluster.exe. Setting it produces a `Patch` of engine command
- * fields.
- */
-export interface PropertySpec<Row, Patch> {
+/** The ID of the option that reads and writes each scope. */
+export const optionByScope = { common: 'prop', private: 'priv' } as const;
+
+export const propertyScopes: readonly PropertyScope[] = ['common', 'private'];
+
+/** A property that maps to a field of the world. Setting it produces a `Patch` of engine command fields. */
+export interface FieldProperty<Row, Patch> {
   readonly name: string;
-  /** The type code shown in listings: DWORD, string or multi-string. */
-  readonly kind: 'D' | 'S' | 'M';
+  readonly format: PropertyFormat;
   readonly read: (world: World, row: Row) => PropertyValue;
   /** Converts a new value to a patch, or to null if it is out of range. Omitted for read-only properties. */
   readonly write?: (value: never) => Patch | null;
-  /** The default value, which `=usedefault` restores. */
+  /** The default value, which `/usedefault` restores. */
   readonly usual?: PropertyValue;
 }
 
-/** The maximum DWORD (−1). Depending on the property, it means "never" or "use the resource type's value". */
-export const maxDword = 4_294_967_295;
+/** A property whose value is kept in the cluster's list of stored properties. */
+export interface StoredPropertySpec {
+  readonly name: string;
+  readonly format: PropertyFormat;
+  readonly usual: PropertyValue;
+  /** The maximum value of a DWORD. */
+  readonly high?: number;
+  /** The scope that holds the value, for a property that is listed in both scopes. */
+  readonly scope?: PropertyScope;
+}
 
-const typeLetters: Readonly<Record<string, PropertySpec<never, never>['kind'] | 'other'>> = {
-  dword: 'D',
-  str: 'S',
-  string: 'S',
-  expandstr: 'S',
-  expandstring: 'S',
-  multistr: 'M',
-  multistring: 'M',
-  binary: 'other',
-  ularge: 'other',
-};
+/** A cluster object property as exposed by cluster.exe. */
+export type PropertySpec<Row, Patch> = FieldProperty<Row, Patch> | StoredPropertySpec;
 
-/**
- * The parsed arguments of `/prop` or `/priv`: either values to set or names to display. If there are none,
- * all properties are displayed.
- */
-export interface PropertyArgs<Patch> {
+/** A cluster object and the properties that its type defines. */
+export interface PropertyTable<Row, Patch> {
+  readonly object: ClusterObjectRef;
+  readonly common: readonly PropertySpec<Row, Patch>[];
+  readonly private: readonly PropertySpec<Row, Patch>[];
+}
+
+/** The changes that the arguments of `/prop` and `/priv` request. */
+export interface PropertyChanges<Patch> {
   readonly patches: readonly Patch[];
-  readonly shown: readonly string[];
+  readonly stored: readonly StoredPropertyChange[];
 }
 
-/** Parses `Name=value[:TYPE]` arguments and validates them against an object's properties. */
-export function parsePropertyArgs<Row, Patch>(
-  args: readonly string[],
-  known: readonly PropertySpec<Row, Patch>[],
-): Result<PropertyArgs<Patch>, ProgramResponse> {
-  const patches: Patch[] = [];
-  const shown: string[] = [];
-  for (const word of args) {
-    const [head, tail] = splitOnce(word, '=');
-    const name = stripQuotes(head).trim();
-    const property = known.find((one) => one.name.toLowerCase() === name.toLowerCase());
-    if (property === undefined)
-      return err(systemErrorResponse(87, messageLine('property.unknown', { name })));
-    if (tail === null) {
-      shown.push(property.name);
-      continue;
-    }
-    const patch = parseAssignment(property, tail);
-    if (!patch.ok) return patch;
-    patches.push(patch.value);
-  }
-  if (patches.length > 0 && shown.length > 0)
-    return err(systemErrorResponse(87, messageLine('property.noValue', { name: shown[0] ?? '' })));
-  return ok({ patches, shown });
-}
+export const storedDword = (name: string, usual: number, high = maxDword): StoredPropertySpec => ({
+  name,
+  format: 'dword',
+  usual,
+  high,
+});
 
-function parseAssignment<Row, Patch>(
-  property: PropertySpec<Row, Patch>,
-  tail: string,
-): Result<Patch, ProgramResponse> {
-  const { name, kind, write, usual } = property;
-  if (write === undefined) return err(systemErrorResponse(5089, messageLine('property.readOnly', { name })));
-  const [text, letter] = splitTypeSuffix(tail);
-  const usesDefault = tail.toLowerCase() === 'usedefault';
-  if (usesDefault && usual === undefined)
-    return err(systemErrorResponse(87, messageLine('property.noDefault', { name })));
-  if (letter !== null && letter !== kind)
-    return err(systemErrorResponse(5895, messageLine(`property.type${kind}`, { name })));
-  const value = usesDefault ? usual : parseValue(kind, text);
-  if (value === null || value === undefined)
-    return err(
-      systemErrorResponse(87, messageLine('property.notNumber', { name, value: stripQuotes(text) })),
-    );
-  const patch = write(value as never);
-  if (patch === null)
-    return err(
-      systemErrorResponse(87, messageLine('property.outOfRange', { name, value: stripQuotes(text) })),
-    );
-  return ok(patch);
-}
+export const storedString = (name: string): StoredPropertySpec => ({ name, format: 'string', usual: '' });
 
-/** Splits an optional `:TYPE` suffix from a value, and returns the value and its type code. */
-function splitTypeSuffix(tail: string): readonly [text: string, letter: string | null] {
-  const match = /^(.*):([A-Za-z]+)$/s.exec(tail);
-  const letter = typeLetters[match?.[2]?.toLowerCase() ?? ''];
-  return match === null || letter === undefined ? [tail, null] : [match[1] ?? '', letter];
-}
-
-function parseValue(kind: PropertySpec<never, never>['kind'], text: string): PropertyValue | null {
-  if (kind === 'S') return stripQuotes(text);
-  if (kind === 'M') {
-    const parts = splitList(text, ',').flatMap((part) => part.split(';'));
-    return parts.map((part) => part.trim()).filter((part) => part !== '');
-  }
-  const number = stripQuotes(text).trim();
-  if (number === '-1') return maxDword;
-  if (!/^(\d{1,12}|0x[0-9a-f]{1,8})$/i.test(number)) return null;
-  const value = Number(number);
-  return value > maxDword ? null : value;
-}
-
-/** Prints a property table. An `R` after the type code marks a read-only property. */
-export function propertyListing<Row, Patch>(
+export function findStoredValue(
   world: World,
-  known: readonly PropertySpec<Row, Patch>[],
-  listed: readonly { readonly label: string; readonly row: Row }[],
-  shown: readonly string[],
-): ProgramResponse {
-  const selected = known.filter(({ name }) => shown.length === 0 || shown.includes(name));
-  const lines = listed.map(({ label, row }): PromptOutputItem[] => [
-    messageLine('listing.properties', { name: label }),
-    blankLine,
-    tableOutput(
-      [columns.type, columns.object, columns.propertyName, columns.propertyValue],
-      selected.map((property) => [
-        property.write === undefined ? `${property.kind}R` : property.kind,
-        label,
-        property.name,
-        formatValue(property.read(world, row)),
-      ]),
-    ),
-  ]);
-  return outputResponse(lines.flat());
+  object: ClusterObjectRef,
+  scope: PropertyScope,
+  name: string,
+): PropertyValue | undefined {
+  return listStoredProperties(world, object).find((one) => one.scope === scope && sameName(one.name, name))
+    ?.value;
 }
 
-function formatValue(value: PropertyValue): string {
-  if (typeof value === 'number') return `${value} (0x${value.toString(16)})`;
-  return typeof value === 'string' ? value : value.join('; ');
+/** Returns the properties in a scope: those of the object's type, followed by the user-defined ones. */
+export function listPropertySpecs<Row, Patch>(
+  world: World,
+  table: PropertyTable<Row, Patch>,
+  scope: PropertyScope,
+): readonly PropertySpec<Row, Patch>[] {
+  const known = table[scope];
+  if (scope === 'common') return known;
+  const userDefined = listStoredProperties(world, table.object).filter(
+    (one) => one.scope === scope && !known.some(({ name }) => sameName(name, one.name)),
+  );
+  return [...known, ...userDefined.map(({ name, format }) => ({ name, format, usual: '' }))];
+}
+
+/** Returns the arguments of `/prop` or `/priv`. The value is null for a name without an equals sign. */
+export function listPropertyArgs(
+  call: SubcommandCall,
+  scope: PropertyScope,
+): readonly (readonly [name: string, value: string | null])[] {
+  return joinPropertyWords(getOptionValueAndArgs(call, optionByScope[scope])).flatMap((word) => {
+    const [head, tail] = splitOnce(word, '=');
+    const names = tail === null ? splitList(head) : [stripQuotes(head).trim()];
+    return names.map((name) => [name, tail] as const);
+  });
+}
+
+/** Whether the command line sets properties instead of displaying them. */
+export function setsProperties(call: SubcommandCall): boolean {
+  const args = propertyScopes.flatMap((scope) => listPropertyArgs(call, scope));
+  return hasOption(call, 'useDefault') || args.some(([, value]) => value !== null);
+}
+
+/** Parses `Name=value[:FORMAT]` arguments, or the names that precede `/usedefault` (C-9). */
+export function parsePropertyChanges<Row, Patch>(
+  call: SubcommandCall,
+  table: PropertyTable<Row, Patch>,
+): Result<PropertyChanges<Patch>, ProgramResponse> {
+  const patches: Patch[] = [];
+  const stored: StoredPropertyChange[] = [];
+  for (const scope of propertyScopes)
+    for (const [name, value] of listPropertyArgs(call, scope)) {
+      const known = table[scope].find((one) => sameName(one.name, name));
+      if (known === undefined && scope === 'common') return invalid('unknown', name);
+      if (value === null && !hasOption(call, 'useDefault')) return invalid('noValue', name);
+      const tail = value?.toLowerCase() === 'usedefault' ? null : value;
+      if (known !== undefined && 'read' in known) {
+        const patch = parseFieldAssignment(known, tail);
+        if (!patch.ok) return patch;
+        patches.push(patch.value);
+        continue;
+      }
+      const spec = known ?? describeUserDefined(call.world, table.object, name, tail);
+      const change = parseStoredAssignment(call.world, table.object, spec.scope ?? scope, spec, tail);
+      if (!change.ok) return change;
+      stored.push(change.value);
+    }
+  return ok({ patches, stored });
+}
+
+function invalid(key: 'unknown' | 'noValue' | 'noDefault' | 'outOfRange', name: string, value = '') {
+  return err(systemErrorResponse(87, messageLine(`property.${key}`, { name, value: stripQuotes(value) })));
+}
+
+/** Without a format suffix, a user-defined property keeps its format, and a new one is a string. */
+function describeUserDefined(
+  world: World,
+  object: ClusterObjectRef,
+  name: string,
+  tail: string | null,
+): StoredPropertySpec {
+  const before = listStoredProperties(world, object).find(
+    (one) => one.scope === 'private' && sameName(one.name, name),
+  );
+  const format = splitFormatSuffix(tail ?? '')[1] ?? before?.format ?? 'string';
+  return { name: before?.name ?? name, format, usual: '' };
+}
+
+function parseValue(
+  { name, format }: Pick<StoredPropertySpec, 'name' | 'format'>,
+  tail: string,
+  before?: PropertyValue,
+): Result<PropertyValue, ProgramResponse> {
+  const [text, typed = format] = splitFormatSuffix(tail);
+  const params = { name, value: stripQuotes(text), format: format.toUpperCase() };
+  if (typed !== format && !(typed === 'expandString' && format === 'string'))
+    return err(systemErrorResponse(5895, messageLine('property.wrongFormat', params)));
+  const value = propertyFormats[format].parse(text, before);
+  if (value !== null) return ok(value);
+  const key = format === 'security' ? 'property.badPermissions' : 'property.notNumber';
+  return err(systemErrorResponse(87, messageLine(key, params)));
+}
+
+/** A null `tail` restores the default. */
+function parseFieldAssignment<Row, Patch>(
+  property: FieldProperty<Row, Patch>,
+  tail: string | null,
+): Result<Patch, ProgramResponse> {
+  const { name, write, usual } = property;
+  if (write === undefined) return err(systemErrorResponse(5089, messageLine('property.readOnly', { name })));
+  const value = tail === null ? ok(usual) : parseValue(property, tail);
+  if (!value.ok) return value;
+  if (value.value === undefined) return invalid('noDefault', name);
+  const patch = write(value.value as never);
+  return patch === null ? invalid('outOfRange', name, String(value.value)) : ok(patch);
+}
+
+/** A null `tail` deletes the stored value. */
+function parseStoredAssignment(
+  world: World,
+  object: ClusterObjectRef,
+  scope: PropertyScope,
+  spec: StoredPropertySpec,
+  tail: string | null,
+): Result<StoredPropertyChange, ProgramResponse> {
+  const { name, format, usual, high = maxDword } = spec;
+  if (tail === null) return ok({ scope, name, format, value: null });
+  const parsed = parseValue(spec, tail, findStoredValue(world, object, scope, name) ?? usual);
+  if (!parsed.ok) return parsed;
+  const { value } = parsed;
+  if (typeof value === 'number' && value > high) return invalid('outOfRange', name, String(value));
+  return ok({ scope, name, format, value });
 }
 
 /** Converts 0 or 1 to a boolean. Returns null for any other value. */
@@ -157,9 +218,9 @@ export function dwordToBoolean(value: number): boolean | null {
  */
 export const definePersistentStateProperty = <Row>(
   read: (world: World, row: Row) => boolean,
-): PropertySpec<Row, { readonly persistentState: boolean | null }> => ({
+): FieldProperty<Row, { readonly persistentState: boolean | null }> => ({
   name: 'PersistentState',
-  kind: 'D',
+  format: 'dword',
   read: (world, row) => Number(read(world, row)),
   write: (value: number) => {
     if (value === maxDword) return { persistentState: null };

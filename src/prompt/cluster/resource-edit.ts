@@ -18,14 +18,9 @@ import {
 } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { nodeName, resourceTable } from './listings.ts';
-import {
-  getOptionValue,
-  getOptionValueAndArgs,
-  getOptionValues,
-  hasOption,
-  type SubcommandCall,
-} from './options.ts';
-import { parsePropertyArgs } from './properties.ts';
+import { getOptionValue, getOptionValues, hasOption, type SubcommandCall } from './options.ts';
+import { type PropertyTable, parsePropertyChanges } from './properties.ts';
+import { mergePatches, type PropertyTarget } from './property-commands.ts';
 import { commonProperties, getPrivatePropertySpecs, type ResourcePatch } from './resource-properties.ts';
 
 /**
@@ -34,25 +29,21 @@ import { commonProperties, getPrivatePropertySpecs, type ResourcePatch } from '.
  */
 type ResourceEdit = { -readonly [K in keyof ResourcePatch]: ResourcePatch[K] };
 
-/** Merges the `/prop`, `/priv`, owner and dependency options into one edit. */
-export function parseResourceEdit(
+function getPropertyTable(name: string, type: ResourceTypeName): PropertyTable<Resource, ResourcePatch> {
+  return {
+    object: { kind: 'resource', name },
+    common: commonProperties,
+    private: getPrivatePropertySpecs(type),
+  };
+}
+
+/** Adds the owner and dependency options to the property changes. */
+function parseResourceEdit(
   call: SubcommandCall,
-  resourceType: ResourceTypeName,
+  patch: ResourcePatch,
   row: Resource | null,
 ): Result<ResourceEdit, ProgramResponse> {
-  const common = parsePropertyArgs(getOptionValueAndArgs(call, 'prop'), commonProperties);
-  if (!common.ok) return common;
-  const privateArgs = parsePropertyArgs(
-    getOptionValueAndArgs(call, 'priv'),
-    getPrivatePropertySpecs(resourceType),
-  );
-  if (!privateArgs.ok) return privateArgs;
-  const shown = [...common.value.shown, ...privateArgs.value.shown][0];
-  if (shown !== undefined)
-    return err(systemErrorResponse(87, messageLine('property.noValue', { name: shown })));
-  const edit: ResourceEdit = Object.assign({}, ...common.value.patches);
-  const parameters = Object.assign({}, ...privateArgs.value.patches.map((patch) => patch.parameters));
-  if (Object.keys(parameters).length > 0) edit.parameters = parameters;
+  const edit: ResourceEdit = { ...patch };
   const owners = ownersOf(call, row);
   if (!owners.ok) return owners;
   if (owners.value !== null) edit.possibleOwners = [...owners.value];
@@ -93,19 +84,24 @@ function dependenciesOf(
   return ok([...before.filter((name) => !removed.includes(name)), ...added]);
 }
 
-/** Handles the options that modify a resource, such as `/prop`, `/priv` and `/adddep`. */
-export function handleEditResource(call: SubcommandCall, name: string): ProgramResponse {
-  const row = findResourceByName(call.world, name);
-  if (row === undefined) return systemErrorResponse(5007);
-  const edit = parseResourceEdit(call, row.resourceType, row);
-  if (!edit.ok) return edit.error;
-  const command = tryBuildCommand({ type: 'setResourceProperties', resource: name, ...edit.value });
-  if (command === null) return systemErrorResponse(87);
-  return commandResponse({
-    commands: [command],
-    opening: [messageLine('resource.setting', { name })],
+/** Describes a resource for the options that modify it, such as `/prop`, `/priv` and `/adddep`. */
+export function toPropertyTarget(
+  call: SubcommandCall,
+  row: Resource,
+): PropertyTarget<Resource, ResourcePatch> {
+  const { name } = row;
+  return {
+    ...getPropertyTable(name, row.resourceType),
+    label: name,
+    row,
+    toCommands: (patch) => {
+      const edit = parseResourceEdit(call, patch, row);
+      if (!edit.ok) return edit;
+      const isEmpty = Object.keys(edit.value).length === 0;
+      return ok(isEmpty ? [] : [{ type: 'setResourceProperties', resource: name, ...edit.value }]);
+    },
     getOutput: (world) => resourceStatusOutput(world, name),
-  });
+  };
 }
 
 /** Returns a status table for the resource, or no output if it does not exist. */
@@ -137,7 +133,10 @@ export function handleCreateResource(
   if (registeredType?.isBuiltIn === false)
     return systemErrorResponse(5079, messageLine('resourceType.noLibrary', { dll: registeredType.dll }));
   if (resourceType === undefined) return systemErrorResponse(5078);
-  const edit = parseResourceEdit(call, resourceType as ResourceTypeName, null);
+  const changes = parsePropertyChanges(call, getPropertyTable(name, resourceType as ResourceTypeName));
+  if (!changes.ok) return changes.error;
+  const { patches, stored } = changes.value;
+  const edit = parseResourceEdit(call, mergePatches(patches), null);
   if (!edit.ok) return edit.error;
   if (postCreationProperties.some((key) => edit.value[key] !== undefined))
     return systemErrorResponse(87, messageLine('resource.later'));
@@ -162,6 +161,7 @@ export function handleCreateResource(
     resourceType,
     group,
     ...fields,
+    ...(stored.length === 0 ? {} : { stored }),
     ...(isComplete ? {} : { incomplete: true }),
     ...(hasOption(call, 'addCheck') ? { checkpoints: [...getOptionValues(call, 'addCheck')] } : {}),
   });

@@ -9,12 +9,21 @@ import {
   volumeAccessPath,
   type World,
 } from '#domain';
-import { definePersistentStateProperty, dwordToBoolean, maxDword, type PropertySpec } from './properties.ts';
+import {
+  definePersistentStateProperty,
+  dwordToBoolean,
+  type FieldProperty,
+  type PropertySpec,
+  storedDword,
+  storedString,
+} from './properties.ts';
+import { maxDword } from './property-values.ts';
 
 /** The `setResourceProperties` fields that property assignments can change. */
 export type ResourcePatch = Partial<Omit<CommandOf<'setResourceProperties'>, 'type' | 'resource'>>;
 
-type ResourceProperty = PropertySpec<Resource, ResourcePatch>;
+type ResourceProperty = FieldProperty<Resource, ResourcePatch>;
+type ResourceProperties = readonly PropertySpec<Resource, ResourcePatch>[];
 
 const restartActions: readonly RestartAction[] = ['doNotRestart', 'restart', 'restartAffectGroup'];
 
@@ -34,7 +43,7 @@ const intervalProperty = (
   write: (value: number) => ResourcePatch,
 ): ResourceProperty => ({
   name,
-  kind: 'D',
+  format: 'dword',
   read: (_, row) => read(row) ?? maxDword,
   write: (value: number) => (value === 0 ? null : write(value === maxDword ? 0 : value)),
   usual: maxDword,
@@ -45,15 +54,15 @@ const numberProperty = (
   read: (row: Resource) => number,
   write: (value: number) => ResourcePatch | null,
   usual: number,
-): ResourceProperty => ({ name, kind: 'D', read: (_, row) => read(row), write, usual });
+): ResourceProperty => ({ name, format: 'dword', read: (_, row) => read(row), write, usual });
 
 /** A resource's common properties (R-31 to R-45). */
-export const commonProperties: readonly ResourceProperty[] = [
-  { name: 'Name', kind: 'S', read: (_, row) => row.name },
-  { name: 'Type', kind: 'S', read: (_, row) => row.resourceType },
+export const commonProperties: ResourceProperties = [
+  { name: 'Name', format: 'string', read: (_, row) => row.name },
+  { name: 'Type', format: 'string', read: (_, row) => row.resourceType },
   {
     name: 'Description',
-    kind: 'S',
+    format: 'string',
     read: (_, row) => row.description,
     write: (description: string) => ({ description }),
     usual: '',
@@ -111,13 +120,22 @@ export const commonProperties: readonly ResourceProperty[] = [
     (pendingTimeoutMs) => ({ pendingTimeoutMs }),
     180_000,
   ),
+  storedString('DebugPrefix'),
+  storedDword('LoadBalStartupInterval', 300_000),
+  storedDword('LoadBalSampleInterval', 10_000),
+  storedDword('LoadBalAnalysisInterval', 300_000),
 ];
 
 const stringProperty = (name: string, key: keyof ResourceParameterFields): ResourceProperty => ({
   name,
-  kind: 'S',
+  format: 'string',
   read: (_, row) => String(row.parameters[key] ?? ''),
   write: (value: string) => ({ parameters: { [key]: value } satisfies ResourceParameterFields }),
+});
+
+const optionalString = (name: string, key: keyof ResourceParameterFields): ResourceProperty => ({
+  ...stringProperty(name, key),
+  usual: '',
 });
 
 const booleanProperty = (
@@ -126,8 +144,8 @@ const booleanProperty = (
   usual: number,
 ): ResourceProperty => ({
   name,
-  kind: 'D',
-  read: (_, row) => Number(row.parameters[key] === true),
+  format: 'dword',
+  read: (_, row) => Number(row.parameters[key] ?? usual),
   write: (value: number) => {
     const set = dwordToBoolean(value);
     return set === null ? null : { parameters: { [key]: set } satisfies ResourceParameterFields };
@@ -138,13 +156,13 @@ const booleanProperty = (
 /** How long an Exchange resource can take to respond to an IsAlive check (E-42). */
 const isAliveTimeout: ResourceProperty = {
   name: 'IsAliveTimeout',
-  kind: 'D',
+  format: 'dword',
   read: (_, row) => row.parameters.isAliveTimeoutMs ?? 180_000,
   write: (isAliveTimeoutMs: number) => ({ parameters: { isAliveTimeoutMs } }),
   usual: 180_000,
 };
 
-const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourceProperty[] } = {
+const privateByType: { readonly [T in ResourceTypeName]?: ResourceProperties } = {
   'IP Address': [
     {
       ...stringProperty('Network', 'network'),
@@ -154,11 +172,13 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
     stringProperty('Address', 'address'),
     stringProperty('SubnetMask', 'mask'),
     booleanProperty('EnableNetBIOS', 'enableNetbios', 1),
+    storedDword('OverrideAddressMatch', 0, 1),
   ],
   'Network Name': [
     stringProperty('Name', 'networkName'),
     booleanProperty('RequireDNS', 'requireDns', 0), // Whether DNS registration must succeed (R-58)
     booleanProperty('RequireKerberos', 'requireKerberos', 0),
+    storedDword('RemapPipeNames', 0, 1),
   ],
   'Physical Disk': [
     {
@@ -166,24 +186,31 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
       read: (world, { parameters: { disk } }) => driveOf(world, disk),
       write: (value: string) => ({ parameters: { disk: value.replace(/:?\\?$/, '').toUpperCase() } }),
     },
+    storedDword('SkipChkdsk', 0, 1), // H-8
+    storedDword('ConditionalMount', 1, 1),
   ],
   'File Share': [
     stringProperty('ShareName', 'shareName'),
     stringProperty('Path', 'sharePath'),
-    stringProperty('Remark', 'remark'),
+    optionalString('Remark', 'remark'),
     {
       name: 'MaxUsers',
-      kind: 'D',
+      format: 'dword',
       read: (_, row) => row.parameters.maxUsers ?? maxDword,
       write: (value: number) => ({ parameters: { maxUsers: value === maxDword ? null : value } }),
       usual: maxDword,
     },
+    { name: 'Security', format: 'security', usual: ['Everyone,grant,R'] },
+    storedDword('ShareSubDirs', 0, 1),
+    storedDword('HideSubDirShares', 0, 1),
+    storedDword('IsDfsRoot', 0, 1),
+    storedDword('CSCCache', 0),
   ],
   'Print Spooler': [
     stringProperty('DefaultSpoolDirectory', 'spoolDirectory'),
     {
       name: 'JobCompletionTimeout',
-      kind: 'D',
+      format: 'dword',
       read: (_, row) => row.parameters.jobCompletionTimeoutS ?? 160,
       write: (jobCompletionTimeoutS: number) => ({ parameters: { jobCompletionTimeoutS } }),
       usual: 160,
@@ -197,11 +224,15 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
   ],
   'Generic Service': [
     stringProperty('ServiceName', 'serviceName'),
-    stringProperty('StartupParameters', 'startupParameters'),
+    optionalString('StartupParameters', 'startupParameters'),
     booleanProperty('UseNetworkName', 'useNetworkName', 0),
   ],
   'Generic Script': [stringProperty('ScriptFilepath', 'scriptFilePath')],
-  'Majority Node Set': [stringProperty('MNSFileShare', 'mnsFileShare')], // File share witness (Q-37)
+  'Majority Node Set': [
+    optionalString('MNSFileShare', 'mnsFileShare'), // File share witness (Q-37)
+    storedDword('MNSFileShareCheckInterval', 240),
+    storedDword('MNSFileShareDelay', 4),
+  ],
   'Microsoft Exchange System Attendant': [
     stringProperty('AdministrativeGroup', 'administrativeGroup'),
     stringProperty('RoutingGroup', 'routingGroup'),
@@ -211,7 +242,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: readonly ResourcePrope
 };
 
 /** Returns the private properties for a resource type. */
-export function getPrivatePropertySpecs(resourceType: ResourceTypeName): readonly ResourceProperty[] {
+export function getPrivatePropertySpecs(resourceType: ResourceTypeName): ResourceProperties {
   const own = privateByType[resourceType];
   if (own !== undefined) return own;
   return resourceType.startsWith('Microsoft Exchange') ? [isAliveTimeout] : [];

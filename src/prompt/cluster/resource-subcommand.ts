@@ -2,9 +2,11 @@ import {
   builtInResourceTypeNames,
   findGroupByName,
   findResourceByName,
+  listClusterNodes,
   type Resource,
   resourceState,
   rows,
+  sameName,
   type World,
 } from '#domain';
 import type { ProgramResponse } from '../prompt-types.ts';
@@ -16,25 +18,24 @@ import {
   systemErrorResponse,
   tryBuildCommand,
 } from '../responses.ts';
-import { handleChangeCheckpoints, handleListCheckpoints } from './checkpoints.ts';
+import {
+  handleChangeCheckpoints,
+  handleChangeCryptoCheckpoints,
+  handleListCheckpoints,
+  handleListCryptoCheckpoints,
+} from './checkpoints.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { nodeName, resourceTable, singleColumnTable } from './listings.ts';
-import {
-  getOptionValue,
-  getOptionValueAndArgs,
-  hasOption,
-  type SubcommandCall,
-  type SubcommandSpec,
-} from './options.ts';
-import { parsePropertyArgs, propertyListing } from './properties.ts';
-import { handleCreateResource, handleEditResource, resourceStatusOutput } from './resource-edit.ts';
-import { commonProperties, getPrivatePropertySpecs } from './resource-properties.ts';
+import { getOptionValue, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import { getOrSetProperties, propertyOptions, setProperties } from './property-commands.ts';
+import { handleCreateResource, resourceStatusOutput, toPropertyTarget } from './resource-edit.ts';
 import { parseWaitOption } from './waits.ts';
 
 /** Implements `cluster resource` (C-4). */
 export const resourceSubcommand: SubcommandSpec = {
   options: {
     status: { spelling: 'stat[us]', value: 'none' },
+    node: { spelling: 'node', value: 'required', addsTo: ['status', 'prop', 'priv'] },
     create: { spelling: 'create', value: 'none' },
     group: { spelling: 'group', value: 'required', addsTo: ['create'] },
     type: { spelling: 'type', value: 'required', addsTo: ['create'] },
@@ -45,8 +46,7 @@ export const resourceSubcommand: SubcommandSpec = {
     removeOwner: { spelling: 'removeown[er]', value: 'required', many: true },
     listOwners: { spelling: 'listown[ers]', value: 'none' },
     moveTo: { spelling: 'move[to]', value: 'required' },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    ...propertyOptions,
     fail: { spelling: 'fail', value: 'none' },
     online: { spelling: 'on[line]', value: 'none' },
     offline: { spelling: 'off[line]', value: 'none' },
@@ -56,8 +56,11 @@ export const resourceSubcommand: SubcommandSpec = {
     addCheck: { spelling: 'addcheck[points]', value: 'required', many: true, joins: ['create'] },
     removeCheck: { spelling: 'removecheck[points]', value: 'required', many: true },
     check: { spelling: 'check[points]', value: 'none' },
+    addCrypto: { spelling: 'addcryptocheck[points]', value: 'required', many: true },
+    removeCrypto: { spelling: 'removecryptocheck[points]', value: 'required', many: true },
+    crypto: { spelling: 'cryptocheck[points]', value: 'none' },
     maint: { spelling: 'maint[enancemode]', value: 'optional' },
-    wait: { spelling: 'wait', value: 'seconds', addsTo: ['online', 'offline'] },
+    wait: { spelling: 'wait', value: 'seconds', addsTo: ['online', 'offline', 'maint'] },
   },
   fallback: 'status',
   together: ['create', 'prop', 'priv', 'addOwner', 'removeOwner', 'addDep', 'removeDep'],
@@ -85,12 +88,12 @@ export const resourceSubcommand: SubcommandSpec = {
       withResourceName(call, (resource) => issueCommand({ type: 'failResource', resource }, 'failing')),
     online: (call) => withResourceName(call, (name) => issueAndWait(call, name, 'onlineResource')),
     offline: (call) => withResourceName(call, (name) => issueAndWait(call, name, 'offlineResource')),
-    prop: (call) => getOrSetProperties(call),
-    priv: (call) => getOrSetProperties(call),
-    addOwner: (call) => getOrSetProperties(call),
-    removeOwner: (call) => getOrSetProperties(call),
-    addDep: (call) => getOrSetProperties(call),
-    removeDep: (call) => getOrSetProperties(call),
+    prop: (call) => handleProperties(call),
+    priv: (call) => handleProperties(call),
+    addOwner: (call) => handleProperties(call),
+    removeOwner: (call) => handleProperties(call),
+    addDep: (call) => handleProperties(call),
+    removeDep: (call) => handleProperties(call),
     listOwners: (call) =>
       withResource(call, (row) =>
         outputResponse([
@@ -103,10 +106,11 @@ export const resourceSubcommand: SubcommandSpec = {
         ]),
       ),
     listDep: (call) => withResource(call, (row) => dependencies(call.world, row)),
-    check: (call) =>
-      call.name === null
-        ? handleListCheckpoints(call.world, null)
-        : withResource(call, (row) => handleListCheckpoints(call.world, row)),
+    check: (call) => withResources(call, (resources) => handleListCheckpoints(call, resources)),
+    crypto: (call) => withResources(call, (resources) => handleListCryptoCheckpoints(call, resources)),
+    addCrypto: (call) => withResource(call, (row) => handleChangeCryptoCheckpoints(call, row, 'addCrypto')),
+    removeCrypto: (call) =>
+      withResource(call, (row) => handleChangeCryptoCheckpoints(call, row, 'removeCrypto')),
     addCheck: (call) => withResource(call, (row) => handleChangeCheckpoints(call, row, 'addCheck')),
     removeCheck: (call) => withResource(call, (row) => handleChangeCheckpoints(call, row, 'removeCheck')),
     maint: (call) => withResource(call, (row) => maintenance(call, row)),
@@ -135,20 +139,30 @@ function withCanonicalGroupName(call: SubcommandCall): SubcommandCall {
   return { ...call, uses };
 }
 
+/** Calls the handler with the resources that match the name and the `/node` filter. */
+function withResources(
+  call: SubcommandCall,
+  handler: (resources: readonly Resource[]) => ProgramResponse,
+): ProgramResponse {
+  const { world, name } = call;
+  const node = getOptionValue(call, 'node');
+  const owner = listClusterNodes(world).find((row) => sameName(row.name, node ?? ''));
+  if (node !== undefined && owner === undefined) return systemErrorResponse(5042);
+  const named = rows(world, 'resource').filter((row) => name === null || sameName(row.name, name));
+  if (name !== null && named.length === 0) return systemErrorResponse(5007);
+  return handler(
+    named.filter(({ group }) => owner === undefined || world.entities.group[group]?.owner === owner.id),
+  );
+}
+
 function status(call: SubcommandCall): ProgramResponse {
   const { world, name } = call;
-  if (name === null)
-    return outputResponse([
-      messageLine('listing.allResources'),
-      blankLine,
-      resourceTable(world, rows(world, 'resource')),
-    ]);
-  return withResource(call, (row) =>
-    outputResponse([
-      messageLine('listing.resource', { name: row.name }),
-      blankLine,
-      resourceTable(world, [row]),
-    ]),
+  const heading =
+    name === null
+      ? messageLine('listing.allResources')
+      : messageLine('listing.resource', { name: findResourceByName(world, name)?.name ?? name });
+  return withResources(call, (resources) =>
+    outputResponse([heading, blankLine, resourceTable(world, resources)]),
   );
 }
 
@@ -172,12 +186,12 @@ function maintenance(
   const state = (on: boolean) =>
     messageLine(on ? 'resource.maintenanceIsOn' : 'resource.maintenanceIsOff', { name });
   if (mode === undefined) return outputResponse([state(isOn)]);
-  if (mode !== 'on' && mode !== 'off') return systemErrorResponse(87);
-  const on = mode === 'on';
+  if (!['on', 'off', '1', '0'].includes(mode)) return systemErrorResponse(87);
+  const on = mode === 'on' || mode === '1';
   return commandResponse({
     commands: [{ type: 'setResourceProperties', resource: name, maintenance: on }],
     opening: [messageLine(on ? 'resource.maintenanceBegins' : 'resource.maintenanceEnds', { name })],
-    getOutput: () => [state(on)],
+    getOutput: (world) => [state(on), ...resourceStatusOutput(world, name)],
   });
 }
 
@@ -227,15 +241,13 @@ function issueAndWait(
 /**
  * Applies any property, owner and dependency changes as one command. If there are none, lists the properties.
  */
-function getOrSetProperties(call: SubcommandCall): ProgramResponse {
-  return withResource(call, (row) => {
-    const args = [...getOptionValueAndArgs(call, 'prop'), ...getOptionValueAndArgs(call, 'priv')];
-    const changes = ['addOwner', 'removeOwner', 'addDep', 'removeDep'].some((id) => hasOption(call, id));
-    if (changes || args.some((word) => word.includes('='))) return handleEditResource(call, row.name);
-    const option = hasOption(call, 'prop') ? 'prop' : 'priv';
-    const known = option === 'prop' ? commonProperties : getPrivatePropertySpecs(row.resourceType);
-    const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-    if (!read.ok) return read.error;
-    return propertyListing(call.world, known, [{ label: row.name, row }], read.value.shown);
-  });
+function handleProperties(call: SubcommandCall): ProgramResponse {
+  if (['addOwner', 'removeOwner', 'addDep', 'removeDep'].some((id) => hasOption(call, id)))
+    return withResource(call, (row) => setProperties(call, toPropertyTarget(call, row)));
+  return withResources(call, (resources) =>
+    getOrSetProperties(
+      call,
+      resources.map((row) => toPropertyTarget(call, row)),
+    ),
+  );
 }

@@ -4,48 +4,44 @@ import {
   listRegisteredResourceTypes,
   type RegisteredResourceType,
 } from '#domain';
+import { ok } from '#kernel';
 import type { ProgramResponse } from '../prompt-types.ts';
-import {
-  blankLine,
-  commandResponse,
-  messageLine,
-  outputResponse,
-  systemErrorResponse,
-  tryBuildCommand,
-} from '../responses.ts';
+import { blankLine, messageLine, outputResponse, systemErrorResponse } from '../responses.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { singleColumnTable } from './listings.ts';
+import { getOptionValue, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import type { PropertySpec } from './properties.ts';
 import {
-  getOptionValue,
-  getOptionValueAndArgs,
-  type SubcommandCall,
-  type SubcommandSpec,
-} from './options.ts';
-import { type PropertySpec, parsePropertyArgs, propertyListing } from './properties.ts';
+  type CommandFields,
+  getOrSetProperties,
+  issueCommands,
+  type PropertyTarget,
+  propertyOptions,
+} from './property-commands.ts';
 
 type TypePatch = Partial<Omit<CommandOf<'setResourceTypeProperties'>, 'type' | 'resourceType'>>;
 
 /** A resource type's common properties. */
-const properties: readonly PropertySpec<RegisteredResourceType, TypePatch>[] = [
-  { name: 'DllName', kind: 'S', read: (_, type) => type.dll },
-  { name: 'Name', kind: 'S', read: (_, type) => type.name },
+export const resourceTypeProperties: readonly PropertySpec<RegisteredResourceType, TypePatch>[] = [
+  { name: 'DllName', format: 'string', read: (_, type) => type.dll },
+  { name: 'Name', format: 'string', read: (_, type) => type.name },
   {
     name: 'Description',
-    kind: 'S',
+    format: 'string',
     read: (_, type) => type.description,
     write: (description: string) => ({ description }),
     usual: '',
   },
   {
     name: 'LooksAlivePollInterval', // R-31
-    kind: 'D',
+    format: 'dword',
     read: (_, type) => type.looksAliveMs,
     write: (looksAliveMs: number) => (looksAliveMs === 0 ? null : { looksAliveMs }),
     usual: 5_000,
   },
   {
     name: 'IsAlivePollInterval', // R-32
-    kind: 'D',
+    format: 'dword',
     read: (_, type) => type.isAliveMs,
     write: (isAliveMs: number) => (isAliveMs === 0 ? null : { isAliveMs }),
     usual: 60_000,
@@ -59,12 +55,14 @@ export const resourceTypeSubcommand: SubcommandSpec = {
     listOwners: { spelling: 'listown[ers]', value: 'none' },
     create: { spelling: 'create', value: 'none' },
     dll: { spelling: 'dll[name]', value: 'required', addsTo: ['create'] },
+    type: { spelling: 'type', value: 'optional', addsTo: ['create', 'delete'] },
+    isAlive: { spelling: 'isalive', value: 'required', addsTo: ['create'] },
+    looksAlive: { spelling: 'looksalive', value: 'required', addsTo: ['create'] },
     delete: { spelling: 'del[ete]', value: 'none' },
-    prop: { spelling: 'prop[erties]', value: 'optional', words: true },
-    priv: { spelling: 'priv[properties]', value: 'optional', words: true },
+    ...propertyOptions,
   },
   fallback: 'list',
-  together: [],
+  together: ['prop', 'priv'],
   withoutCluster: [],
   actions: {
     list: (call) =>
@@ -91,14 +89,20 @@ export const resourceTypeSubcommand: SubcommandSpec = {
       if (name === null) return usageErrorResponse('resourceType', 'usage.missingName');
       if (dll === undefined)
         return usageErrorResponse('resourceType', 'usage.missingOption', { option: '/dll' });
-      return change({ type: 'createResourceType', resourceType: name, dll }, 'creating');
+      const intervals = ['isAlive', 'looksAlive']
+        .filter((id) => hasOption(call, id))
+        .map((id) => [`${id}Ms`, Number(getOptionValue(call, id))]);
+      return change(
+        { type: 'createResourceType', resourceType: name, dll, ...Object.fromEntries(intervals) },
+        'creating',
+      );
     },
     delete: (call) =>
       withResourceType(call, ({ name }) =>
         change({ type: 'deleteResourceType', resourceType: name }, 'deleting'),
       ),
-    prop: (call) => getOrSetProperties(call),
-    priv: (call) => listProperties(call, [], 'priv'),
+    prop: (call) => handleProperties(call),
+    priv: (call) => handleProperties(call),
   },
 };
 
@@ -109,13 +113,10 @@ const typeTable = (types: readonly RegisteredResourceType[]) =>
   );
 
 function change(
-  fields: { readonly type: string; readonly resourceType: string } & Readonly<Record<string, unknown>>,
-  opening: 'creating' | 'deleting' | 'setting',
+  fields: CommandFields & { readonly resourceType: string },
+  opening: 'creating' | 'deleting',
 ): ProgramResponse {
-  const command = tryBuildCommand(fields);
-  if (command === null) return systemErrorResponse(87);
-  return commandResponse({
-    commands: [command],
+  return issueCommands([fields], {
     opening: [messageLine(`resourceType.${opening}`, { name: fields.resourceType })],
   });
 }
@@ -130,22 +131,21 @@ function withResourceType(
   return type === undefined ? systemErrorResponse(5078) : handler(type);
 }
 
-function listProperties(call: SubcommandCall, known: typeof properties, option: string): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, option), known);
-  if (!read.ok) return read.error;
-  const { shown } = read.value;
-  return withResourceType(call, (row) =>
-    propertyListing(call.world, known, [{ label: row.name, row }], shown),
-  );
-}
-
-function getOrSetProperties(call: SubcommandCall): ProgramResponse {
-  const read = parsePropertyArgs(getOptionValueAndArgs(call, 'prop'), properties);
-  if (!read.ok) return read.error;
-  const { patches } = read.value;
-  if (patches.length === 0) return listProperties(call, properties, 'prop');
-  return withResourceType(call, ({ name }) => {
-    const fields = Object.assign({}, ...patches);
-    return change({ type: 'setResourceTypeProperties', resourceType: name, ...fields }, 'setting');
+function handleProperties(call: SubcommandCall): ProgramResponse {
+  const toTarget = (row: RegisteredResourceType): PropertyTarget<RegisteredResourceType, TypePatch> => ({
+    label: row.name,
+    row,
+    object: { kind: 'resourceType', name: row.name },
+    common: resourceTypeProperties,
+    private: [],
+    toCommands: (patch) =>
+      ok(
+        Object.keys(patch).length === 0
+          ? []
+          : [{ type: 'setResourceTypeProperties', resourceType: row.name, ...patch }],
+      ),
   });
+  return call.name === null
+    ? getOrSetProperties(call, listRegisteredResourceTypes(call.world).map(toTarget))
+    : withResourceType(call, (row) => getOrSetProperties(call, [toTarget(row)]));
 }

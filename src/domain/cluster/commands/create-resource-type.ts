@@ -12,6 +12,9 @@ export interface CreateResourceType {
   readonly type: 'createResourceType';
   readonly resourceType: string;
   readonly dll: string;
+  /** The default polling intervals. */
+  readonly looksAliveMs?: number;
+  readonly isAliveMs?: number;
 }
 
 /** Whether a type has this name. Exchange type names are reserved even before Exchange Setup has run. */
@@ -26,7 +29,13 @@ const isTaken = (world: World, name: string): boolean =>
 export const createResourceType: CommandSpec<CreateResourceType> = {
   type: 'createResourceType',
   writesDatabase: true,
-  schema: () => z.strictObject({ resourceType: z.string(), dll: z.string() }),
+  schema: () =>
+    z.strictObject({
+      resourceType: z.string(),
+      dll: z.string(),
+      looksAliveMs: z.optional(z.int().check(z.positive())),
+      isAliveMs: z.optional(z.int().check(z.positive())),
+    }),
   place: 'Command Prompt',
   prompt: 'cluster restype "<type>" /create /dll:<file>',
   query: (world, { resourceType, dll }) =>
@@ -36,8 +45,8 @@ export const createResourceType: CommandSpec<CreateResourceType> = {
       () => rejectIf(isTaken(world, resourceType), 'name.taken', { name: resourceType }),
       () => rejectIf(dll.trim() === '', 'parameter.missing', { parameter: 'dll' }),
     ]),
-  execute(tx, { resourceType, dll }) {
+  execute(tx, { type: _type, resourceType, ...settings }) {
     const entries = tx.world.cluster?.resourceTypes ?? {};
-    tx.patchCluster({ resourceTypes: { ...entries, [resourceType]: { dll } } });
+    tx.patchCluster({ resourceTypes: { ...entries, [resourceType]: settings } });
   },
 };

@@ -20,6 +20,7 @@ import { checkResourceParameters, toStoredParameters } from '../resources/parame
 import { addCheckpoint, checkNewRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
 import { requirementsByResourceType } from '../resources/resource-type-rules.ts';
 import { isResourceTypeAtLimit, SYSTEM_ATTENDANT_TYPE } from '../resources/resource-types.ts';
+import { changeStoredProperties, type StoredPropertyChange } from '../stored-properties.ts';
 import type { Resource, ResourceTypeName } from '../world.ts';
 import {
   checkClusterReachable,
@@ -29,6 +30,7 @@ import {
   getGroupByName,
   getResourceByName,
 } from './cluster-checks.ts';
+import { storedPropertyChangesSchema } from './store-properties.ts';
 
 export interface CreateResource extends SourceComputerFields {
   readonly type: 'createResource';
@@ -48,6 +50,8 @@ export interface CreateResource extends SourceComputerFields {
   readonly incomplete?: boolean;
   /** The keys under HKEY_LOCAL_MACHINE to replicate (R-59), as entered on the wizard's last page. */
   readonly checkpoints?: string[];
+  /** Properties that can be set only with cluster.exe (C-9). */
+  readonly stored?: StoredPropertyChange[];
 }
 
 /** The schema fields for a new resource, shared with other wizards that create resources. */
@@ -183,6 +187,7 @@ export const createResource: CommandSpec<CreateResource> = {
       ...newResourceSchemaFields,
       group: z.string(),
       incomplete: z.optional(z.boolean()),
+      stored: z.optional(storedPropertyChangesSchema()),
       ...sourceComputerSchemaFields,
     }),
   place: 'Cluster Administrator ▸ File ▸ New ▸ Resource',
@@ -202,6 +207,7 @@ export const createResource: CommandSpec<CreateResource> = {
       parameters: toStoredParameters(tx.world, command.parameters),
     });
     for (const key of command.checkpoints ?? []) addCheckpoint(tx, id, key);
+    changeStoredProperties(tx, { kind: 'resource', name: command.resource }, command.stored ?? []);
     if (command.resourceType !== SYSTEM_ATTENDANT_TYPE) return;
     const name = dependsOn
       .map((dependency) => tx.get('resource', dependency).parameters.networkName)

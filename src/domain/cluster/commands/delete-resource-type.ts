@@ -1,6 +1,7 @@
 import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findResourceTypeByName } from '../resources/resource-types.ts';
+import { changeStoredProperties, listStoredProperties } from '../stored-properties.ts';
 import { checkClusterReachable, checkResourceTypeExists } from './cluster-checks.ts';
 
 export interface DeleteResourceType {
@@ -26,6 +27,12 @@ export const deleteResourceType: CommandSpec<DeleteResourceType> = {
     ]),
   execute(tx, { resourceType }) {
     const { name } = assertDefined(findResourceTypeByName(tx.world, resourceType));
+    const object = { kind: 'resourceType', name } as const;
+    const deletions = listStoredProperties(tx.world, object).map((property) => ({
+      ...property,
+      value: null,
+    }));
+    changeStoredProperties(tx, object, deletions);
     const { [name]: _gone, ...rest } = tx.world.cluster?.resourceTypes ?? {};
     tx.patchCluster({ resourceTypes: rest });
   },

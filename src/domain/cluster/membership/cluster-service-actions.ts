@@ -35,6 +35,7 @@ import {
   resourceChartId,
   resourceState,
 } from '../states.ts';
+import { getWatchdogDelayMs } from '../stored-properties.ts';
 import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
@@ -353,6 +354,7 @@ function terminate(tx: Tx, chartId: string): void {
 export const clusterServiceMachineSpec: MachineSpec = {
   machine: clusterServiceMachine,
   facts,
+  delays: { serviceHangMs: (tx) => getWatchdogDelayMs(tx.world) },
   effects: {
     arbitrate: (tx, chartId) => tx.ask('quorum', { type: 'CHALLENGE', challenger: nodeOf(chartId) }),
     join,

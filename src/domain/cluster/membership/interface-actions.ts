@@ -3,6 +3,7 @@ import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { diagnoseInterface, listOperationalMemberIds, networkState } from '../connectivity.ts';
+import { getClusterTiming } from '../stored-properties.ts';
 import { interfaceMachine } from './interface-machine.ts';
 
 /** Extracts the node and network IDs from an interface's statechart ID. */
@@ -47,6 +48,7 @@ export const interfaceMachineSpec: MachineSpec = {
       ? { verdict: 'unavailable', mediaLost: false }
       : diagnoseInterface(world, node, row);
   },
+  delays: { interfaceLostMs: (tx) => getClusterTiming(tx.world).interfaceLostMs },
   effects: {
     lost: (tx, chartId) => {
       const data = names(tx.world, chartId);

@@ -16,6 +16,7 @@ import {
 import { failOverOrphanedGroup, markResourcesLost, orphanedGroups } from '../groups/failover.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { isRunningAsClusterMember } from '../states.ts';
+import { getClusterTiming } from '../stored-properties.ts';
 import { clusterMembershipMachine } from './membership-machine.ts';
 import { isQuorumDefended } from './quorum-actions.ts';
 import { quorumKind } from './quorum-kind.ts';
@@ -115,6 +116,7 @@ export const membershipMachineSpec: MachineSpec = {
       ['contested', 'mounting'].includes(String(world.charts.quorum?.value)) &&
       listOperationalMemberIds(world).length > 0,
   }),
+  delays: { nodeLostMs: (tx) => getClusterTiming(tx.world).nodeLostMs },
   effects: {
     arbitrateSplit,
     announceStage: (tx, _chartId, params) =>

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../core/ids.ts';
-import { rows } from '../../core/tables.ts';
+import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsResponsive, nicReachesDomainController } from '../../windows/network.ts';
 import { canReachOverNetwork } from '../connectivity.ts';
@@ -23,14 +23,19 @@ function canReachShare(world: World, from: NodeId, of: NodeId): boolean {
   );
 }
 
-/**
- * Whether the node can reach a configured file share witness, which is colocated with the domain controller
- * (Q-37).
- */
+/** Whether the witness is a UNC path to a computer that the node can reach (Q-37). */
 function canReachWitness(world: World, from: NodeId): boolean {
-  const share = quorumResource(world)?.parameters.mnsFileShare;
-  if (share === undefined || share === '') return false;
-  return rows(world, 'nic').some((nic) => nic.node === from && nicReachesDomainController(world, nic));
+  const [, host] = /^\\\\([^\\]+)\\[^\\]/.exec(quorumResource(world)?.parameters.mnsFileShare ?? '') ?? [];
+  if (host === undefined) return false;
+  const { controller, controllerAddress, domain } = world.directory;
+  const isHost = (name = ''): boolean => sameName(host, name) || sameName(host, `${name}.${domain}`);
+  const nics = rows(world, 'nic');
+  if (host === controllerAddress || isHost(world.entities.device[controller]?.name))
+    return nics.some((nic) => nic.node === from && nicReachesDomainController(world, nic));
+  return nics.some(
+    ({ node, address }) =>
+      (address === host || isHost(world.entities.node[node]?.name)) && canReachShare(world, from, node),
+  );
 }
 
 /** The votes that a partition of a majority node set can reach. */

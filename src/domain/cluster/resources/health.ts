@@ -7,6 +7,7 @@ import { hasBindingConflict } from '../../exchange/protocol-bindings.ts';
 import { isResourceServiceDisabled } from '../../exchange/protocol-services.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { exceedsKerberosSkew } from '../../windows/clock.ts';
+import { isServiceInstalled } from '../../windows/installed-services.ts';
 import {
   canReachDomainController,
   isValidMask,
@@ -73,6 +74,13 @@ function diskProblem(world: World, resource: Resource, owner: NodeId): Problem {
   return disk !== undefined && hasStoragePath(world, owner, disk) ? null : 'diskNotFound';
 }
 
+/** Checks that a Generic Service resource names an installed service. A missing name is reported separately. */
+function serviceProblem(world: World, { parameters: { serviceName } }: Resource, owner: NodeId): Problem {
+  const node = world.entities.node[owner];
+  if (serviceName === undefined || node === undefined) return null;
+  return isServiceInstalled(world, node, serviceName) ? null : 'serviceMissing';
+}
+
 function exchangeProblem(world: World, _resource: Resource, owner: NodeId): Problem {
   return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
 }
@@ -114,6 +122,7 @@ const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'File Share': findPathOrShareProblem,
   'Print Spooler': findPathOrShareProblem,
   'Generic Application': findPathOrShareProblem,
+  'Generic Service': serviceProblem,
   'Generic Script': findPathOrShareProblem,
   'Microsoft Exchange System Attendant': attendantProblem,
   'Microsoft Exchange Information Store': exchangeProblem,
