@@ -1,4 +1,5 @@
 import type { World } from '../core/world.ts';
+import { withNamedServicesInstalled } from '../windows/installed-services.ts';
 import { simVersion } from './engine.ts';
 
 /** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
@@ -49,9 +50,12 @@ function migrateToVersion10(old: OldWorld): OldWorld {
   return computerObjects.length === 0 ? old : { ...old, directory: { ...directory, computerObjects } };
 }
 
-/** Version 11 adds only optional fields. A migrated run has no `incident`, so it ends as it would have. */
+/**
+ * Version 11 requires the service of a Generic Service resource to be installed. A migrated run has no
+ * `incident`, so it ends as it would have.
+ */
 function migrateToVersion11(old: OldWorld): OldWorld {
-  return old;
+  return withNamedServicesInstalled(old, [old.entities, old.goal]);
 }
 
 /** The rules version and migrations of this build. */

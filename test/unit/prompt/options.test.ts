@@ -55,10 +55,10 @@ describe('cluster.exe options', () => {
 describe('options not covered by other tests', () => {
   it.each([
     ['cluster node NODE1 /priv', 0],
-    ['cluster node NODE1 /prop Description=x', 5089],
+    ['cluster node NODE1 /prop NodeName=x', 5089],
     ['cluster group EVS1 /status', 0],
     ['cluster group EVS1 /priv', 0],
-    ['cluster group EVS1 /priv X=1', 87],
+    ['cluster group EVS1 /prop X=1', 87],
     ['cluster res "IP (EVS1)" /status', 0],
     ['cluster res "IP (EVS1)" /addcheck:"Software\\X"', 2],
     ['cluster res "IP (EVS1)" /removecheck:"Software\\X"', 2],

@@ -10,6 +10,14 @@ export type CommandLineCases = readonly (readonly [
 /** Operations that have no menu equivalent or that are used for quorum recovery. */
 export const promptOnlyCases: CommandLineCases = [
   ['cluster node NODE2 /force', { type: 'cleanUpNode', node: 'NODE2' }],
+  [
+    'cluster /priv HeartBeatLostNodeTicks=10:DWORD',
+    {
+      type: 'storeProperties',
+      object: { kind: 'cluster' },
+      properties: [{ scope: 'private', name: 'HeartBeatLostNodeTicks', format: 'dword', value: 10 }],
+    },
+  ],
   ['cluster /rename:MAIL2', { type: 'renameCluster', name: 'MAIL2' }],
   [
     'cluster /changepass:N3w-pass!,Str0ng!pass /skipdc',

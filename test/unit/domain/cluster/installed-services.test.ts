@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import { migrateWorld, rows } from '#domain';
+import { installedServices, serviceCatalog } from '../../../../src/consoles/services/service-catalog.ts';
+import { isServiceInstalled } from '../../../../src/domain/windows/installed-services.ts';
+import { createClusterRun } from '../../../support/build-cluster.ts';
+
+test('a Generic Service resource can use every service that the Services console lists', () => {
+  const { world } = createClusterRun();
+  for (const node of rows(world, 'node')) {
+    const names = installedServices(node).map((id) => serviceCatalog[id].name);
+    expect(names.filter((name) => !isServiceInstalled(world, node, name))).toEqual([]);
+    expect(isServiceInstalled(world, node, 'Stock')).toBe(false);
+  }
+});
+
+test('the migration to version 11 installs the services of existing resources', () => {
+  const run = createClusterRun();
+  run.do({
+    type: 'createResource',
+    resource: 'Stock keeping',
+    description: '',
+    resourceType: 'Generic Service',
+    group: 'EVS1',
+    separateMonitor: false,
+    possibleOwners: [],
+    dependsOn: [],
+    parameters: { serviceName: 'Stock' },
+  });
+  expect(migrateWorld({ ...run.world, simVersion: 10 }, 10)?.applicationServices).toEqual(['Stock']);
+});
