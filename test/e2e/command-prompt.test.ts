@@ -50,6 +50,15 @@ describe('the command prompt', () => {
     await menus.page.context().close();
   });
 
+  it('sets and lists a private property of the cluster', async () => {
+    const desk = await openNodeScreen('NODE1');
+    await openPrompt(desk);
+    await type(desk.page, 'cluster . /priv HeartBeatLostNodeTicks=10:DWORD', /Setting properties of/);
+    await type(desk.page, 'cluster /priv', /HeartBeatLostNodeTicks +10 \(0xa\)/);
+    expect(pageProblems(desk.page)).toEqual([]);
+    await desk.page.context().close();
+  });
+
   it('supports history, Tab, Escape, Ctrl+C, cls and exit', async () => {
     const desk = await openNodeScreen('NODE1');
     const { page } = desk;

@@ -23,6 +23,7 @@ import { usageErrorResponse } from './cluster-command-line.ts';
 import { type GroupPatch, groupPatchToCommands, groupProperties } from './group-properties.ts';
 import { groupTable, nodeName, singleColumnTable } from './listings.ts';
 import { getOptionValue, getOptionValues, type SubcommandCall, type SubcommandSpec } from './options.ts';
+import { setsProperties } from './properties.ts';
 import {
   type CommandFields,
   getOrSetProperties,
@@ -224,6 +225,9 @@ function takeOffline(call: SubcommandCall, name: string): ProgramResponse {
 }
 
 function handleProperties(call: SubcommandCall): ProgramResponse {
+  // The engine rejects and logs an attempt to change an unknown group.
+  if (call.name !== null && findGroupByName(call.world, call.name) === undefined && setsProperties(call))
+    return issueCommands([{ type: 'setGroupProperties', group: call.name }], {});
   return withGroups(call, (groups) =>
     getOrSetProperties(
       call,

@@ -13,7 +13,7 @@ import { blankLine, messageLine, outputResponse, systemErrorResponse } from '../
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { interfaceTable, listNetInterfaces, type NetInterface, networkTable } from './listings.ts';
 import { getOptionValue, hasOption, type SubcommandCall, type SubcommandSpec } from './options.ts';
-import { type PropertySpec, storedString } from './properties.ts';
+import { type PropertySpec, setsProperties, storedString } from './properties.ts';
 import {
   getOrSetProperties,
   issueCommands,
@@ -119,6 +119,9 @@ function networkStatusOutput(world: World, name: string): readonly PromptOutputI
 }
 
 function handleNetworkProperties(call: SubcommandCall): ProgramResponse {
+  // The engine rejects and logs an attempt to change an unknown network.
+  if (call.name !== null && findNetworkByName(call.world, call.name) === undefined && setsProperties(call))
+    return issueCommands([{ type: 'setNetworkProperties', network: call.name }], {});
   const toTarget = (row: ClusterNetwork): PropertyTarget<ClusterNetwork, NetworkPatch> => ({
     label: row.name,
     row,
