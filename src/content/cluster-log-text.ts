@@ -51,7 +51,7 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
  * Microsoft's.
  */
 export function formatClusterLogMessage(
-  { type, params }: Pick<ClusterLogLine, 'type' | 'params'>,
+  { type, params, status }: Pick<ClusterLogLine, 'type' | 'params' | 'status'>,
   translate: Translate,
 ): string {
   const shown: Record<string, string | number> = {};
@@ -64,7 +64,8 @@ export function formatClusterLogMessage(
   const { reason } = params;
   if (typeof reason === 'string' && Object.hasOwn(failures, reason))
     shown.reason = translate(`cluster-log:failure.${reason}`, {});
-  const line = translate(`cluster-log:line.${type}`, shown);
+  const message = translate(`cluster-log:line.${type}`, shown);
+  const line = status === undefined ? message : translate('cluster-log:withStatus', { message, status });
   // Avoid a double colon after a disk name, such as "Disk Q:".
   return completeLines ? line.replaceAll(':: ', ': ') : line;
 }

@@ -35,6 +35,7 @@ export {
   explainWindowsEvent,
   findWindowsEventFactId,
   listEventsInReferenceEntry,
+  listReferencedEvents,
   type ReferencedEvent,
   type WindowsEventFactId,
 } from './windows-event-reference.ts';

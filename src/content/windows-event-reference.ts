@@ -78,6 +78,7 @@ const referenceIds = {
   'ClusSvc 1207': 'V-47',
   'Service Control Manager 7000': 'V-50',
   'Service Control Manager 7013': 'V-50',
+  'Service Control Manager 7038': 'V-50',
   'NETLOGON 5719': 'V-53',
   'Disk 15': 'V-55',
   'MSExchangeCluster 1012': 'V-74',
@@ -90,6 +91,16 @@ const referenceIds = {
   'ESE 428': 'V-82',
   'MSExchangeIS 9518': 'V-76',
   'MSExchangeIS 9519': 'V-77',
+  'MSExchangeIS 1159': 'V-78',
+  'MSExchangeIS 9523': null,
+  'MSExchangeIS 9539': null,
+  'Service Control Manager 7036': null,
+  'WLBS 5': null,
+  'WLBS 6': null,
+  'WLBS 23': null,
+  'WLBS 24': null,
+  'WLBS 28': null,
+  'WLBS 44': null,
   'Exchange Server Setup 1000': null,
   'ESE 700': null,
   'ESE 701': null,
@@ -117,8 +128,12 @@ export function findWindowsEventFactId(source: string, eventId: number): Windows
 
 /** Returns the events in a reference entry, sorted by event ID. */
 export function listEventsInReferenceEntry(id: WindowsEventFactId): readonly ReferencedEvent[] {
+  return listReferencedEvents().filter(({ key }) => referenceIds[key] === id);
+}
+
+/** Returns every event that Event Viewer can show, sorted by event ID. */
+export function listReferencedEvents(): readonly ReferencedEvent[] {
   return (Object.keys(referenceIds) as WindowsEventSourceAndId[])
-    .filter((key) => referenceIds[key] === id)
     .map((key) => {
       const at = key.lastIndexOf(' ');
       return { key, source: key.slice(0, at), eventId: Number(key.slice(at + 1)) };

@@ -91,13 +91,24 @@ const translatedEventIds = {
   7013: 1,
   9518: 1,
   9519: 1,
+  9523: 1,
+  9539: 1,
+  1159: 1,
+  7036: 1,
+  7038: 1,
+  5: 1,
+  6: 1,
+  23: 1,
+  24: 1,
+  28: 1,
+  44: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
 export interface WindowsEventText {
   readonly title: string;
   readonly description: string;
-  /** The recommended action. */
+  /** The recommended action. It appears in the event reference and the handbook, but not in the event. */
   readonly advice: string;
 }
 
@@ -110,19 +121,24 @@ export interface WindowsEventSelector {
 
 type Variant = keyof Resources['windows-events']['variant'];
 
-/** Alternative texts for event IDs that are shared by several sources or event types. */
-const variants: readonly (WindowsEventSelector & { readonly text: Variant })[] = [
+/** Alternative texts for event IDs that are shared by several sources, event types or new states (`to`). */
+const variants: readonly (WindowsEventSelector & { readonly to?: string; readonly text: Variant })[] = [
   { eventId: 1000, source: 'ClusSvc', text: 'clusterFatal' },
   { eventId: 1063, type: 'node.cleanedUp', text: 'cleanedUp' },
   { eventId: 1207, type: 'resource.kerberosMissing', text: 'kerberosMissing' },
   { eventId: 7031, type: 'exchange.serviceDied', text: 'exchangeService' },
   { eventId: 4199, type: 'resource.duplicateAddress', text: 'addressOfResource' },
+  { eventId: 7036, type: 'service.stopped', text: 'clusterServiceStopped' },
+  { eventId: 7036, type: 'resource.stateChanged', to: 'online', text: 'serviceStarted' },
+  { eventId: 7036, type: 'resource.stateChanged', to: 'offline', text: 'serviceStopped' },
+  { eventId: 9523, type: 'exchange.remounted', text: 'storageGroupMounted' },
 ];
 
 /** Localizes a Windows event using its params. Returns null if the event ID has no text. */
 export function describeWindowsEvent(
   event: WindowsEventSelector & {
     readonly params: Readonly<Record<string, string | number | boolean>>;
+    readonly status?: number;
   },
   translate: Translate,
 ): WindowsEventText | null {
@@ -133,19 +149,22 @@ export function describeWindowsEvent(
       typeof value === 'boolean' ? String(value) : value,
     ]),
   );
-  const keyPrefix = getKeyPrefix(event);
+  const keyPrefix = getKeyPrefix(event, params.to);
   const text = (part: keyof WindowsEventText) => translate(`windows-events:${keyPrefix}.${part}`, params);
-  // If the other node is down, the usual advice to check the network would be misleading.
-  const advice = 'gone' in params ? translate('windows-events:adviceNodeGone', params) : text('advice');
-  return { title: text('title'), description: text('description'), advice };
+  const { status } = event;
+  const message = text('description');
+  const description =
+    status === undefined ? message : translate('windows-events:withStatus', { message, status });
+  return { title: text('title'), description, advice: text('advice') };
 }
 
-function getKeyPrefix(event: WindowsEventSelector): string {
+function getKeyPrefix(event: WindowsEventSelector, newState: unknown): string {
   const variant = variants.find(
-    ({ eventId, source, type }) =>
+    ({ eventId, source, type, to }) =>
       eventId === event.eventId &&
       (source === undefined || source === event.source) &&
-      (type === undefined || type === event.type),
+      (type === undefined || type === event.type) &&
+      (to === undefined || to === newState),
   );
   return variant === undefined ? `event.${event.eventId}` : `variant.${variant.text}`;
 }

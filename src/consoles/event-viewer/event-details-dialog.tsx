@@ -11,7 +11,7 @@ import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx'
 import { formatEventCategory, formatEventUser } from './event-columns.ts';
 import { EventReferenceDialog } from './event-reference.tsx';
 import { findAdjacentEvent } from './event-rows.ts';
-import { getEventAdvice, getEventDescription, getEventMeaning } from './event-text.ts';
+import { getEventDescription, getEventMeaning } from './event-text.ts';
 
 export interface EventDetailsDialogProps {
   readonly event: WindowsEvent;
@@ -25,15 +25,12 @@ export interface EventDetailsDialogProps {
   readonly onClose: () => void;
 }
 
-/**
- * Shows an event's description, meaning and advice, with links to adjacent events and the event reference.
- */
+/** Shows an event's description and meaning, with links to adjacent events and the event reference. */
 export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
   const { event, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [isReference, setReference] = useState(false);
   const reference = findWindowsEventFactId(event.source, event.eventId);
-  const advice = getEventAdvice(event);
   const meaning = getEventMeaning(event);
   return (
     <Dialog
@@ -61,14 +58,11 @@ export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
         <TextField
           label={t('viewer.details.description')}
           value={getEventDescription(event)}
-          rows={3}
+          rows={4}
           isReadOnly
         />
         {meaning === '' ? null : (
           <TextField label={t('viewer.details.meaning')} value={meaning} rows={5} isReadOnly />
-        )}
-        {advice === '' ? null : (
-          <TextField label={t('viewer.details.advice')} value={advice} rows={3} isReadOnly />
         )}
         {reference === null ? null : (
           <p className="k-status k-event-link">

@@ -99,13 +99,17 @@ export function handleNlbTimer(tx: Tx, event: QueuedEvent): void {
   const { nlb } = tx.world;
   if (nlb === undefined) return;
   const live = listActiveNlbHostIds(tx.world, nlb);
-  if (event.type === 'DRAINED') setNlbHostState(tx, event.node as NodeId, 'stopped');
-  else if (event.type === 'MISSED' && sameHosts(live, nlb.map) && !isMismatched(nlb, live))
+  if (event.type === 'DRAINED') {
+    const node = event.node as NodeId;
+    setNlbHostState(tx, node, 'stopped');
+    tx.emit('nlb.drained', node, { node: tx.get('node', node).name });
+  } else if (event.type === 'MISSED' && sameHosts(live, nlb.map) && !isMismatched(nlb, live))
     patchNlb(tx, { aim: nlb.map, phase: 'converged' });
   else if (event.type === 'MISSED') startConvergence(tx);
   else if (!isMismatched(nlb, live)) {
     const map = nlb.aim.filter((node) => live.includes(node));
     patchNlb(tx, { map, aim: map, phase: 'converged' });
-    tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: map.length });
+    const members = map.map((node) => tx.get('node', node).name).join(', ');
+    tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: map.length, members });
   }
 }

@@ -149,6 +149,7 @@ export interface DomainEventDataByType {
   /** A network is found when its subnet gains its first adapter, and is gone when it loses its last (I-1). */
   'network.found': { network: string };
   'network.gone': { network: string };
+  'network.roleChanged': { network: string; networkRole: string };
   /** Some nodes cannot reach each other over this network: V-36 (1129). */
   'network.partitioned': { network: string; on: string };
   'regroup.stage': { stage: string };
@@ -170,6 +171,10 @@ export interface DomainEventDataByType {
   'group.deleted': { group: string };
   'resource.created': { resource: string; resourceType: string; group: string };
   'resource.deleted': { resource: string };
+  /** The list of possible owners changed. `nodes` is the new list, separated by commas. */
+  'resource.ownersChanged': { resource: string; nodes: string };
+  /** The resource's RestartAction property changed (R-39). */
+  'resource.restartActionChanged': { resource: string; restartAction: string };
   'resource.stateChanged': { resource: string; group: string; node: string; from: string; to: string };
   /** The resource's dependencies are online, and it has begun to start (R-20). */
   'resource.starting': { resource: string; group: string; node: string };
@@ -289,7 +294,10 @@ export interface DomainEventDataByType {
   'nlb.hostControlled': { node: string; action: string };
   'nlb.portControlled': { node: string; action: string; port: number | 'all' };
   'nlb.converging': { nlb: string };
-  'nlb.converged': { nlb: string; hosts: number };
+  /** `members` lists the converged hosts, separated by commas. Older saves do not have it. */
+  'nlb.converged': { nlb: string; hosts: number; members?: string };
+  /** The host's last connection closed after a drainstop, and the host stopped (B-24). */
+  'nlb.drained': { node: string };
   /** GOexchange on the node was licensed for this EVS (GX-43). */
   'goexchange.designated': { node: string; evs: string };
   'goexchange.removed': { node: string };

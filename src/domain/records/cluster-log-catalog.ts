@@ -1,4 +1,6 @@
 import type { DomainEventDataByType, DomainEventType } from '../core/event-types.ts';
+import { failureStatus } from './failure-status.ts';
+import type { LogStatus } from './log-context.ts';
 
 /**
  * The tag of the Cluster service component that writes a line, such as `FM` (Failover Manager) or `NM` (Node
@@ -50,6 +52,7 @@ export interface ClusterLogLineDefinition<T extends DomainEventType> {
   readonly text: T | `${T}.${string}`;
   /** If present, the line is written only when this returns true for the event data. */
   readonly when?: (data: DomainEventDataByType[T]) => boolean;
+  readonly status?: LogStatus<T>;
 }
 
 type Catalog = { readonly [T in DomainEventType]?: readonly ClusterLogLineDefinition<T>[] };
@@ -110,8 +113,10 @@ const catalog = {
   'cluster.created': [{ ...INIT, ...info, ...onNode, text: 'cluster.created' }],
   'cluster.formed': [{ ...INIT, ...info, ...onNode, text: 'cluster.formed' }],
   'node.couldNotJoinOrForm': [{ ...INIT, ...err, ...onNode, text: 'node.couldNotJoinOrForm' }],
-  'node.joinFailed': [{ ...JOIN, ...err, ...onNode, text: 'node.joinFailed' }],
-  'node.cannotReachMembers': [{ ...JOIN, ...err, ...onNode, text: 'node.cannotReachMembers' }],
+  'node.joinFailed': [
+    { ...JOIN, ...err, ...onNode, text: 'node.joinFailed', status: (d) => d.causeStatus ?? 1726 },
+  ],
+  'node.cannotReachMembers': [{ ...JOIN, ...err, ...onNode, text: 'node.cannotReachMembers', status: 1722 }],
   'node.cleanedUp': [{ ...INIT, ...warn, ...onNode, text: 'node.cleanedUp' }],
   // Membership
   'node.joined': [
@@ -120,8 +125,8 @@ const catalog = {
   ],
   'node.removed': [{ ...NM, ...warn, ...onMember, text: 'node.removed' }],
   'node.evicted': [{ ...NM, ...warn, ...onMembers, text: 'node.evicted' }],
-  'node.poisoned': [{ component: 'MM', ...err, ...onNode, text: 'node.poisoned' }],
-  'node.quorumLost': [{ ...FM, ...err, ...onNode, text: 'node.quorumLost' }],
+  'node.poisoned': [{ component: 'MM', ...err, ...onNode, text: 'node.poisoned', status: 5892 }],
+  'node.quorumLost': [{ ...FM, ...err, ...onNode, text: 'node.quorumLost', status: 5086 }],
   'regroup.stage': [
     {
       component: 'RGP',
@@ -176,6 +181,7 @@ const catalog = {
   'interface.up': [{ ...NM, ...info, ...onMember, text: 'interface.up' }],
   'network.found': [{ ...NM, ...info, ...onMembers, text: 'network.found' }],
   'network.gone': [{ ...NM, ...warn, ...onMembers, text: 'network.gone' }],
+  'network.roleChanged': [{ ...NM, ...info, ...onMembers, text: 'network.roleChanged' }],
   'network.down': [{ ...NM, ...err, ...onMember, text: 'network.down' }],
   'network.partitioned': [{ ...NM, ...err, ...onMember, text: 'network.partitioned' }],
   // Quorum
@@ -191,17 +197,17 @@ const catalog = {
   ],
   'quorum.defended': [
     { ...DLL, ...info, loggedOn: 'owner', text: 'quorum.defended.owner' },
-    { ...DLL, ...err, loggedOn: 'challenger', text: 'quorum.defended.challenger' },
+    { ...DLL, ...err, loggedOn: 'challenger', text: 'quorum.defended.challenger', status: 170 },
   ],
   'quorum.acquired': [{ ...DLL, ...info, loggedOn: 'owner', text: 'quorum.acquired' }],
-  'quorum.lost': [{ ...DLL, ...err, ...onNode, text: 'quorum.lost' }],
+  'quorum.lost': [{ ...DLL, ...err, ...onNode, text: 'quorum.lost', status: 21 }],
   'quorum.changed': [{ ...FM, ...info, ...onMembers, text: 'quorum.changed' }],
   'quorum.logUnusable': [
-    { ...FM, ...err, ...onNode, text: 'quorum.logUnusable.missing', when: (d) => d.missing },
-    { ...FM, ...err, ...onNode, text: 'quorum.logUnusable.corrupt', when: (d) => !d.missing },
+    { ...FM, ...err, ...onNode, text: 'quorum.logUnusable.missing', status: 5891, when: (d) => d.missing },
+    { ...FM, ...err, ...onNode, text: 'quorum.logUnusable.corrupt', status: 5029, when: (d) => !d.missing },
   ],
-  'quorum.full': [{ ...FM, ...err, ...onNode, text: 'quorum.full' }],
-  'quorum.fullAtStart': [{ ...FM, ...err, ...onNode, text: 'quorum.fullAtStart' }],
+  'quorum.full': [{ ...FM, ...err, ...onNode, text: 'quorum.full', status: 112 }],
+  'quorum.fullAtStart': [{ ...FM, ...err, ...onNode, text: 'quorum.fullAtStart', status: 112 }],
   // Groups
   'group.created': [{ ...FM, ...info, ...onMembers, text: 'group.created' }],
   'group.deleted': [{ ...FM, ...info, ...onMembers, text: 'group.deleted' }],
@@ -225,43 +231,87 @@ const catalog = {
   // Resources
   'resource.created': [{ ...FM, ...info, ...onMembers, text: 'resource.created' }],
   'resource.deleted': [{ ...FM, ...info, ...onMembers, text: 'resource.deleted' }],
+  'resource.ownersChanged': [{ ...FM, ...info, ...onMembers, text: 'resource.ownersChanged' }],
+  'resource.restartActionChanged': [
+    { component: 'DM', ...info, ...onMembers, text: 'resource.restartActionChanged' },
+  ],
   'resource.starting': [{ ...RM, ...info, ...onNode, text: 'resource.starting' }],
   'resource.stateChanged': [
     { ...FM, ...info, ...onNode, text: 'resource.stateChanged.here', when: (d) => d.to !== 'failed' },
     { ...FM, ...warn, ...onNode, text: 'resource.stateChanged.here', when: (d) => d.to === 'failed' },
     { ...FM, ...info, loggedOn: 'survivors', text: 'resource.stateChanged.lost' },
   ],
-  'monitor.died': [{ ...RM, ...err, ...onNode, text: 'monitor.died' }],
+  'monitor.died': [{ ...RM, ...err, ...onNode, text: 'monitor.died', status: 1067 }],
   'checkpoint.saved': [{ ...CP, ...info, ...onNode, text: 'checkpoint.saved' }],
   'checkpoint.restored': [{ ...CP, ...info, ...onNode, text: 'checkpoint.restored' }],
-  'checkpoint.notRestored': [{ ...CP, ...err, ...onNode, text: 'checkpoint.notRestored' }],
-  'resource.timedOut': [{ ...RM, ...err, ...onNode, text: 'resource.timedOut' }],
-  'resource.failed': [{ ...DLL, ...err, ...onNode, text: 'resource.failed' }],
-  'resource.duplicateName': [{ ...DLL, ...err, ...onNode, text: 'resource.duplicateName' }],
-  'resource.duplicateAddress': [{ ...DLL, ...err, ...onNode, text: 'resource.duplicateAddress' }],
+  'checkpoint.notRestored': [{ ...CP, ...err, ...onNode, text: 'checkpoint.notRestored', status: 2 }],
+  'resource.timedOut': [{ ...RM, ...err, ...onNode, text: 'resource.timedOut', status: 1460 }],
+  'resource.failed': [
+    { ...DLL, ...err, ...onNode, text: 'resource.failed', status: (d) => failureStatus(d.reason) },
+  ],
+  'resource.duplicateName': [{ ...DLL, ...err, ...onNode, text: 'resource.duplicateName', status: 52 }],
+  'resource.duplicateAddress': [
+    { ...DLL, ...err, ...onNode, text: 'resource.duplicateAddress', status: 5057 },
+  ],
   'resource.dnsNotRegistered': [
-    { ...DLL, ...warn, ...onNode, text: 'resource.dnsNotRegistered', when: (d) => !d.required },
-    { ...DLL, ...err, ...onNode, text: 'resource.dnsNotRegistered', when: (d) => d.required },
+    { ...DLL, ...warn, ...onNode, text: 'resource.dnsNotRegistered', status: 9002, when: (d) => !d.required },
+    { ...DLL, ...err, ...onNode, text: 'resource.dnsNotRegistered', status: 9002, when: (d) => d.required },
   ],
-  'resource.noComputerObject': [{ ...DLL, ...err, ...onNode, text: 'resource.noComputerObject' }],
-  'resource.kerberosMissing': [{ ...DLL, ...err, ...onNode, text: 'resource.kerberosMissing' }],
-  'resource.nowhereToRegister': [{ ...DLL, ...err, ...onNode, text: 'resource.nowhereToRegister' }],
-  'resource.interfaceFailed': [{ ...DLL, ...err, ...onNode, text: 'resource.interfaceFailed' }],
+  'resource.noComputerObject': [
+    { ...DLL, ...err, ...onNode, text: 'resource.noComputerObject', status: 1355 },
+  ],
+  'resource.kerberosMissing': [{ ...DLL, ...err, ...onNode, text: 'resource.kerberosMissing', status: 2224 }],
+  'resource.nowhereToRegister': [
+    { ...DLL, ...err, ...onNode, text: 'resource.nowhereToRegister', status: 1222 },
+  ],
+  'resource.interfaceFailed': [{ ...DLL, ...err, ...onNode, text: 'resource.interfaceFailed', status: 1231 }],
   'resource.addressInvalid': [
-    { ...DLL, ...err, ...onNode, text: 'resource.addressInvalid.address', when: (d) => d.part === 'address' },
-    { ...DLL, ...err, ...onNode, text: 'resource.addressInvalid.mask', when: (d) => d.part === 'mask' },
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'resource.addressInvalid.address',
+      status: 87,
+      when: (d) => d.part === 'address',
+    },
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'resource.addressInvalid.mask',
+      status: 87,
+      when: (d) => d.part === 'mask',
+    },
   ],
-  'resource.adapterInvalid': [{ ...DLL, ...err, ...onNode, text: 'resource.adapterInvalid' }],
+  'resource.adapterInvalid': [{ ...DLL, ...err, ...onNode, text: 'resource.adapterInvalid', status: 5035 }],
   'resource.shareFailed': [
-    { ...DLL, ...err, ...onNode, text: 'resource.shareFailed.check', when: (d) => d.made },
-    { ...DLL, ...err, ...onNode, text: 'resource.shareFailed.start', when: (d) => !d.made },
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'resource.shareFailed.check',
+      status: (d) => d.causeStatus,
+      when: (d) => d.made,
+    },
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'resource.shareFailed.start',
+      status: (d) => d.causeStatus,
+      when: (d) => !d.made,
+    },
   ],
-  'resource.diskNotFound': [{ ...DLL, ...err, ...onNode, text: 'resource.diskNotFound' }],
-  'resource.reservationLost': [{ ...DLL, ...err, ...onNode, text: 'resource.reservationLost' }],
-  'exchange.onlineFailed': [{ ...DLL, ...err, ...onNode, text: 'exchange.onlineFailed' }],
-  'exchange.serviceDied': [{ ...DLL, ...err, ...onNode, text: 'exchange.serviceDied' }],
-  'exchange.checkFailed': [{ ...DLL, ...err, ...onNode, text: 'exchange.checkFailed' }],
-  'exchange.noDirectory': [{ ...DLL, ...err, ...onNode, text: 'exchange.noDirectory' }],
+  'resource.diskNotFound': [{ ...DLL, ...err, ...onNode, text: 'resource.diskNotFound', status: 2 }],
+  'resource.reservationLost': [{ ...DLL, ...err, ...onNode, text: 'resource.reservationLost', status: 21 }],
+  'exchange.onlineFailed': [
+    { ...DLL, ...err, ...onNode, text: 'exchange.onlineFailed', status: (d) => d.causeStatus },
+  ],
+  'exchange.serviceDied': [{ ...DLL, ...err, ...onNode, text: 'exchange.serviceDied', status: 1067 }],
+  'exchange.checkFailed': [
+    { ...DLL, ...err, ...onNode, text: 'exchange.checkFailed', status: (d) => d.causeStatus },
+  ],
+  'exchange.noDirectory': [{ ...DLL, ...err, ...onNode, text: 'exchange.noDirectory', status: 1355 }],
 } as const satisfies Catalog;
 
 /** The cluster.log line definitions, indexed by domain event type. */

@@ -14,9 +14,10 @@ import {
   clusterLogCatalog,
 } from './cluster-log-catalog.ts';
 import { ClusterServiceHistoryTracker } from './cluster-service-history-tracker.ts';
+import { LogContext, type LogParams, resolveStatus } from './log-context.ts';
 import { clusterServicePid, sharedMonitorPid } from './process-ids.ts';
 import { hasHistoryForRoutineEvents } from './routine-events.ts';
-import { nodeStateCode, resourceStateCode } from './state-codes.ts';
+import { networkRoleCodes, nodeStateCode, resourceStateCode, restartActionCodes } from './state-codes.ts';
 
 export type { ClusterLogComponent, ClusterLogLevel, ClusterLogMessageKey };
 
@@ -37,7 +38,9 @@ export interface ClusterLogLine {
   readonly resource?: string;
   /** The message key. */
   readonly type: ClusterLogMessageKey;
-  readonly params: Readonly<Record<string, string | number | boolean>>;
+  readonly params: LogParams;
+  /** The Win32 status code of a failure, which `net helpmsg` explains. */
+  readonly status?: number;
   /**
    * The ID of the writing process, as shown in Task Manager. It changes each time the service starts, and the
    * Resource Monitor has a separate ID.
@@ -55,7 +58,6 @@ export interface ClusterLog {
 }
 
 type AnyEntry = ClusterLogLineDefinition<DomainEventType>;
-type Data = Readonly<Record<string, string | number | boolean>>;
 
 /** Builds a computer's cluster.log. Events are logged only while its Cluster service is running. */
 export function buildClusterLog(world: World, nodeName: string): ClusterLog {
@@ -73,7 +75,9 @@ export function buildClusterLog(world: World, nodeName: string): ClusterLog {
       if (tracker.writes && tracker.isMember)
         found.push(builder.checkpoint(ms(checkpointAt), tracker.starts));
   };
-  for (const event of world.events) {
+  const context = new LogContext(world);
+  for (const [position, event] of world.events.entries()) {
+    const data = context.read(event, position);
     writeCheckpointsUntil(event.at);
     tracker.before(event);
     builder.learn(event);
@@ -81,8 +85,8 @@ export function buildClusterLog(world: World, nodeName: string): ClusterLog {
       const entries = (clusterLogCatalog[event.type] ?? []) as readonly AnyEntry[];
       entries.forEach((entry, index) => {
         if (!(entry.when?.(event.data as never) ?? true)) return;
-        if (isLoggedOnNode(event.data as Data, entry, tracker, connections))
-          found.push(builder.line(event, entry, index, tracker.starts, connections));
+        if (isLoggedOnNode(data, entry, tracker, connections))
+          found.push(builder.line(event, data, entry, index, tracker.starts, connections));
       });
     }
     tracker.after(event);
@@ -93,7 +97,7 @@ export function buildClusterLog(world: World, nodeName: string): ClusterLog {
 }
 
 function isLoggedOnNode(
-  data: Data,
+  data: LogParams,
   { loggedOn }: AnyEntry,
   tracker: ClusterServiceHistoryTracker,
   connections: ReadonlyMap<string, string>,
@@ -146,12 +150,12 @@ class LogLineBuilder {
 
   line(
     event: DomainEvent,
+    data: LogParams,
     entry: AnyEntry,
     index: number,
     start: number,
     connections: ReadonlyMap<string, string>,
   ): ClusterLogLine {
-    const data = event.data as Data;
     const resource = entry.component === 'resource' ? this.resourceOf(data) : null;
     const component = entry.component === 'resource' && resource === null ? 'FM' : entry.component;
     const connection = connections.get(String(data.port));
@@ -166,6 +170,7 @@ class LogLineBuilder {
       ...(resource === null ? {} : { resource }),
       type: entry.text as ClusterLogMessageKey,
       params: { ...data, ...stateCodesOf(event), ...(connection === undefined ? {} : { connection }) },
+      ...resolveStatus(entry.status, data),
       process,
       thread: this.threadIdFor(`${start} ${process} ${component} ${resource ?? ''}`),
     };
@@ -187,7 +192,7 @@ class LogLineBuilder {
     };
   }
 
-  private resourceOf(data: Data): string | null {
+  private resourceOf(data: LogParams): string | null {
     const name = data.resource === undefined ? this.quorum : String(data.resource);
     return name === null ? null : `${this.types.get(name) ?? 'Resource'} <${name}>`;
   }
@@ -202,11 +207,14 @@ class LogLineBuilder {
   }
 }
 
-/** Returns the numeric state codes that cluster.log uses for a state change (KB286052). */
-function stateCodesOf(event: DomainEvent): Data {
+/** Returns the numeric codes that cluster.log uses for a state or property change (KB286052). */
+function stateCodesOf(event: DomainEvent): LogParams {
   if (event.type === 'resource.stateChanged')
     return { fromCode: resourceStateCode(event.data.from), toCode: resourceStateCode(event.data.to) };
   if (event.type === 'node.stateChanged')
     return { fromCode: nodeStateCode(event.data.from), toCode: nodeStateCode(event.data.to) };
+  if (event.type === 'network.roleChanged') return { code: networkRoleCodes[event.data.networkRole] ?? 0 };
+  if (event.type === 'resource.restartActionChanged')
+    return { code: restartActionCodes[event.data.restartAction] ?? 0 };
   return {};
 }

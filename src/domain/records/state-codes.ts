@@ -10,6 +10,21 @@ const resourceCodes: Readonly<Record<string, number>> = {
 /** Node state codes in cluster.log, keyed by Cluster service state (N-1 to N-4). Other states mean Down. */
 const nodeCodes: Readonly<Record<string, number>> = { up: 0, hung: 0, stopping: 0, paused: 2, joining: 3 };
 
+/** The values of a network's Role property (W-1 to W-4). */
+export const networkRoleCodes: Readonly<Record<string, number>> = {
+  disabled: 0,
+  internal: 1,
+  client: 2,
+  all: 3,
+};
+
+/** The values of a resource's RestartAction property. */
+export const restartActionCodes: Readonly<Record<string, number>> = {
+  doNotRestart: 0,
+  restart: 1,
+  restartAffectGroup: 2,
+};
+
 const UNKNOWN = -1;
 const DOWN = 1;
 

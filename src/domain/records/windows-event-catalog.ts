@@ -1,4 +1,5 @@
-import type { DomainEventDataByType, DomainEventType } from '../core/event-types.ts';
+import type { DomainEventType } from '../core/event-types.ts';
+import type { LogData, LogStatus } from './log-context.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
 
 /** The name of a log in Event Viewer. */
@@ -7,8 +8,11 @@ export type WindowsLogName = 'System' | 'Application' | 'Security';
 /** The value of the Type column in Event Viewer. */
 export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAudit';
 
-/** The event data field that identifies which computer logs an entry. `port` selects the port's owner. */
-export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port';
+/**
+ * The event data field that identifies which computer logs an entry. `port` selects the port's owner, and
+ * `members` is a list of computers.
+ */
+export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port' | 'members';
 
 /** Describes a Windows event that is generated from a domain event. */
 export interface WindowsEventDefinition<T extends DomainEventType> {
@@ -18,7 +22,8 @@ export interface WindowsEventDefinition<T extends DomainEventType> {
   readonly level: WindowsEventLevel;
   readonly loggedOn: EventLogNodeSelector;
   /** If present, the entry is logged only when this returns true for the event data. */
-  readonly when?: (data: DomainEventDataByType[T]) => boolean;
+  readonly when?: (data: LogData<T>) => boolean;
+  readonly status?: LogStatus<T>;
 }
 
 type Catalog = { readonly [T in DomainEventType]?: readonly WindowsEventDefinition<T>[] };
@@ -29,11 +34,23 @@ const eventLog = { source: 'EventLog', log: 'System' } as const;
 const controlManager = { source: 'Service Control Manager', log: 'System' } as const;
 const dsAccess = { source: 'MSExchangeDSAccess', log: 'Application' } as const;
 const security = { source: 'Security', log: 'Security', level: 'successAudit' } as const;
+const store = { source: 'MSExchangeIS', log: 'Application' } as const;
+const wlbs = { source: 'WLBS', log: 'System', level: 'information' } as const;
 const information = { level: 'information' } as const;
 const warning = { level: 'warning' } as const;
 const error = { level: 'error' } as const;
 const onNode = { loggedOn: 'node' } as const;
 const onMember = { loggedOn: 'on' } as const;
+const serviceStateChange = { eventId: 7036, ...controlManager, ...information, ...onNode } as const; // [GK]
+
+const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean =>
+  rights.split(',').includes('logOnAsService');
+
+/** A failed logon (1069), a missing group membership (5) or a missing privilege (1314). */
+function missingRightsStatus(data: LogData<'service.rightsMissing'>): number {
+  if (lacksLogonRight(data)) return 1069;
+  return data.rights.startsWith('administrator') ? 5 : 1314;
+}
 
 /**
  * Maps domain events to Windows events (V-3 to V-73). Unlisted types do not appear in Event Viewer. The
@@ -52,52 +69,74 @@ const catalog = {
   'link.up': [{ eventId: 4201, ...tcpip, ...information, loggedOn: 'port' }], // V-62
   'link.down': [{ eventId: 4202, ...tcpip, ...information, loggedOn: 'port' }], // V-62
   'connection.addressConflict': [{ eventId: 4199, ...tcpip, ...error, ...onNode }], // V-54
-  'volume.corrupted': [{ eventId: 55, source: 'Ntfs', log: 'System', ...error, ...onNode }], // V-57
+  'volume.corrupted': [{ eventId: 55, source: 'Ntfs', log: 'System', ...error, ...onNode, status: 1393 }], // V-57
   // Membership and quorum
-  'cluster.formed': [{ eventId: 1061, ...cluster, ...information, ...onNode }], // V-23
-  'node.joined': [{ eventId: 1062, ...cluster, ...information, ...onNode }], // V-23
+  'cluster.formed': [{ eventId: 1061, ...cluster, ...information, ...onNode }, serviceStateChange], // V-23
+  'node.joined': [{ eventId: 1062, ...cluster, ...information, ...onNode }, serviceStateChange], // V-23
   'node.couldNotJoinOrForm': [{ eventId: 1009, ...cluster, ...error, ...onNode }], // V-3
   'node.cleanedUp': [{ eventId: 1063, ...cluster, ...information, ...onNode }], // V-23
   'node.removed': [{ eventId: 1135, ...cluster, ...warning, ...onMember }], // V-38
-  'node.quorumLost': [{ eventId: 1177, ...cluster, ...error, ...onNode }], // V-43
+  'node.quorumLost': [{ eventId: 1177, ...cluster, ...error, ...onNode, status: 5086 }], // V-43
   'service.stopped': [
     { eventId: 1063, ...cluster, ...information, ...onNode, when: (data) => data.orderly }, // V-23
-    { eventId: 7031, ...controlManager, ...error, ...onNode, when: (data) => !data.orderly }, // V-51
+    { ...serviceStateChange, when: (data) => data.orderly },
+    { eventId: 7031, ...controlManager, ...error, ...onNode, status: 1067, when: (data) => !data.orderly }, // V-51
   ],
-  'node.joinFailed': [{ eventId: 1070, ...cluster, ...error, ...onNode }], // V-26
-  'node.cannotReachMembers': [{ eventId: 1079, ...cluster, ...error, ...onNode }], // V-29
+  'node.joinFailed': [
+    { eventId: 1070, ...cluster, ...error, ...onNode, status: (data) => data.causeStatus ?? 1726 },
+  ], // V-26
+  'node.cannotReachMembers': [{ eventId: 1079, ...cluster, ...error, ...onNode, status: 1722 }], // V-29
   'node.poisoned': [
-    { eventId: 1006, ...cluster, ...error, ...onNode }, // V-2
-    { eventId: 1073, ...cluster, ...error, ...onNode }, // V-27
+    { eventId: 1006, ...cluster, ...error, ...onNode, status: 5892 }, // V-2
+    { eventId: 1073, ...cluster, ...error, ...onNode, status: 5892 }, // V-27
   ],
   'service.logonFailed': [
-    { eventId: 7000, ...controlManager, ...error, ...onNode }, // V-50
-    { eventId: 7013, ...controlManager, ...error, ...onNode, when: (data) => !data.wrongPassword }, // V-50
+    {
+      eventId: 7038,
+      ...controlManager,
+      ...error,
+      ...onNode,
+      status: 1326,
+      when: (data) => data.wrongPassword,
+    }, // [GK]
+    { eventId: 7000, ...controlManager, ...error, ...onNode, status: 1069 }, // V-50
+    {
+      eventId: 7013,
+      ...controlManager,
+      ...error,
+      ...onNode,
+      status: 1311,
+      when: (data) => !data.wrongPassword,
+    }, // V-50
     {
       eventId: 5719, // V-53
       source: 'NETLOGON',
       log: 'System',
       ...error,
       ...onNode,
+      status: 1311,
       when: (data) => !data.wrongPassword,
     },
   ],
-  'service.rightsMissing': [{ eventId: 7000, ...controlManager, ...error, ...onNode }], // V-50
-  'quorum.lost': [{ eventId: 1038, ...cluster, ...error, ...onNode }], // V-12
+  'service.rightsMissing': [
+    { eventId: 7038, ...controlManager, ...error, ...onNode, status: 1385, when: lacksLogonRight }, // [GK]
+    { eventId: 7000, ...controlManager, ...error, ...onNode, status: missingRightsStatus }, // V-50
+  ],
+  'quorum.lost': [{ eventId: 1038, ...cluster, ...error, ...onNode, status: 21 }], // V-12
   'quorum.logUnusable': [
-    { eventId: 1147, ...cluster, ...error, ...onNode, when: (data) => data.missing }, // V-41
-    { eventId: 1019, ...cluster, ...warning, ...onNode, when: (data) => !data.missing }, // V-5
-    { eventId: 1148, ...cluster, ...error, ...onNode, when: (data) => !data.missing }, // V-41
-    { eventId: 7031, ...controlManager, ...error, ...onNode }, // Q-48
+    { eventId: 1147, ...cluster, ...error, ...onNode, status: 5891, when: (data) => data.missing }, // V-41
+    { eventId: 1019, ...cluster, ...warning, ...onNode, status: 5029, when: (data) => !data.missing }, // V-5
+    { eventId: 1148, ...cluster, ...error, ...onNode, status: 5029, when: (data) => !data.missing }, // V-41
+    { eventId: 7031, ...controlManager, ...error, ...onNode, status: 1067 }, // Q-48
   ],
   'quorum.full': [
-    { eventId: 1021, ...cluster, ...warning, ...onNode }, // V-6
-    { eventId: 1080, ...cluster, ...error, ...onNode }, // V-30
-    { eventId: 1016, ...cluster, ...error, ...onNode }, // V-4
+    { eventId: 1021, ...cluster, ...warning, ...onNode, status: 112 }, // V-6
+    { eventId: 1080, ...cluster, ...error, ...onNode, status: 112 }, // V-30
+    { eventId: 1016, ...cluster, ...error, ...onNode, status: 112 }, // V-4
   ],
   'quorum.fullAtStart': [
-    { eventId: 1022, ...cluster, ...error, ...onNode }, // V-7
-    { eventId: 1000, ...cluster, ...error, ...onNode }, // V-1
+    { eventId: 1022, ...cluster, ...error, ...onNode, status: 112 }, // V-7
+    { eventId: 1000, ...cluster, ...error, ...onNode, status: 112 }, // V-1
     { eventId: 1009, ...cluster, ...error, ...onNode }, // V-3
     { eventId: 1063, ...cluster, ...information, ...onNode }, // V-23
   ],
@@ -109,43 +148,58 @@ const catalog = {
   'network.down': [{ eventId: 1130, ...cluster, ...error, ...onMember }], // V-37
   'network.partitioned': [{ eventId: 1129, ...cluster, ...error, ...onMember }], // V-36
   // Resources and groups
-  'monitor.died': [{ eventId: 1146, ...cluster, ...error, ...onNode }], // V-40
-  'checkpoint.notRestored': [{ eventId: 1024, ...cluster, ...error, ...onNode }], // V-8
-  'resource.duplicateName': [{ eventId: 1052, ...cluster, ...error, ...onNode }], // V-19
+  'resource.stateChanged': [{ ...serviceStateChange, when: (data) => data.service !== undefined }],
+  'monitor.died': [{ eventId: 1146, ...cluster, ...error, ...onNode, status: 1067 }], // V-40
+  'checkpoint.notRestored': [{ eventId: 1024, ...cluster, ...error, ...onNode, status: 2 }], // V-8
+  'resource.duplicateName': [{ eventId: 1052, ...cluster, ...error, ...onNode, status: 52 }], // V-19
   'resource.dnsNotRegistered': [
-    { eventId: 1196, ...cluster, ...warning, ...onNode, when: (data) => !data.required }, // V-45
-    { eventId: 1196, ...cluster, ...error, ...onNode, when: (data) => data.required }, // V-45
+    { eventId: 1196, ...cluster, ...warning, ...onNode, status: 9002, when: (data) => !data.required }, // V-45
+    { eventId: 1196, ...cluster, ...error, ...onNode, status: 9002, when: (data) => data.required }, // V-45
   ],
   'resource.noComputerObject': [
-    { eventId: 1211, ...cluster, ...error, ...onNode }, // V-48
-    { eventId: 1194, ...cluster, ...error, ...onNode, when: (data) => !data.existed }, // V-44
-    { eventId: 1207, ...cluster, ...warning, ...onNode, when: (data) => data.existed }, // V-47
+    { eventId: 1211, ...cluster, ...error, ...onNode, status: 1355 }, // V-48
+    { eventId: 1194, ...cluster, ...error, ...onNode, status: 1355, when: (data) => !data.existed }, // V-44
+    { eventId: 1207, ...cluster, ...warning, ...onNode, status: 1355, when: (data) => data.existed }, // V-47
   ],
-  'resource.kerberosMissing': [{ eventId: 1207, ...cluster, ...warning, ...onNode }], // V-47
-  'resource.nowhereToRegister': [{ eventId: 1051, ...cluster, ...error, ...onNode }], // V-18
-  'resource.interfaceFailed': [{ eventId: 1077, ...cluster, ...error, ...onNode }], // V-28
+  'resource.kerberosMissing': [{ eventId: 1207, ...cluster, ...warning, ...onNode, status: 2224 }], // V-47
+  'resource.nowhereToRegister': [{ eventId: 1051, ...cluster, ...error, ...onNode, status: 1222 }], // V-18
+  'resource.interfaceFailed': [{ eventId: 1077, ...cluster, ...error, ...onNode, status: 1231 }], // V-28
   'resource.addressInvalid': [
-    { eventId: 1047, ...cluster, ...error, ...onNode, when: (data) => data.part === 'address' }, // V-15
-    { eventId: 1046, ...cluster, ...error, ...onNode, when: (data) => data.part === 'mask' }, // V-15
+    { eventId: 1047, ...cluster, ...error, ...onNode, status: 87, when: (data) => data.part === 'address' }, // V-15
+    { eventId: 1046, ...cluster, ...error, ...onNode, status: 87, when: (data) => data.part === 'mask' }, // V-15
   ],
-  'resource.adapterInvalid': [{ eventId: 1048, ...cluster, ...error, ...onNode }], // V-15
+  'resource.adapterInvalid': [{ eventId: 1048, ...cluster, ...error, ...onNode, status: 5035 }], // V-15
   'resource.shareFailed': [
-    { eventId: 1053, ...cluster, ...error, ...onNode, when: (data) => !data.made }, // V-20
-    { eventId: 1055, ...cluster, ...error, ...onNode, when: (data) => data.made }, // V-20
+    {
+      eventId: 1053,
+      ...cluster,
+      ...error,
+      ...onNode,
+      status: (data) => data.causeStatus,
+      when: (data) => !data.made,
+    }, // V-20
+    {
+      eventId: 1055,
+      ...cluster,
+      ...error,
+      ...onNode,
+      status: (data) => data.causeStatus,
+      when: (data) => data.made,
+    }, // V-20
   ],
-  'resource.mountPointInvalid': [{ eventId: 1183, ...cluster, ...error, ...onNode }], // L-15
+  'resource.mountPointInvalid': [{ eventId: 1183, ...cluster, ...error, ...onNode, status: 3 }], // L-15
   'resource.diskNotFound': [
-    { eventId: 1034, source: 'ClusDisk', log: 'System', ...error, ...onNode }, // V-9
-    { eventId: 1035, ...cluster, ...error, ...onNode }, // V-10
+    { eventId: 1034, source: 'ClusDisk', log: 'System', ...error, ...onNode, status: 2 }, // V-9
+    { eventId: 1035, ...cluster, ...error, ...onNode, status: 21 }, // V-10
   ],
   'resource.reservationLost': [
-    { eventId: 15, source: 'Disk', log: 'System', ...error, ...onNode }, // V-55
-    { eventId: 1038, ...cluster, ...error, ...onNode }, // V-12
+    { eventId: 15, source: 'Disk', log: 'System', ...error, ...onNode, status: 21 }, // V-55
+    { eventId: 1038, ...cluster, ...error, ...onNode, status: 21 }, // V-12
   ],
   'resource.failed': [{ eventId: 1069, ...cluster, ...error, ...onNode }], // V-25
-  'resource.timedOut': [{ eventId: 1145, ...cluster, ...error, ...onNode }], // V-39
+  'resource.timedOut': [{ eventId: 1145, ...cluster, ...error, ...onNode, status: 1460 }], // V-39
   'resource.duplicateAddress': [
-    { eventId: 1049, ...cluster, ...error, ...onNode }, // V-16
+    { eventId: 1049, ...cluster, ...error, ...onNode, status: 5057 }, // V-16
     { eventId: 4199, ...tcpip, ...error, ...onNode }, // V-54
   ],
   'group.failingBack': [{ eventId: 1154, ...cluster, ...information, loggedOn: 'to' }], // V-42
@@ -156,44 +210,75 @@ const catalog = {
   'group.offline': [{ eventId: 1204, ...cluster, ...information, ...onNode }], // V-46
   'group.failed': [{ eventId: 1205, ...cluster, ...error, ...onNode }], // V-46
   // Exchange
-  'exchange.serviceDied': [{ eventId: 7031, ...controlManager, ...error, ...onNode }], // V-51
+  'exchange.serviceDied': [{ eventId: 7031, ...controlManager, ...error, ...onNode, status: 1067 }], // V-51
   'exchange.checkFailed': [
-    { eventId: 1012, source: 'MSExchangeCluster', log: 'Application', ...error, ...onNode }, // V-74
+    {
+      eventId: 1012,
+      source: 'MSExchangeCluster',
+      log: 'Application',
+      ...error,
+      ...onNode,
+      status: (data) => data.causeStatus,
+    }, // V-74
   ],
   'exchange.noDirectory': [
-    { eventId: 2114, ...dsAccess, ...error, ...onNode }, // V-85
+    { eventId: 2114, ...dsAccess, ...error, ...onNode, status: 1355 }, // V-85
   ],
   'directory.silent': [
-    { eventId: 2102, ...dsAccess, ...error, ...onNode }, // V-85
-    { eventId: 2103, ...dsAccess, ...error, ...onNode, when: (data) => !data.again }, // V-85
+    { eventId: 2102, ...dsAccess, ...error, ...onNode, status: 8250 }, // V-85
+    { eventId: 2103, ...dsAccess, ...error, ...onNode, status: 8250, when: (data) => !data.again }, // V-85
     {
       eventId: 9154,
       source: 'MSExchangeSA',
       log: 'Application',
       ...error,
       ...onNode,
+      status: 8250,
       when: (data) => !data.again,
     }, // V-85
-    { eventId: 2104, ...dsAccess, ...error, ...onNode, when: (data) => data.again }, // V-85
+    { eventId: 2104, ...dsAccess, ...error, ...onNode, status: 8250, when: (data) => data.again }, // V-85
   ],
   'directory.notFound': [
-    { eventId: 2102, ...dsAccess, ...error, ...onNode }, // V-85
-    { eventId: 2114, ...dsAccess, ...error, ...onNode }, // V-85
+    { eventId: 2102, ...dsAccess, ...error, ...onNode, status: 8250 }, // V-85
+    { eventId: 2114, ...dsAccess, ...error, ...onNode, status: 1355 }, // V-85
   ],
   'directory.found': [{ eventId: 2081, ...dsAccess, ...information, ...onNode }], // V-85
   'exchange.logDriveFull': [
-    { eventId: 428, source: 'ESE', log: 'Application', ...error, ...onNode }, // V-82
-    { eventId: 9519, source: 'MSExchangeIS', log: 'Application', ...error, ...onNode }, // V-77
+    { eventId: 428, source: 'ESE', log: 'Application', ...error, ...onNode, status: 112 }, // V-82
+    { eventId: 9519, ...store, ...error, ...onNode, status: 112 }, // V-77
   ],
+  'exchange.remounted': [{ eventId: 9523, ...store, ...information, ...onNode }], // D-29
+  'store.mounted': [{ eventId: 9523, ...store, ...information, ...onNode }], // D-29
+  'store.dismounted': [{ eventId: 9539, ...store, ...information, ...onNode }], // D-29
+  'store.pathLost': [{ eventId: 1159, ...store, ...error, ...onNode, status: 3 }], // V-78
   'exchange.groupsNotMounted': [
-    { eventId: 9518, source: 'MSExchangeIS', log: 'Application', ...error, ...onNode }, // V-76
+    { eventId: 9518, ...store, ...error, ...onNode }, // V-76
   ],
   'exchange.onlineFailed': [
-    { eventId: 1003, source: 'MSExchangeCluster', log: 'Application', ...error, ...onNode }, // V-73
+    {
+      eventId: 1003,
+      source: 'MSExchangeCluster',
+      log: 'Application',
+      ...error,
+      ...onNode,
+      status: (data) => data.causeStatus,
+    }, // V-73
   ],
   'exchange.installed': [
     { eventId: 1000, source: 'Exchange Server Setup', log: 'Application', ...information, ...onNode }, // [SIM]
   ],
+  // Network Load Balancing
+  'nlb.hostControlled': [
+    { eventId: 5, ...wlbs, ...onNode, when: (data) => data.action === 'start' }, // J-19
+    { eventId: 6, ...wlbs, ...onNode, when: (data) => data.action === 'stop' || data.action === 'suspend' }, // J-19
+    { eventId: 44, ...wlbs, ...onNode, when: (data) => data.action === 'drainstop' }, // J-24
+  ],
+  'nlb.drained': [{ eventId: 6, ...wlbs, ...onNode }], // J-19
+  'nlb.portControlled': [
+    { eventId: 23, ...wlbs, ...onNode, when: (data) => data.action === 'enable' }, // J-22
+    { eventId: 24, ...wlbs, ...onNode, when: (data) => data.action !== 'enable' }, // J-22
+  ],
+  'nlb.converged': [{ eventId: 28, ...wlbs, loggedOn: 'members' }], // J-20, without event 29 [SIM]
 } as const satisfies Catalog;
 
 /** The Windows event definitions, indexed by domain event type. */

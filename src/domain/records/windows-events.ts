@@ -6,6 +6,7 @@ import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode } from '../windows/world.ts';
+import { LogContext, type LogParams, resolveStatus } from './log-context.ts';
 import { generateRoutineEvents, type UptimeSpan } from './routine-events.ts';
 import {
   type EventLogNodeSelector,
@@ -29,11 +30,12 @@ export interface WindowsEvent {
   readonly level: WindowsEventLevel;
   /** The originating domain event type, used to look up the message. */
   readonly type: DomainEventType | 'routine';
-  readonly params: Readonly<Record<string, string | number | boolean>>;
+  readonly params: LogParams;
+  /** The Win32 status code of a failure, which `net helpmsg` explains. */
+  readonly status?: number;
 }
 
 type AnyEntry = WindowsEventDefinition<DomainEventType>;
-type Data = Readonly<Record<string, string | number | boolean>>;
 
 /** Returns true if the event started Windows on this computer, false if it stopped it, or otherwise null. */
 function runningStateAfter(event: DomainEvent, node: string, device: string): boolean | null {
@@ -63,21 +65,22 @@ function wasRunningInitially(world: World, node: ComputerNode, device: string): 
 }
 
 function isLoggedOnNode(
-  data: Data,
+  data: LogParams,
   loggedOn: EventLogNodeSelector,
   node: string,
   connections: ReadonlyMap<string, string>,
 ): boolean {
+  if (loggedOn === 'members') return String(data.members).split(', ').includes(node);
   return loggedOn === 'port' ? connections.has(String(data.port)) : data[loggedOn] === node;
 }
 
 function toWindowsEvent(
   event: DomainEvent,
+  data: LogParams,
   entry: AnyEntry,
   connections: ReadonlyMap<string, string>,
 ): WindowsEvent {
   const { eventId, log, source, level } = entry;
-  const data = event.data as Data;
   const connection = connections.get(String(data.port));
   const params = connection === undefined ? data : { ...data, connection };
   return {
@@ -89,27 +92,8 @@ function toWindowsEvent(
     level,
     type: event.type,
     params,
+    ...resolveStatus(entry.status, data),
   };
-}
-
-/** How long after a node fails a communication failure is still attributed to that node. */
-const ATTRIBUTION_WINDOW_MS = 60_000;
-const communicationFailures: readonly DomainEventType[] = [
-  'network.communicationLost',
-  'network.down',
-  'interface.unreachable',
-  'interface.failed',
-];
-
-/** Returns `{ gone: nodeName }` if a recent node failure explains this communication failure event. */
-function failedNodeParams(event: DomainEvent, lastFailure: DomainEvent | null): Data {
-  if (
-    lastFailure === null ||
-    event.at - lastFailure.at > ATTRIBUTION_WINDOW_MS ||
-    !communicationFailures.includes(event.type)
-  )
-    return {};
-  return { gone: (lastFailure.data as Data).node ?? '' };
 }
 
 /** Returns a computer's event log entries, oldest first. Nothing is logged while Windows is down. */
@@ -120,11 +104,11 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
   const connections = new Map<string, string>(nicsOf(world, node).map((nic) => [nic.port, nic.name]));
   const found: WindowsEvent[] = [];
   let running = wasRunningInitially(world, node, device);
-  let lastFailure: DomainEvent | null = null;
+  const context = new LogContext(world);
   let since = world.events[0]?.at ?? world.now;
   const spans: UptimeSpan[] = [];
-  for (const event of world.events) {
-    if (event.type === 'computer.died' || event.type === 'computer.hung') lastFailure = event;
+  for (const [index, event] of world.events.entries()) {
+    const data = context.read(event, index);
     const change = runningStateAfter(event, node.name, device);
     const canLog = running || change === true;
     if (running && change !== null) spans.push([since, event.at]);
@@ -132,11 +116,9 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
     if (change !== null) running = change;
     if (!canLog) continue;
     for (const entry of (windowsEventCatalog[event.type] ?? []) as readonly AnyEntry[]) {
-      const matches = entry.when?.(event.data as never) ?? true;
-      if (matches && isLoggedOnNode(event.data as Data, entry.loggedOn, node.name, connections)) {
-        const row = toWindowsEvent(event, entry, connections);
-        found.push({ ...row, params: { ...row.params, ...failedNodeParams(event, lastFailure) } });
-      }
+      const matches = entry.when?.(data as never) ?? true;
+      if (matches && isLoggedOnNode(data, entry.loggedOn, node.name, connections))
+        found.push(toWindowsEvent(event, data, entry, connections));
     }
   }
   if (running) spans.push([since, ms(Number.POSITIVE_INFINITY)]);

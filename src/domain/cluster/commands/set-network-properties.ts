@@ -63,5 +63,7 @@ export const setNetworkProperties: CommandSpec<SetNetworkProperties> = {
       ...(role === undefined ? {} : { role }),
       ...(description === undefined ? {} : { description }),
     });
+    if (role !== undefined && role !== row.role)
+      tx.emit('network.roleChanged', row.id, { network: name ?? row.name, networkRole: role });
   },
 };

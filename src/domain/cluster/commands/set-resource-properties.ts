@@ -3,6 +3,7 @@ import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { Verdict } from '../../core/reasons.ts';
+import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { diskLetterOrMountPath } from '../../windows/volumes.ts';
@@ -140,6 +141,17 @@ function query(world: World, command: SetResourceProperties): Verdict {
   ]);
 }
 
+/** Logs changes to the properties that determine where and whether the resource is restarted. */
+function logPolicyChanges(tx: Tx, before: Resource): void {
+  const { id, name: resource, possibleOwners, restartAction } = tx.get('resource', before.id);
+  if (possibleOwners.toSorted().join() !== before.possibleOwners.toSorted().join()) {
+    const nodes = possibleOwners.map((node) => tx.get('node', node).name).join(', ');
+    tx.emit('resource.ownersChanged', id, { resource, nodes });
+  }
+  if (restartAction !== before.restartAction)
+    tx.emit('resource.restartActionChanged', id, { resource, restartAction });
+}
+
 /** Applies a resource's property sheet (U-32, R-31 to R-44, R-52). */
 export const setResourceProperties: CommandSpec<SetResourceProperties> = {
   type: 'setResourceProperties',
@@ -199,5 +211,6 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
     });
     const isMoved = parameters?.address !== undefined || parameters?.mask !== undefined;
     if (isMoved && parameters.network === undefined) rebindAddressToNetwork(tx, row.id);
+    logPolicyChanges(tx, row);
   },
 };
